@@ -81,6 +81,10 @@ export function backupCommand(program: Command, shell: Shell): void {
         lines.push(
           "it has no accounts: give auth-server and the nodes QUORUMBOOK_BACKUP_KEY (see backup-key)",
         );
+      if (written.earlierAccounts !== undefined)
+        lines.push(
+          `the accounts have shrunk by more than half: check auth-server's database. The earlier copy is ${written.earlierAccounts}`,
+        );
       output.answer({ file, ...written, ...added }, lines.join("\n"));
       if (added.failure !== undefined)
         throw new CommandError(

@@ -1,9 +1,11 @@
 import { createReadStream, existsSync } from "node:fs";
 import { json } from "node:stream/consumers";
 import type { BookKeys } from "@quorumbook/node-server/operations";
+import { CommandError } from "../../lib/command-error.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
 import { archiveBeside } from "../archive/kept-segments.ts";
 import { loadBackup } from "../offline/load-book.ts";
-import type { Opener } from "./backup-key.ts";
+import { isDamage, type Opener } from "./backup-key.ts";
 import type { Restorable } from "./restorable.ts";
 
 export function secretBeside(file: string, part: "accounts" | "keys"): string {
@@ -14,11 +16,21 @@ export function secretBeside(file: string, part: "accounts" | "keys"): string {
 export async function openBackupFile(file: string, open: Opener | undefined): Promise<Restorable> {
   const secret = (part: "accounts" | "keys") => {
     const path = secretBeside(file, part);
-    return open !== undefined && existsSync(path) ? () => open(path, createReadStream(path)) : undefined;
+    return open !== undefined && existsSync(path) ? () => readSecret(path, open) : undefined;
   };
   const readKeys = secret("keys");
   const keys = readKeys && ((await json(readKeys())) as BookKeys);
   const archive = archiveBeside(file);
   const loaded = await loadBackup(createReadStream(file), archive);
   return { ...loaded, bytes: () => createReadStream(file), archive, keys, accounts: secret("accounts") };
+}
+
+async function* readSecret(path: string, open: Opener): AsyncGenerator<Uint8Array> {
+  try {
+    yield* open(path, createReadStream(path));
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    const advice = "To go on without that file, move it away";
+    throw new CommandError(`${error.message}. ${advice}`, exitCodes.damaged, { cause: error });
+  }
 }

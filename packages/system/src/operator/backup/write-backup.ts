@@ -1,10 +1,11 @@
 import { createReadStream, createWriteStream, existsSync } from "node:fs";
-import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
 import { type OpenedBackup, RaftError, readBackup } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
+import { secretBeside } from "./backup-file.ts";
 
 export interface WrittenBackup<Added> {
   readonly index: number;
@@ -12,7 +13,12 @@ export interface WrittenBackup<Added> {
   /** The size of the book in it. */
   readonly stateBytes: number;
   readonly added: Added;
+  /** The earlier accounts were much larger, and are kept in this file. */
+  readonly earlierAccounts?: string;
 }
+
+/** No file with a few private keys is longer. */
+const KEY_FILE_BYTES_MAX = 64 << 10;
 
 /**
  * Writes a backup. The file gets its name only when it is complete, verified and durable. It never replaces a backup of
@@ -37,11 +43,12 @@ export async function writeBackup<Added>(
     for await (const chunk of backup.data) stateBytes += chunk.length;
     await refuseToReplace(file, backup);
     const added = await complete(draft, backup.index);
+    const earlierAccounts = await keepLargerAccounts(draft, file);
     // The book comes last: newer accounts fit an older book, but older ones lack its customers.
     for (const name of (await readdir(dirname(draft))).toSorted().toReversed())
       await renameFile(join(dirname(draft), name), file + name.slice(basename(draft).length));
     await syncFolder(folder);
-    return { index: backup.index, bytes: (await stat(file)).size, stateBytes, added };
+    return { index: backup.index, bytes: (await stat(file)).size, stateBytes, added, ...(earlierAccounts && { earlierAccounts }) };
   } catch (error) {
     throw new CommandError(`the backup was not kept: ${(error as Error).message}`, undefined, {
       cause: error,
@@ -51,18 +58,36 @@ export async function writeBackup<Added>(
   }
 }
 
+/**
+ * Accounts hardly ever shrink. If they lose half their size, auth-server has probably started with an empty database, and
+ * the earlier file may be the only good copy. Its size is all that can be read without the private key.
+ */
+async function keepLargerAccounts(draft: string, file: string): Promise<string | undefined> {
+  const [next, before] = [secretBeside(draft, "accounts"), secretBeside(file, "accounts")];
+  if (!existsSync(next) || !existsSync(before)) return undefined;
+  const { size, mtimeMs } = await stat(before);
+  if (size <= 2 * (await stat(next)).size) return undefined;
+  const kept = `${before}.${Math.round(mtimeMs)}`;
+  await pipeline(createReadStream(before), createWriteStream(kept, { mode: 0o600, flush: true }));
+  return kept;
+}
+
 async function refuseToReplace(file: string, next: OpenedBackup): Promise<void> {
   if (!existsSync(file)) return;
+  const advice = "Choose another name, or move that file away";
+  if ((await stat(file)).size <= KEY_FILE_BYTES_MAX && (await readFile(file)).includes("AGE-SECRET-KEY-"))
+    throw new Error(`${file} holds the private key of backups. ${advice}`);
   const source = createReadStream(file);
   const before = await readBackup(source)
     .catch((error: unknown) => {
+      if (!(error instanceof RaftError)) throw error;
+      if (error.message.includes("not known to this program"))
+        throw new Error(`${file} is a backup of a later release. ${advice}`);
       // A file whose head cannot be read restores nothing.
-      if (error instanceof RaftError) return undefined;
-      throw error;
+      return undefined;
     })
     .finally(() => source.destroy());
   if (before === undefined) return;
-  const advice = "Choose another name, or move that file away";
   if (before.clusterId !== next.clusterId || before.history !== next.history) {
     const which =
       before.clusterId === next.clusterId ? "an earlier book of this cluster" : `cluster ${before.clusterId}`;

@@ -33,7 +33,6 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
     PORT: `${port}`,
     QUORUMBOOK_URL: url,
     QUORUMBOOK_RATE_LIMIT: "0",
-    QUORUMBOOK_AUTH_DATA: "data/auth",
   };
   const shell = async (script: string) =>
     (await promisify(execFile)("bash", ["-euc", script], { cwd: home, env })).stdout;

@@ -55,7 +55,7 @@ export function accountCommands(program: Command, shell: Shell): void {
     .argument("<name>", "3 to 32 of A-Z a-z 0-9 . _ -")
     .addHelpText("after", `${WHERE}\nCheck first who he is, for example by his receipt or his payment.`)
     .action(async (id: number, name: string, _, command: Command) => {
-      const made = await recreateUser(readStoreConfig(shell.env), id, name);
+      const made = await recreateUser(storeOf(shell), id, name);
       shell
         .of(command)
         .output.answer(made, `made ${made.username} with the id ${made.id}, password ${made.password}`);

@@ -48,7 +48,13 @@ export async function writeBackup<Added>(
     for (const name of (await readdir(dirname(draft))).toSorted().toReversed())
       await renameFile(join(dirname(draft), name), file + name.slice(basename(draft).length));
     await syncFolder(folder);
-    return { index: backup.index, bytes: (await stat(file)).size, stateBytes, added, ...(earlierAccounts && { earlierAccounts }) };
+    return {
+      index: backup.index,
+      bytes: (await stat(file)).size,
+      stateBytes,
+      added,
+      ...(earlierAccounts && { earlierAccounts }),
+    };
   } catch (error) {
     throw new CommandError(`the backup was not kept: ${(error as Error).message}`, undefined, {
       cause: error,

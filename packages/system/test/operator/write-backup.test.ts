@@ -2,12 +2,15 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
-import { encodeFrameHeader } from "../../../raft-store/src/encoding/frame.ts";
 import { backupOfState } from "../../../raft-store/test/support/backup-of-state.ts";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { writeBackup } from "../../src/operator/backup/write-backup.ts";
 
-const LATER_HEAD = Buffer.from(JSON.stringify({ format: "raft-store backup", version: 99 }));
+/** A frame with its length and checksum. */
+const LATER_HEAD = Buffer.concat([
+  Buffer.from("2b0000008ed3826113", "hex"),
+  Buffer.from('{"format":"raft-store backup","version":99}'),
+]);
 
 let folder = "";
 let file = "";
@@ -34,7 +37,7 @@ test("the accounts of an empty database do not replace the only good copy", asyn
 
 test.each([
   ["the private key of backups", Buffer.from("# public key: age1\nAGE-SECRET-KEY-1ABC\n")],
-  ["a backup of a later release", Buffer.concat([encodeFrameHeader(19, [LATER_HEAD]), LATER_HEAD])],
+  ["a backup of a later release", LATER_HEAD],
 ])("a backup does not replace %s", async (what, bytes) => {
   await writeFile(file, bytes);
   await expect(write("ann")).rejects.toThrow(what);

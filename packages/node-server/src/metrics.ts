@@ -1,14 +1,15 @@
 // Figures for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
 import type { Archivist } from "./archive/archivist.ts";
+import type { ContinuousBackup } from "./backup/continuous-backup.ts";
 import { addFeedGauges } from "./features/feeds/metrics.ts";
 import { getOrMake } from "./metrics/get-or-make.ts";
+import { addLabelledGauge } from "./metrics/labelled-gauge.ts";
 import { TimeHistogram, type TimeTally } from "./metrics/time-histogram.ts";
 import type { AppliedEntry, BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import { bookAheadMs } from "./replication/book/book-time.ts";
 import type { CommandGateway } from "./replication/book/command-gateway.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
-import type { ContinuousBackup } from "./backup/continuous-backup.ts";
 
 export interface Measured {
   readonly log: ReplicatedLog;
@@ -127,45 +128,24 @@ function addGauges(registry: Registry, measured: Measured): void {
 }
 
 function watchBackup(registry: Registry, { backup }: Measured): void {
-  const age: Gauge<"part"> = new Gauge({
-    name: "quorumbook_backup_age_seconds",
-    help: "On the leader: how long ago the continuous backup last had all of the book, the accounts or the archive",
-    labelNames: ["part"],
-    registers: [registry],
-    collect: () => {
-      age.reset();
-      for (const [part, ms] of Object.entries(backup?.report?.ageMs ?? {})) age.set({ part }, ms / 1000);
-    },
-  });
+  const help =
+    "On the leader: how long ago the continuous backup last had all of the book, the accounts or the archive";
+  addLabelledGauge(registry, ["quorumbook_backup_age_seconds", "part", help], () =>
+    Object.entries(backup?.report?.ageMs ?? {}).map(([part, ms]) => [part, ms / 1000]),
+  );
 }
 
 /** Adds the metrics of the log. The leader also reports on the other members. */
 function watchLog(registry: Registry, { log }: Measured): void {
   const registers = [registry];
-  const lag: Gauge<"member"> = new Gauge({
-    name: "quorumbook_raft_member_lag_seconds",
-    help: "On the leader: age of the oldest entry that the member lacks",
-    labelNames: ["member"],
-    registers,
-    collect: () => {
-      lag.reset();
-      for (const { nodeId, lagMs } of log.status().members) {
-        if (lagMs !== undefined) lag.set({ member: nodeId }, lagMs / 1000);
-      }
-    },
-  });
-  const reachable: Gauge<"member"> = new Gauge({
-    name: "quorumbook_raft_member_reachable",
-    help: "1 where this node has a connection to the member",
-    labelNames: ["member"],
-    registers,
-    collect: () => {
-      reachable.reset();
-      for (const member of log.status().members) {
-        reachable.set({ member: member.nodeId }, Number(member.reachable));
-      }
-    },
-  });
+  const lag = "On the leader: age of the oldest entry that the member lacks";
+  addLabelledGauge(registry, ["quorumbook_raft_member_lag_seconds", "member", lag], () =>
+    log.status().members.map(({ nodeId, lagMs }) => [nodeId, lagMs && lagMs / 1000]),
+  );
+  const connected = "1 where this node has a connection to the member";
+  addLabelledGauge(registry, ["quorumbook_raft_member_reachable", "member", connected], () =>
+    log.status().members.map(({ nodeId, reachable }) => [nodeId, Number(reachable)]),
+  );
   const changes = new Counter({
     name: "quorumbook_raft_leader_changes_total",
     help: "How often this node learned of another leader, or of none",

@@ -3,9 +3,8 @@
 import type { CommandOf } from "@quorumbook/betting-core";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import { compileGuard } from "../contract/validation.ts";
-import { secondsToDecision, waitingAnswer } from "../features/bets/bet-answer.ts";
+import { placedAnswer, secondsToDecision, waitingAnswer } from "../features/bets/bet-answer.ts";
 import { betCommand } from "../features/bets/bet-command.ts";
-import { placedAnswer } from "../features/bets/placed-answer.ts";
 import { BetBody } from "../features/bets/schemas.ts";
 import { parseJsonBody } from "../http/json-body.ts";
 import { FAILED_WRITE, problemBody, problemHeaders } from "../http/problem.ts";

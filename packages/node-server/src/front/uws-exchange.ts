@@ -26,17 +26,6 @@ export class UwsExchange implements Exchange {
     });
   }
 
-  /** The client is gone: there is nobody to answer. */
-  get isGone(): boolean {
-    return this.#disconnected;
-  }
-
-  /** Calls back if the client disconnects before the answer. */
-  set onGone(callback: () => void) {
-    this.#onGone = callback;
-    if (this.#disconnected) callback();
-  }
-
   get remoteAddress(): string {
     return this.#disconnected ? "" : Buffer.from(this.#response.getRemoteAddressAsText()).toString("latin1");
   }

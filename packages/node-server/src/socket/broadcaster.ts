@@ -7,7 +7,7 @@ import {
   type PaymentChanged,
   userId,
 } from "@quorumbook/betting-core";
-import { clusterNow } from "../features/cluster/cluster-now.ts";
+import { clusterNow } from "../features/cluster/cluster-answer.ts";
 import { cashierPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
 import type { AppliedEntry, MachineListener } from "../replication/book/betting-state-machine.ts";
 import {

@@ -1,8 +1,10 @@
 // A bet as its owner sees it.
-import type { BetDetailView, BetView, WaitingBetView } from "@quorumbook/betting-core";
+import type { AcceptedOutcome, BetDetailView, BetView, Book, WaitingBetView } from "@quorumbook/betting-core";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
-import type { BetAnswer, BetDetailAnswer, WaitingAnswer } from "./schemas.ts";
+import { betGameAnswer } from "../games/game-answer.ts";
+import type { PlacedAnswer } from "./schemas.ts";
+import { type BetAnswer, type BetDetailAnswer, type WaitingAnswer } from "./schemas.ts";
 
 export function betAnswer(bet: BetView): BetAnswer {
   const answer: BetAnswer = {
@@ -28,6 +30,13 @@ export function betAnswer(bet: BetView): BetAnswer {
       reason,
     }));
   return answer;
+}
+
+/** The answer has the bet as it was taken, and its game as it is now. */
+export function placedAnswer({ bet, balance, seq }: AcceptedOutcome<"placeBet">, book: Book): PlacedAnswer {
+  const game = book.game(bet.gameId);
+  if (game === undefined) throw new Error(`the game ${bet.gameId} of a bet is not in the book`);
+  return { bet: betAnswer(bet), balance, seq, game: betGameAnswer(game) };
 }
 
 export function betDetailAnswer(bet: BetDetailView): BetDetailAnswer {

@@ -10,11 +10,10 @@ import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { betGameAnswer } from "../games/game-answer.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
-import { betAnswer, betDetailAnswer, secondsToDecision, waitingAnswer } from "./bet-answer.ts";
+import { betAnswer, betDetailAnswer, placedAnswer, secondsToDecision, waitingAnswer } from "./bet-answer.ts";
 import { betCommand } from "./bet-command.ts";
 import { BET_ROUTES } from "./contract.ts";
 import { betNotFound, betsQuery } from "./find-bets.ts";
-import { placedAnswer } from "./placed-answer.ts";
 import { refusedBetsAnswer } from "./refused-bets.ts";
 
 export function betRoutes(app: App, services: Services): void {

@@ -14,6 +14,7 @@ import {
   Index,
   Name,
   Odds,
+  orNull,
   OutcomeKey,
   pageOf,
   PublicReason,
@@ -72,7 +73,7 @@ const betAnswerFields = {
   odds: Odds,
   potentialPayout: Count,
   status: BetStatus,
-  payout: Type.Union([Count, Type.Null()]),
+  payout: orNull(Count),
   placedAt: Time,
   index: Index,
   grade: Type.Optional(Grade),
@@ -80,7 +81,7 @@ const betAnswerFields = {
   replaces: Type.Optional(Id),
   replacedBy: Type.Optional(Id),
   corrections: Type.Optional(
-    Type.Array(closed({ at: Time, amount: Balance, reason: Type.Union([Type.String(), Type.Null()]) }), {
+    Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) }), {
       description: "Each time that it was voided or settled again, with the change of the balance",
     }),
   ),

@@ -2,10 +2,10 @@
 import { Type } from "typebox";
 import { EmptyBody, paging, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { Amount, Balance, closed, Count, Id, Time, UserId } from "../../contract/scalars.ts";
+import { Amount, Balance, closed, Count, Id, orNull, Time, UserId } from "../../contract/scalars.ts";
 import { span, tally } from "../results/contract.ts";
 
-const Standing = closed({ rank: Type.Union([Id, Type.Null()]), userId: UserId, ...tally });
+const Standing = closed({ rank: orNull(Id), userId: UserId, ...tally });
 const ownRead = { access: "user", scopes: ["bets", "read"] } as const;
 
 export const CLUB_ROUTES = {
@@ -15,7 +15,7 @@ export const CLUB_ROUTES = {
     query: closed({ ...span, ...paging }),
     answer: closed({
       items: Type.Array(Standing),
-      nextCursor: Type.Union([Type.String(), Type.Null()]),
+      nextCursor: orNull(Type.String()),
       own: Standing,
     }),
   },
@@ -27,7 +27,7 @@ export const CLUB_ROUTES = {
       amount: Amount,
       everyDays: Count,
       missing: Count,
-      dueAt: Type.Union([Time, Type.Null()]),
+      dueAt: orNull(Time),
     }),
   },
   "POST /api/allowance": {

@@ -1,6 +1,7 @@
 // The cluster as this node sees it.
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
 import type { LogMember, LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
+import type { Services } from "../../services.ts";
 import type { ClusterAnswer, NodeAnswer } from "./schemas.ts";
 
 /** The key is the other node's id. */
@@ -26,6 +27,10 @@ export function ownReport(
     digest: idle ? { index: status.appliedIndex, value: machine.book.digest() } : { ...machine.lastDigest },
     ...(status.streamUncut && { streamUncut: true }),
   };
+}
+
+export function clusterNow({ log, machine, ownReport, peerReports }: Services): ClusterAnswer {
+  return { ...clusterAnswer(log, ownReport(), peerReports()), bookVersion: machine.version };
 }
 
 export function clusterAnswer(

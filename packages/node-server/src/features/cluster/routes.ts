@@ -1,6 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 
 import { SYSTEM } from "@quorumbook/betting-core";
+import type { FastifyReply } from "fastify";
 import { Readable } from "node:stream";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../http/app.ts";
@@ -9,11 +10,9 @@ import { backupIncluding, newestIndex } from "../../replication/log/current-back
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import { logRefusalOf } from "../../replication/log/log-refusals.ts";
 import type { Services } from "../../services.ts";
-import { releasedReport } from "./cluster-answer.ts";
-import { clusterNow } from "./cluster-now.ts";
+import { clusterNow, releasedReport } from "./cluster-answer.ts";
 import { CLUSTER_ROUTES } from "./contract.ts";
 import type { ClusterAnswer } from "./schemas.ts";
-import type { FastifyReply } from "fastify";
 
 export function clusterRoutes(app: App, services: Services): void {
   const { log } = services;

@@ -3,6 +3,7 @@
 import { gameId } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
+import { unchanged } from "../../contract/unchanged.ts";
 import type { App } from "../../http/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
@@ -26,12 +27,5 @@ function drawNow({ machine }: Services, id: number): DrawAnswer {
     if (machine.book.game(gameId(id)) === undefined) throw gameNotFound(id);
     throw new ProblemError({ code: "not_found", detail: `The result of game ${id} is not drawn.` });
   }
-  const { commitments, revealBy, seeds, weights } = draw;
-  return {
-    ...draw,
-    commitments: [...commitments],
-    revealBy: timeToWire(revealBy),
-    seeds: [...seeds],
-    weights: [...weights],
-  };
+  return { ...unchanged(draw), revealBy: timeToWire(draw.revealBy) };
 }

@@ -1,6 +1,6 @@
 // The schemas of requests and answers about games that a draw decides.
 import { Type } from "typebox";
-import { closed, Count, Id, OutcomeKey, Time } from "../../contract/scalars.ts";
+import { closed, Count, Id, orNull, OutcomeKey, Time } from "../../contract/scalars.ts";
 
 export const RevealBody = closed({
   seed: Type.String({ pattern: "^[0-9a-f]{64}$", description: "64 of 0-9 a-f" }),
@@ -12,7 +12,7 @@ export const DrawAnswer = closed({
   gameId: Id,
   commitments: Type.Array(Hex32),
   revealBy: Time,
-  seeds: Type.Array(Type.Union([Hex32, Type.Null()])),
+  seeds: Type.Array(orNull(Hex32)),
   weights: Type.Array(Count),
   closing: Type.Union([closed({ size: Count, root: Hex32 }), Type.Null()]),
   winner: Type.Optional(OutcomeKey),

@@ -2,12 +2,10 @@
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { closed, Count, Text, Time } from "../../contract/scalars.ts";
+import { closed, Count, orNull, Text, Time } from "../../contract/scalars.ts";
 import { FeedName } from "../fixtures/schemas.ts";
 
 const WEEK_MS = 7 * 86_400_000;
-const orNull = <Schema extends Type.TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
-
 const FeedParams = closed({ name: FeedName });
 const Credit = closed({
   text: Text,

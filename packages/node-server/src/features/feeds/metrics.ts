@@ -1,5 +1,6 @@
 import type { FeedView } from "@quorumbook/betting-core";
-import { Gauge, type Registry } from "prom-client";
+import type { Registry } from "prom-client";
+import { addLabelledGauge } from "../../metrics/labelled-gauge.ts";
 
 const GAUGES: readonly (readonly [
   name: string,
@@ -29,19 +30,6 @@ const GAUGES: readonly (readonly [
 ];
 
 export function addFeedGauges(registry: Registry, feeds: () => readonly FeedView[]): void {
-  for (const [name, help, valueOf] of GAUGES) {
-    const gauge: Gauge<"feed"> = new Gauge({
-      name,
-      help,
-      labelNames: ["feed"],
-      registers: [registry],
-      collect() {
-        gauge.reset();
-        for (const feed of feeds()) {
-          const value = valueOf(feed);
-          if (value !== undefined) gauge.set({ feed: feed.name }, value);
-        }
-      },
-    });
-  }
+  for (const [name, help, valueOf] of GAUGES)
+    addLabelledGauge(registry, [name, "feed", help], () => feeds().map((feed) => [feed.name, valueOf(feed)]));
 }

@@ -1,10 +1,6 @@
 // Tells the admin who opened a game why its pricing is unsafe, in figures.
-import {
-  explainUnsafePricing,
-  type GameView,
-  type Pricing,
-  type UnsafePricing,
-} from "@quorumbook/betting-core";
+import { explainUnsafePricing, type GameView, type Pricing } from "@quorumbook/betting-core";
+import { unchanged } from "../../contract/unchanged.ts";
 import type { ExposureAnswer } from "./schemas.ts";
 
 type ArbitrageAnswer = NonNullable<ExposureAnswer["arbitrage"]>;
@@ -20,18 +16,11 @@ export function arbitrageAnswer({ pricing, outcomes }: GameView): ArbitrageAnswe
   const gone = withdrawn.length;
   const answered = known.get(pricing);
   if (answered?.gone === gone) return answered.answer;
-  const answer = asAnswer(explainUnsafePricing(pricing, outcomes.length, withdrawn));
+  const unsafe = unchanged(explainUnsafePricing(pricing, outcomes.length, withdrawn));
+  const answer = unsafe && {
+    marginMax: unsafe.marginMax,
+    ...(unsafe.example && { example: unsafe.example }),
+  };
   known.set(pricing, { gone, answer });
   return answer;
-}
-
-function asAnswer(unsafe: UnsafePricing | undefined): ArbitrageAnswer | undefined {
-  if (unsafe === undefined) return undefined;
-  const { marginMax, example } = unsafe;
-  return {
-    marginMax,
-    ...(example === undefined
-      ? {}
-      : { example: { ...example, bets: example.bets.map((leg) => ({ ...leg })) } }),
-  };
 }

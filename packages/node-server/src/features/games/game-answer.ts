@@ -28,18 +28,9 @@ export function gameAnswer(game: GameView): GameAnswer {
   };
 }
 
-function marketFields({
-  pricing,
-  fixtureId,
-  type,
-  line,
-  period,
-  places,
-  priceVersion,
-  pricesValidUntil,
-  pricedBy,
-  pricesOutOfDate,
-}: GameView) {
+function marketFields(game: GameView) {
+  const { pricing, fixtureId, type, line, period, places } = game;
+  const { priceVersion, pricesValidUntil, pricedBy, pricesOutOfDate } = game;
   return {
     ...(pricing.stakeMin !== undefined && { stakeMin: pricing.stakeMin }),
     ...(fixtureId !== undefined && { fixtureId }),
@@ -64,16 +55,8 @@ export function resultAnswer({ winner, winners, push, grades }: ResultKeys) {
   };
 }
 
-function outcomeAnswer({
-  key,
-  label,
-  odds,
-  cap,
-  staked,
-  withdrawn,
-  deduction,
-  decided,
-}: OutcomeView): OutcomeAnswer {
+function outcomeAnswer(outcome: OutcomeView): OutcomeAnswer {
+  const { key, label, odds, cap, staked, withdrawn, deduction, decided } = outcome;
   const answer = { key, label, odds: priceToWire(odds), cap, staked };
   if (decided !== undefined) return { ...answer, decided };
   return withdrawn === undefined

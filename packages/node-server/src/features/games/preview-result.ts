@@ -2,7 +2,7 @@
 import { gameId } from "@quorumbook/betting-core";
 import { setImmediate } from "node:timers/promises";
 import { unchanged } from "../../contract/unchanged.ts";
-import { refused } from "../../http/route-steps.ts";
+import { orThrow } from "../../http/route-steps.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import type { VerdictRequest } from "./schemas.ts";
@@ -36,6 +36,5 @@ export async function previewResult(
     if (!isRefused) while (!machine.book.prepareSettlePreview(id, result, slice)) await setImmediate();
     return machine.book.previewResult(type, id, result);
   });
-  if ("code" in view) throw refused(view);
-  return unchanged(view);
+  return unchanged(orThrow(view));
 }

@@ -5,30 +5,16 @@ import { compileGuard } from "../../contract/validation.ts";
 import { wirePricing } from "../games/wire-pricing.ts";
 import { NewRules } from "./schemas.ts";
 
-export function rulesChange({
-  currency,
-  welcome,
-  shareBp,
-  stakeMin,
-  pricing,
-  multiples,
-  payments,
-  verifiedOnly,
-  table,
-  allowance,
-}: NewRules): RulesChange {
+type Rules = Omit<NewRules, "version" | "payUrl">;
+
+export function rulesChange({ welcome, stakeMin, pricing, allowance, ...others }: Rules): RulesChange {
   return {
-    ...(currency !== undefined && { currency }),
+    ...others,
     ...(welcome !== undefined && {
       welcome: { amount: minorUnits(welcome.amount), stakeFirst: welcome.stakeFirst ?? true },
     }),
-    ...(shareBp !== undefined && { shareBp }),
     ...(stakeMin !== undefined && { stakeMin: minorUnits(stakeMin) }),
     ...(pricing !== undefined && { pricing: wirePricing(pricing, "/pricing") }),
-    ...(multiples !== undefined && { multiples }),
-    ...(payments !== undefined && { payments }),
-    ...(verifiedOnly !== undefined && { verifiedOnly }),
-    ...(table !== undefined && { table }),
     ...(allowance !== undefined && {
       allowance: allowance && { ...allowance, amount: minorUnits(allowance.amount) },
     }),
@@ -40,9 +26,14 @@ export function readRules(variable: string, json: string): RulesChange {
   if (json === "") return {};
   const value = parse(variable, json);
   const guard = compileGuard(NewRules);
-  const fault = guard.accepts(value) ? rulesFault(rulesChange(value)) : guard.errors(value)[0];
+  const fault = guard.accepts(value) ? rulesFault(changeIn(value)) : guard.errors(value)[0];
   if (fault !== undefined) throw new ConfigError(variable, `${fault.path} ${fault.message}`.trim());
-  return rulesChange(value as NewRules);
+  return changeIn(value as NewRules);
+}
+
+/** A copy of `GET /api/rules` also has two fields that are no rules. */
+function changeIn({ version: _version, payUrl: _payUrl, ...rules }: NewRules): RulesChange {
+  return rulesChange(rules);
 }
 
 function parse(variable: string, json: string): unknown {

@@ -8,7 +8,6 @@ import {
   type MatchMoment,
   momentFault,
   priceMarkets,
-  type Score,
   sourceFault,
 } from "@quorumbook/betting-core";
 import { invalidField } from "../../contract/invalid-field.ts";
@@ -19,6 +18,7 @@ import type { App } from "../../http/app.ts";
 import { refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
+import { pair } from "../fixtures/fixture-command.ts";
 import { wireLine, wirePrices } from "../games/wire-pricing.ts";
 import { MATCH_MODEL_ROUTES } from "./contract.ts";
 
@@ -69,7 +69,6 @@ function modelledKindOf(market: Body["markets"][number], at: number): MarketKind
 }
 
 function momentOf({ minute, score, halfTime }: NonNullable<Body["now"]>): MatchMoment {
-  const pair = ([home = 0, away = 0]: readonly number[]): Score => [home, away];
   const now = { minute, score: pair(score), ...(halfTime && { halfTime: pair(halfTime) }) };
   refuseIf(momentFault(now), "now.");
   return now;

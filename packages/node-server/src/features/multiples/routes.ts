@@ -6,7 +6,6 @@ import {
   minorUnits,
   type MultipleView,
   type Odds,
-  type Rejection,
   type Slip,
   type SlipLeg,
   type UserId,
@@ -17,7 +16,7 @@ import { type ProblemCode, ProblemError } from "../../contract/problem-codes.ts"
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
-import { logTime, refused } from "../../http/route-steps.ts";
+import { logTime, orThrow, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { secondsToDecision } from "../bets/bet-answer.ts";
@@ -157,9 +156,4 @@ function aboutTheFund(error: unknown): never {
     }),
   };
   throw new ProblemError({ ...error.refusal, detail: details[code] ?? error.refusal.detail });
-}
-
-function orThrow<Answer extends object>(answer: Answer | Rejection): Answer {
-  if ("code" in answer) throw refused(answer);
-  return answer;
 }

@@ -12,6 +12,7 @@ import {
   Index,
   Name,
   Odds,
+  orNull,
   OutcomeKey,
   Time,
   UserId,
@@ -49,7 +50,7 @@ export const MultiplePreviewAnswer = closed({
   lines: Count,
   cap: Count,
   cost: Type.Optional(Count),
-  potentialPayout: Type.Optional(Type.Union([Count, Type.Null()])),
+  potentialPayout: Type.Optional(orNull(Count)),
 });
 
 const pickFields = {
@@ -69,9 +70,9 @@ const multipleFields = {
   cost: Amount,
   potentialPayout: Count,
   status: BetStatus,
-  payout: Type.Union([Count, Type.Null()]),
+  payout: orNull(Count),
   placedAt: Time,
-  settledAt: Type.Union([Time, Type.Null()]),
+  settledAt: orNull(Time),
   index: Index,
   legs: Type.Array(
     closed({
@@ -81,7 +82,7 @@ const multipleFields = {
     }),
   ),
   corrections: Type.Optional(
-    Type.Array(closed({ at: Time, amount: Balance, reason: Type.Union([Type.String(), Type.Null()]) })),
+    Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) })),
   ),
 };
 export const MultipleAnswer = closed(multipleFields);
@@ -104,7 +105,7 @@ export const MultiplesExposureAnswer = closed({
       gameId: Id,
       question: Type.String(),
       outcome: Type.Union([OutcomeKey, Type.Null()], { description: "Null if a void would cost most" }),
-      label: Type.Union([Type.String(), Type.Null()]),
+      label: orNull(Type.String()),
       reserved: Count,
     }),
   ),

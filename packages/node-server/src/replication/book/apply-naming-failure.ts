@@ -1,6 +1,6 @@
 import type { Applied, Book, Command, Entry, NumberedBet } from "@quorumbook/betting-core";
 
-/** Like `book.applyAll`. If a command stops the book, the error's message names its entry. */
+/** Works like `book.applyAll`. If a command stops the book, the error's message names its entry. */
 export function applyNamingFailure(
   book: Book,
   commands: readonly (Command | NumberedBet)[],

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import type { ReplicatedLog } from "../log/replicated-log.ts";
 
 /**
- * The value of the header `Book-Id`.
+ * Returns the value of the header `Book-Id`.
  *
  * @param history the log's name for its history. Books of older releases have none, and keep the id that they had
  */

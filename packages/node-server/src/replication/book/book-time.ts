@@ -12,7 +12,7 @@ interface Timed {
 const MINUTE_MS = 60_000;
 const CHECK_EVERY_MS = 1_000;
 
-/** How far the book's time is ahead of the members' clocks; 0 if it is not. */
+/** Returns how far the book's time is ahead of the members' clocks, or 0 if it is not. */
 export function bookAheadMs({ machine, log }: Timed): number {
   return machine.opened ? Math.max(0, machine.book.at - log.now()) : 0;
 }

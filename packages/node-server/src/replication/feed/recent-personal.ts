@@ -37,7 +37,7 @@ export class RecentPersonal {
     this.#newer = dropped;
   }
 
-  /** The user's items after the index, oldest first; undefined if some may be missing. */
+  /** Returns the user's items after the index, oldest first, or undefined if some may be missing. */
   above(userId: UserId, from: number, book: Pick<Book, "betAsPlaced">): PersonalItem[] | undefined {
     if (from < this.#floor) return undefined;
     return [...this.#older.above(userId, from, book), ...this.#newer.above(userId, from, book)];

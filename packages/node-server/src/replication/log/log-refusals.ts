@@ -55,7 +55,7 @@ export const LOG_REFUSALS: Record<LogErrorCode, Refusal> = {
   },
 };
 
-/** The refusal for a log error. Other errors are returned unchanged. */
+/** Returns the refusal for a log error. Other errors are returned unchanged. */
 export function logRefusalOf(error: unknown): unknown {
   return error instanceof LogError ? new ProblemError(LOG_REFUSALS[error.code], { cause: error }) : error;
 }

@@ -1,19 +1,19 @@
 export interface StreamIdentity {
   readonly name: string;
-  /** The creation time, which distinguishes streams of the same name. */
+  /** The time of creation tells streams of the same name apart. */
   readonly created: string;
-  /** The random name of its history. Streams of release 0.1.0 have none. */
+  /** The stream's history has this random name. Streams of release 0.1.0 have none. */
   readonly history?: string;
 }
 
-/** The time that servers report for a stream that they are still creating. */
+/** Servers report this time for a stream that they are still creating. */
 const NOT_YET = "0001-01-01T00:00:00Z";
 
 export function isMade({ created }: Pick<StreamIdentity, "created">): boolean {
   return created !== NOT_YET;
 }
 
-/** Whether two streams of one name are known to differ. */
+/** Says whether two streams of one name are known to differ. */
 export function isAnother(
   one: Pick<StreamIdentity, "created">,
   other: Pick<StreamIdentity, "created">,
@@ -21,7 +21,7 @@ export function isAnother(
   return isMade(one) && isMade(other) && one.created !== other.created;
 }
 
-/** What a stream's description says about it. Servers before 2.10 have no other place for that. */
+/** A stream's description says where its book came from. Servers before 2.10 have no other place for that. */
 export interface Origin {
   readonly history: string;
   /** The book begins with a snapshot in the object store, not with the first message. */

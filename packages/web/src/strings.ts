@@ -38,6 +38,7 @@ export function problemText(problem: Problem): string {
         : words.balance(money("balance"));
     case "invalid_request": {
       const [field] = (problem.facts["errors"] ?? []) as readonly { path: string }[];
+      if (field?.path === "/username") return words.badName;
       return /password$/i.test(field?.path ?? "") ? words.badPassword : words.badInput;
     }
     default:

@@ -17,6 +17,11 @@ test("an unknown refusal is not shown in the server's words", () => {
   expect(problemText(problem("something_new"))).toBe(strings.refusals.other);
 });
 
+test("a mail address as a user name is refused with the rule for names", () => {
+  const errors = [{ path: "/username", message: 'must match pattern "^[a-z]+$"' }];
+  expect(problemText(problem("invalid_request", { errors }))).toMatch(/^A user name has 3 to 32 letters/);
+});
+
 test("names of built-in properties are not taken for codes", () => {
   expect(problemText(problem("constructor"))).toBe(strings.refusals.other);
   expect(problemText(problem("toString"))).toBe(strings.refusals.other);

@@ -48,6 +48,17 @@ export const matchDay = {
     versus: "v",
     goal: "Goal",
     noGoal: "No goal",
+    /** The reasons for a suspension that the desk offers. */
+    stops: {
+      "Prices under review": "Prices under review",
+      Goal: "Goal",
+      Penalty: "Penalty",
+      "Red card": "Red card",
+      "Video review": "Video review",
+      "Team news": "Team news",
+      "Feed down": "No live score",
+      "Back shortly": "Back shortly",
+    },
     newPrices: "New prices follow",
     ends: { final: "Finished", postponed: "Postponed", abandoned: "Abandoned" },
     others: "Other matches",

@@ -55,7 +55,7 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
   const goElsewhere = async (): Promise<void> => {
     const answer = await commands.doors.startElsewhere(invitation);
     if (answer.ok) location.assign(answer.value.url);
-    else trouble.value = answer.problem.detail;
+    else trouble.value = doorProblemText(answer.problem);
   };
 
   const isInvited = isNew && invitation !== undefined;

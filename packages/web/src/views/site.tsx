@@ -5,7 +5,6 @@ import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { Checkbox, Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useSubmit } from "../parts/controls/use-submit.ts";
-import { doorProblemText } from "../parts/doors/problem-text.ts";
 import { Screen } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
 import { owner } from "../strings/owner.ts";
@@ -52,7 +51,7 @@ export function SitePage() {
           inputMode="numeric"
         />
         <Checkbox name="showNames" label={words.showNames} initial={site.showNames} />
-        <Trouble of={trouble && doorProblemText(trouble)} />
+        <Trouble of={trouble} />
         <BusyButton type="submit" class="button primary" isBusy={isBusy}>
           {strings.save}
         </BusyButton>

@@ -2,9 +2,10 @@
 import type { Fixture, Page as Listed } from "@quorumbook/client";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
-import { inAllLooks } from "./support/axe.ts";
+import { inAllLooks, inFourLooks } from "./support/axe.ts";
 import { BLANK, bet, DESKTOP, PHONE, register } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
+import { placesOf } from "./support/sight.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
@@ -66,7 +67,7 @@ test("a form adds a match with all its markets, and two numbers set its prices",
 test("one press is a goal: it moves nothing, refuses the waiting bet, and can be taken back", async () => {
   await press("Kick off");
   await line().getByText("1′").waitFor();
-  const box = () => line().locator("> :last-child").boundingBox();
+  const box = () => placesOf(line().locator("> *"));
   await line().getByRole("button").first().waitFor();
   const before = await box();
   const goal = anna
@@ -76,10 +77,11 @@ test("one press is a goal: it moves nothing, refuses the waiting bet, and can be
     );
   await Promise.all([goal, bet(anna, match.gameIds[0] ?? 0, "opt1", "5")]);
   await line().getByText("Goal", { exact: true }).waitFor();
-  expect((await box())?.width).toBe(before?.width);
+  expect(await box()).toEqual(before);
   await press("Undo the goal");
   await line().getByText("No goal").waitFor();
   expect(await line().locator(".score").textContent()).toBe("0 0 ");
+  expect(await inAllLooks(anna)).toEqual([]);
   await anna.getByText("Betting was suspended or closed. No money was taken.").waitFor();
   await anna.getByRole("button", { name: "Remove Leeds" }).tap();
 
@@ -87,7 +89,7 @@ test("one press is a goal: it moves nothing, refuses the waiting bet, and can be
   await desk.getByText("Goal for Leeds, 1–0.").waitFor();
   await press("Keep it suspended", desk.getByTestId("goal-line"));
   await desk.getByText("Betting stays suspended").waitFor();
-  expect(await inAllLooks(desk)).toEqual([]);
+  expect(await inFourLooks(desk)).toEqual([]);
   await press("Resume");
   await line().getByRole("button").first().waitFor();
 });
@@ -97,11 +99,35 @@ test("the match's page has the score first, and leaves out what the score has de
   await anna.getByText(/Bet \d+ placed/).waitFor();
   await line().getByRole("link").tap();
   await eventually(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
-  expect((await anna.getByTestId("own-bets").boundingBox())?.y).toBeLessThanOrEqual(205);
+  expect((await anna.getByTestId("own-bets").boundingBox())?.y).toBeLessThanOrEqual(200);
   await anna.getByRole("button", { name: /^Cash out \d/ }).waitFor();
   await anna.getByRole("button", { name: /^1–0/ }).waitFor();
   expect(await anna.getByRole("button", { name: /^0–0/ }).count()).toBe(0);
   expect(await anna.getByRole("heading", { name: "Result 90 minutes" }).count()).toBe(1);
+  expect(await inFourLooks(anna)).toEqual([]);
+
+  // A desk that is opened later has the bet too, and what the house loses on it.
+  await desk.reload();
+  await desk.getByTestId("ticker").getByText("10.00").waitFor();
+  const [, returns] = /returns (\d+\.\d\d)/.exec(await anna.getByTestId("own-bets").innerText()) ?? [];
+  await eventually(() => desk.getByTestId("if-scores-stay").textContent()).toBe(
+    (10 - Number(returns)).toFixed(2),
+  );
+});
+
+test("a goal moves no price of the match's page, and nothing on the slip", async () => {
+  await anna.getByRole("button", { name: /^Over 1\.5/ }).tap();
+  await anna.getByTestId("slip").getByRole("button", { name: "5", exact: true }).tap();
+  const targets = anna.locator(".outcome, .tabs button, .stake > *, [data-testid=place]");
+  const before = await placesOf(targets);
+  await press("Goal home");
+  await anna.getByText("A pick is stopped.").waitFor();
+  await anna.locator(".outcome.decided", { hasText: "Over 1.5" }).waitFor();
+  expect(await anna.getByRole("button", { name: /^(Over 1\.5|1–0)/ }).count()).toBe(0);
+  expect(await placesOf(targets)).toEqual(before);
+  await press("Undo the goal");
+  await anna.getByRole("button", { name: "Remove Over 1.5" }).tap();
+  await eventually(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
   expect(await inAllLooks(anna)).toEqual([]);
 });
 
@@ -125,8 +151,11 @@ test("a press on the minute ends the match, and a correction tells the bettor an
   await dialog().getByLabel("Reason").fill("the new trader slept");
   await dialog().getByLabel("What the customers read").fill("A late goal was missing.");
   await press(/^Correct \d+ markets/, dialog());
-  const told = `We took back ${paid}.`;
-  await anna.getByText(`Lost: Leeds (Leeds – Hull). ${told} Reason: “A late goal was missing.”`).waitFor();
+  const [scores, taken] = ["We corrected the score from 1–0 to 1–1.", `We took back ${paid}.`];
+  const told = `${scores} ${taken}`;
+  await anna
+    .getByText(`${scores} Lost: Leeds (Leeds – Hull). ${taken} Reason: “A late goal was missing.”`)
+    .waitFor();
 
   await anna.getByRole("link", { name: "My bets" }).tap();
   const bets = anna.getByTestId("bets");
@@ -135,7 +164,7 @@ test("a press on the minute ends the match, and a correction tells the bettor an
   await bets.getByText("You kept your stake.").waitFor();
   await eventually(() => anna.getByTestId("own-result").textContent()).toMatch(/^-10\.00/);
   expect(await anna.getByText("trader slept").count()).toBe(0);
-  expect(await inAllLooks(anna)).toEqual([]);
+  expect(await inFourLooks(anna)).toEqual([]);
 
   await desk.goto("/admin/customers");
   await desk.getByLabel("Name or number").fill(name);
@@ -161,11 +190,24 @@ test("a silent feed suspends its match, until the desk takes it over", async () 
   await call("PUT", "/api/feeds/cup", { credit, waiting, quotaLeft: 480 });
   await Promise.all([anna.goto("/"), desk.goto("/admin")]);
   await row().getByText("The feed is silent.").waitFor();
-  await line().getByText("Suspended").waitFor();
+  await line().getByText("Suspended", { exact: true }).waitFor();
   await desk.getByTestId("feeds").getByText("Bury – Crewe: it went to extra time").waitFor();
   await anna.getByRole("link", { name: credit.text }).waitFor();
+  expect([...(await inAllLooks(anna)), ...(await inAllLooks(desk))]).toEqual([]);
   await press("Take over");
   await line().getByRole("button").first().waitFor();
+});
+
+test("a live bet counts down while its stake is held", async () => {
+  const [{ gameIds }] = await importMatches(call, [
+    matchOf("Luton", "Stoke", { startsAt: inHours(-0.3), inPlay: true, delayMs: 30_000 }),
+  ]);
+  await bet(anna, gameIds[0], "opt1", "5");
+  await anna.getByText("Your stake is held").waitFor();
+  const seconds = async () => Number(await anna.getByTestId("countdown").textContent());
+  const first = await seconds();
+  expect(await inAllLooks(anna)).toEqual([]);
+  await eventually(seconds).toBeLessThan(first);
 });
 
 test("no page threw, broke its content policy or contacted another origin", () => {

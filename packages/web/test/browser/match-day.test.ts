@@ -18,6 +18,7 @@ import {
 } from "./support/browser.ts";
 import { importLongDay, importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
 import { countBytes, untilFollowing } from "./support/network.ts";
+import { countInSight } from "./support/sight.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -25,6 +26,7 @@ const { call } = suite;
 const open: typeof suite.open = (path, look) => suite.open(path, { timezoneId: noonZone(), ...look });
 const balance = (page: Page) => page.getByTestId("balance").textContent();
 const lines = (page: Page) => page.locator(".match-line");
+const linesInSight = (page: Page) => countInSight(lines(page));
 const expectAccessible = async (page: Page) => expect(await inAllLooks(page)).toEqual([]);
 
 async function newMatch(home: string, away: string, more: Partial<NewFixture> = {}) {
@@ -37,17 +39,6 @@ async function newMatch(home: string, away: string, more: Partial<NewFixture> = 
   };
 }
 
-/** How many lines are in sight, neither cut off nor covered. */
-function linesInSight(page: Page): Promise<number> {
-  return lines(page).evaluateAll(
-    (all) =>
-      all.filter((line) => {
-        const { left, top, bottom } = line.getBoundingClientRect();
-        return [top + 2, bottom - 2].every((y) => line.contains(document.elementFromPoint(left + 20, y)));
-      }).length,
-  );
-}
-
 test("a page that was opened before the first match shows matches as they come, by day and competition", async () => {
   const guest = await open("/settings", DESKTOP);
   const held = Promise.withResolvers<void>();
@@ -57,6 +48,8 @@ test("a page that was opened before the first match shows matches as they come, 
   await expectAccessible(guest);
   held.resolve();
   await guest.getByText("No matches yet.").waitFor();
+  await suite.admin.getByRole("link", { name: "Add a match, or import a file" }).waitFor();
+  await expectAccessible(suite.admin);
 
   await newMatch("Burnley", "Aston Villa", { startsAt: inHours(24.5) });
   await guest.getByText("No matches today. The next one starts in 1 d 0 h.").waitFor();
@@ -89,6 +82,7 @@ test("a page that was opened before the first match shows matches as they come, 
   ]);
   // Nobody reports the score of the match in play, so the page shows none.
   expect(await lines(guest).first().textContent()).toMatch(/^In play Everton v Luton \+10 markets/);
+  await expectAccessible(guest);
   await guest.getByRole("button", { name: "Today 4" }).click();
   await guest.getByRole("button", { name: "Premier League 4" }).click();
   await eventually(() => lines(guest).count()).toBe(3);
@@ -101,7 +95,7 @@ test("a page that was opened before the first match shows matches as they come, 
   await eventually(() => lines(guest).count()).toBe(6);
 });
 
-test("on a phone the slip survives a reload and joining, and a bet then takes three taps", async () => {
+test("on a phone the slip survives a reload and joining, and a bet or a cash-out then takes three taps", async () => {
   const { path, result, total } = await newMatch("Leeds", "Hull");
   const anna = await open(path, PHONE);
   const slip = anna.getByTestId("slip");
@@ -120,6 +114,13 @@ test("on a phone the slip survives a reload and joining, and a bet then takes th
   await slip.getByRole("button", { name: "25" }).tap();
   await placeButton(anna).tap();
   await eventually(() => balance(anna)).toBe("65.00");
+  expect((await anna.getByTestId(`outcome-${result}-opt2`).boundingBox())?.height).toBe(44);
+
+  // Three more taps cash it out.
+  await anna.getByRole("link", { name: "My bets" }).tap();
+  await anna.getByRole("button", { name: /^Cash out \d/ }).first().tap();
+  await anna.getByRole("button", { name: /^Confirm \d/ }).tap();
+  await anna.getByText(/^Cashed out: Draw \(Leeds – Hull\)/).waitFor();
 });
 
 test("one button places several picks, within the limits that the slip names", async () => {
@@ -144,6 +145,7 @@ test("one button places several picks, within the limits that the slip names", a
   await stakeField(anna).fill("£18");
   await pick(total, "At most 15.00 each, your weekly stake limit.");
   expect(await placeButton(anna).isDisabled()).toBe(true);
+  await expectAccessible(anna);
   await stakeField(anna).fill("12,75");
   // A higher price is taken, and a lower one must be accepted.
   await call("PUT", `/api/games/${total}/prices`, { odds: [1.85, 1.95] });
@@ -224,6 +226,7 @@ test("300 matches load in 95 KB, fill the screen, and stay in place while prices
   expect(bytes()).toBeGreaterThan(40_000);
   expect(bytes()).toBeLessThanOrEqual(95_000);
   expect(await linesInSight(guest)).toBeGreaterThanOrEqual(13);
+  console.log("FIRST LOAD", bytes());
   expect(await lines(guest).nth(10).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
 
   // What is left under a browser's own bars.

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { BLANK, DESKTOP, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
+import { countInSight } from "./support/sight.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
@@ -44,8 +45,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   await press(anna, "Accumulator");
   await press(anna, "5");
   await anna.getByText("1 bet at 32.00: all 5 picks must win.").waitFor();
-  const isHidden = (rows: HTMLElement) => rows.scrollHeight > rows.clientHeight;
-  expect(await anna.locator(".slip-rows").evaluate(isHidden)).toBe(false);
+  expect(await countInSight(anna.locator(".slip-row"))).toBe(5);
   await press(anna, "Place 5.00");
   await anna.getByText("5.00 returns up to 160.00").waitFor();
   await eventually(() => balance(anna)).toBe("95.00");
@@ -61,6 +61,10 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   expect(await inAllLooks(anna)).toEqual([]);
   await suite.admin.reload();
   await suite.admin.getByTestId("fund-customers").getByText("160.00").waitFor();
+  await suite.admin.goto("/admin");
+  await eventually(() => suite.admin.getByTestId("ticker-multiple-1").textContent()).toMatch(
+    /^Accumulator of 55\.00 for 160\.00Leeds, Derby/,
+  );
   await card.getByRole("button", { name: /^Cash out \d/ }).tap();
   const confirm = card.getByRole("button", { name: /^Confirm/ });
   const price = Number((await confirm.textContent())?.replace("Confirm", ""));
@@ -102,6 +106,7 @@ test("picks of one match get one price, unless they exclude each other or the ma
   for (const key of ["opt1", "opt2"]) await outcome(anna, later.gameIds[0], key).click();
   await press(anna, "Bet builder");
   await anna.getByText("These picks cannot all win. Remove one, or choose Singles.").waitFor();
+  expect(await inAllLooks(anna)).toEqual([]);
   await outcome(anna, later.gameIds[0], "opt2").click();
   await outcome(anna, later.gameIds[1]).click();
   const odds = Number(await anna.getByTestId("builder-odds").getByText(/\d/).textContent());
@@ -115,6 +120,19 @@ test("picks of one match get one price, unless they exclude each other or the ma
   for (const gameId of live?.gameIds.slice(0, 2) ?? []) await outcome(anna, gameId).click();
   await press(anna, "Bet builder");
   await anna.getByText("Singles only in play").waitFor();
+  expect(await inAllLooks(anna)).toEqual([]);
+
+  // An accumulator may have a live leg, but then no cash-out.
+  await outcome(anna, live?.gameIds[1] ?? 0).click();
+  await anna.goto(`/matches/${later.fixtureId}`);
+  await outcome(anna, later.gameIds[0]).click();
+  await press(anna, "Accumulator");
+  await stakeField(anna).fill("1");
+  await press(anna, "Place 1.00");
+  await anna.getByText("Accumulator placed").waitFor();
+  await anna.getByRole("link", { name: "My bets" }).click();
+  await anna.locator(".bet-card", { hasText: "Bury" }).getByText("No cash-out now").waitFor();
+  expect(await inAllLooks(anna)).toEqual([]);
 });
 
 test("each-way is one tick, and shows both returns", async () => {

@@ -1,17 +1,42 @@
-// The demonstration as a stranger sees it.
-import { expect, test } from "vitest";
-import { inAllLooks } from "./support/axe.ts";
-import { DESKTOP, placeButton, stakeField } from "./support/browser.ts";
+// The demonstration as a stranger sees it. The tests follow one another on the same page.
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import { inAllLooks, inFourLooks } from "./support/axe.ts";
+import { BLANK, DESKTOP, PHONE, placeButton, stakeField } from "./support/browser.ts";
+import { noonZone } from "./support/matches.ts";
+import { countInSight } from "./support/sight.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ demo: "open" });
+let guest: Page;
+
+const count = async (name: string) =>
+  Number((await guest.getByTestId(`strip-${name}`).textContent())?.replace(/\D/g, ""));
+
+beforeAll(async () => {
+  await suite.admin.goto(BLANK);
+  guest = await suite.openForAll(BLANK, { ...PHONE, timezoneId: noonZone() });
+});
+
+test("the desk has 12 matches and 11 bets in sight", async () => {
+  const desk = suite.admin;
+  await desk.setViewportSize(DESKTOP.viewport);
+  await desk.goto("/admin");
+  await eventually(() => countInSight(desk.locator("li.desk-row"))).toBeGreaterThanOrEqual(12);
+  await eventually(() => countInSight(desk.locator(".ticker li"))).toBeGreaterThanOrEqual(11);
+  await desk.close();
+});
+
+test("9 matches are in sight under the strip of a phone, and 13 on a desktop", async () => {
+  const inSight = () => countInSight(guest.locator(".match-line, .featured > li"));
+  await guest.goto("/");
+  await guest.getByText("Play money · simulated matches").waitFor();
+  await eventually(inSight).toBeGreaterThanOrEqual(9);
+  await guest.setViewportSize(DESKTOP.viewport);
+  await eventually(inSight).toBeGreaterThanOrEqual(13);
+});
 
 test("a guest kills the leader with one press, sees no bet lost, and bets without a form", async () => {
-  await suite.admin.close();
-  const guest = await suite.open("/", DESKTOP);
-  const count = async (name: string) =>
-    Number((await guest.getByTestId(`strip-${name}`).textContent())?.replace(/\D/g, ""));
-  await guest.getByText("Play money · simulated matches").waitFor();
   await guest.getByRole("button", { name: "Kill the leader" }).click();
   await guest.getByTestId("strip-paused").getByText(/\d ms/).waitFor();
   await guest.locator(".gap-label").waitFor();
@@ -26,9 +51,23 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
   await stakeField(guest).fill("1");
   await placeButton(guest).click();
   await guest.getByText(/Bet \d+ placed/).waitFor();
-  await guest.getByRole("button", { name: "Pause the picture" }).click();
+});
+
+test("nothing flows for a reader who asks for less motion", async () => {
+  const animations = () => guest.locator(".flow").evaluate((flow) => flow.getAnimations().length);
+  await eventually(animations).toBe(1);
+  expect(await inFourLooks(guest)).toEqual([]);
+  await guest.emulateMedia({ reducedMotion: "reduce" });
+  expect(await animations()).toBe(0);
+});
+
+test("with two nodes dead, bets wait and the pause counts on", async () => {
+  for (const node of ["node1", "node2"]) await suite.call("POST", `/api/demo/nodes/${node}/kill`);
+  await guest.getByRole("heading", { name: "Bets wait." }).waitFor();
+  const paused = await count("paused");
   expect(await inAllLooks(guest)).toEqual([]);
-  expect(await guest.locator(".flow").evaluate((flow) => flow.getAnimations().length)).toBe(0);
+  await eventually(() => count("paused")).toBeGreaterThan(paused);
+  expect(await count("lost")).toBe(0);
 });
 
 test("no page threw, broke its content policy or contacted another origin", () => {

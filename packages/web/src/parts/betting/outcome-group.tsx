@@ -5,8 +5,8 @@ import { strings } from "../../strings/first-load.ts";
 import { OutcomeButton } from "./outcome-button.tsx";
 
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
-/** The book itself gives this reason after a goal. The page says that in its own way. */
-const OUT_OF_DATE = "Prices are out of date";
+/** The book and the feeds give these reasons for a suspension. They are written for the desk. */
+const FOR_THE_DESK = /^(?:Prices are out of date|The score has decided|The data feed)/;
 const SIGNS = ["1", "X", "2"];
 
 /**
@@ -38,9 +38,8 @@ export function OutcomeGroup(props: {
 
 /** `Suspended: Team news` */
 export function statusText({ status, reason }: LiveGame): string {
-  return reason === undefined || reason === OUT_OF_DATE
-    ? strings.status[status]
-    : `${strings.status[status]}: ${reason}`;
+  if (reason === undefined || FOR_THE_DESK.test(reason)) return strings.status[status];
+  return `${strings.status[status]}: ${new Map(Object.entries(strings.match.stops)).get(reason) ?? reason}`;
 }
 
 export function moveFocus(event: KeyboardEvent): void {

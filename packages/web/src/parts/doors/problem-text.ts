@@ -7,9 +7,5 @@ export function doorProblemText(problem: Problem | string | null): string {
   if (problem === null || typeof problem === "string") return problem ?? "";
   if (problem.code === "invitation_required") return doors.invitationBad;
   if (problem.code === "link_invalid") return doors.link_invalid;
-  if (problem.code === "forbidden") return problem.detail;
-  const [field] = (problem.facts["errors"] ?? []) as readonly { path: string; message: string }[];
-  return field && field.path !== "/password"
-    ? `${field.path.slice(1)} ${field.message}`
-    : problemText(problem);
+  return problemText(problem);
 }

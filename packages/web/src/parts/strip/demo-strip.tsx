@@ -1,7 +1,7 @@
 // One strip shows why this product exists: anybody can kill the leader, and no bet goes missing.
 import "../../styles/strip.css";
 import type { DemoState } from "@quorumbook/client";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { demo, notices, serverClock } from "../../client.ts";
 import { formatCount } from "../../format/number.ts";
 import { isStuck, type LogPicture, nextPicture } from "../../stores/log-picture.ts";
@@ -84,10 +84,13 @@ function useDemoState(): Shown | null {
   return shown;
 }
 
-function Counts({ state: { load, lastKill } }: { state: DemoState }) {
+function Counts({ state }: { state: DemoState }) {
   const words = strings.strip;
-  // While bets still wait, the pause counts on.
-  const pause = lastKill && (lastKill.pauseMs ?? Math.max(0, serverClock.exact() - Date.parse(lastKill.at)));
+  const { load, lastKill } = state;
+  // While bets still wait, the pause counts on: since the kill, or since this page saw the majority go.
+  const stuckSince = useMemo(() => (isStuck(state) ? serverClock.exact() : undefined), [isStuck(state)]);
+  const since = lastKill?.pauseMs === null ? Date.parse(lastKill.at) : stuckSince;
+  const pause = since === undefined ? lastKill?.pauseMs : Math.max(0, serverClock.exact() - since);
   const count = (id: keyof typeof words.counts, text: string, kind?: string) => (
     <div class={kind}>
       <dt>{words.counts[id]}</dt>

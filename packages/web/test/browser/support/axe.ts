@@ -34,14 +34,26 @@ export async function onPhone(page: Page, width = 360): Promise<string[]> {
 }
 
 /** The page as it is now: dark on a desktop, and light on the narrowest phone. */
-export async function inAllLooks(page: Page): Promise<string[]> {
+export function inAllLooks(page: Page): Promise<string[]> {
+  return inLooks(page, "dark", "light");
+}
+
+/** The same, and the other two pairs of screen and colours. A main screen gets this once. */
+export async function inFourLooks(page: Page): Promise<string[]> {
+  const found = [...(await inLooks(page, "light", "dark")), ...(await inAllLooks(page))];
+  return [...new Set(found)];
+}
+
+type Scheme = "light" | "dark";
+
+async function inLooks(page: Page, onDesktop: Scheme, onNarrow: Scheme): Promise<string[]> {
   const before = page.viewportSize();
   await page.setViewportSize({ width: 1440, height: 900 });
   // A button that is scrolled half under the header would count as too small.
   await page.evaluate(() => scrollTo(0, 0));
-  await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
+  await page.emulateMedia({ colorScheme: onDesktop, reducedMotion: "reduce" });
   const found = await violations(page);
-  await page.emulateMedia({ colorScheme: "light" });
+  await page.emulateMedia({ colorScheme: onNarrow });
   found.push(...(await onPhone(page, 320)));
   if (before) await page.setViewportSize(before);
   return found;

@@ -58,6 +58,8 @@ it("the exposure of a live match says what the house wins if the score stays", (
     desk.accept("setLive", firstHalf(score));
     expect(ifItStays()).toBe(result);
   }
+  // The worst case is a score that can still come.
+  expect(desk.book.fixtureExposure(1)?.worst).toEqual({ score: [3, 2], result: -600 });
 });
 
 it("a result that is corrected without end keeps few corrections, which still add up", () => {

@@ -51,6 +51,7 @@ export const es: typeof strings = {
   notFound: { title: "Página no encontrada", back: "Ir a los partidos" },
   notices: { dismiss: "Cerrar" },
   forbidden: "Tu cuenta no puede abrir esta página.",
+  deskOfDemo: "Aquí hace falta la cuenta del administrador. El terminal que ejecuta esta demostración muestra su contraseña.",
   loading: "Cargando…",
   loadMore: "Cargar más",
   notLoaded: "No se pudo cargar la página.",
@@ -190,6 +191,7 @@ export const es: typeof strings = {
     noHistory: "Las cuotas aún no han cambiado.",
     historyTable: "Ver tabla",
     share: "Reparto de lo apostado",
+    yourMatchBets: "Mis apuestas en este partido",
     yourBets: "Mis apuestas aquí",
   },
   slip: {
@@ -294,6 +296,7 @@ export const es: typeof strings = {
     keptStake: "Conservas tu importe.",
     stoppedMeanwhile: "Las apuestas se detuvieron mientras la tuya esperaba, como ocurre tras un gol.",
     thisWeek: "Ahora",
+    weekLink: "Esta semana",
     weekSums: (staked, paid) => `esta semana: ${staked} apostados, ${paid} pagados`,
     lastWeeks: (count) => `Estas ${count} semanas`,
   },

@@ -51,6 +51,7 @@ export const it: typeof strings = {
   notFound: { title: "Pagina non trovata", back: "Vai alle partite" },
   notices: { dismiss: "Chiudi" },
   forbidden: "Il tuo conto non può aprire questa pagina.",
+  deskOfDemo: "Qui serve il conto dell'amministratore. Il terminale che esegue questa dimostrazione mostra la sua password.",
   loading: "Caricamento…",
   loadMore: "Carica altro",
   notLoaded: "Impossibile caricare la pagina.",
@@ -190,6 +191,7 @@ export const it: typeof strings = {
     noHistory: "Le quote non sono ancora cambiate.",
     historyTable: "Vedi tabella",
     share: "Ripartizione delle puntate",
+    yourMatchBets: "Le mie giocate su questa partita",
     yourBets: "Le mie giocate qui",
   },
   slip: {
@@ -294,6 +296,7 @@ export const it: typeof strings = {
     keptStake: "La puntata è rimasta a te.",
     stoppedMeanwhile: "Le giocate sono state sospese durante l'attesa, come accade dopo un gol.",
     thisWeek: "Ora",
+    weekLink: "Questa settimana",
     weekSums: (staked, paid) => `questa settimana: ${staked} puntati, ${paid} pagati`,
     lastWeeks: (count) => `Queste ${count} settimane`,
   },

@@ -27,7 +27,7 @@ export const liveDesk = {
 
   goal: (side: string, score: string) => `Goal for ${side}, ${score}.`,
   noGoal: (side: string, score: string) => `No goal for ${side}, ${score}.`,
-  opensIn: (seconds: number) => `Betting opens at new prices in ${seconds} s.`,
+  opensIn: (seconds: number) => `Betting opens at new prices in ${seconds}\u00a0s.`,
   needsPrices: "Each market opens when it gets new prices.",
   staysSuspended: "Betting stays suspended until you resume it.",
   late: (count: number, staked: string) => `${counted(count, "bet")} may be late (${staked}).`,

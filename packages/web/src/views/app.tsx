@@ -142,9 +142,16 @@ function Page({ route }: { route: Route }) {
 function SignedIn({ roles, children }: { roles?: readonly string[]; children: ComponentChildren }) {
   const state = session.state.value;
   if (state.type === "unknown") return <p class="quiet">{strings.loading}</p>;
-  if (state.type === "guest") return <LoginPage />;
-  if (roles && !roles.includes(state.user.role)) return <p class="quiet">{strings.forbidden}</p>;
-  return <>{children}</>;
+  if (state.type === "user" && (!roles || roles.includes(state.user.role))) return <>{children}</>;
+  // The demonstration shows everybody a link to the desk, so it also says how to get in.
+  const isInvited = roles !== undefined && isOpenDemo.value;
+  if (state.type === "user" && !isInvited) return <p class="quiet">{strings.forbidden}</p>;
+  return (
+    <>
+      {isInvited && <p class="page narrow note">{strings.deskOfDemo}</p>}
+      <LoginPage />
+    </>
+  );
 }
 
 /** After signing in, the bettor is back on the page before, with the picks in sight. */

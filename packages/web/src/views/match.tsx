@@ -19,7 +19,14 @@ import { NotFoundPage } from "./not-found.tsx";
 export function MatchPage({ fixtureId }: { fixtureId: number }) {
   const isFound = useFound(() => offer.readFixture(fixtureId));
   const fixture = useComputed(() => fixtures.find(fixtureId)).value;
-  if (isFound === null) return <p class="empty">{strings.loading}</p>;
+  // The list has brought the scoreboard already, and only the markets are still to come.
+  if (isFound === null)
+    return (
+      <article class="page match">
+        {fixture && <MatchBoard fixture={fixture} />}
+        <p class="empty">{strings.loading}</p>
+      </article>
+    );
   return fixture ? <Match fixture={fixture} /> : <NotFoundPage />;
 }
 
@@ -37,7 +44,7 @@ function Match({ fixture }: { fixture: Fixture }) {
           {facts}
         </p>
       )}
-      <OwnBets gameIds={fixture.gameIds} />
+      <OwnBets gameIds={fixture.gameIds} isMatch={sidesOf(fixture) !== undefined} />
       {sidesOf(fixture) ? <MarketTabs fixture={fixture} /> : <Runners fixture={fixture} />}
       {mainId !== undefined && <OddsHistory gameId={mainId} />}
     </article>

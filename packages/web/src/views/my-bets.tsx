@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { BetList, OpenBets, type Shown } from "../parts/bets/bet-lists.tsx";
 import { OwnLimit } from "../parts/bets/own-limit.tsx";
-import { OwnResult } from "../parts/bets/own-result.tsx";
+import { OwnResult, Signed, useOwnWeeks } from "../parts/bets/own-result.tsx";
 import { Choice } from "../parts/controls/choice.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { strings } from "../strings.ts";
@@ -12,9 +12,18 @@ export function MyBetsPage() {
   useTitle(words.title);
   const shown = useSignal<Exclude<Shown, "open">>("ended");
   const { open, ...ends } = words.status;
+  const weeks = useOwnWeeks();
+  const [thisWeek] = weeks?.items ?? [];
   return (
     <div class="page">
-      <h1>{words.title}</h1>
+      <div class="spread">
+        <h1>{words.title}</h1>
+        {thisWeek && (
+          <a class="week-link narrow-only" href="#my-result">
+            {words.weekLink} <Signed amount={thisWeek.result} kind="number" />
+          </a>
+        )}
+      </div>
       <div class="with-aside">
         <div class="bet-columns" data-testid="bets">
           <section class="page">
@@ -29,9 +38,9 @@ export function MyBetsPage() {
             <BetList shown={shown.value} />
           </section>
         </div>
-        <section class="page">
+        <section id="my-result" class="page">
           <h2 class="section-title">{words.myResult}</h2>
-          <OwnResult />
+          <OwnResult weeks={weeks} />
           <OwnLimit />
         </section>
       </div>

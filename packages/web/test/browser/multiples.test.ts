@@ -98,7 +98,7 @@ test("a system counts its bets, and is placed once although the page is reloaded
 test("picks of one match get one price, unless they exclude each other or the match is live", async () => {
   const [later, live] = await importMatches(call, [
     matchOf("Hull", "Bolton"),
-    matchOf("Bury", "Crewe", { startsAt: inHours(-0.2), inPlay: true }),
+    matchOf("Bury", "Crewe", { startsAt: inHours(-0.2), inPlay: true, delayMs: 1_000 }),
   ]);
   const anna = await suite.open(BLANK, DESKTOP);
   await register(anna);

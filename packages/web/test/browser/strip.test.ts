@@ -32,6 +32,9 @@ test("9 matches are in sight under the strip of a phone, and 13 on a desktop", a
   await guest.goto("/");
   await guest.getByText("Play money · simulated matches").waitFor();
   await eventually(inSight).toBeGreaterThanOrEqual(9);
+  // The strip has a fixed height, and its counters must fit into it on the narrowest phone.
+  await guest.setViewportSize({ width: 320, height: 640 });
+  await eventually(() => countInSight(guest.locator(".demo-counts > div"))).toBe(4);
   await guest.setViewportSize(DESKTOP.viewport);
   await eventually(inSight).toBeGreaterThanOrEqual(13);
 });
@@ -51,6 +54,13 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
   await stakeField(guest).fill("1");
   await placeButton(guest).click();
   await guest.getByText(/Bet \d+ placed/).waitFor();
+});
+
+test("the link to the desk tells a guest how to get in", async () => {
+  await guest.getByRole("link", { name: "Desk" }).click();
+  await guest.getByText("The desk needs the admin's account.").waitFor();
+  await guest.getByLabel("User name").waitFor();
+  await guest.goBack();
 });
 
 test("nothing flows for a reader who asks for less motion", async () => {

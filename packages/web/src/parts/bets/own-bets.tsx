@@ -12,7 +12,7 @@ import { namesOf } from "./leg.tsx";
 import { useMarket } from "./use-market.ts";
 
 /** The user's single bets on one match or game, a line each. */
-export function OwnBets({ gameIds }: { gameIds: readonly number[] }) {
+export function OwnBets({ gameIds, isMatch = false }: { gameIds: readonly number[]; isMatch?: boolean }) {
   const user = session.user.value;
   const [gameId = 0] = gameIds;
   // The newest bets are known already. One request adds older ones: all of a game, or the open ones.
@@ -24,7 +24,7 @@ export function OwnBets({ gameIds }: { gameIds: readonly number[] }) {
   if (own.length === 0) return null;
   return (
     <section class="card own-bets" data-testid="own-bets">
-      <h2>{strings.game.yourBets}</h2>
+      <h2>{isMatch ? strings.game.yourMatchBets : strings.game.yourBets}</h2>
       <ul>
         {own.map((bet) => (
           <OwnBet key={bet.id} bet={bet} />

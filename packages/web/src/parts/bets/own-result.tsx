@@ -9,16 +9,17 @@ const BAR_MAX = 26;
 
 const dayAndMonth = new Intl.DateTimeFormat(undefined, { day: "numeric", month: "short", timeZone: "UTC" });
 
-/** What the decided bets of each week have won or lost. */
-export function OwnResult() {
+/** What the decided bets of each week have won or lost, newest first. */
+export function useOwnWeeks() {
+  const read = () => commands.call("GET /api/results", { query: { weeks: WEEKS } });
+  return useAnswer(read, [account.money.value]).value;
+}
+
+export function OwnResult({ weeks }: { weeks: ReturnType<typeof useOwnWeeks> }) {
   const words = strings.bets;
-  const { value } = useAnswer(
-    () => commands.call("GET /api/results", { query: { weeks: WEEKS } }),
-    [account.money.value],
-  );
-  const [now] = value?.items ?? [];
-  if (!value || !now) return null;
-  const largest = Math.max(1, ...value.items.map(({ result }) => Math.abs(result)));
+  const [now] = weeks?.items ?? [];
+  if (!weeks || !now) return null;
+  const largest = Math.max(1, ...weeks.items.map(({ result }) => Math.abs(result)));
   const bar = (result: number) => (
     <>
       <i style={{ "--size": (BAR_MAX * Math.abs(result)) / largest }} />
@@ -32,7 +33,7 @@ export function OwnResult() {
         <small>{words.weekSums(formatMoney(now.staked), formatMoney(now.staked + now.result))}</small>
       </p>
       <ul class="weeks">
-        {value.items.toReversed().map(({ week, result }) => (
+        {weeks.items.toReversed().map(({ week, result }) => (
           <li key={week}>
             <span class="gain number">{result > 0 && bar(result)}</span>
             <span class="loss number">{result < 0 && bar(result)}</span>
@@ -42,13 +43,13 @@ export function OwnResult() {
       </ul>
       <p class="spread bet-foot hint">
         {words.lastWeeks(WEEKS)}{" "}
-        <Signed amount={value.items.reduce((sum, { result }) => sum + result, 0)} kind="number" />
+        <Signed amount={weeks.items.reduce((sum, { result }) => sum + result, 0)} kind="number" />
       </p>
     </div>
   );
 }
 
-function Signed({ amount, kind }: { amount: number; kind: string }) {
+export function Signed({ amount, kind }: { amount: number; kind: string }) {
   return (
     <b class={`${kind} ${amount < 0 ? "loss" : amount > 0 ? "gain" : ""}`}>
       {formatMoney(amount, { sign: true })}

@@ -65,7 +65,8 @@ export const bettors = {
     betCount: (count: number) => `${count} bets:`,
     eachAlone: "each pick wins or loses by itself.",
     total: "Total stake",
-    returnIf: (count: number): string => (count === 1 ? "Return if it wins" : count === 2 ? "Return if both win" : `Return if all ${count} win`),
+    returnIf: (count: number): string =>
+      count === 1 ? "Return if it wins" : count === 2 ? "Return if both win" : `Return if all ${count} win`,
     returnAtMost: "Return at most",
     pickClosed: "A pick is stopped. Wait, or remove it.",
     acceptAll: "Accept the new prices",

@@ -52,7 +52,8 @@ export const de: typeof strings = {
   notFound: { title: "Seite nicht gefunden", back: "Zu den Spielen" },
   notices: { dismiss: "Schließen" },
   forbidden: "Ihr Konto darf diese Seite nicht öffnen.",
-  deskOfDemo: "Das Trading braucht das Konto des Admins. Das Terminal, in dem diese Vorführung läuft, zeigt sein Passwort.",
+  deskOfDemo:
+    "Das Trading braucht das Konto des Admins. Das Terminal, in dem diese Vorführung läuft, zeigt sein Passwort.",
   loading: "Wird geladen …",
   loadMore: "Mehr laden",
   notLoaded: "Die Seite konnte nicht geladen werden.",
@@ -241,7 +242,12 @@ export const de: typeof strings = {
     betCount: (count) => `${count} Wetten:`,
     eachAlone: "Jeder Tipp zählt für sich.",
     total: "Gesamteinsatz",
-    returnIf: (count) => (count === 1 ? "Auszahlung bei Gewinn" : count === 2 ? "Auszahlung, wenn beide gewinnen" : `Auszahlung, wenn alle ${count} gewinnen`),
+    returnIf: (count) =>
+      count === 1
+        ? "Auszahlung bei Gewinn"
+        : count === 2
+          ? "Auszahlung, wenn beide gewinnen"
+          : `Auszahlung, wenn alle ${count} gewinnen`,
     returnAtMost: "Auszahlung höchstens",
     pickClosed: "Ein Tipp ruht. Warten oder entfernen.",
     acceptAll: "Neue Quoten annehmen",
@@ -444,7 +450,8 @@ export const de: typeof strings = {
     withdrawable: (balance, free) => `Ihr Guthaben reicht nicht: Von ${balance} sind ${free} auszahlbar.`,
     badPassword:
       "Wählen Sie ein anderes Passwort. Es braucht 10 Zeichen und darf nicht leicht zu erraten sein.",
-    badName: "Ein Benutzername hat 3 bis 32 Buchstaben, Ziffern, Punkte, Binde- oder Unterstriche. Er ist keine E-Mail-Adresse.",
+    badName:
+      "Ein Benutzername hat 3 bis 32 Buchstaben, Ziffern, Punkte, Binde- oder Unterstriche. Er ist keine E-Mail-Adresse.",
     badInput: "Das kann so nicht angenommen werden. Prüfen Sie Ihre Eingabe.",
     other: "Das hat nicht geklappt. Versuchen Sie es erneut, oder fragen Sie den Kundendienst.",
   },
@@ -480,7 +487,8 @@ export const de: typeof strings = {
     eachWayOf: (win, places, place) => `Sieg zu ${win}, und unter den ersten ${places} zu ${place}.`,
     againToPlace: "Dasselbe noch einmal auf Platz.",
     oneBetAt: (odds) => `1 Wette zu ${odds}:`,
-    allMustWin: (count) => (count === 2 ? "Beide Tipps müssen gewinnen." : `Alle ${count} Tipps müssen gewinnen.`),
+    allMustWin: (count) =>
+      count === 2 ? "Beide Tipps müssen gewinnen." : `Alle ${count} Tipps müssen gewinnen.`,
     every: (size, count) => `je ${size} Ihrer ${count} Tipps.`,
     everyFrom: (size, count) => `je ${size} oder mehr Ihrer ${count} Tipps.`,
     unless: (least) => `Gewinnen weniger als ${least}, gibt es nichts zurück.`,

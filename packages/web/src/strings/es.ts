@@ -51,7 +51,8 @@ export const es: typeof strings = {
   notFound: { title: "Página no encontrada", back: "Ir a los partidos" },
   notices: { dismiss: "Cerrar" },
   forbidden: "Tu cuenta no puede abrir esta página.",
-  deskOfDemo: "Aquí hace falta la cuenta del administrador. El terminal que ejecuta esta demostración muestra su contraseña.",
+  deskOfDemo:
+    "Aquí hace falta la cuenta del administrador. El terminal que ejecuta esta demostración muestra su contraseña.",
   loading: "Cargando…",
   loadMore: "Cargar más",
   notLoaded: "No se pudo cargar la página.",
@@ -447,7 +448,8 @@ export const es: typeof strings = {
     balance: (balance) => `Saldo insuficiente: tienes ${balance}.`,
     withdrawable: (balance, free) => `Saldo insuficiente: tienes ${balance} y puedes retirar ${free}.`,
     badPassword: "Elige otra contraseña. Necesita 10 caracteres y no debe ser fácil de adivinar.",
-    badName: "Un nombre de usuario tiene de 3 a 32 letras, cifras, puntos, guiones o guiones bajos. No es una dirección de correo.",
+    badName:
+      "Un nombre de usuario tiene de 3 a 32 letras, cifras, puntos, guiones o guiones bajos. No es una dirección de correo.",
     badInput: "No se puede aceptar así. Revisa lo que has escrito.",
     other: "No ha funcionado. Inténtalo de nuevo o contacta con soporte.",
   },

@@ -54,7 +54,8 @@ export const frame = {
   category: { real: "Real", virtual: "Virtual" } satisfies Record<Category, string>,
   notFound: { title: "Page not found", back: "Go to the matches" },
   forbidden: "Your account may not open this page.",
-  deskOfDemo: "The desk needs the admin's account. The terminal that runs this demonstration shows its password.",
+  deskOfDemo:
+    "The desk needs the admin's account. The terminal that runs this demonstration shows its password.",
   notices: { dismiss: "Dismiss" },
   loading: "Loading …",
   loadMore: "Load more",

@@ -51,7 +51,8 @@ export const it: typeof strings = {
   notFound: { title: "Pagina non trovata", back: "Vai alle partite" },
   notices: { dismiss: "Chiudi" },
   forbidden: "Il tuo conto non può aprire questa pagina.",
-  deskOfDemo: "Qui serve il conto dell'amministratore. Il terminale che esegue questa dimostrazione mostra la sua password.",
+  deskOfDemo:
+    "Qui serve il conto dell'amministratore. Il terminale che esegue questa dimostrazione mostra la sua password.",
   loading: "Caricamento…",
   loadMore: "Carica altro",
   notLoaded: "Impossibile caricare la pagina.",
@@ -447,7 +448,8 @@ export const it: typeof strings = {
     balance: (balance) => `Saldo insufficiente: hai ${balance}.`,
     withdrawable: (balance, free) => `Saldo insufficiente: hai ${balance} e puoi prelevare ${free}.`,
     badPassword: "Scegli un'altra password. Servono 10 caratteri e non deve essere facile da indovinare.",
-    badName: "Un nome utente ha da 3 a 32 lettere, cifre, punti, trattini o trattini bassi. Non è un indirizzo e-mail.",
+    badName:
+      "Un nome utente ha da 3 a 32 lettere, cifre, punti, trattini o trattini bassi. Non è un indirizzo e-mail.",
     badInput: "Così non si può accettare. Controlla ciò che hai inserito.",
     other: "Non ha funzionato. Riprova o chiedi all'assistenza.",
   },

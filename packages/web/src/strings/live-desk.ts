@@ -64,7 +64,7 @@ export const liveDesk = {
     stopped: (time: string) => `It has not reported since ${time}.`,
   },
 
-  dayResult: "Today’s result (UTC), settled bets",
+  dayResult: "Today’s result (UTC)",
   settledBets: (count: number) => counted(count, "settled bet"),
   openStakes: "Open stakes",
   ifScoresStay: "If the scores stay",

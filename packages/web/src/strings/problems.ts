@@ -44,7 +44,8 @@ export const problems = {
     withdrawable: (balance: string, free: string) =>
       `Not enough money: your balance is ${balance}, of which you can withdraw ${free}.`,
     badPassword: "Choose another password. It needs 10 characters, and must not be easy to guess.",
-    badName: "A user name has 3 to 32 letters, digits, dots, dashes or underscores. It cannot be a mail address.",
+    badName:
+      "A user name has 3 to 32 letters, digits, dots, dashes or underscores. It cannot be a mail address.",
     badInput: "This cannot be accepted as it is. Check what you entered.",
     other: "That did not work. Try again, or ask support.",
   },

@@ -26,7 +26,7 @@ const { call } = suite;
 const open: typeof suite.open = (path, look) => suite.open(path, { timezoneId: noonZone(), ...look });
 const balance = (page: Page) => page.getByTestId("balance").textContent();
 const lines = (page: Page) => page.locator(".match-line");
-const linesInSight = (page: Page) => countInSight(lines(page));
+const linesInSight = (page: Page) => countInSight(page, ".match-line");
 const expectAccessible = async (page: Page) => expect(await inAllLooks(page)).toEqual([]);
 
 async function newMatch(home: string, away: string, more: Partial<NewFixture> = {}) {
@@ -118,7 +118,10 @@ test("on a phone the slip survives a reload and joining, and a bet or a cash-out
 
   // Three more taps cash it out.
   await anna.getByRole("link", { name: "My bets" }).tap();
-  await anna.getByRole("button", { name: /^Cash out \d/ }).first().tap();
+  await anna
+    .getByRole("button", { name: /^Cash out \d/ })
+    .first()
+    .tap();
   await anna.getByRole("button", { name: /^Confirm \d/ }).tap();
   await anna.getByText(/^Cashed out: Draw \(Leeds – Hull\)/).waitFor();
 });
@@ -226,7 +229,6 @@ test("300 matches load in 95 KB, fill the screen, and stay in place while prices
   expect(bytes()).toBeGreaterThan(40_000);
   expect(bytes()).toBeLessThanOrEqual(95_000);
   expect(await linesInSight(guest)).toBeGreaterThanOrEqual(13);
-  console.log("FIRST LOAD", bytes());
   expect(await lines(guest).nth(10).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
 
   // What is left under a browser's own bars.

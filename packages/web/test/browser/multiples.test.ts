@@ -45,7 +45,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   await press(anna, "Accumulator");
   await press(anna, "5");
   await anna.getByText("1 bet at 32.00: all 5 picks must win.").waitFor();
-  expect(await countInSight(anna.locator(".slip-row"))).toBe(5);
+  expect(await countInSight(anna, ".slip-row")).toBe(5);
   await press(anna, "Place 5.00");
   await anna.getByText("5.00 returns up to 160.00").waitFor();
   await eventually(() => balance(anna)).toBe("95.00");

@@ -22,19 +22,19 @@ test("the desk has 12 matches and 11 bets in sight", async () => {
   const desk = suite.admin;
   await desk.setViewportSize(DESKTOP.viewport);
   await desk.goto("/admin");
-  await eventually(() => countInSight(desk.locator("li.desk-row"))).toBeGreaterThanOrEqual(12);
-  await eventually(() => countInSight(desk.locator(".ticker li"))).toBeGreaterThanOrEqual(11);
+  await eventually(() => countInSight(desk, "li.desk-row")).toBeGreaterThanOrEqual(12);
+  await eventually(() => countInSight(desk, ".ticker li")).toBeGreaterThanOrEqual(11);
   await desk.close();
 });
 
 test("9 matches are in sight under the strip of a phone, and 13 on a desktop", async () => {
-  const inSight = () => countInSight(guest.locator(".match-line, .featured > li"));
+  const inSight = () => countInSight(guest, ".match-line, .featured > li");
   await guest.goto("/");
   await guest.getByText("Play money · simulated matches").waitFor();
   await eventually(inSight).toBeGreaterThanOrEqual(9);
   // The strip has a fixed height, and its counters must fit into it on the narrowest phone.
   await guest.setViewportSize({ width: 320, height: 640 });
-  await eventually(() => countInSight(guest.locator(".demo-counts > div"))).toBe(4);
+  await eventually(() => countInSight(guest, ".demo-counts > div")).toBe(4);
   await guest.setViewportSize(DESKTOP.viewport);
   await eventually(inSight).toBeGreaterThanOrEqual(13);
 });

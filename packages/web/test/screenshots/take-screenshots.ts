@@ -43,8 +43,8 @@ export async function takeScreenshots(
     const trader = await open();
     await signIn(trader, system.admin.username, system.admin.password);
     await trader.goto("/admin");
-    await trader.getByTestId("live-sheet").getByRole("button", { name: "Hand" }).nth(1).click();
     await trader.getByTestId("ticker").locator("li").nth(10).waitFor();
+    await trader.getByRole("button", { name: "Goal home" }).nth(2).click();
     await trader.locator(".live-line.goal").waitFor();
     await take(trader, "desk-desktop");
   } finally {

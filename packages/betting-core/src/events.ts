@@ -20,7 +20,7 @@ export interface OddsChanged {
   readonly type: "oddsChanged";
   readonly gameId: GameId;
   readonly version: number;
-  /** 0 if the outcome is not offered. */
+  /** An outcome that is not offered has 0. */
   readonly odds: readonly Odds[];
   readonly caps: readonly MinorUnits[];
   readonly staked: readonly MinorUnits[];
@@ -78,7 +78,7 @@ export interface BetWaiting {
   readonly userId: UserId;
   readonly key?: string;
   readonly waiting: WaitingBetView;
-  /** Set if it is the sale of this bet that waits. `betSettled` or `betRefused` then follows. */
+  /** This is set if the sale of this bet waits. `betSettled` or `betRefused` then follows. */
   readonly betId?: BetId;
 }
 
@@ -89,7 +89,7 @@ export interface BetRefused {
   readonly key?: string;
   readonly gameId: GameId;
   readonly rejection: Rejection;
-  /** Set if it was the sale of this bet that waited. */
+  /** This is set if the sale of this bet has waited. */
   readonly betId?: BetId;
 }
 
@@ -127,7 +127,7 @@ export interface PaymentChanged {
 export type BalanceCause =
   "welcome" | "deposit" | "withdrawal" | "stake" | "settlement" | "refund" | "adjustment";
 
-/** State after the whole entry, also for a user who only lost (cause `settlement`). */
+/** This is a user's money after the whole entry. A user who only lost gets it too, with the cause `settlement`. */
 export interface BalanceChanged {
   readonly type: "balanceChanged";
   readonly userId: UserId;

@@ -1,5 +1,3 @@
-// The house pays a customer's whole debt.
-
 import { fieldsOf, reason, userId } from "../../base/bytes/layout.ts";
 import { CAUSE } from "../../base/codes.ts";
 import { invalid } from "../../base/rejected.ts";

@@ -1,5 +1,3 @@
-// Gives a game without a result new times, and opens it if it is closed.
-
 import { fieldsOf, gameId, optional, reason, time } from "../../base/bytes/layout.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { GameId, UnixMillis } from "../../base/units.ts";

@@ -7,7 +7,7 @@ import { parseDomain } from "../../launcher/domain.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { readUrl } from "../lib/readers.ts";
 import { ENTRY_POINT, entryPointFrom } from "../online/entry-point.ts";
-import { KeptLogin, loginFolderFrom } from "../online/kept-login.ts";
+import { SavedLogin, loginFolderFrom } from "../online/saved-login.ts";
 import type { Shell } from "../shell.ts";
 
 const WAIT_MINUTES = 10;
@@ -19,11 +19,11 @@ export function loginCommands(program: Command, shell: Shell): void {
     shell
       .local(program.command(name).description(description))
       .option("--url <address>", `the entry point (default: QUORUMBOOK_URL, or ${ENTRY_POINT})`, readUrl);
-  const loginAt = (url: URL): KeptLogin => {
+  const loginAt = (url: URL): SavedLogin => {
     const folder = loginFolderFrom(env);
     if (folder === undefined)
       throw new CommandError("there is no folder for the login. Set HOME or XDG_CONFIG_HOME");
-    return new KeptLogin(url, folder);
+    return new SavedLogin(url, folder);
   };
 
   add("login", "sign in for a day, by a code that you confirm on the page").action(

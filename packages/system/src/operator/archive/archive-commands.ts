@@ -12,7 +12,7 @@ import {
 } from "../desk/desk-command.ts";
 import { readTime } from "../desk/typed-values.ts";
 import type { Shell } from "../shell.ts";
-import { numbersOf } from "./kept-segments.ts";
+import { numbersOf } from "./needed-segments.ts";
 
 type Segments = Archive["segments"];
 

@@ -3,7 +3,7 @@ import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core"
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { counter } from "../lib/counter.ts";
 import { checkFiles } from "./check-files.ts";
-import { keptSegments } from "./kept-segments.ts";
+import { neededSegments } from "./needed-segments.ts";
 
 /**
  * Puts a segment's file into the folder.
@@ -29,7 +29,7 @@ export async function copyArchive(
   target: ArchiveFolder,
   progress: (line: string) => void,
 ): Promise<CopiedArchive> {
-  const segments = keptSegments(book);
+  const segments = neededSegments(book);
   const { missing, damaged } = await checkFiles(target, segments, progress);
   for (const { what } of damaged) progress(what);
   const wanted = [...damaged.map(({ segment }) => segment), ...missing];

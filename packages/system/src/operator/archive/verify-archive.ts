@@ -1,7 +1,7 @@
 import { type Book, checkArchive } from "@quorumbook/betting-core";
 import { type ArchiveFolder, fileNameOf } from "@quorumbook/node-server/archive";
 import { checkFiles } from "./check-files.ts";
-import { keptSegments, numbersOf } from "./kept-segments.ts";
+import { neededSegments, numbersOf } from "./needed-segments.ts";
 
 export interface VerifiedArchive {
   /** With the names of files. */
@@ -16,7 +16,7 @@ export async function verifyArchive(
   folder: ArchiveFolder,
   progress: (line: string) => void,
 ): Promise<VerifiedArchive> {
-  const segments = keptSegments(book);
+  const segments = neededSegments(book);
   const { missing, damaged } = await checkFiles(folder, segments, progress);
   const lines = damaged.map(({ what }) => what);
   if (missing.length > 0)

@@ -8,7 +8,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { type CopiedArchive, copyArchive, fromFolder } from "../archive/copy-archive.ts";
 import { fromCluster, hasArchive } from "../archive/fetch-files.ts";
-import { archiveBeside, archiveIn, numbersOf } from "../archive/kept-segments.ts";
+import { archiveBeside, archiveIn, numbersOf } from "../archive/needed-segments.ts";
 import type { Output } from "../lib/output.ts";
 import { readCount } from "../lib/readers.ts";
 import { loadBackup, replayFolder } from "../offline/load-book.ts";

@@ -3,7 +3,7 @@ import { json } from "node:stream/consumers";
 import type { BookKeys } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
-import { archiveBeside } from "../archive/kept-segments.ts";
+import { archiveBeside } from "../archive/needed-segments.ts";
 import { loadBackup } from "../offline/load-book.ts";
 import { isDamage, type Opener } from "./backup-key.ts";
 import type { Restorable } from "./restorable.ts";

@@ -12,7 +12,7 @@ import { RECEIPT_KEY_FILE } from "../../launcher/data-folder.ts";
 import { programs } from "../../launcher/programs.ts";
 import { readSettings } from "../../launcher/settings.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
-import { numbersOf } from "../archive/kept-segments.ts";
+import { numbersOf } from "../archive/needed-segments.ts";
 import type { Output } from "../lib/output.ts";
 import { readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";

@@ -7,7 +7,7 @@ import { readBackup, restoreBackup } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { type CopiedArchive, copyArchive, fromFolder } from "../archive/copy-archive.ts";
-import { archiveIn, numbersOf } from "../archive/kept-segments.ts";
+import { archiveIn, numbersOf } from "../archive/needed-segments.ts";
 import { exitCodeOf } from "../lib/exit-code-of.ts";
 import type { Restorable } from "./restorable.ts";
 

@@ -6,7 +6,7 @@ import { type DataDirReport, readLog, recoverLostMajority, verifyDataDir } from 
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
-import { archiveIn } from "../archive/kept-segments.ts";
+import { archiveIn } from "../archive/needed-segments.ts";
 import { verifyArchive } from "../archive/verify-archive.ts";
 import type { Output } from "../lib/output.ts";
 import { readCount, readMembers } from "../lib/readers.ts";

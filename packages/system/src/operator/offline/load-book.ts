@@ -1,7 +1,7 @@
 // Loads the book of a stopped node from its snapshot and log, or that of a backup.
 import { type ArchiveFiles, type Book, restoreBook } from "@quorumbook/betting-core";
 import { readBackup, readLog, readSnapshot } from "@quorumbook/raft-store";
-import { archiveIn } from "../archive/kept-segments.ts";
+import { archiveIn } from "../archive/needed-segments.ts";
 import { BOOK_OPTIONS } from "./book-options.ts";
 import { Replay } from "./replay.ts";
 import { committedEntryOf } from "@quorumbook/node-server/operations";

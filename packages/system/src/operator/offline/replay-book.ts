@@ -14,7 +14,7 @@ import {
   type UserId,
 } from "@quorumbook/betting-core";
 import { CommandError } from "../../lib/command-error.ts";
-import { lastForgotten, recordsFrom } from "../archive/kept-segments.ts";
+import { lastForgotten, recordsFrom } from "../archive/needed-segments.ts";
 import { everyItem } from "./every-item.ts";
 
 export type PricingChange = Partial<Pick<Pricing, "strategy" | "commissionBp" | "margin" | "virtualStake">>;

@@ -14,7 +14,7 @@ import {
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import type { Credentials } from "./credentials.ts";
-import { KeptLogin } from "./kept-login.ts";
+import { SavedLogin } from "./saved-login.ts";
 import { failureOf, TIMED_OUT } from "./refused.ts";
 
 /** Longer than the servers' own limits: 5 s in a node, 7 s in the entry point. */
@@ -25,7 +25,7 @@ type Request<Value> = (commands: Commands, http: HttpClient) => Promise<Answer<V
 export class Connection {
   readonly url: URL;
   readonly #credentials: Credentials;
-  readonly #kept: KeptLogin | undefined;
+  readonly #saved: SavedLogin | undefined;
   readonly #session = new PasswordSession({
     fetch: (path, init) => this.fetch(path, init, this.#accounts),
     now: Date.now,
@@ -40,14 +40,14 @@ export class Connection {
     this.#accounts = url;
     this.#entryPoint = entryPoint;
     this.#credentials = credentials;
-    this.#kept =
-      credentials.loginFolder === undefined ? undefined : new KeptLogin(url, credentials.loginFolder);
+    this.#saved =
+      credentials.loginFolder === undefined ? undefined : new SavedLogin(url, credentials.loginFolder);
   }
 
   /** Whether there is nothing to sign in with. */
   get isGuest(): boolean {
     const { token, username, password } = this.#credentials;
-    return (token ?? username ?? password ?? this.#kept?.username) === undefined;
+    return (token ?? username ?? password ?? this.#saved?.username) === undefined;
   }
 
   /** Returns the token, and signs in first if necessary. A token from the environment is never renewed. */
@@ -55,9 +55,9 @@ export class Connection {
     const { token, username, password } = this.#credentials;
     const current = token ?? (await this.#session.token());
     if (current !== null) return current;
-    const keptName = this.#kept?.username?.toLowerCase();
-    if (this.#kept && keptName !== undefined && keptName === (username?.toLowerCase() ?? keptName))
-      return await this.#kept.token();
+    const savedName = this.#saved?.username?.toLowerCase();
+    if (this.#saved && savedName !== undefined && savedName === (username?.toLowerCase() ?? savedName))
+      return await this.#saved.token();
     if (username === undefined || password === undefined) {
       throw new CommandError(
         `you are not signed in: run ${typedCommand("login")}, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD`,

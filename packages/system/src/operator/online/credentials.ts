@@ -1,6 +1,6 @@
-import { loginFolderFrom } from "./kept-login.ts";
+import { loginFolderFrom } from "./saved-login.ts";
 
-/** A token, a name and password to get one, or the login that `quorumbook login` has kept. */
+/** A token, a name and password to get one, or the login that `quorumbook login` has saved. */
 export interface Credentials {
   readonly token?: string;
   readonly username?: string;

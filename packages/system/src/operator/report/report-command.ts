@@ -11,7 +11,7 @@ import { type Cell, writeTable } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { copyArchive } from "../archive/copy-archive.ts";
 import { fromCluster } from "../archive/fetch-files.ts";
-import { archiveBeside, recordsFrom } from "../archive/kept-segments.ts";
+import { archiveBeside, recordsFrom } from "../archive/needed-segments.ts";
 import { readCount } from "../lib/readers.ts";
 import { loadBackup, replayFolder } from "../offline/load-book.ts";
 import { backupOf } from "../online/backup-of.ts";

@@ -7,7 +7,7 @@ import {
   type UserId,
 } from "@quorumbook/betting-core";
 import { CommandError } from "../../lib/command-error.ts";
-import { lastForgotten } from "../archive/kept-segments.ts";
+import { lastForgotten } from "../archive/needed-segments.ts";
 import { everyItem } from "../offline/every-item.ts";
 import { changeOf, PAYMENT_FIGURES, type PaymentChange, paymentsOf } from "./payments.ts";
 

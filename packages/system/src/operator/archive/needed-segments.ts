@@ -4,7 +4,7 @@ import type { Book, Segment } from "@quorumbook/betting-core";
 import { ARCHIVE_FOLDER, ArchiveFolder } from "@quorumbook/node-server/archive";
 
 /** The segments whose files the book needs, oldest first. */
-export function keptSegments({ archive }: Book): readonly Segment[] {
+export function neededSegments({ archive }: Book): readonly Segment[] {
   return archive.segments.slice(archive.forgotten);
 }
 

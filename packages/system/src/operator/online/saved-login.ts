@@ -1,4 +1,4 @@
-// The login that `quorumbook login` keeps for one book, in a file that only its owner reads.
+// The login that `quorumbook login` saves for one book, in a file that only its owner reads.
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { addressOf } from "@quorumbook/client";
@@ -23,7 +23,7 @@ export function loginFolderFrom(env: Readonly<Record<string, string | undefined>
   return config && join(config, "quorumbook", "logins");
 }
 
-export class KeptLogin {
+export class SavedLogin {
   readonly #url: URL;
   readonly #file: string;
 

@@ -12,6 +12,10 @@ import {
   VersionBody,
 } from "./schemas.ts";
 
+const operator = { access: "operator", scopes: [] } as const;
+const change = { ...operator, key: "optional", secondPerson: null } as const;
+const download = { ...operator, query: ReadQuery, answer: null, exported: "backup_downloaded" } as const;
+
 export const CLUSTER_ROUTES = {
   "GET /api/cluster": {
     summary: "The cluster; with the header Book-Details, also releases, versions and the backup's age",
@@ -20,60 +24,42 @@ export const CLUSTER_ROUTES = {
     access: "anyone",
   },
   "POST /api/cluster/learners": {
+    ...change,
     summary: "Adds a joining node as a member without a vote",
     body: LearnerBody,
     answer: ClusterAnswer,
     status: 201,
-    access: "operator",
-    scopes: [],
-    key: "optional",
-    secondPerson: null,
   },
   "POST /api/cluster/members/:id/promote": {
+    ...change,
     summary: "Gives a learner its vote",
     params: MemberParams,
     body: EmptyBody,
     answer: ClusterAnswer,
-    access: "operator",
-    scopes: [],
-    key: "optional",
-    secondPerson: null,
   },
   "DELETE /api/cluster/members/:id": {
+    ...change,
     summary: "Removes a member, also the leader",
     params: MemberParams,
     answer: ClusterAnswer,
-    access: "operator",
-    scopes: [],
-    key: "optional",
-    secondPerson: null,
   },
   "POST /api/cluster/leader": {
+    ...change,
     summary: "Hands leadership to a voter",
     body: LeaderBody,
     answer: ClusterAnswer,
-    access: "operator",
-    scopes: [],
-    key: "optional",
-    secondPerson: null,
   },
   "POST /api/cluster/version": {
+    ...change,
     summary: "Raises the book's version, if all members' programs support it",
     body: VersionBody,
     answer: ClusterAnswer,
-    access: "operator",
-    scopes: [],
-    key: "optional",
-    secondPerson: null,
   },
   "POST /api/cluster/snapshot": {
+    ...change,
     summary: "Takes a snapshot on the answering node; answers once it is durable",
     body: EmptyBody,
     answer: SnapshotAnswer,
-    access: "operator",
-    scopes: [],
-    key: "optional",
-    secondPerson: null,
   },
   "GET /api/cluster/figures": {
     summary: "Figures of all nodes: queues, connections, snapshots, and how long commits take",
@@ -83,28 +69,16 @@ export const CLUSTER_ROUTES = {
     scopes: ["read"],
   },
   "GET /api/cluster/backup": {
+    ...download,
     summary: "A snapshot of the book as it is now, as bytes with their own checksums",
-    query: ReadQuery,
-    answer: null,
-    access: "operator",
-    scopes: [],
-    exported: "backup_downloaded",
   },
   "GET /api/cluster/backup/accounts": {
+    ...download,
     summary:
       "The accounts and signing keys, encrypted to the operator's backup key; 204 if there is no such key",
-    query: ReadQuery,
-    answer: null,
-    access: "operator",
-    scopes: [],
-    exported: "backup_downloaded",
   },
   "GET /api/cluster/backup/keys": {
+    ...download,
     summary: "The receipt key, encrypted to the operator's backup key; 204 if there is no such key",
-    query: ReadQuery,
-    answer: null,
-    access: "operator",
-    scopes: [],
-    exported: "backup_downloaded",
   },
 } as const satisfies Routes;

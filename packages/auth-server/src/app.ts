@@ -9,6 +9,7 @@ import { authenticateCallers } from "./http/authenticate.ts";
 import { errorHandler, notFound } from "./http/error-handler.ts";
 import type { App } from "./http/fastify-types.ts";
 import { acceptJsonOnly } from "./http/json-body.ts";
+import { completeOpenApi } from "./http/open-api.ts";
 import { ProblemError } from "./http/problem.ts";
 import { NoQuery } from "./http/schemas.ts";
 import { addSecurityHeaders } from "./http/security-headers.ts";
@@ -138,7 +139,12 @@ async function addApi(
   siteRoutes(api, services);
   terminalRoutes(api, services);
   if (services.provider !== undefined) oidcRoutes(api, services, services.provider);
-  api.get("/openapi.json", { schema: { hide: true, querystring: NoQuery } }, async () => api.swagger());
+  let document: object | undefined;
+  api.get(
+    "/openapi.json",
+    { schema: { hide: true, querystring: NoQuery } },
+    async () => (document ??= completeOpenApi(api.swagger())),
+  );
 }
 
 async function addRateLimit(api: App, factor: number): Promise<void> {

@@ -49,3 +49,18 @@ export {
 } from "./wait-for-clock.ts";
 export { BACKUP_KEY, createBackupKey, decrypt, encrypt, readBackupKeys } from "./backup-key.ts";
 export { BATCHED_HEADERS, type BatchedAnswer, type BatchedBet, BET_BATCH } from "./bet-batch.ts";
+export {
+  FieldErrors,
+  problemContent,
+  type ProblemFacts,
+  problemSchemas,
+} from "./open-api/problem-schemas.ts";
+export {
+  exportedSchemas,
+  mapOperations,
+  mapValues,
+  type OpenApiDocument,
+  type OpenApiOperation,
+  pascalCase,
+  withNames,
+} from "./open-api/with-names.ts";

@@ -230,17 +230,8 @@ export const RevocationsAnswer = Type.Object({
 
 export const NoContent = Type.Null({ description: "Done" });
 
-const ProblemAnswer = Type.Object(
-  {
-    type: Type.String(),
-    title: Type.String(),
-    status: Type.Integer(),
-    detail: Type.String(),
-    code: Type.String(),
-    errors: Type.Optional(Type.Array(Type.Object({ path: Type.String(), message: Type.String() }))),
-  },
-  { description: "application/problem+json (RFC 9457)" },
-);
+/** Refusals are sent as text, and open-api.ts describes their fields. */
+const ProblemAnswer = Type.Object({ code: Type.String() });
 
 /** The refusals of a route, for its `response` schema: one entry a status, naming its codes. */
 export function problemAnswers(...codes: readonly ProblemCode[]): Record<number, typeof ProblemAnswer> {

@@ -145,8 +145,8 @@ describe("the OpenAPI document", () => {
     expect(document.openapi).toBe("3.1.0");
     const routes = Object.entries<Record<string, { responses: object }>>(document.paths).flatMap(
       ([path, methods]) =>
-        Object.entries(methods).map(
-          ([method, { responses }]) => `${method} ${path} ${Object.keys(responses).join(" ")}`,
+        Object.entries(methods).map(([method, { responses }]) =>
+          `${method} ${path} ${Object.keys(responses).join(" ")}`.replace(/ default$/, ""),
         ),
     );
     expect(routes.sort()).toEqual([

@@ -1,4 +1,4 @@
-// Messages from clients over the WebSocket. socket/messages.ts encodes those from nodes.
+// Messages from clients over the WebSocket. server-messages.ts has those from nodes.
 import type { FieldError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { betFields } from "../features/bets/schemas.ts";
@@ -41,12 +41,12 @@ const Unsubscribe = closed({ type: Type.Literal("unsubscribe") });
 const Ping = closed({ type: Type.Literal("ping") });
 const PlaceBet = closed({ type: Type.Literal("placeBet"), requestId: IdempotencyKey, ...betFields });
 
-/** A watch replaces the previous one. */
-const Watch = closed({
-  type: Type.Literal("watch"),
+export const watchFields = {
   bets: Type.Optional(closed({ minStake: Type.Optional(Amount), userId: Type.Optional(UserId) })),
   cluster: Type.Optional(Type.Literal(true)),
-});
+};
+/** A watch replaces the previous one. */
+const Watch = closed({ type: Type.Literal("watch"), ...watchFields });
 
 export const CLIENT_MESSAGES = {
   authenticate: compileGuard(Authenticate),

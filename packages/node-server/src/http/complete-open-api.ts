@@ -1,111 +1,108 @@
-// Adds refusals and answer headers to the OpenAPI document, so that routes do not have to repeat them.
+// Adds refusals, answer headers and names to the OpenAPI document, so that routes do not have to repeat them.
+import {
+  mapOperations,
+  mapValues,
+  type OpenApiDocument,
+  type OpenApiOperation,
+  problemContent,
+  withNames,
+} from "@quorumbook/server-kit";
+import type { TObject } from "typebox";
 import { PROBLEMS } from "../contract/problem-codes.ts";
+import { withoutNull } from "../contract/route.ts";
+import { schemasOfRefusalsAndMessages, schemasOfRoutes } from "./named-schemas.ts";
 import { IMPORT_PATH } from "./request-limits.ts";
 
 type Json = Readonly<Record<string, unknown>>;
+type Body = NonNullable<OpenApiOperation["requestBody"]>;
 
-interface Operation {
-  readonly tags?: readonly string[];
-  readonly parameters?: readonly { readonly in: string; readonly name: string }[];
-  readonly requestBody?: { readonly content: Json };
-  readonly responses?: Readonly<Record<string, Json>>;
-}
-
-interface Document {
-  readonly paths?: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
-  readonly components?: Json;
-}
-
-const ref = (kind: string, name: string): Json => ({ $ref: `#/components/${kind}/${name}` });
-
-const HEADERS: Readonly<Record<string, Json>> = {
+const HEADERS = {
   "Book-Id": header("string", "Names the history; a restored or new book has another id"),
   "Book-Index": header("integer", "The log index that the answering replica had applied"),
   "Book-Command-Index": header("integer", "Index of the entry that decided, of the first one when repeated"),
+  "Book-Key-Ends": header("string", "When the key of this request ends, if that is soon"),
+  ETag: header("string", "Send it back as If-None-Match"),
   "Retry-After": header("integer", "Seconds after which a repeat may help"),
   "X-Request-Id": header("string", "The request's name in the logs: the client's own, if it gave one"),
 };
 
-/** This groups the refusal codes by their status. */
+/** The statuses with which a node refuses, each with its codes. */
 const STATUSES = Map.groupBy(Object.entries(PROBLEMS), ([, [status]]) => status);
 
-/** Adds a response for every status with which a route may refuse. */
+/** The document with a response for every status that a route may be refused with. */
 export function completeOpenApi(document: object): object {
-  const { paths = {}, components = {}, ...rest } = document as Document;
+  const { components, ...rest } = mapOperations(document as OpenApiDocument, completeOperation);
+  const responses = Object.fromEntries(
+    [...STATUSES].map(([status, problems]) => [`Refusal${status}`, refusal(problems)]),
+  );
+  const complete = { ...rest, components: { ...components, headers: HEADERS, responses } };
+  return withNames(complete, "/api", schemasOfRoutes(), schemasOfRefusalsAndMessages());
+}
+
+function completeOperation(operation: OpenApiOperation, _method: string, path: string): OpenApiOperation {
+  const { requestBody } = operation;
+  const refusals = refusedWith(operation).map(
+    (status) => [String(status), { $ref: `#/components/responses/Refusal${status}` }] as const,
+  );
   return {
-    ...rest,
-    paths: mapValues(withCsvImport(paths), (methods) => mapValues(methods, completeOperation)),
-    components: {
-      ...components,
-      headers: HEADERS,
-      responses: Object.fromEntries(
-        [...STATUSES].map(([status, problems]) => [`Refusal${status}`, refusal(problems)]),
-      ),
-    },
+    ...operation,
+    ...(requestBody && { requestBody: path === IMPORT_PATH ? withCsv(requestBody) : withNeed(requestBody) }),
+    responses: { ...answersOf(operation, path), ...Object.fromEntries(refusals) },
   };
 }
 
-function withCsvImport(paths: NonNullable<Document["paths"]>): typeof paths {
-  const { post, ...others } = paths[IMPORT_PATH] ?? {};
+function withCsv(body: Body): Body {
   const csv = { schema: { type: "string", description: "One market a row: see docs/markets.md" } };
-  const requestBody = { ...post?.requestBody, content: { ...post?.requestBody?.content, "text/csv": csv } };
-  return { ...paths, [IMPORT_PATH]: { ...others, post: { ...post, requestBody } } };
+  return { ...body, content: { ...body.content, "text/csv": csv } };
 }
 
-function completeOperation(operation: Operation): Operation {
-  const { responses = {}, parameters = [], tags = [] } = operation;
+/** A missing body counts as `{}`. */
+function withNeed(body: Body): Body {
+  const schema = withoutNull(body.content["application/json"]?.schema ?? {}) as Partial<TObject>;
+  const isOptional = schema.type === "object" && !schema.required?.length && !("minProperties" in schema);
+  return { ...body, required: !isOptional };
+}
+
+function answersOf(
+  { responses = {}, parameters = [], tags = [] }: OpenApiOperation,
+  path: string,
+): Record<string, Json> {
+  const takes = (header: string): boolean => parameters.some(({ name }) => name === header);
+  const names: (keyof typeof HEADERS)[] = ["Book-Id", "Book-Index", "X-Request-Id"];
   // Operators' writes are not commands of the book.
-  const isWrite = parameters.some(({ name }) => name === "Idempotency-Key") && !tags.includes("operators");
-  const answers = mapValues(responses, (response) => {
-    const decided = isWrite ? { "Book-Command-Index": ref("headers", "Book-Command-Index") } : {};
-    const headers = {
-      "Book-Id": ref("headers", "Book-Id"),
-      "Book-Index": ref("headers", "Book-Index"),
-      "X-Request-Id": ref("headers", "X-Request-Id"),
-      ...decided,
-    };
-    // Only the backup has no schema: it is bytes.
-    const { content = { "application/octet-stream": {} } } = response;
-    return { description: "Done as asked", content, headers };
-  });
-  const refusals = refusedWith(operation).map((status) => [
-    String(status),
-    ref("responses", `Refusal${status}`),
-  ]);
-  return { ...operation, responses: { ...answers, ...Object.fromEntries(refusals) } };
+  if (takes("Idempotency-Key") && !tags.includes("operators")) names.push("Book-Command-Index");
+  if (!tags.includes("anyone")) names.push("Book-Key-Ends");
+  if (takes("If-None-Match")) names.push("ETag");
+  const headers = headerRefs(names);
+  // A download has no schema: it is bytes.
+  const answers = mapValues(responses, ({ content = { "application/octet-stream": {} } }, status) =>
+    status === "202"
+      ? {
+          description: "It waits. Repeat it with its key",
+          content,
+          headers: headerRefs([...names, "Retry-After"]),
+        }
+      : { description: "Done as asked", content, headers },
+  );
+  return {
+    ...answers,
+    ...(path.startsWith("/api/cluster/backup/") && {
+      204: { description: "There is no backup key", headers },
+    }),
+    ...(takes("If-None-Match") && { 304: { description: "The content is the same", headers } }),
+  };
 }
 
-function refusedWith({ tags = [], requestBody }: Operation): readonly number[] {
-  const statuses = [400, 404, 409, 429, 500, 503];
-  if (!tags.includes("anyone")) statuses.push(401, 403);
-  if (requestBody !== undefined) statuses.push(413, 415, 422);
-  return statuses.toSorted((a, b) => a - b);
+function refusedWith({ tags = [], requestBody }: OpenApiOperation): readonly number[] {
+  const never = [...(tags.includes("anyone") ? [401, 403] : []), ...(requestBody ? [] : [413, 415])];
+  return [...STATUSES.keys()].filter((status) => !never.includes(status));
 }
 
 function refusal(problems: readonly (readonly [string, readonly [number, string]])[]): Json {
   return {
     description: problems.map(([code, [, title]]) => `\`${code}\`: ${title}.`).join(" "),
-    headers: {
-      "Book-Index": ref("headers", "Book-Index"),
-      "Book-Command-Index": ref("headers", "Book-Command-Index"),
-      "Retry-After": ref("headers", "Retry-After"),
-      "X-Request-Id": ref("headers", "X-Request-Id"),
-    },
-    content: {
-      "application/problem+json": {
-        schema: {
-          type: "object",
-          required: ["type", "title", "status", "detail", "code"],
-          properties: {
-            type: { type: "string" },
-            title: { type: "string" },
-            status: { type: "integer", const: problems[0]?.[1][0] },
-            detail: { type: "string" },
-            code: { type: "string", enum: problems.map(([code]) => code) },
-          },
-        },
-      },
-    },
+    headers: headerRefs(["Book-Index", "Book-Command-Index", "Retry-After", "X-Request-Id"]),
+    content: problemContent(problems.map(([code]) => code)),
   };
 }
 
@@ -113,9 +110,6 @@ function header(type: string, description: string): Json {
   return { description, schema: { type } };
 }
 
-function mapValues<From, To>(
-  of: Readonly<Record<string, From>>,
-  map: (value: From) => To,
-): Record<string, To> {
-  return Object.fromEntries(Object.entries(of).map(([name, value]) => [name, map(value)]));
+function headerRefs(names: readonly (keyof typeof HEADERS)[]): Json {
+  return Object.fromEntries(names.map((name) => [name, { $ref: `#/components/headers/${name}` }]));
 }

@@ -1,4 +1,5 @@
 // The browsable description: plain HTML made from the OpenAPI document, without a script.
+import { pascalCase } from "@quorumbook/server-kit";
 
 interface Media {
   readonly content?: Readonly<Record<string, { readonly schema?: unknown }>>;
@@ -26,7 +27,10 @@ interface Description {
   readonly info?: { readonly title?: string; readonly description?: string };
   readonly tags?: readonly { readonly name: string; readonly description?: string }[];
   readonly paths?: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
-  readonly components?: { readonly responses?: Readonly<Record<string, Response>> };
+  readonly components?: {
+    readonly responses?: Readonly<Record<string, Response>>;
+    readonly schemas?: Readonly<Record<string, unknown>>;
+  };
 }
 
 interface Route {
@@ -55,8 +59,11 @@ export function docsPage(document: object): string {
 <meta name="viewport" content="width=device-width"><style>${STYLE}</style></head><body>
 <h1>${title}</h1><p>${escape(info.description ?? "")}</p>
 <p>The same for programs: <a href="/api/openapi.json">/api/openapi.json</a></p>
-<nav>${links}<a href="#refusals">refusals</a></nav>${groups.join("")}
-<h2 id="refusals">refusals</h2>${refusals(components.responses ?? {})}</body></html>`;
+<nav>${links}<a href="#refusals">refusals</a><a href="#ClientMessage">you send</a><a href="#ServerMessage">you receive</a></nav>${groups.join("")}
+<h2 id="refusals">refusals</h2>${refusals(components.responses ?? {})}
+<h2>schemas</h2>${Object.entries(components.schemas ?? {})
+    .map(schemaSection)
+    .join("")}</body></html>`;
 }
 
 function section({ method, path, operation }: Route): string {
@@ -81,13 +88,22 @@ ${rows.length === 0 ? "" : `<table>${rows.join("")}</table>`}${body === undefine
 function refusals(responses: Readonly<Record<string, Response>>): string {
   const rows = Object.entries(responses).map(([name, { description = "" }]) => {
     const status = name.replace("Refusal", "");
-    return `<tr id="refusal-${escape(status)}"><th>${escape(status)}</th><td>${escape(description)}</td></tr>`;
+    const linked = escape(description).replaceAll(
+      /`(\w+)`/g,
+      (all, code: string) => `<a href="#${pascalCase(code)}Problem">${all}</a>`,
+    );
+    return `<tr id="refusal-${escape(status)}"><th>${escape(status)}</th><td>${linked}</td></tr>`;
   });
   return `<table>${rows.join("")}</table>`;
 }
 
+function schemaSection([name, schema]: readonly [string, unknown]): string {
+  return `<h3 id="${escape(name)}">${escape(name)}</h3>${pretty(schema)}`;
+}
+
 function pretty(schema: unknown): string {
-  return `<pre>${escape(JSON.stringify(schema, null, 2))}</pre>`;
+  const text = escape(JSON.stringify(schema, null, 2));
+  return `<pre>${text.replaceAll(/#\/components\/schemas\/(\w+)/g, '<a href="#$1">$1</a>')}</pre>`;
 }
 
 function escape(text: string): string {

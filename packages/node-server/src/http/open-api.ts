@@ -9,7 +9,8 @@ export const openApi = {
   info: {
     title: "Quorumbook game node",
     description:
-      "A real-time bookmaker whose book is replicated by Raft. Refusals are application/problem+json.",
+      "A real-time bookmaker whose book is replicated by Raft. Refusals are application/problem+json. " +
+      "The schemas ClientMessage and ServerMessage describe the WebSocket at /ws.",
     version: VERSION,
   },
   tags: [
@@ -25,22 +26,31 @@ export const openApi = {
 
 const TAGS = { anyone: "anyone", user: "bettors", admin: "admins", operator: "operators" } as const;
 
+const optional = (description: string) => Type.Optional(Type.String({ description }));
+
 /** Adds to a route's description what its configuration says of token, key and index. */
 export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
-  const { guard, key, internal } = route.config ?? {};
+  const { guard, key, internal, shared } = route.config ?? {};
   const access = guard?.access ?? "anyone";
-  const minIndex = { "Book-Min-Index": Type.Optional(Index), "Book-Id": Type.Optional(Type.String()) };
-  const keyHeader =
-    key === undefined
-      ? {}
-      : { "Idempotency-Key": key === "required" ? IdempotencyKey : Type.Optional(IdempotencyKey) };
+  const headers = {
+    "Book-Min-Index": Type.Optional(Index),
+    "Book-Id": optional("The history that the request's ids belong to"),
+    "X-Request-Id": optional("Names the request in the logs"),
+    ...(key && { "Idempotency-Key": key === "required" ? IdempotencyKey : Type.Optional(IdempotencyKey) }),
+    ...(key &&
+      access === "admin" && { "Book-Approval": optional("The approval of another admin's request") }),
+    ...(url.startsWith("/api/cluster") && {
+      "Book-Details": optional("With any value, a cluster shows more"),
+    }),
+    ...(shared && { "If-None-Match": optional("The ETag of the answer that you have") }),
+  };
   return {
     url,
     schema: {
       ...schema,
       ...(internal === true ? { hide: true } : {}),
       tags: [TAGS[access]],
-      headers: closed({ ...minIndex, ...keyHeader }),
+      headers: closed(headers),
       ...(access === "anyone" ? {} : { security: [{ token: [] }] }),
     },
   };

@@ -6,6 +6,7 @@ import {
   outcomeKey,
   type WaitingBetView,
 } from "@quorumbook/betting-core";
+import { messageText } from "../contract/server-messages.ts";
 import { priceToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
@@ -23,14 +24,14 @@ import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts
 /** A message of the public stream. */
 export function publicText({ index, event, game, fixture }: PublicItem): string {
   if (event.type === "fixtureChanged") {
-    return JSON.stringify({ type: event.type, index, fixture: fixture && fixtureAnswer(fixture) });
+    return messageText({ type: event.type, index, fixture: fixture && fixtureAnswer(fixture) });
   }
   const { type, gameId, version } = event;
   switch (type) {
     case "gameCreated":
-      return JSON.stringify({ type, index, game: game === undefined ? null : gameAnswer(game) });
+      return messageText({ type, index, game: game === undefined ? null : gameAnswer(game) });
     case "oddsChanged":
-      return JSON.stringify({
+      return messageText({
         type,
         index,
         gameId,
@@ -38,8 +39,8 @@ export function publicText({ index, event, game, fixture }: PublicItem): string 
         outcomes: event.odds.map((odds, position) => ({
           key: outcomeKey(position),
           odds: priceToWire(odds),
-          cap: event.caps[position],
-          staked: event.staked[position],
+          cap: event.caps[position] ?? 0,
+          staked: event.staked[position] ?? 0,
           decided: event.decided?.includes(position) || undefined,
         })),
         totalStaked: event.totalStaked,
@@ -48,17 +49,17 @@ export function publicText({ index, event, game, fixture }: PublicItem): string 
         pricesOutOfDate: event.pricesOutOfDate,
       });
     case "gameSettled":
-      return JSON.stringify({ type, index, gameId, version, ...resultAnswer(event) });
+      return messageText({ type, index, gameId, version, ...resultAnswer(event) });
     case "outcomeWithdrawn":
-      return JSON.stringify({ type, index, gameId, version, outcome: event.outcome });
+      return messageText({ type, index, gameId, version, outcome: event.outcome });
     case "gameSuspended": {
       const reason = event.reason === undefined ? {} : { reason: event.reason };
-      return JSON.stringify({ type, index, gameId, version, ...reason });
+      return messageText({ type, index, gameId, version, ...reason });
     }
     case "gameResumed":
     case "gameClosed":
     case "gameVoided":
-      return JSON.stringify({ type, index, gameId, version });
+      return messageText({ type, index, gameId, version });
     default:
       return event satisfies never;
   }
@@ -73,17 +74,17 @@ export function personalText({ index, event, requestId, odds }: PersonalItem, bo
       return betConfirmedText({ index, requestId, bet, balance, seq, game });
     }
     case "betWaiting":
-      return betWaitingText(index, event.key, event.waiting, event.betId);
+      return betWaitingText(index, event.key ?? "", event.waiting, event.betId);
     case "betRefused": {
       const refusal = rejectionProblem(event.rejection);
       return betRejectedText(
-        event.key,
+        event.key ?? "",
         { ...refusal, facts: { ...refusal.facts, betId: event.betId } },
         index,
       );
     }
     case "betSettled":
-      return JSON.stringify({ type: "betSettled", index, bet: betAnswer(event.bet) });
+      return messageText({ type: "betSettled", index, bet: betAnswer(event.bet) });
     case "paymentChanged":
       return paymentChangedText(index, ownPaymentAnswer(event.payment));
     case "multiplePlaced":
@@ -93,7 +94,7 @@ export function personalText({ index, event, requestId, odds }: PersonalItem, bo
       return multipleText(index, event, book);
     case "balanceChanged": {
       const { balance, openStake, seq, cause } = event;
-      return JSON.stringify({ type: "balanceChanged", index, balance, openStake, seq, cause });
+      return messageText({ type: "balanceChanged", index, balance, openStake, seq, cause });
     }
     default:
       return event satisfies never;
@@ -102,11 +103,11 @@ export function personalText({ index, event, requestId, odds }: PersonalItem, bo
 
 export function betWaitingText(
   index: number,
-  requestId: string | undefined,
+  requestId: string,
   { decideAt }: WaitingBetView,
   betId?: number,
 ): string {
-  return JSON.stringify({ type: "betWaiting", index, requestId, betId, decideAt: timeToWire(decideAt) });
+  return messageText({ type: "betWaiting", index, requestId, betId, decideAt: timeToWire(decideAt) });
 }
 
 interface Confirmed {
@@ -120,7 +121,7 @@ interface Confirmed {
 
 export function betConfirmedText({ index, requestId, balance, seq, game, bet }: Confirmed): string {
   // JSON leaves out what is undefined.
-  return JSON.stringify({ type: "betConfirmed", index, requestId, balance, seq, game, bet: betAnswer(bet) });
+  return messageText({ type: "betConfirmed", index, requestId, balance, seq, game, bet: betAnswer(bet) });
 }
 
 /**
@@ -138,17 +139,17 @@ export function asReplay(text: string): string {
 }
 
 export function welcomeText(nodeId: string, bookId: string | undefined, index: number, now: number): string {
-  return JSON.stringify({ type: "welcome", nodeId, bookId, index, serverTime: timeToWire(now) });
+  return messageText({ type: "welcome", nodeId, bookId, index, serverTime: timeToWire(now) });
 }
 
 export function errorText(code: string, detail: string, requestId?: string): string {
-  return JSON.stringify({ type: "error", code, detail, ...(requestId === undefined ? {} : { requestId }) });
+  return messageText({ type: "error", code, detail, ...(requestId === undefined ? {} : { requestId }) });
 }
 
 /** Encodes the refusal of a bet. @param index the entry that refused it, if the bet reached the book */
-export function betRejectedText(requestId: string | undefined, refusal: Refusal, index?: number): string {
+export function betRejectedText(requestId: string, refusal: Refusal, index?: number): string {
   const { code, detail, facts, retryAfter } = refusal;
-  return JSON.stringify({
+  return messageText({
     type: "betRejected",
     ...(index === undefined ? {} : { index }),
     requestId,
@@ -161,12 +162,12 @@ export function betRejectedText(requestId: string | undefined, refusal: Refusal,
 
 export function bookChangedText(index: number, book: Book): string {
   const { house, escrow, exposure, debts } = book.totals();
-  return JSON.stringify({ type: "bookChanged", index, house, escrow, exposure, debts });
+  return messageText({ type: "bookChanged", index, house, escrow, exposure, debts });
 }
 
 /** Every client gets this message, so it has only the fields that released programs know. */
 export function clusterChangedText({ leader, term, nodes }: ClusterAnswer): string {
-  return JSON.stringify({ type: "clusterChanged", leader, term, nodes: nodes.map(releasedReport) });
+  return messageText({ type: "clusterChanged", leader, term, nodes: nodes.map(releasedReport) });
 }
 
 /**
@@ -182,9 +183,9 @@ export function betsTakenText(
   ended: readonly Pick<BetView, "id" | "status">[],
 ): string {
   const taken = bets.map((bet) => ({ ...betAnswer(bet), userId: bet.userId }));
-  return JSON.stringify({ type: "betsTaken", index, bets: taken, left, ended });
+  return messageText({ type: "betsTaken", index, bets: taken, left, ended });
 }
 
 export function clusterFiguresText(figures: ClusterFiguresAnswer): string {
-  return JSON.stringify({ type: "clusterFigures", ...figures });
+  return messageText({ type: "clusterFigures", ...figures });
 }

@@ -1,5 +1,6 @@
 // Sends one user's bets and balance on one connection, from the sign-in until the token ends.
 import type { UserId } from "@quorumbook/betting-core";
+import { messageText } from "../contract/server-messages.ts";
 import { betDetailAnswer, waitingAnswer } from "../features/bets/bet-answer.ts";
 import { multiplesSnapshot } from "../features/multiples/messages.ts";
 import type { Identity } from "../security/identity.ts";
@@ -46,7 +47,7 @@ export class PersonalStream {
     broadcaster.catchUp(userId);
     this.#identity = identity;
     const index = services.gateway.index;
-    this.#outbox.send(JSON.stringify({ type: "authenticated", userId, role, index }));
+    this.#outbox.send(messageText({ type: "authenticated", userId, role, index }));
     if (from !== undefined && hasOwnStream(identity)) this.#resume(userId, from, index);
     // The client was too slow, and is disconnected.
     if (!this.#outbox.isOpen) return;

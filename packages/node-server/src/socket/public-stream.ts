@@ -1,4 +1,5 @@
 // Sends the games that one connection follows: first a snapshot or what the client missed, then every message.
+import { messageText } from "../contract/server-messages.ts";
 import type { ShowMessage, SubscribeMessage } from "../contract/socket-messages.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
 import { isForEverybody, type Shown } from "./audience.ts";
@@ -37,7 +38,7 @@ export class PublicStream {
     this.#wantsSnapshot = snapshot;
     // "open" differs from "all" only in its snapshot.
     broadcaster.subscriptions.follow(this.#session, games === "open" ? "all" : games);
-    this.#outbox.send(JSON.stringify({ type: "subscribed", games, index }));
+    this.#outbox.send(messageText({ type: "subscribed", games, index }));
     const missed = from === undefined || from > index ? undefined : broadcaster.feed.publicSince(from);
     if (missed === undefined) this.#sendSnapshot(games);
     else this.#outbox.send(replay(games, missed));

@@ -1,5 +1,6 @@
 // Live views: bets for admins, and figures of the cluster for operators. They are not replayed.
 import type { BetView } from "@quorumbook/betting-core";
+import { messageText } from "../contract/server-messages.ts";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { WatchMessage } from "../contract/socket-messages.ts";
 import type { Role } from "../security/identity.ts";
@@ -46,7 +47,7 @@ export class Watch {
     };
     this.#taken = [];
     this.#left = 0;
-    this.#outbox.send(JSON.stringify({ type: "watching", ...this.#wanted }));
+    this.#outbox.send(messageText({ type: "watching", ...this.#wanted }));
   }
 
   get wantsBets(): boolean {

@@ -1,8 +1,11 @@
 // What holds for every route: order of checks, headers, consistency, forms of refusal.
+import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { PROBLEMS } from "../../src/contract/problem-codes.ts";
 import type { Route } from "../../src/contract/route.ts";
+import { SERVER_MESSAGES } from "../../src/contract/server-messages.ts";
+import { CLIENT_MESSAGES } from "../../src/contract/socket-messages.ts";
 import { ClusterAnswer } from "../../src/features/cluster/schemas.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { leastValueOf } from "../support/least-value.ts";
@@ -202,7 +205,8 @@ describe("every route", () => {
     const text = JSON.stringify(body);
     for (const [code, [status]] of Object.entries(PROBLEMS)) {
       const { responses } = body["components"] as { responses: Record<string, object> };
-      expect(JSON.stringify(responses[`Refusal${status}`])).toContain(`"${code}"`);
+      expect(JSON.stringify(responses[`Refusal${status}`])).toContain(`\`${code}\``);
+      expect(text).toContain(`"enum":["${code}"]`);
     }
     for (const name of [
       "Book-Index",
@@ -216,6 +220,14 @@ describe("every route", () => {
     const page = await node.get("/api/docs");
     for (const code of Object.keys(PROBLEMS)) expect(page.text).toContain(`\`${code}\``);
     expect(page.text).not.toContain("<script");
+  });
+
+  it("has no WebSocket message with a field that the manual leaves out", () => {
+    const manual = readFileSync(new URL("../../../../docs/websocket.md", import.meta.url), "utf8");
+    const words = new Set(manual.match(/\w+/g));
+    const messages = [...SERVER_MESSAGES, ...Object.values(CLIENT_MESSAGES).map(({ schema }) => schema)];
+    const names = messages.flatMap(({ properties }) => [properties.type.const, ...Object.keys(properties)]);
+    expect(names.filter((name) => !words.has(name))).toEqual([]);
   });
 
   it("is refused as the description says, and in no other way", async () => {

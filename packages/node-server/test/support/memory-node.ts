@@ -20,6 +20,7 @@ import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import type { GuardedAction } from "../../src/contract/route.ts";
 import { carrier } from "./carrier.ts";
 import { createTokenIssuer, type TokenIssuer } from "./token-issuer.ts";
+import { assertDescribed } from "./described.ts";
 
 export interface Answer {
   readonly status: number;
@@ -277,6 +278,7 @@ export function expectProblem(answer: Answer, status: number, code: string): voi
     status,
     detail: expect.any(String),
   });
+  assertDescribed(code, answer.body);
   expect(answer.bookIndex).toBeGreaterThanOrEqual(0);
   expect(answer.text).not.toMatch(/node_modules|\.ts:|at .+\(/);
 }

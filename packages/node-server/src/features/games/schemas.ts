@@ -172,7 +172,7 @@ export const OutcomeAnswer = closed({
 });
 export type OutcomeAnswer = Type.Static<typeof OutcomeAnswer>;
 /** A settled game has these: `winners` if several won, and `push` if all stakes went back. */
-const resultFields = {
+export const resultFields = {
   winner: Type.Optional(OutcomeKey),
   winners: Type.Optional(Type.Array(OutcomeKey)),
   push: Type.Optional(Type.Literal(true)),

@@ -1,5 +1,6 @@
 // The socket's messages about a customer's multiples.
 import type { Book, MultipleEvent, UserId } from "@quorumbook/betting-core";
+import { messageText } from "../../contract/server-messages.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { rejectionProblem } from "../../http/rejection-problem.ts";
 import { multipleAnswer } from "./answers.ts";
@@ -10,15 +11,20 @@ const OPEN_PAGES_MAX = 5;
 export function multipleText(index: number, event: MultipleEvent, book: Book): string {
   const requestId = event.key;
   if (event.type === "multipleWaiting") {
-    return JSON.stringify({ type: "betWaiting", index, requestId, decideAt: timeToWire(event.decideAt) });
+    return messageText({
+      type: "betWaiting",
+      index,
+      requestId: requestId ?? "",
+      decideAt: timeToWire(event.decideAt),
+    });
   }
   if (event.type === "multipleRefused") {
     const { code, detail, facts } = rejectionProblem(event.rejection);
-    return JSON.stringify({ type: "betRejected", index, requestId, code, detail, ...facts });
+    return messageText({ type: "betRejected", index, requestId: requestId ?? "", code, detail, ...facts });
   }
   const type = event.type === "multiplePlaced" ? "multipleConfirmed" : "multipleSettled";
   const multiple = multipleAnswer(book.multiples.viewOf(event.multipleId, event.record));
-  return JSON.stringify({ type, index, requestId, multiple });
+  return messageText({ type, index, requestId, multiple });
 }
 
 /** Returns the lists of multiples for a personal snapshot. They can take megabytes. */

@@ -29,7 +29,7 @@ const Picks = Type.Array(closed({ gameId: Id, outcome: Name }), {
   description: "One pick, or several of one football match: a builder",
 });
 
-function legsWith<Price extends Type.TSchema>(odds: Price) {
+export function legsWith<Price extends Type.TSchema>(odds: Price) {
   const place = closed({ gameId: Id, odds }, { description: "Each-way: the same outcome with more places" });
   return Type.Array(closed({ picks: Picks, odds, place: Type.Optional(place) }), {
     minItems: 1,

@@ -1,5 +1,6 @@
 // Payments as their owners and cashiers see them.
 import type { PaymentBooked, PaymentView } from "@quorumbook/betting-core";
+import { messageText } from "../../contract/server-messages.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { PaymentAnswer } from "./schemas.ts";
 
@@ -22,5 +23,5 @@ export function bookedAnswer({ payment, balance, seq }: PaymentBooked, answer = 
 }
 
 export function paymentChangedText(index: number, payment: PaymentAnswer): string {
-  return JSON.stringify({ type: "paymentChanged", index, payment });
+  return messageText({ type: "paymentChanged", index, payment });
 }

@@ -9,10 +9,12 @@ import {
   logIndex,
   restoreBook,
 } from "@quorumbook/betting-core";
+import { Validator } from "@seriousme/openapi-schema-validator";
 import { expect, it } from "vitest";
 import { budget } from "../../../../betting-core/test/support/budget.ts";
 import { Random } from "../../../../betting-core/test/support/random.ts";
 import { CLIENT_MESSAGES } from "../../../src/contract/socket-messages.ts";
+import { assertDescribed } from "../../support/described.ts";
 import { HOUR, MatchDay } from "../../support/match-day.ts";
 import { startMemoryNode, type TestNode } from "../../support/memory-node.ts";
 import { randomValue, type Schema, type Sense } from "../../support/random-value.ts";
@@ -34,10 +36,9 @@ it.each(SEEDS)("no answer is a 500, and a restored replica agrees (seed %i)", as
   const day = new MatchDay(node);
   const replica = await Replica.of(node);
   const sense = senseOf(random, node);
-  const paths = (await node.get("/api/openapi.json")).body["paths"] as Record<
-    string,
-    Record<string, Operation>
-  >;
+  const validator = new Validator();
+  await validator.validate((await node.get("/api/openapi.json")).body);
+  const paths = validator.resolveRefs()["paths"] as Record<string, Record<string, Operation>>;
   const routes = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method: method.toUpperCase(), operation })),
   );
@@ -59,6 +60,7 @@ it.each(SEEDS)("no answer is a 500, and a restored replica agrees (seed %i)", as
     let answer = await node.call(method, url, { as: random.pick(USERS), key, body });
     if (answer.status === 403) answer = await node.call(method, url, { as: "admin", key, body });
     expect(answer.status, `${method} ${url} ${JSON.stringify(body)}: ${answer.text}`).toBeLessThan(500);
+    if (answer.status >= 400) assertDescribed(answer.body["code"], answer.body);
     if (answer.status < 300) succeeded.add(route);
     if (random.below(30) === 0) await day.pass(random.pick([5_000, 5_000, HOUR]));
     if (random.below(100) === 0) await replica.restore();

@@ -1,6 +1,7 @@
 // A WebSocket client for tests that records all messages.
 import { expect } from "vitest";
 import { WebSocket } from "ws";
+import { assertDescribed } from "../../support/described.ts";
 
 export interface Heard {
   readonly type: string;
@@ -17,7 +18,9 @@ export class SocketClient {
   private constructor(socket: WebSocket) {
     this.#socket = socket;
     socket.on("message", (data: Buffer) => {
-      this.heard.push(JSON.parse(data.toString("utf8")) as Heard);
+      const message = JSON.parse(data.toString("utf8")) as Heard;
+      assertDescribed(message.type, message);
+      this.heard.push(message);
       this.#wake();
     });
     this.closed = new Promise((resolve) => {

@@ -1,0 +1,75 @@
+// Completes the OpenAPI document: the true type and the fields of refusals, optional bodies, and names.
+import {
+  exportedSchemas,
+  FieldErrors,
+  mapOperations,
+  mapValues,
+  type OpenApiDocument,
+  type OpenApiOperation,
+  problemContent,
+  type ProblemFacts,
+  problemSchemas,
+  withNames,
+} from "@quorumbook/server-kit";
+import { Type } from "typebox";
+import { PROBLEMS, type ProblemCode } from "./problem.ts";
+import * as schemas from "./schemas.ts";
+
+const PROBLEM_FACTS: ProblemFacts<ProblemCode> = {
+  invalid_request: { errors: Type.Optional(FieldErrors) },
+  second_factor_required: {
+    passkey: Type.Object(
+      {
+        challenge: Type.String(),
+        rpId: Type.String(),
+        timeout: Type.Integer(),
+        allowCredentials: Type.Array(
+          Type.Object({ id: Type.String(), type: Type.String(), transports: Type.Array(Type.String()) }),
+        ),
+        userVerification: Type.String(),
+      },
+      { description: "What the device must sign: PublicKeyCredentialRequestOptionsJSON of WebAuthn" },
+    ),
+  },
+};
+
+const ON_ANY_ROUTE: readonly ProblemCode[] = [
+  "payload_too_large",
+  "unsupported_media_type",
+  "rate_limited",
+  "internal_error",
+  "overloaded",
+];
+
+export function completeOpenApi(document: object): object {
+  const complete = mapOperations(document as OpenApiDocument, completeOperation);
+  const known = { NoBody: schemas.NoBody, ...exportedSchemas(schemas) };
+  return withNames(complete, "/api/auth", known, problemSchemas(PROBLEMS, PROBLEM_FACTS));
+}
+
+function completeOperation(operation: OpenApiOperation): OpenApiOperation {
+  const { requestBody, responses = {} } = operation;
+  // A missing body counts as null.
+  const choices = (requestBody?.content["application/json"]?.schema?.["anyOf"] ?? []) as { type?: string }[];
+  const required = !choices.some(({ type }) => type === "null");
+  return {
+    ...operation,
+    ...(requestBody && { requestBody: { ...requestBody, required } }),
+    responses: {
+      ...mapValues(responses, (response, status) =>
+        // `problemAnswers` lists the codes as the description.
+        Number(status) >= 400 ? refusal(String(response["description"]).split(", ")) : response,
+      ),
+      default: refusal(ON_ANY_ROUTE),
+    },
+  };
+}
+
+function refusal(codes: readonly string[]): Readonly<Record<string, unknown>> {
+  const retryAfter = { description: "Seconds after which a repeat may help", schema: { type: "integer" } };
+  return {
+    description: codes.join(", "),
+    headers: { "Retry-After": retryAfter },
+    content: problemContent(codes),
+  };
+}

@@ -1,0 +1,71 @@
+// The fields of each refusal. OpenAPI describes them, and the tests check every refusal that they get against them.
+import { FieldErrors, type ProblemFacts } from "@quorumbook/server-kit";
+import { Type } from "typebox";
+import { Facts } from "../features/fixtures/schemas.ts";
+import { resultFields } from "../features/games/schemas.ts";
+import { legsWith } from "../features/multiples/schemas.ts";
+import { PaymentState } from "../features/payments/schemas.ts";
+import type { ProblemCode } from "./problem-codes.ts";
+import {
+  Balance,
+  BetStatus,
+  Count,
+  FixtureState,
+  GameStatus,
+  Id,
+  OddsOrNull,
+  orNull,
+  Phase,
+  PreviewHash,
+  Time,
+} from "./scalars.ts";
+
+const outcome = Type.String({ description: "The key of the outcome, as it was sent" });
+const leg = Type.Optional(Type.Integer({ description: "Of a multiple: its first leg that fails, from 0" }));
+
+export const PROBLEM_FACTS = {
+  invalid_request: {
+    errors: Type.Optional(FieldErrors),
+    row: Type.Optional(Type.Integer({ description: "Of a CSV file" })),
+    column: Type.Optional(Type.String({ description: "Of a CSV file" })),
+  },
+  invalid_odds: { tick: Type.Number(), leg },
+  forbidden: { role: Type.Optional(Type.String()), scope: Type.Optional(Type.String()) },
+  second_person_required: {
+    approval: Type.String({ description: "Another admin sends the request with this as Book-Approval" }),
+  },
+  limit_reached: {
+    limit: Type.Enum(["deposit", "stake", "loss"]),
+    window: Type.Enum(["day", "week", "month"]),
+    remaining: Balance,
+  },
+  excluded: { excludedUntil: Time },
+  game_not_found: { gameId: Id, leg },
+  fixture_not_found: { fixtureId: Id },
+  betting_closed: { gameStatus: GameStatus, leg },
+  odds_changed: { currentOdds: OddsOrNull, version: Count, leg, legs: Type.Optional(legsWith(OddsOrNull)) },
+  wrong_status: {
+    gameStatus: Type.Optional(GameStatus),
+    state: Type.Optional(FixtureState),
+    phase: Type.Optional(Phase),
+  },
+  already_settled: { ...resultFields, facts: Type.Optional(Facts) },
+  outcome_withdrawn: { outcome },
+  bet_closed: { betStatus: BetStatus },
+  payment_closed: { state: PaymentState },
+  reference_used: { paymentId: Id },
+  allowance_not_due: { dueAt: Time },
+  price_changed: { currentPrice: orNull(Count) },
+  prices_changed: { priceVersion: Count },
+  book_version: { version: Count, needs: Count },
+  margin_exceeded: { excess: Count },
+  reveal_too_late: { revealBy: Time },
+  preview_stale: { previewHash: PreviewHash },
+  unknown_outcome: { outcome, leg },
+  outcome_not_offered: { outcome, leg },
+  not_combinable: { leg },
+  stake_too_small: { stake: Count, stakeMin: Type.Optional(Count) },
+  stake_above_cap: { cap: Count },
+  insufficient_balance: { balance: Balance, withdrawable: Type.Optional(Count), held: Type.Optional(Count) },
+  house_underfunded: { house: Balance, margin: Count },
+} satisfies ProblemFacts<ProblemCode>;

@@ -1,0 +1,177 @@
+// Messages from nodes over the WebSocket. The encoders take their types from here, and OpenAPI its description.
+import { type Static, type TProperties, Type } from "typebox";
+import { BetAnswer, BetDetailAnswer, PlacedAnswer, WaitingAnswer } from "../features/bets/schemas.ts";
+import { ClusterAnswer, ClusterFiguresAnswer } from "../features/cluster/schemas.ts";
+import { FixtureAnswer } from "../features/fixtures/schemas.ts";
+import { GameAnswer, OutcomeAnswer, resultFields } from "../features/games/schemas.ts";
+import { BookAnswer } from "../features/house/schemas.ts";
+import { MultipleAnswer } from "../features/multiples/schemas.ts";
+import { PaymentAnswer } from "../features/payments/schemas.ts";
+import { Balance, BetStatus, closed, Count, Id, Index, orNull, OutcomeKey, Time, UserId } from "./scalars.ts";
+import { Games, watchFields } from "./socket-messages.ts";
+
+const requestId = Type.String({ description: "The idempotency key of the request" });
+const replay = Type.Optional(
+  Type.Literal(true, { description: "It happened before the stream was resumed" }),
+);
+const logged = { index: Index, replay };
+const gameMoved = { ...logged, gameId: Id, version: Count };
+const money = { balance: Balance, openStake: Count, seq: Count };
+const soldBet = Type.Optional(Type.Integer({ description: "The bet, if the request is its cash-out" }));
+const { key, odds, cap, staked, decided } = OutcomeAnswer.properties;
+const { priceVersion, pricedBy, pricesOutOfDate, reason } = GameAnswer.properties;
+const { house, escrow, exposure, debts } = BookAnswer.properties;
+const { leader, term, nodes } = ClusterAnswer.properties;
+
+export const SERVER_MESSAGES = [
+  message("welcome", "The first message of a connection", {
+    nodeId: Type.String(),
+    bookId: Type.Optional(Type.String()),
+    index: Index,
+    serverTime: Time,
+  }),
+  message("error", "A message that was no bet is refused", {
+    code: Type.String(),
+    detail: Type.String(),
+    requestId: Type.Optional(requestId),
+  }),
+  message("pong", "All that was sent before the ping is answered", {}),
+  message("authenticated", "The personal stream begins", {
+    userId: UserId,
+    role: Type.String(),
+    index: Index,
+  }),
+  message("authExpired", "The token has ended. Send a new one", {}),
+  message("subscribed", "The public stream begins", { games: Games, index: Index }),
+  message("unsubscribed", "The public stream has ended", {}),
+  message("watching", "What the connection watches from now on", watchFields),
+
+  message("snapshot", "The games of a subscription", { ...logged, games: Type.Array(GameAnswer) }),
+  message("games", "The markets that a show names for the first time", {
+    ...logged,
+    games: Type.Array(GameAnswer),
+  }),
+  message("prices", "The odds of shown markets, once a second", {
+    ...logged,
+    games: Type.Array(
+      Type.Array(orNull(Type.Number()), {
+        minItems: 2,
+        description: "The game's id, its version, and then the odds of each outcome",
+      }),
+    ),
+  }),
+  message("gameCreated", "A new game", { ...logged, game: orNull(GameAnswer) }),
+  message("oddsChanged", "A game has new odds", {
+    ...gameMoved,
+    outcomes: Type.Array(closed({ key, odds, cap, staked, decided })),
+    totalStaked: Count,
+    priceVersion,
+    pricedBy,
+    pricesOutOfDate,
+  }),
+  message("gameSuspended", "A game takes no bets for now", { ...gameMoved, reason }),
+  message("gameResumed", "A game takes bets again", gameMoved),
+  message("gameClosed", "A game waits for its result", gameMoved),
+  message("gameVoided", "All stakes of a game go back", gameMoved),
+  message("gameSettled", "A result, or its correction", { ...gameMoved, ...resultFields }),
+  message("outcomeWithdrawn", "An outcome cannot win any more", { ...gameMoved, outcome: OutcomeKey }),
+  message("fixtureChanged", "A fixture is new or has changed", {
+    ...logged,
+    fixture: Type.Optional(FixtureAnswer),
+  }),
+
+  message("personalSnapshot", "Your money and open bets, instead of a replay", {
+    ...logged,
+    ...money,
+    openBets: Type.Array(BetDetailAnswer, { description: "The newest 1000" }),
+    waiting: Type.Array(closed({ requestId, ...WaitingAnswer.properties.waiting.properties })),
+    openMultiples: Type.Optional(Type.Array(MultipleAnswer, { description: "The newest 1000" })),
+    waitingMultiples: Type.Optional(Type.Array(closed({ requestId, decideAt: Time }))),
+  }),
+  message("betConfirmed", "Your bet is accepted", {
+    ...logged,
+    requestId: Type.Optional(requestId),
+    bet: BetAnswer,
+    game: orNull(PlacedAnswer.properties.game),
+    balance: Balance,
+    seq: Count,
+  }),
+  Type.Object(
+    {
+      type: Type.Literal("betRejected"),
+      index: Type.Optional(Index),
+      replay,
+      requestId,
+      betId: soldBet,
+      code: Type.String(),
+      detail: Type.String(),
+      retryAfter: Type.Optional(Type.Number({ description: "Seconds after which a repeat may help" })),
+    },
+    {
+      description: "Your bet, multiple or cash-out is refused. It also has the fields of that code's problem",
+      additionalProperties: true,
+    },
+  ),
+  message("betWaiting", "Your bet, multiple or cash-out in play waits for its decision", {
+    ...logged,
+    requestId,
+    betId: soldBet,
+    decideAt: Time,
+  }),
+  message("betSettled", "Your bet after a result, a correction, a void or a cash-out", {
+    ...logged,
+    bet: BetAnswer,
+  }),
+  message("multipleConfirmed", "Your multiple is accepted", {
+    ...logged,
+    requestId: Type.Optional(requestId),
+    multiple: MultipleAnswer,
+  }),
+  message("multipleSettled", "Your multiple has another status or payout", {
+    ...logged,
+    requestId: Type.Optional(requestId),
+    multiple: MultipleAnswer,
+  }),
+  message("balanceChanged", "Your money has changed", { ...logged, ...money, cause: Type.String() }),
+  message("paymentChanged", "Your payment has changed. Cashiers get those of everybody", {
+    ...logged,
+    payment: PaymentAnswer,
+  }),
+
+  message("bookChanged", "The house's money, to admins", { index: Index, house, escrow, exposure, debts }),
+  message("betsTaken", "The newest bets, to those who watch them", {
+    index: Index,
+    bets: Type.Array(closed({ ...BetAnswer.properties, userId: UserId })),
+    left: Type.Integer({ description: "How many bets had no room in this message" }),
+    ended: Type.Array(closed({ id: Id, status: BetStatus }), { description: "Voided or sold one by one" }),
+  }),
+  message("clusterChanged", "The leader and the nodes", { leader, term, nodes }),
+  message(
+    "clusterFigures",
+    "Queues and commit times, to those who watch them",
+    ClusterFiguresAnswer.properties,
+  ),
+] as const;
+
+export type ServerMessage = Static<(typeof SERVER_MESSAGES)[number]>;
+
+/** JSON leaves out what is undefined, so an encoder may give that for an optional field. */
+type Encodable<Value> = Value extends readonly (infer Item)[]
+  ? readonly Encodable<Item>[]
+  : Value extends object
+    ? {
+        [Field in keyof Value]:
+          | Encodable<Value[Field]>
+          | (object extends Pick<Value, Field> ? undefined : never);
+      }
+    : Value;
+
+export const messageText: (message: Encodable<ServerMessage>) => string = JSON.stringify;
+
+function message<const Name extends string, Fields extends TProperties>(
+  type: Name,
+  description: string,
+  fields: Fields,
+) {
+  return closed({ type: Type.Literal(type), ...fields }, { description });
+}

@@ -1,0 +1,42 @@
+// The schemas that have a name in the OpenAPI document.
+import { exportedSchemas, pascalCase, problemSchemas } from "@quorumbook/server-kit";
+import { PROBLEMS } from "../contract/problem-codes.ts";
+import { PROBLEM_FACTS } from "../contract/problem-facts.ts";
+import { EmptyBody } from "../contract/requests.ts";
+import * as scalars from "../contract/scalars.ts";
+import { SERVER_MESSAGES } from "../contract/server-messages.ts";
+import { CLIENT_MESSAGES } from "../contract/socket-messages.ts";
+import * as accounts from "../features/accounts/schemas.ts";
+import * as archive from "../features/archive/schemas.ts";
+import * as bets from "../features/bets/schemas.ts";
+import * as cluster from "../features/cluster/schemas.ts";
+import * as customers from "../features/customers/schemas.ts";
+import * as draws from "../features/draws/schemas.ts";
+import * as fixtures from "../features/fixtures/schemas.ts";
+import * as games from "../features/games/schemas.ts";
+import * as house from "../features/house/schemas.ts";
+import * as multiples from "../features/multiples/schemas.ts";
+import * as payments from "../features/payments/schemas.ts";
+import * as receipts from "../features/receipts/schemas.ts";
+
+interface Message {
+  readonly properties: { readonly type: { readonly const: string } };
+}
+
+export function schemasOfRoutes(): Readonly<Record<string, unknown>> {
+  const features = [accounts, archive, bets, cluster, customers, draws, fixtures, games, house, multiples];
+  return exportedSchemas({ EmptyBody }, scalars, ...features, payments, receipts);
+}
+
+export function schemasOfRefusalsAndMessages(): Readonly<Record<string, unknown>> {
+  const sent = Object.values(CLIENT_MESSAGES).map(({ schema }) => schema);
+  const messages = [...sent, ...SERVER_MESSAGES].map(
+    (schema: Message) => [`${pascalCase(schema.properties.type.const)}Message`, schema] as const,
+  );
+  return {
+    ...problemSchemas(PROBLEMS, PROBLEM_FACTS),
+    ...Object.fromEntries(messages),
+    ClientMessage: { description: "What a client sends over the WebSocket at /ws", oneOf: sent },
+    ServerMessage: { description: "What a node sends over the WebSocket at /ws", oneOf: SERVER_MESSAGES },
+  };
+}

@@ -153,7 +153,7 @@ describe("a connection", () => {
     const { broadcaster } = large.node;
     const slow = await SocketClient.connect(await large.port());
     slow.pause();
-    const text = JSON.stringify({ type: "snapshot", games: "x".repeat(20 << 20) });
+    const text = JSON.stringify({ type: "error", code: "large", detail: "x".repeat(20 << 20) });
     for (const session of broadcaster.sessions) {
       session.tell(text);
       session.tell(text);

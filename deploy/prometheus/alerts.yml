@@ -119,6 +119,12 @@ groups:
         annotations:
           summary: "The feed {{ $labels.feed }} does not report, and its matches stay open at old prices."
 
+      - alert: QuorumbookKeyEndsSoon
+        expr: max without (instance) (quorumbook_auth_key_end_seconds) - time() < 14 * 86400
+        labels: { severity: ticket }
+        annotations:
+          summary: "The key {{ $labels.key }} with the scope {{ $labels.scope }} expires within two weeks, or has expired."
+
       - alert: QuorumbookFeedWaits
         expr: max without (instance) (quorumbook_feed_waiting_matches) > 0
         for: 15m

@@ -1,5 +1,6 @@
 // Metrics for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
+import type { KeyRepository } from "../keys/program-key.ts";
 import type { WorkQueue } from "../passwords/work-queue.ts";
 
 export interface Metrics {
@@ -11,7 +12,10 @@ export interface Metrics {
   readonly refreshReuses: Counter;
 }
 
-export function createMetrics(hashing: WorkQueue): Metrics {
+/** Each key is a series of its own. */
+const KEYS_MAX = 100;
+
+export function createMetrics(hashing: WorkQueue, keys: KeyRepository): Metrics {
   const registry = new Registry();
   let isScraped = false;
   const text = (): Promise<string> => {
@@ -28,6 +32,7 @@ export function createMetrics(hashing: WorkQueue): Metrics {
     "Requests waiting for their turn to hash a password.",
     () => hashing.waiting,
   );
+  keyEnds(registry, keys);
   return {
     text,
     requests: new Histogram({
@@ -54,6 +59,22 @@ export function createMetrics(hashing: WorkQueue): Metrics {
       registers,
     }),
   };
+}
+
+function keyEnds(registry: Registry, keys: KeyRepository): Gauge {
+  return new Gauge({
+    name: "quorumbook_auth_key_end_seconds",
+    help: "When a key of the staff that is in use expires, in seconds since 1970.",
+    labelNames: ["key", "scope"],
+    registers: [registry],
+    async collect() {
+      // While the database is away, the last values stay, and the other metrics can still be read.
+      const used = await keys.listUsedByStaff(KEYS_MAX).catch(() => undefined);
+      if (used === undefined) return;
+      this.reset();
+      for (const { id, scope, expiresAt } of used) this.set({ key: id, scope }, expiresAt / 1000);
+    },
+  });
 }
 
 function gauge(registry: Registry, name: string, help: string, read: () => number): Gauge {

@@ -104,7 +104,8 @@ export interface ServiceParts {
 export function createServices(parts: ServiceParts): Services {
   const { config, database, keys, deviceSecret, hasher, clock, challenge = NO_CHALLENGE } = parts;
   const hashing = workQueue({ concurrent: HASHES_AT_ONCE, waiting: HASHES_WAITING_MAX });
-  const metrics = createMetrics(hashing);
+  const programKeys = sqlKeyRepository(database);
+  const metrics = createMetrics(hashing, programKeys);
   const { issuer, audience, accessLifetime: lifetime } = config;
   return {
     accounts: {
@@ -129,7 +130,7 @@ export function createServices(parts: ServiceParts): Services {
       () => metrics.refreshReuses.inc(),
     ),
     sessions: sqlSessionRepository(database),
-    programKeys: sqlKeyRepository(database),
+    programKeys,
     audit: sqlAuditLog(database),
     secondFactors: createSecondFactors(
       sqlSecondFactorRepository(database),

@@ -49,6 +49,8 @@ export interface KeyRepository {
     keyHashes: readonly string[],
     at: UnixMillis,
   ): Promise<readonly { keyHash: string; endedAt: number }[]>;
+  /** The staff's keys that were used and that nobody has ended, expired ones included, the earliest end first. */
+  listUsedByStaff(limit: number): Promise<readonly ProgramKey[]>;
   addUses(keyHash: string, uses: number, at: UnixMillis): Promise<void>;
   /** Returns the key, or undefined if there is none to end, or it is not that of `owner`. */
   end(id: number, by: Attribution, owner?: UserId): Promise<ProgramKey | undefined>;

@@ -61,6 +61,12 @@ export function sqlKeyRepository(database: SqlDatabase): KeyRepository {
         }));
       }),
 
+    listUsedByStaff: (limit) =>
+      guarded(database, async () => {
+        const used = selectKeys(queries).where("users.role", "!=", "bettor").where("k.uses", ">", 0);
+        return (await used.orderBy("k.expires_at").limit(sql.lit(limit)).execute()).map(toKey);
+      }),
+
     addUses: (keyHash, uses, at) =>
       inTransaction(database, async (trx) => {
         await trx

@@ -93,3 +93,17 @@ it("gives no key to an admin whose session lacks the required second factor", as
   );
   expect(refusalOf(answer)).toEqual(refused(403, "forbidden"));
 });
+
+it("tells Prometheus when a key in use expires, until somebody ends it", async () => {
+  const server = await testServer();
+  const { bearer } = await server.join("boss", "admin");
+  const { id, key, expiresAt } = (await server.post(KEYS, FEED, { headers: bearer })).json();
+  const series = async () => (await server.get("/metrics")).body.match(/^quorumbook_auth_key_end.*/gm);
+  expect(await series()).toBeNull();
+  await server.services.programKeys.addUses(hashKey(key), 1, server.clock());
+  expect(await series()).toEqual([
+    `quorumbook_auth_key_end_seconds{key="${id}",scope="prices"} ${Date.parse(expiresAt) / 1000}`,
+  ]);
+  await server.app.inject({ method: "DELETE", url: `${KEYS}/${id}`, headers: bearer });
+  expect(await series()).toBeNull();
+});

@@ -112,6 +112,18 @@ describe("a passkey", () => {
     expect(entries.map(({ action }) => action)).toEqual(["logged_in", "second_factor_asked"]);
   });
 
+  it("has another user handle in each book, so that a device keeps both for one host", async () => {
+    const handles = [];
+    for (const laterMs of [0, 1]) {
+      const server = await testServer();
+      server.clock.advance(laterMs);
+      const admin = await server.join("admin", "admin");
+      handles.push((await call(server, "POST", "passkeys/options", admin, confirmed)).json().user.id);
+    }
+    expect(handles[0]).toHaveLength(43);
+    expect(handles[0]).not.toBe(handles[1]);
+  });
+
   it("can be added only with the password", async () => {
     const server = await testServer();
     const alice = await server.join("alice");

@@ -78,7 +78,7 @@ function answersOf(
   const answers = mapValues(responses, ({ content = { "application/octet-stream": {} } }, status) =>
     status === "202"
       ? {
-          description: "It waits. Repeat it with its key",
+          description: "Received, and not decided yet",
           content,
           headers: headerRefs([...names, "Retry-After"]),
         }

@@ -33,18 +33,28 @@ export function failureOf(problem: Problem): CommandError {
 }
 
 export function refusalOf({ status, code, detail, facts }: Problem): Refused {
+  // The server's own words ask for a signature, which a terminal cannot make.
+  if (code === "second_factor_required") {
+    const advice = `This account has a passkey. A job needs a key in QUORUMBOOK_TOKEN. To sign in, run: ${typedCommand("login")}`;
+    return new Refused(status, code, advice);
+  }
   const errors = (facts["errors"] ?? []) as readonly { readonly path: string; readonly message: string }[];
   const fields = errors.filter(({ message }) => !detail.includes(message));
-  const words = [detail, ...fields.map(({ path, message }) => `${path} ${message}`), adviceFor(code, facts)];
+  const words = [
+    detail,
+    ...fields.map(({ path, message }) => `${path} ${message}`),
+    adviceFor(code, detail, facts),
+  ];
   return new Refused(status, code, words.join(" ").trim());
 }
 
-function adviceFor(code: string, { approval }: Problem["facts"]): string {
+function adviceFor(code: string, detail: string, { approval, role, scope }: Problem["facts"]): string {
   if (typeof approval === "string") return `Another admin must repeat this with --approval ${approval}`;
-  if (code === "unauthenticated")
+  // The refusal of a key that has ended says what to do.
+  if (code === "unauthenticated" && !detail.startsWith("This key ended"))
     return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
-  if (code === "second_factor_required")
-    return `This account has a passkey. Confirm on the page instead: ${typedCommand("login")}`;
+  if (code === "forbidden" && role === "bettor" && scope === undefined)
+    return `Where staff need a passkey, add one on your account page, and run: ${typedCommand("login")}`;
   if (code === "already_settled") return "To correct the result, add --reason.";
   return "";
 }

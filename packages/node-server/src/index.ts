@@ -16,3 +16,4 @@ export {
 export { TokenVerifier, type TokenVerifierOptions } from "./security/token-verifier.ts";
 export { type LoadedUws, loadUws, UwsUnavailableError } from "./uws/load-uws.ts";
 export type { UwsModule } from "./uws/uws-module.ts";
+export type { ServerMessage } from "./contract/server-messages.ts";

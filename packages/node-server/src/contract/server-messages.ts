@@ -153,6 +153,7 @@ export const SERVER_MESSAGES = [
   ),
 ] as const;
 
+/** Any message that a node sends over the WebSocket. */
 export type ServerMessage = Static<(typeof SERVER_MESSAGES)[number]>;
 
 /** JSON leaves out what is undefined, so an encoder may give that for an optional field. */

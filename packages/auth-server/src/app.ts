@@ -7,7 +7,7 @@ import fastify, { type FastifyServerOptions, LogController } from "fastify";
 import type { AuthConfig } from "./config.ts";
 import { authenticateCallers } from "./http/authenticate.ts";
 import { errorHandler, notFound } from "./http/error-handler.ts";
-import type { App } from "./http/fastify-types.ts";
+import type { Server } from "./http/fastify-types.ts";
 import { acceptJsonOnly } from "./http/json-body.ts";
 import { completeOpenApi } from "./http/open-api.ts";
 import { ProblemError } from "./http/problem.ts";
@@ -54,11 +54,11 @@ export interface AppOptions {
   readonly onFatal: (error: Error) => void;
 }
 
-export async function buildApp({ config, services, logger, onFatal }: AppOptions): Promise<App> {
+export async function buildApp({ config, services, logger, onFatal }: AppOptions): Promise<Server> {
   const { webRoot } = config;
   const onError = errorHandler(onFatal);
   const isProxy = trustedProxies(config.trustedProxies);
-  const app: App = fastify({
+  const app: Server = fastify({
     logger: logger ?? false,
     // One line a request says less than the histogram, and costs more.
     logController: new LogController({ disableRequestLogging: true }),
@@ -89,7 +89,7 @@ export async function buildApp({ config, services, logger, onFatal }: AppOptions
   operationsRoutes(app, services);
   nodeReportRoutes(app, services);
   backupRoute(app, config);
-  await app.register(async (api) => addApi(api as App, config, services), { prefix: "/api/auth" });
+  await app.register(async (api) => addApi(api as Server, config, services), { prefix: "/api/auth" });
   if (webRoot !== undefined) await serveWebApp(app, webRoot, services.site);
   app.addHook("onClose", async () => services.outbox?.close());
   await app.ready();
@@ -97,7 +97,7 @@ export async function buildApp({ config, services, logger, onFatal }: AppOptions
 }
 
 async function addApi(
-  api: App,
+  api: Server,
   { rateLimit: factor, registrations }: AppOptions["config"],
   services: Services,
 ): Promise<void> {
@@ -147,7 +147,7 @@ async function addApi(
   );
 }
 
-async function addRateLimit(api: App, factor: number): Promise<void> {
+async function addRateLimit(api: Server, factor: number): Promise<void> {
   api.addHook("onRoute", ({ config }) => {
     const limit = config?.rateLimit;
     if (typeof limit === "object" && typeof limit.max === "number") limit.max = Math.ceil(limit.max * factor);

@@ -6,7 +6,7 @@ export { KeyStoreError, StoreError } from "./errors.ts";
 export { createPasswordHasher } from "./passwords/password-hasher.ts";
 export { replaceKeysNow, ROTATION_LEAD, rotateKeys, describeRotation } from "./rotate-keys.ts";
 export { SCOPES } from "./keys/program-key.ts";
-export { makeKey, makeResetLink } from "./server-commands.ts";
+export { makeKey, makeResetLink, resetPasskeys, setDisabled } from "./server-commands.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";
 export { terminalCode } from "./terminal/terminal-code.ts";
 export { recreateUser } from "./backup/recreate-user.ts";

@@ -6,7 +6,7 @@ import type { Accounts } from "./accounts/accounts.ts";
 import { ensureFirstAdmin } from "./accounts/first-admin.ts";
 import { buildApp } from "./app.ts";
 import type { AuthConfig } from "./config.ts";
-import type { App } from "./http/fastify-types.ts";
+import type { Server } from "./http/fastify-types.ts";
 import { createServices } from "./http/services.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { openDatabase } from "./storage/open-database.ts";
@@ -28,7 +28,7 @@ export interface ServerOptions {
 }
 
 export interface AuthServer {
-  readonly app: App;
+  readonly app: Server;
   /** Loads new keys and deletes those that no valid token needs. Runs every second. */
   rereadKeys(): Promise<void>;
   close(): Promise<void>;

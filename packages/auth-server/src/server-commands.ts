@@ -14,6 +14,7 @@ import { sqlUserRepository } from "./storage/sql-user-repository.ts";
 import { createRefreshTokens } from "./tokens/refresh-tokens.ts";
 import { wallClock } from "./units.ts";
 import type { Credentials } from "./users/user.ts";
+import { sqlSecondFactorRepository } from "./storage/sql-second-factor-repository.ts";
 
 type StoreConfig = Pick<AuthConfig, "dataDir" | "databaseUrl" | "pageOrigin">;
 
@@ -60,6 +61,23 @@ export async function makeKey(
   });
 }
 
+/** Disabling ends the user's logins and keys. @throws CommandError if there is no such user, or no other admin */
+export async function setDisabled(config: StoreConfig, username: string, disabled: boolean): Promise<void> {
+  const change = async (database: SqlDatabase, { id }: Credentials) =>
+    await sqlUserRepository(database).update(id, { disabled }, { actor: undefined, at: wallClock() });
+  const changed = await withUser(config, username, change, true);
+  if (changed === "last_admin")
+    throw new CommandError(`${username} is the last admin. Create another admin first`);
+  if (changed === "not_found") throw new CommandError(`the account ${username} is erased`);
+}
+
+/** Removes a user's passkeys and recovery codes, and ends his logins. @throws CommandError if there is no such user */
+export async function resetPasskeys(config: StoreConfig, username: string): Promise<void> {
+  await withUser(config, username, async (database, { id }) => {
+    await sqlSecondFactorRepository(database).reset(id, { actor: undefined, at: wallClock() });
+  });
+}
+
 /**
  * Makes an operator whose password nobody knows, and one short session for him. The session needs no second factor,
  * because whoever runs this command can change the accounts anyway.
@@ -83,6 +101,7 @@ async function withUser<Result>(
   config: StoreConfig,
   username: string,
   work: (database: SqlDatabase, user: Credentials) => Promise<Result>,
+  mayBeDisabled = false,
 ): Promise<Result> {
   if (config.databaseUrl === undefined && !existsSync(sqliteFileOf(config.dataDir))) {
     throw new CommandError(
@@ -93,7 +112,8 @@ async function withUser<Result>(
   try {
     const user = await sqlUserRepository(database).findCredentials(username.trim());
     if (user === undefined) throw new CommandError(`no user is named "${username}"`);
-    if (user.disabled) throw new CommandError(`the account ${user.username} is disabled. Enable it first`);
+    if (user.disabled && !mayBeDisabled)
+      throw new CommandError(`the account ${user.username} is disabled. Enable it first`);
     return await work(database, user);
   } finally {
     await database.close();

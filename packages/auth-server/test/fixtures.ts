@@ -4,7 +4,7 @@ import { onTestFinished } from "vitest";
 import { buildApp } from "../src/app.ts";
 import type { AuthConfig } from "../src/config.ts";
 import type { Challenge } from "../src/http/challenge.ts";
-import type { App } from "../src/http/fastify-types.ts";
+import type { Server } from "../src/http/fastify-types.ts";
 import { createServices, type Services } from "../src/http/services.ts";
 import { createPasswordHasher, type HashCost } from "../src/passwords/password-hasher.ts";
 import { migrate } from "../src/storage/migrate.ts";
@@ -38,7 +38,7 @@ export function manualClock(start: UnixMillis = START): ManualClock {
 }
 
 export interface TestServer {
-  readonly app: App;
+  readonly app: Server;
   readonly services: Services;
   readonly clock: ManualClock;
   readonly key: SigningKey;

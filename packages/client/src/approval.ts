@@ -1,40 +1,74 @@
 // The `approval` of a `second_person_required` refusal: one admin's request, for another admin to confirm.
+import type { Problem } from "./problem.ts";
 
+/** A request that waits for a second admin. */
 export interface Approval {
   /** The id of the admin who asked. */
   readonly by: string;
-  /** Only a change of the rules is a PUT. */
-  readonly method: "POST" | "PUT";
+  /** The program's key that asked in his name. */
+  readonly byKey?: { readonly id: number; readonly name: string };
+  /** Why this request needs two admins, unless all requests to its route do. */
+  readonly why?: string;
+  readonly method: "POST" | "PUT" | "PATCH";
   readonly path: string;
   readonly body: Readonly<Record<string, unknown>>;
+  /** Set if the request was too long for its approval. `body` is empty then, so the second admin needs the same file. */
+  readonly lacksBody?: true;
+  /** Two approvals with the same digest are for the same request. Nodes of release 0.1.0 send none. */
+  readonly digest?: string;
   readonly expiresAt: string;
 }
 
-const GUARDED_PATH =
-  /^\/api\/(games|fixtures|admin)\/((bets\/|multiples\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|withdraw|bankroll|fund|write-off|forget)$/;
-
-const PAYMENT_PATH = /^\/api\/admin\/payments(\/\d+\/(confirm|fail))?$/;
-const RULES_PATH = "/api/admin/rules";
+/** A link can make an admin send only these requests. */
+const GUARDED = [
+  /^POST \/api\/(games|fixtures|admin)\/((bets\/|multiples\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|withdraw|bankroll|fund|write-off|forget|resume|reschedule)$/,
+  /^POST \/api\/(games|fixtures|facts|admin\/payments(\/\d+\/(confirm|fail))?)$/,
+  /^PUT \/api\/(prices|admin\/rules|admin\/users\/[\w-]+\/terms|games\/\d+\/(prices|limit)|fixtures\/\d+\/(model|limit))$/,
+  /^PATCH \/api\/fixtures\/\d+$/,
+];
 
 /** The request in an approval, or null if the text is not one. Only a node can check the signature. */
 export function readApproval(text: string): Approval | null {
   try {
-    const payload = /^([\w-]+)\.[\w-]+$/.exec(text)?.[1] ?? "";
+    const [, payload = "", longBody] = /^([\w-]+)\.[\w-]+(?:~(.+))?$/.exec(text) ?? [];
     const bytes = Uint8Array.from(
       atob(payload.replaceAll("-", "+").replaceAll("_", "/")),
       (byte) => byte.codePointAt(0) ?? 0,
     );
-    const { by, method, path, body, expiresAt } = JSON.parse(new TextDecoder().decode(bytes)) as Record<
-      string,
-      unknown
-    >;
-    if (typeof path !== "string" || (method !== "POST" && method !== "PUT")) return null;
-    if (!(method === "PUT" ? path === RULES_PATH : GUARDED_PATH.test(path) || PAYMENT_PATH.test(path)))
-      return null;
-    if (typeof by !== "string" || typeof body !== "object" || body === null) return null;
+    const asked = JSON.parse(new TextDecoder().decode(bytes)) as Partial<Approval>;
+    const { by, byKey, why, method, path, digest, expiresAt } = asked;
+    const body: unknown = longBody === undefined ? asked.body : JSON.parse(decodeURIComponent(longBody));
+    if (typeof path !== "string" || method === undefined) return null;
+    if (!GUARDED.some((route) => route.test(`${method} ${path.replace(/\?[\w=&]*$/, "")}`))) return null;
+    const lacksBody = body === undefined && typeof digest === "string";
+    if (typeof by !== "string" || !(lacksBody || (typeof body === "object" && body !== null))) return null;
     if (typeof expiresAt !== "string" || Number.isNaN(Date.parse(expiresAt))) return null;
-    return { by, method, path, body: body as Approval["body"], expiresAt };
+    return {
+      by,
+      ...(byKey && { byKey: { id: byKey.id, name: byKey.name } }),
+      ...(typeof why === "string" && { why }),
+      method,
+      path,
+      body: (body ?? {}) as Approval["body"],
+      ...(lacksBody && { lacksBody }),
+      ...(typeof digest === "string" && { digest }),
+      expiresAt,
+    };
   } catch {
     return null;
   }
+}
+
+/** The part of a whole approval that goes into the header `Book-Approval`. */
+export function signedPart(approval: string): string {
+  return approval.replace(/~.*/, "");
+}
+
+/** Adds the fact `wholeApproval` to the refusal of a long request: its approval with the body, for a link. */
+export function withWholeApproval(problem: Problem, body: unknown): Problem {
+  const { approval } = problem.facts;
+  if (typeof approval !== "string" || body === undefined || readApproval(approval)?.lacksBody !== true)
+    return problem;
+  const wholeApproval = `${approval}~${encodeURIComponent(JSON.stringify(body))}`;
+  return { ...problem, facts: { ...problem.facts, wholeApproval } };
 }

@@ -1,6 +1,6 @@
 // Every request by name. Writes carry an idempotency key, so that a repeat after a lost answer finds the first
 // outcome instead of acting twice.
-import { readApproval } from "./approval.ts";
+import { readApproval, signedPart } from "./approval.ts";
 import { DoorCommands } from "./door-commands.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { MarketCommands } from "./market-commands.ts";
@@ -342,7 +342,7 @@ export class Commands extends MarketCommands {
     if (asked !== null)
       return await this.#http.request(asked.method, asked.path, {
         body: asked.body,
-        approval,
+        approval: signedPart(approval),
         key: this.#newKey(),
       });
     return {

@@ -1,5 +1,6 @@
 // Requests to the entry point. Any game node may answer any of them, so each carries the newest log index that this
 // client has seen: a node that is behind waits instead of showing the past.
+import { withWholeApproval } from "./approval.ts";
 import { BookHistory } from "./book-history.ts";
 import {
   type Problem,
@@ -176,7 +177,8 @@ export class HttpClient {
         if (answeredBy !== null) this.history.sawBook(answeredBy);
         this.sawIndex(index);
       }
-      if (!response.ok) return { ok: false, problem: await readProblem(response) };
+      if (!response.ok)
+        return { ok: false, problem: withWholeApproval(await readProblem(response), options.body) };
       if (options.asBytes)
         return { ok: true, value: new Uint8Array(await response.arrayBuffer()) as Value, index };
       const value: unknown = response.status === 204 ? undefined : await response.json();

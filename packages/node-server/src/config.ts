@@ -52,6 +52,8 @@ export interface NodeConfig {
   readonly clusterSecretOther: string | undefined;
   /** These actions need two admins. */
   readonly secondPerson: readonly GuardedAction[];
+  /** What cash-outs may gain before their results while the bankroll needs two admins. Undefined: the default limit. */
+  readonly saleGainMax: number | undefined;
   /** This key signs checkpoints of the history. It is the same on every node. */
   readonly receiptKey: KeyObject;
   /** Checkpoints carry this name. By default, it is made from the cluster's id. */
@@ -162,6 +164,11 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_JWKS_URL", undefined, "where auth-server publishes its public keys"],
   ["QUORUMBOOK_REVOCATIONS_URL", "", "auth-server's list of revoked tokens (its /internal/revocations)"],
   ["QUORUMBOOK_SECOND_PERSON", "", "actions that need two admins: any of settle,void,bankroll,payments"],
+  [
+    "QUORUMBOOK_SALE_GAIN_MAX",
+    "",
+    "with bankroll there: what cash-outs may gain before their results, in minor units",
+  ],
   ["QUORUMBOOK_ISSUER", "quorumbook", "required `iss` of a token"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],
   ["QUORUMBOOK_BANKROLL", "100000000", "house money of a new book, in minor units"],
@@ -219,6 +226,7 @@ export function readConfig(env: Environment): NodeConfig {
     clusterId: required(env, "QUORUMBOOK_CLUSTER_ID"),
     ...readClusterSecrets(env, nats === undefined),
     secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
+    saleGainMax: readSaleGainMax(optional(env, "QUORUMBOOK_SALE_GAIN_MAX")),
     receiptKey: readReceiptKey(env),
     receiptOrigin: readReceiptOrigin(optional(env, "QUORUMBOOK_RECEIPT_KEY")),
     backup: readBackupSettings(env),
@@ -285,6 +293,15 @@ function readArchivePolicy(env: Environment): ArchivePolicy | undefined {
   throw new ConfigError(
     "QUORUMBOOK_ARCHIVE_DAYS",
     `"${days}" must be a whole number of at least ${ARCHIVE_DAYS_MIN}, or never. Bettors' limits look back that far`,
+  );
+}
+
+function readSaleGainMax(value: string): number | undefined {
+  if (value === "") return undefined;
+  if (/^\d{1,12}$/.test(value)) return Number(value);
+  throw new ConfigError(
+    "QUORUMBOOK_SALE_GAIN_MAX",
+    `"${value}" must be a whole number of minor units, with 12 digits at most`,
   );
 }
 

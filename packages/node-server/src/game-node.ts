@@ -67,6 +67,7 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly fetchAccounts?: FetchAccounts;
   /** These actions need two admins. */
   readonly secondPerson?: readonly GuardedAction[];
+  readonly saleGainMax?: number | undefined;
   readonly issuer: string;
   readonly audience: string;
   /** By default, the keys are fetched over HTTP. */
@@ -225,6 +226,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     tokens,
     isRevoked: (identity) => tokens.isRevoked(identity),
     programKeys,
+    saleGainMax: options.saleGainMax,
     payUrl: options.payUrl,
     secondPerson: new SecondPerson(options.secondPerson ?? [], options.receiptKey, options.clusterId, now),
     accessLog: new AccessLog(logger, post),

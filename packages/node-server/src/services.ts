@@ -31,6 +31,8 @@ export interface Services {
   readonly isRevoked: (identity: Identity) => boolean;
   readonly programKeys: ProgramKeys;
   readonly secondPerson: SecondPerson;
+  /** `QUORUMBOOK_SALE_GAIN_MAX`, if it is set. */
+  readonly saleGainMax?: number | undefined;
   readonly payUrl?: string | undefined;
   readonly accessLog: AccessLog;
   readonly notary: Notary;

@@ -270,7 +270,7 @@ test("two admins correct several results with one file", async () => {
   book.advance(2 * DAY);
   const file = saved("ref,score", "a,1-0", "b,0-1");
   const approvals = String((await book.run(["scores", file])).error).match(/--approval \S+/g) ?? [];
-  expect(approvals).toHaveLength(2);
+  expect(approvals).toHaveLength(1);
   const second = await book.run(
     ["scores", file, ...approvals.flatMap((words) => words.split(" "))],
     {},

@@ -3,7 +3,7 @@
 import { Readable } from "node:stream";
 import { encrypt } from "@quorumbook/server-kit";
 import type { AuthConfig } from "../config.ts";
-import type { App } from "../http/fastify-types.ts";
+import type { Server } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { copyAccounts } from "./copy-accounts.ts";
 
@@ -14,7 +14,7 @@ const COPIES_MAX = 2;
 /** A reader that stalls would keep its view of the database open. */
 const STALL_MS = 120_000;
 
-export function backupRoute(app: App, { dataDir, databaseUrl, backupKeys = [] }: BackupConfig): void {
+export function backupRoute(app: Server, { dataDir, databaseUrl, backupKeys = [] }: BackupConfig): void {
   let running = 0;
   app.get("/internal/backup", { schema: { hide: true } }, async (_request, reply) => {
     if (dataDir === undefined || backupKeys.length === 0) return await reply.code(204).send();

@@ -5,7 +5,7 @@ import { hashKey, type Scope } from "../keys/program-key.ts";
 import type { Clock } from "../units.ts";
 import type { User } from "../users/user.ts";
 import { recordRefusal } from "./audit-events.ts";
-import type { App } from "./fastify-types.ts";
+import type { Server } from "./fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "./problem.ts";
 import { originOf } from "./request-origin.ts";
 import type { Services } from "./services.ts";
@@ -35,7 +35,7 @@ export interface Caller {
 const BEARER = /^Bearer +(?<token>[A-Za-z0-9._~+/=-]+) *$/i;
 
 /** Enforces each route's `needs`. Call it before adding the routes. */
-export function authenticateCallers(app: App, services: Services): void {
+export function authenticateCallers(app: Server, services: Services): void {
   app.decorateRequest("caller", null);
   app.addHook("onRequest", async (request) => {
     const { needs, scope } = request.routeOptions.config;

@@ -1,7 +1,7 @@
 // Request bodies: JSON in UTF-8, and nothing else.
 import { isUtf8 } from "node:buffer";
 import { cleanText } from "@quorumbook/server-kit";
-import type { App } from "./fastify-types.ts";
+import type { Server } from "./fastify-types.ts";
 import { ProblemError, type Refusal } from "./problem.ts";
 
 /** Decoding it anyway would turn all accented letters of a password into the same character. */
@@ -15,7 +15,7 @@ const NOT_UTF8: Refusal = {
 const NAME_FIELDS = ["username", "name", "q"];
 
 /** An empty body counts as no body. The route's schema decides whether that is allowed. */
-export function acceptJsonOnly(app: App): void {
+export function acceptJsonOnly(app: Server): void {
   const parse = app.getDefaultJsonParser("error", "error");
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/json", { parseAs: "buffer" }, (request, body: Buffer, done) => {

@@ -1,9 +1,9 @@
 // Security headers for browsers.
 import helmet from "@fastify/helmet";
-import type { App } from "./fastify-types.ts";
+import type { Server } from "./fastify-types.ts";
 
 /** @param hsts the value of Strict-Transport-Security */
-export async function addSecurityHeaders(app: App, hsts: string): Promise<void> {
+export async function addSecurityHeaders(app: Server, hsts: string): Promise<void> {
   await app.register(helmet, {
     contentSecurityPolicy: {
       useDefaults: false,

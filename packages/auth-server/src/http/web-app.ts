@@ -3,7 +3,7 @@ import fastifyStatic from "@fastify/static";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { brandedManifest, brandedPage } from "../site/branded-files.ts";
 import type { SiteStore } from "../site/site.ts";
-import type { App } from "./fastify-types.ts";
+import type { Server } from "./fastify-types.ts";
 
 /** API paths. An unknown one is an error, never the app's page. */
 const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz)(?:[/?]|$)/;
@@ -12,7 +12,7 @@ const PAGES = /^\/(?:matches|games|draw|bets|account|settings|login|join|reset|t
 /** The bundler puts a hash of the content into these names, so a name never changes its content. */
 const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
 
-export async function serveWebApp(app: App, root: string, site: SiteStore): Promise<void> {
+export async function serveWebApp(app: Server, root: string, site: SiteStore): Promise<void> {
   app.get("/", (_request, reply) => sendFirstPage(reply, root, site));
   app.get("/manifest.json", async (_request, reply) => {
     const manifest = await site

@@ -1,7 +1,7 @@
 // What game nodes report: uses of keys, and events for the audit log. The entry point hides these paths.
 import { Type } from "typebox";
 import { deviceName } from "../http/device-name.ts";
-import type { App } from "../http/fastify-types.ts";
+import type { Server } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
 import type { Services } from "../http/services.ts";
 import { hashKey } from "../keys/program-key.ts";
@@ -25,7 +25,10 @@ const NodeEvent = Type.Object({
   userAgent: Type.String(),
 });
 
-export function nodeReportRoutes(app: App, { accounts, accessTokens, audit, programKeys }: Services): void {
+export function nodeReportRoutes(
+  app: Server,
+  { accounts, accessTokens, audit, programKeys }: Services,
+): void {
   app.post("/internal/keys/check", { schema: { hide: true, body: KeyUses } }, async ({ body: { keys } }) => {
     const now = accounts.clock();
     for (const { keyHash, uses } of keys) if (uses > 0) await programKeys.addUses(keyHash, uses, now);
@@ -33,7 +36,9 @@ export function nodeReportRoutes(app: App, { accounts, accessTokens, audit, prog
     const valid = await programKeys.findValid(hashes, now);
     return {
       ended: valid.length === hashes.length ? [] : await programKeys.findEnded(hashes, now),
-      valid: valid.map(({ keyHash, user, scope, expiresAt }) => ({
+      valid: valid.map(({ id, name, keyHash, user, scope, expiresAt }) => ({
+        id,
+        name,
         keyHash,
         userId: user.id,
         role: user.role,

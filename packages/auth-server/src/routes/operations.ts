@@ -1,11 +1,11 @@
 // Routes for operators and game nodes. The entry point hides them.
 import { Registry } from "prom-client";
-import type { App } from "../http/fastify-types.ts";
+import type { Server } from "../http/fastify-types.ts";
 import { RevocationsAnswer, RevocationsQuery } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import { listRevocations } from "../tokens/revocations.ts";
 
-export function operationsRoutes(app: App, { accounts, accessTokens, sessions, metrics }: Services): void {
+export function operationsRoutes(app: Server, { accounts, accessTokens, sessions, metrics }: Services): void {
   app.get("/healthz", { schema: { hide: true } }, async () => ({ status: "ok" }));
   // The error handler turns a store that cannot answer into a 503.
   app.get("/readyz", { schema: { hide: true } }, async () => {

@@ -1,7 +1,7 @@
 // Passkeys and recovery codes: /api/auth/second-factors, /passkeys, /recovery-codes.
 import { Type } from "typebox";
 import { callerOf } from "../http/authenticate.ts";
-import { logAudit } from "../http/audit-events.ts";
+import { logAudit, recordRefusal } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf, pageOf } from "../http/request-origin.ts";
@@ -217,6 +217,14 @@ export function secondFactorsRoutes(app: App, services: Services): void {
         throw new ProblemError({
           code: "forbidden",
           detail: "Remove your own passkeys one by one, with your password.",
+        });
+      }
+      if (!services.adminsMayPromote && (found.role === "admin" || found.role === "trader")) {
+        recordRefusal(services, request, actor);
+        throw new ProblemError({
+          code: "forbidden",
+          detail:
+            "Some actions need two admins, so an admin cannot remove the passkeys of an admin or a trader. Run quorumbook reset-passkeys on the server.",
         });
       }
       await repository.reset(found.id, { actor, at: accounts.clock(), origin: originOf(request) });

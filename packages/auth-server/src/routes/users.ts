@@ -1,6 +1,7 @@
 // Staff find users, and admins change and erase them.
 import { callerOf } from "../http/authenticate.ts";
-import { logAudit } from "../http/audit-events.ts";
+import type { FastifyRequest } from "fastify";
+import { logAudit, recordRefusal } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { readPage } from "../http/paging.ts";
 import { ProblemError } from "../http/problem.ts";
@@ -67,7 +68,7 @@ export function usersRoutes(app: App, services: Services): void {
     async (request) => {
       const id = parseUserId(request.params.id);
       const actor = callerOf(request).user.id;
-      if (id !== undefined) await checkPromotion(services, id, request.body.role);
+      if (id !== undefined) await refuseAlone(services, request, id, request.body);
       const changed =
         id && (await users.update(id, request.body, { actor, at: clock(), origin: originOf(request) }));
       if (changed === undefined || changed === "not_found") {
@@ -116,17 +117,36 @@ export function usersRoutes(app: App, services: Services): void {
   );
 }
 
-/** If actions need two admins, one of them must not be able to appoint the other. */
-async function checkPromotion(
-  { accounts, adminsMayPromote }: Services,
+/** If actions need two admins, one of them must not be able to appoint the other, or to take him out. */
+async function refuseAlone(
+  services: Services,
+  request: FastifyRequest,
   id: UserId,
-  role: Role | undefined,
+  change: { readonly role?: Role; readonly disabled?: boolean },
 ): Promise<void> {
-  if (adminsMayPromote || (role !== "admin" && role !== "trader")) return;
-  const user = await accounts.users.findCredentialsById(id);
-  if (user === undefined || user.role === role || user.role === "admin") return;
+  if (services.adminsMayPromote) return;
+  const actor = callerOf(request).user.id;
+  const user = await services.accounts.users.findCredentialsById(id);
+  const what = user && id !== actor ? forTheServer(user, change) : undefined;
+  if (what === undefined) return;
+  recordRefusal(services, request, actor);
   throw new ProblemError({
     code: "forbidden",
-    detail: `Some actions need two admins, so an admin cannot appoint ${role === "admin" ? "another" : "a trader"}. Run quorumbook create-admin${role === "admin" ? "" : " --role trader"} on the server.`,
+    detail: `Some actions need two admins, so an admin cannot ${what} on the server.`,
   });
+}
+
+/** What the change does and which command does that, if one admin may not make it. */
+function forTheServer(
+  user: { readonly role: Role; readonly disabled: boolean },
+  { role = user.role, disabled = user.disabled }: { readonly role?: Role; readonly disabled?: boolean },
+): string | undefined {
+  if (user.role === "admin" && (role !== "admin" || disabled) && !user.disabled)
+    return "disable or demote another. Run quorumbook disable";
+  if (role !== "admin" && role !== "trader") return undefined;
+  if (role !== user.role)
+    return role === "admin"
+      ? "appoint another. Run quorumbook create-admin"
+      : "appoint a trader. Run quorumbook create-admin --role trader";
+  return user.disabled && !disabled ? "enable an admin or a trader. Run quorumbook enable" : undefined;
 }

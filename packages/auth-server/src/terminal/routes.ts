@@ -94,7 +94,7 @@ export function terminalRoutes(app: App, services: Services): void {
       logAudit(request, { action: "logged_in", userId: user.id, by: "terminal" });
       const { id, username } = user;
       const role = secondFactors.roleIn(user, page.isProved);
-      return { user: { id, username, role }, ...(await accessTokens.issue({ ...user, role }, session)) };
+      return { user: { id, username, role }, ...(await accessTokens.issue(user, session, role)) };
     },
   );
 }

@@ -28,8 +28,12 @@ export interface Claim {
 export interface AccessTokens {
   /** The longest life of a token, in seconds. */
   readonly lifetime: number;
-  /** Issues a token that expires no later than its session. */
-  issue(user: User, session: Pick<SessionToken, "sessionId" | "expiresAt">): Promise<IssuedToken>;
+  /** Issues a token that expires no later than its session. @param role the user's in this session */
+  issue(
+    user: User,
+    session: Pick<SessionToken, "sessionId" | "expiresAt">,
+    role?: User["role"],
+  ): Promise<IssuedToken>;
   /** Returns undefined for every invalid token. */
   verify(token: string): Promise<Claim | undefined>;
   jwks(): { keys: PublicJwk[] };
@@ -63,12 +67,18 @@ export function createAccessTokens(
     replaceKeys(next) {
       keys = next;
     },
-    async issue({ id, username, role }, { sessionId, expiresAt }) {
+    async issue({ id, username, role: own }, { sessionId, expiresAt }, role = own) {
       const key = signingKeyAt(keys, clock());
       if (key === undefined) throw new Error("there is no signing key");
       const now = Math.floor(clock() / 1000);
       const expiresIn = Math.min(lifetime, Math.floor(expiresAt / 1000) - now);
-      const accessToken = await new SignJWT({ username, role, sid: sessionId })
+      // Staff without their second factor act as bettors, and a book with two admins must still refuse their bets.
+      const accessToken = await new SignJWT({
+        username,
+        role,
+        sid: sessionId,
+        ...(role !== own && { staff: true }),
+      })
         .setProtectedHeader({ alg: "EdDSA", typ: "JWT", kid: key.kid })
         .setIssuer(issuer)
         .setAudience(audience)

@@ -29,6 +29,7 @@ import { orderEvents } from "./order-events.ts";
 import { replayOf } from "./replay-outcome.ts";
 import { versionNeeded } from "./version-needed.ts";
 import { waitingOutcome } from "./waiting.ts";
+import { KEY_ID_SINCE } from "../features/bets/plain-bet-layout.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
 const LIFETIMES: Readonly<Record<KeyLifetime, Lifetime>> = { hour: HOUR, day: DAY, permanent: PERMANENT };
@@ -110,6 +111,8 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
   const isReady = command instanceof NumberedBet && command.account > 0;
   const bet = isReady ? command : numberedOf(state, plainBetOf(state, command));
   if (bet.account > state.accounts.count) return refused(state, invalid("account", "does not exist"));
+  if (state.version < KEY_ID_SINCE && bet.keyId !== undefined)
+    return refused(state, { code: "book_version", version: state.version, needs: KEY_ID_SINCE });
   if (state.games.isArchived(bet.gameId)) return refused(state, ARCHIVED);
   if (bet.hasKey) {
     const slot = requests.find(bet.low, bet.high, bet.fingerprint, at);

@@ -2,6 +2,7 @@
 
 import { needsOf } from "../base/bytes/layout.ts";
 import type { Command } from "../commands.ts";
+import { KEY_ID_SINCE } from "../features/bets/plain-bet-layout.ts";
 import { declarationOf } from "./declared.ts";
 
 /** The least version of the book that takes this command. `openBook` needs none, because it sets the version. */
@@ -11,7 +12,7 @@ export function versionNeeded(command: Command): number {
 
 /** The version that brought the newest part of this command. */
 export function versionUsedBy(command: Command): number {
-  if (command.type === "placeBet") return 1;
+  if (command.type === "placeBet") return command.keyId === undefined ? 1 : KEY_ID_SINCE;
   const { since, body } = declarationOf(command.type);
   return Math.max(since, needsOf(body, command));
 }

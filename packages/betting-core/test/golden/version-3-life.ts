@@ -158,6 +158,8 @@ function betBeforeTheStart(life: Life): void {
     [3, 1],
   ] as const)
     life.send("placeBet", life.slip(game, outcome, 1_000));
+  const sale = { actor: "alice", betId: 99, price: 1, accept: "any", gainMax: 200_000 } as const;
+  life.send("cashOut", sale, "bet_not_found");
   life.send(
     "placeMultiple",
     orderOf(life, 100, [
@@ -179,7 +181,7 @@ function betBeforeTheStart(life: Life): void {
     ),
   );
   const eachWay = { ...legOf(life, [8, 2]), place: { gameId: 9, odds: 20_000 } };
-  life.send("placeMultiple", orderOf(life, 70, [], { legs: [eachWay] }));
+  life.send("placeMultiple", orderOf(life, 70, [], { legs: [eachWay], keyId: 7 }));
   const versions = [1, 2].map((gameId) => ({ gameId, priceVersion: life.priceVersion(gameId) }));
   life.send(
     "placeMultiple",
@@ -285,7 +287,7 @@ function goOn(life: Life): void {
     numberedMatch(5, [RESULT, TOTAL], { startsAt: life.now + 5_000, inPlay: true, delayMs: 30_000 }),
   );
   life.send("putFixture", numberedMatch(6, [RESULT], { startsAt: life.now + HOUR }));
-  life.send("placeBet", life.slip(11, 1, 500));
+  life.send("placeBet", life.slip(11, 1, 500, { keyId: 7 }));
   life.send(
     "placeMultiple",
     orderOf(
@@ -311,7 +313,7 @@ function goOn(life: Life): void {
   life.send("setRules", { payments: "cashier", allowance: null, reason });
   life.send("requestPayment", { actor: "alice", kind: "withdrawal", amount: 600 });
   life.expire();
-  life.send("placeBet", life.slip(11, 2, 200), "waiting");
+  life.send("placeBet", life.slip(11, 2, 200, { keyId: 8 }), "waiting");
   life.send(
     "placeMultiple",
     orderOf(life, 90, [
@@ -320,7 +322,11 @@ function goOn(life: Life): void {
     ]),
     "waiting",
   );
-  life.send("requestCashOut", { actor: "alice", betId: 5, price: 1, accept: "any" }, "waiting");
+  life.send(
+    "requestCashOut",
+    { actor: "alice", betId: 5, price: 1, accept: "any", gainMax: 200_000 },
+    "waiting",
+  );
   life.send("recordFacts", { fixtureId: 6, facts: { state: "postponed", startsAt: life.now + DAY } });
 }
 

@@ -33,7 +33,7 @@ test("the life has every command that version 3 has brought or given a field", (
   );
   const widened = grown.filter((type) => type !== "settleGame");
   const used = commands.filter((command) => versionUsedBy(command) === 3).map(({ type }) => type);
-  expect(new Set(used)).toEqual(new Set([...brought, ...widened]));
+  expect(new Set(used)).toEqual(new Set([...brought, ...widened, "placeBet"]));
 });
 
 test("commands of version 3 keep their bytes, and those bytes are still understood", () => {

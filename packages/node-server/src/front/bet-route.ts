@@ -59,6 +59,7 @@ export class BetRoute {
     if (seen === undefined || seen > this.#services.gateway.index) return undefined;
     const identity = this.#services.tokens.known(authorization.slice(BEARER.length));
     if (identity === undefined || !isCustomer(identity.role)) return undefined;
+    if (!this.#services.secondPerson.mayBet(identity)) return undefined;
     return {
       identity,
       key,

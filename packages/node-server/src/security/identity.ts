@@ -13,12 +13,20 @@ export interface Identity {
   readonly sessionId?: string;
   /** Only the key of a program has a scope. */
   readonly scope?: Scope;
+  /** Set for staff who act with the role of a bettor: by a `bets` key, or without the required second factor. */
+  readonly isStaffAsBettor?: true;
+  /** The key of a program, as its owner sees it. auth-server 0.1.0 does not name it. */
+  readonly programKey?: { readonly id: number; readonly name: string };
   /** The key that signed the token, or the hash of a program's key. */
   readonly keyId: string;
   /** The token was issued at this time, in seconds since 1970. */
   readonly issuedAt: number;
   /** The token ends at this time, in milliseconds since 1970. */
   readonly expiresAt: number;
+}
+
+export function isStaff({ role, isStaffAsBettor }: Identity): boolean {
+  return role !== "bettor" || isStaffAsBettor === true;
 }
 
 /** Missing, malformed, forged and expired tokens all get this refusal, so it reveals nothing. */

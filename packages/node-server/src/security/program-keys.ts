@@ -28,6 +28,9 @@ const guard = compileGuard(
         role: Type.Enum(ROLES),
         scope: Type.Enum(SCOPES),
         expiresAt: Type.Integer(),
+        // auth-server 0.1.0 sends neither.
+        id: Type.Optional(Type.Integer({ minimum: 1 })),
+        name: Type.Optional(Type.String()),
       }),
     ),
     // auth-server 0.1.0 does not list ended keys.
@@ -88,6 +91,14 @@ export class ProgramKeys {
     return new Date(expiresAt).toISOString();
   }
 
+  /** Asks auth-server, whatever this node remembers. @throws ProblemError `overloaded` if it does not answer */
+  async isValidNow(keyHash: string): Promise<boolean> {
+    const { valid } = await this.#ask([{ keyHash, uses: 0 }]).catch((cause: unknown) => {
+      throw cannotCheck(cause);
+    });
+    return valid.some(({ keyId }) => keyId === keyHash);
+  }
+
   isRevoked({ keyId }: Identity): boolean {
     return !this.#known.has(keyId);
   }
@@ -138,8 +149,7 @@ export class ProgramKeys {
       if (identity !== undefined) this.#remember(identity);
       return ended[0]?.endedAt;
     } catch (cause) {
-      const detail = "The key cannot be checked because auth-server does not answer. Try again.";
-      throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
+      throw cannotCheck(cause);
     } finally {
       this.#lookups.delete(keyHash);
     }
@@ -162,10 +172,12 @@ export class ProgramKeys {
     const answer = await this.#options.post("keys/check", { keys });
     if (!guard.accepts(answer)) throw new Error("auth-server's answer is not a list of keys");
     const valid = answer.valid.map(
-      ({ keyHash, userId: user, role, scope, expiresAt }): Identity => ({
+      ({ keyHash, userId: user, role, scope, expiresAt, id, name = "" }): Identity => ({
         userId: userId(user),
         // A bot on an admin's account must not receive the admins' messages.
         role: scope === "bets" ? "bettor" : role,
+        ...(scope === "bets" && role !== "bettor" && { isStaffAsBettor: true }),
+        ...(id !== undefined && { programKey: { id, name } }),
         scope,
         keyId: keyHash,
         issuedAt: 0,
@@ -180,4 +192,9 @@ export class ProgramKeys {
 function keyHasEnded(at: number): ProblemError {
   const detail = `This key ended at ${new Date(at).toISOString()}. Create a new one.`;
   return new ProblemError({ code: "unauthenticated", detail });
+}
+
+function cannotCheck(cause: unknown): ProblemError {
+  const detail = "The key cannot be checked because auth-server does not answer. Try again.";
+  return new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
 }

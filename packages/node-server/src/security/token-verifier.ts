@@ -206,7 +206,10 @@ export class TokenVerifier {
 }
 
 /** Without the name of its key a token could hide which one signed it. */
-function identityOf({ sub, role: claimed, iat, exp, sid }: JWTPayload, keyId: string | undefined): Identity {
+function identityOf(
+  { sub, role: claimed, staff, iat, exp, sid }: JWTPayload,
+  keyId: string | undefined,
+): Identity {
   if (keyId === undefined) throw unauthenticated();
   const role = ROLES.find((known) => known === claimed);
   if (role === undefined) throw unauthenticated();
@@ -214,6 +217,7 @@ function identityOf({ sub, role: claimed, iat, exp, sid }: JWTPayload, keyId: st
     return {
       userId: userId(sub ?? ""),
       role,
+      ...(staff === true && { isStaffAsBettor: true }),
       ...(typeof sid === "string" && { sessionId: sid }),
       keyId,
       issuedAt: iat ?? 0,

@@ -2,7 +2,7 @@
 import type { Applied, CommandOf } from "@quorumbook/betting-core";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "../contract/socket-messages.ts";
-import { betCommand } from "../features/bets/bet-command.ts";
+import { betCommand, placedBy } from "../features/bets/bet-command.ts";
 import { BET_ROUTES } from "../features/bets/contract.ts";
 import { rejectionProblem } from "../http/rejection-problem.ts";
 import { unauthenticated } from "../security/identity.ts";
@@ -51,9 +51,14 @@ export class BetDesk {
       if (identity.scope !== undefined)
         requireScope(services.programKeys.use(identity.keyId), guard.scopes, "POST /api/bets");
       requireRole(identity.role, guard, true);
+      services.secondPerson.refuseStaff(identity);
       if (this.#waiting > WAITING_MAX) throw new ProblemError(TOO_MANY);
       services.rates.take(identity.userId);
-      const command = betCommand(message, { actor: identity.userId, key: requestId });
+      const command = betCommand(message, {
+        actor: identity.userId,
+        key: requestId,
+        ...placedBy(identity, services),
+      });
       this.#answer(await services.gateway.submit(command), command, requestId);
     } catch (error) {
       if (!(error instanceof ProblemError)) onError(error);

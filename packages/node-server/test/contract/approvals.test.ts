@@ -12,6 +12,6 @@ it.each(ROUTE_LIST.flatMap((routes) => Object.entries<object>(routes)))(
     const path = pattern.replaceAll(/:\w+/g, "7");
     const proposal = { by: "1", method, path, body: {}, expiresAt: "2999-01-01T00:00:00Z" };
     const approval = `${Buffer.from(JSON.stringify(proposal)).toString("base64url")}.signature`;
-    expect(readApproval(approval) !== null).toBe(secondPerson !== null);
+    expect(readApproval(approval) !== null).toBe(secondPerson !== null && secondPerson !== "noStaff");
   },
 );

@@ -120,7 +120,11 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     fetchKeys: issuer.fetchKeys,
     revocationsUrl: new URL("http://auth.invalid/internal/revocations"),
     fetchRevocations: async () => ({ items: self.revoked }),
-    postToAuth: async () => ({ valid: options.keys ?? [] }),
+    postToAuth: async (_path, asked) => ({
+      valid: (options.keys ?? []).filter((key) =>
+        JSON.stringify(asked).includes((key as { keyHash: string }).keyHash),
+      ),
+    }),
     // auth-server answers like this when it has no backup key.
     fetchAccounts: async () => new Response(null, { status: 204 }),
     secondPerson: options.secondPerson ?? [],

@@ -4,6 +4,7 @@ import { exportJWK, generateKeyPair, SignJWT } from "jose";
 export interface TokenClaims {
   readonly sub?: string;
   readonly role?: string;
+  readonly staff?: true;
   readonly issuer?: string;
   readonly audience?: string;
   /** Seconds since 1970. */
@@ -41,7 +42,7 @@ export async function createTokenIssuer(now: () => number = Date.now): Promise<T
     token(user, role = "bettor", claims = {}) {
       const seconds = Math.floor(now() / 1000);
       const nbf = claims.notBefore === undefined ? {} : { nbf: claims.notBefore };
-      return new SignJWT({ username: user, role: claims.role ?? role, ...nbf })
+      return new SignJWT({ username: user, role: claims.role ?? role, staff: claims.staff, ...nbf })
         .setProtectedHeader({ alg: "EdDSA", ...(claims.kid !== null && { kid: claims.kid ?? "key-1" }) })
         .setSubject(claims.sub ?? user)
         .setIssuer(claims.issuer ?? "quorumbook")

@@ -1,7 +1,7 @@
 // What a feed imports: new matches, moved starts, new names and new prices. The book keeps what a person has set.
 import type { Commands, FixtureToImport } from "@quorumbook/client";
 import type { Match, Start } from "../match.ts";
-import { type Fixture, hasBegun, isOver, wireTime } from "../sync/book.ts";
+import { BookError, type Fixture, hasBegun, isOver, wireTime } from "../sync/book.ts";
 import { modelOfOdds } from "../sync/modelled-markets.ts";
 import { type OfferContext, offerOf, termsOf, withModel } from "../sync/offer.ts";
 import { likenessOf } from "../sync/pairing.ts";
@@ -36,7 +36,11 @@ export async function importMatch(
   const isByHand = (known?.feed?.byHand.length ?? 0) > 0;
   if (wanted === followed.imported && !isByHand) return { stop };
   const asked = { ...fixture, feed, ...(known === undefined && context.inPlay && IN_PLAY) };
-  const [item] = await sendFixtures(context.commands, [asked], { dryRun: false, updatePrices: true });
+  const items = await sendFixtures(context.commands, [asked], { dryRun: false, updatePrices: true }).catch(
+    ifTwoAreNeeded,
+  );
+  if (items === undefined) return unsure("its prices or its limit need two admins");
+  const [item] = items;
   if (item?.result === "refused") {
     // A match that a person has abandoned stays so.
     const isMeant = item.code === "taken_over" || known?.state === "abandoned";
@@ -96,4 +100,10 @@ function pricedFixture(match: Match, start: Start, known: Fixture | undefined, c
   if (context.hasOdds && isFootball && !hasOwnPrices) return undefined;
   const { fixture } = offerOf(match, start, known, { ...context, now: -Infinity });
   return fixture?.model === undefined && fixture?.markets === undefined ? undefined : fixture;
+}
+
+/** Such a refusal concerns one match, so the feed goes on with the others. Any other error is thrown again. */
+function ifTwoAreNeeded(error: unknown): undefined {
+  if (error instanceof BookError && error.problem.code === "second_person_required") return undefined;
+  throw error;
 }

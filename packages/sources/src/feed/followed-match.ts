@@ -71,6 +71,7 @@ export class FollowedMatch {
       return { waiting: overdue, ...(await this.#sendLive(live, fixture, heldFor, validMs)) };
     } catch (error) {
       const { code, detail } = refusalIn(error);
+      if (code === "second_person_required") return unsure("its result needs two admins");
       return code === "taken_over" ? {} : unsure(`the book refuses: ${detail}`);
     }
   }

@@ -23,6 +23,8 @@ interface Step<Item> {
   readonly item?: Item;
 }
 
+/** So many results fit into a request. */
+const RESULTS_AT_ONCE = 400;
 const DAY_MS = 86_400_000;
 /** A result without a date and a ref is looked for among the fixtures of this many days. */
 const UNDATED_DAYS = 30;
@@ -58,7 +60,11 @@ export async function previewResults(
     async apply({ onProgress, ...reasons } = {}) {
       const done: Step<FactsRecorded>[] = [];
       for (const { row, item } of steps) {
-        done.push(item === undefined ? { row } : await record(commands, row, item, reasons));
+        const step = item === undefined ? { row } : await record(commands, row, item, reasons);
+        const needsTwo = step.row.remarks[0]?.code === "second_person_required";
+        if (needsTwo && listing.matches.length > 1)
+          return reportOf([...done, ...(await recordAtOnce(commands, steps.slice(done.length), reasons))]);
+        done.push(step);
         onProgress?.(done.length, steps.length);
       }
       return reportOf(done);
@@ -183,19 +189,49 @@ async function record(
     const item = await ask((key) => commands.recordFacts(fixture.id, facts, confirmation, key));
     return { row: { ...row, ...sumsOf(item) }, item };
   } catch (error) {
-    const { place, ref, name, startsAt, detail } = row;
-    return {
-      row: {
-        place,
-        ref,
-        name,
-        startsAt,
-        detail,
-        result: "refused" as const,
-        remarks: [refusalOfBook(refusalIn(error))],
-      },
-    };
+    return { row: refusedRow(row, refusalOfBook(refusalIn(error))) };
   }
+}
+
+/** An approval covers one request, so these results go in as few as possible. @throws BookError with the approval */
+async function recordAtOnce(
+  commands: Commands,
+  steps: readonly Step<PreviewedFacts>[],
+  { reason, publicReason }: ApplyOptions,
+): Promise<Step<FactsRecorded>[]> {
+  const due = steps.flatMap(({ row, item }) =>
+    item === undefined || (row.result === "same" && item.fixture.state === item.facts.state)
+      ? []
+      : [{ row, item }],
+  );
+  const done = new Map<PreviewRow, Step<FactsRecorded>>();
+  for (let at = 0; at < due.length; at += RESULTS_AT_ONCE) {
+    const part = due.slice(at, at + RESULTS_AT_ONCE);
+    const body = {
+      results: part.map(({ item: { fixture, facts, previewHash } }) => ({
+        fixtureId: fixture.id,
+        facts,
+        previewHash,
+      })),
+      ...(reason && { reason }),
+      ...(publicReason && { publicReason }),
+    };
+    const { items } = await ask((key) => commands.call("POST /api/facts", { body }, key));
+    for (const [place, { row }] of part.entries()) {
+      const item = items[place] as (typeof items)[number];
+      done.set(
+        row,
+        "code" in item
+          ? { row: refusedRow(row, refusal(item.code, item.detail)) }
+          : { row: { ...row, ...sumsOf(item) }, item },
+      );
+    }
+  }
+  return steps.map(({ row }) => done.get(row) ?? { row });
+}
+
+function refusedRow({ place, ref, name, startsAt, detail }: PreviewRow, remark: Remark): PreviewRow {
+  return { place, ref, name, startsAt, detail, result: "refused", remarks: [remark] };
 }
 
 function refusalOfBook(problem: Problem): Remark {

@@ -21,9 +21,19 @@ export async function sendFixtures(
 ): Promise<ImportItem[]> {
   const query = { dryRun, ...(updatePrices === true && { prices: "update" as const }) };
   const items: ImportItem[] = [];
-  for (const part of partsOf(fixtures, dryRun ? PREVIEWED_AT_ONCE : IMPORTED_AT_ONCE)) {
-    if (items.length > 0) onProgress?.(items.length, fixtures.length);
-    items.push(...(await sendPart(part, (some) => ask(() => commands.importFixtures(some, query)))));
+  const sendRest = async (most: number): Promise<void> => {
+    for (const part of partsOf(fixtures.slice(items.length), most)) {
+      if (items.length > 0) onProgress?.(items.length, fixtures.length);
+      items.push(...(await sendPart(part, (some) => ask(() => commands.importFixtures(some, query)))));
+    }
+  };
+  try {
+    await sendRest(dryRun ? PREVIEWED_AT_ONCE : IMPORTED_AT_ONCE);
+  } catch (error) {
+    const needsTwo = error instanceof BookError && error.problem.code === "second_person_required";
+    if (!needsTwo || fixtures.length - items.length <= IMPORTED_AT_ONCE) throw error;
+    // An approval covers one request, so the rest of the file goes in one.
+    await sendRest(PREVIEWED_AT_ONCE);
   }
   return items;
 }

@@ -3,6 +3,7 @@ import { feedCommands } from "../feeds/feed-command.ts";
 import { accountCommands } from "./accounts/account-commands.ts";
 import { loginCommands } from "./accounts/login-commands.ts";
 import { archiveCommands } from "./archive/archive-commands.ts";
+import { approveCommand } from "./desk/approve-command.ts";
 import { customerCommands } from "./desk/customer-commands.ts";
 import { onDeskOf } from "./desk/desk-command.ts";
 import { fixtureCommands } from "./desk/fixture-commands.ts";
@@ -49,6 +50,7 @@ export function createProgram(
   fixtureCommands(program, shell);
   feedCommands(program, shell);
   gameCommands(program, onDesk);
+  approveCommand(program, onDesk);
   program.commandsGroup("Answer customers and keep the books:");
   customerCommands(program, onDesk);
   multipleCommands(program, onDesk);

@@ -15,6 +15,7 @@ export function betSentence(bet: BetListing, game: SentenceGame, scores: Scores 
   const isDeducted = deduction > 0 && (status === "open" || status === "won");
   return [
     replaces !== undefined && caller.replaces(replaces),
+    bet.keyId !== undefined && caller.byKey(bet.keyId),
     fate(bet, game),
     isDeducted && caller.deduction(deduction),
     ...correctionsOf(bet, scores),

@@ -102,6 +102,7 @@ export const bettors = {
     at: (odds: string) => `at ${odds}`,
     paid: "Paid",
     deduction: (percent: number) => `A late withdrawal takes ${percent}% off the winnings.`,
+    byKey: (id: string) => `A program placed it with your key ${id}.`,
     replaces: (id: number) => `Replaces bet ${id}, with corrected odds.`,
     reference: (id: number) => `Bet ${id}`,
     receipt: "Receipt",

@@ -20,6 +20,7 @@ export const caller = {
   betVoid: "We cancelled this bet.",
   refunded: (stake: string) => `Your stake of ${stake} is back in your account.`,
   replaced: (id: number) => `We corrected the odds of this bet. Your stake is now on bet ${id}.`,
+  byKey: (id: string) => `A program placed this bet with your key ${id}.`,
   replaces: (id: number) => `This bet replaces bet ${id}, with corrected odds.`,
   corrected: (time: string) => `We changed this bet on ${time}.`,
   score: (from: string, to: string) => `We corrected the score from ${from} to ${to}.`,

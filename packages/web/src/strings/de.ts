@@ -264,6 +264,7 @@ export const de: typeof strings = {
     at: (odds) => `zu ${odds}`,
     paid: "Ausgezahlt",
     deduction: (percent) => `Ein Nichtstarter mindert den Gewinn um ${percent} %.`,
+    byKey: (id) => `Ein Programm hat sie mit Ihrem Schlüssel ${id} abgegeben.`,
     replaces: (id) => `Ersetzt Wette ${id}, mit berichtigter Quote.`,
     reference: (id) => `Wette ${id}`,
     receipt: "Beleg",

@@ -258,6 +258,7 @@ export const es: typeof strings = {
     at: (odds) => `a ${odds}`,
     paid: "Pagado",
     deduction: (percent) => `Una retirada tardía resta el ${percent} % de la ganancia.`,
+    byKey: (id) => `Un programa la hizo con tu clave ${id}.`,
     replaces: (id) => `Sustituye a la apuesta ${id}, con la cuota corregida.`,
     reference: (id) => `Apuesta ${id}`,
     receipt: "Recibo",

@@ -258,6 +258,7 @@ export const it: typeof strings = {
     at: (odds) => `a ${odds}`,
     paid: "Pagato",
     deduction: (percent) => `Trattenuta sul guadagno per un ritiro: ${percent}%.`,
+    byKey: (id) => `Un programma l'ha piazzata con la tua chiave ${id}.`,
     replaces: (id) => `Sostituisce la scommessa ${id}, con la quota corretta.`,
     reference: (id) => `Scommessa ${id}`,
     receipt: "Ricevuta",

@@ -17,6 +17,12 @@ import { strings } from "../strings/staff.ts";
 
 const words = strings.approval;
 
+/** The fields of a request that stand for a whole file. */
+interface Lists {
+  readonly results?: readonly { readonly fixtureId: number; readonly facts: object }[];
+  readonly fixtures?: readonly { readonly ref: string }[];
+}
+
 /** Shows the request that another admin has sent as a link, and carries it out. */
 export function ApprovePage() {
   const [text, setText] = useState(location.hash.slice(1));
@@ -28,18 +34,25 @@ export function ApprovePage() {
   const approval = readApproval(text);
   return (
     <Screen title={words.title}>
-      {approval ? <Request key={text} text={text} approval={approval} /> : <Trouble of={words.broken} />}
+      {approval && !approval.lacksBody ? (
+        <Request key={text} text={text} approval={approval} />
+      ) : (
+        <Trouble of={words.broken} />
+      )}
     </Screen>
   );
 }
 
-function Request({ text, approval: { by, path, body, expiresAt } }: { text: string; approval: Approval }) {
+function Request({ text, approval }: { text: string; approval: Approval }) {
+  const { by, byKey, why, path, expiresAt } = approval;
+  const { results = [], fixtures = [], ...body } = approval.body as Lists & Approval["body"];
   const [isDone, setDone] = useState(false);
   const { isBusy, trouble, onSubmit } = useSubmit(
     () => commands.approve(text),
     () => setDone(true),
   );
-  const [kind, id = "", action = ""] = path.split("/").slice(-3);
+  const steps = path.replace(/\?.*/, "").split("/");
+  const [kind, id = "", action = ""] = (approval.method === "PATCH" ? [...steps, "rename"] : steps).slice(-3);
   const userId = typeof body["userId"] === "string" ? body["userId"] : undefined;
   const game = kind === "games" ? games.find(Number(id))?.peek() : undefined;
   const fields = Object.entries(body)
@@ -49,6 +62,17 @@ function Request({ text, approval: { by, path, body, expiresAt } }: { text: stri
   return (
     <form class="panel form" onSubmit={onSubmit}>
       <h2>{words.actions[action] ?? path}</h2>
+      {why !== undefined && <p class="caution">{why}</p>}
+      {results.map(({ fixtureId, facts }) => (
+        <p key={fixtureId}>
+          <MatchLink id={fixtureId} />: {fieldText("facts", facts)}
+        </p>
+      ))}
+      {fixtures.map(({ ref, ...fields }) => (
+        <p key={ref}>
+          <b>{ref}</b>: {fieldText("fixture", fields)}
+        </p>
+      ))}
       {kind === "games" && <GameLink id={Number(id)} />}
       {kind === "fixtures" && <MatchLink id={Number(id)} />}
       {kind === "users" && <CustomerLink userId={id} />}
@@ -60,6 +84,7 @@ function Request({ text, approval: { by, path, body, expiresAt } }: { text: stri
         facts={[
           ...fields.map(([name, value]) => [name, fieldText(name, value, game)] as const),
           [words.askedBy, userName(by)],
+          ...(byKey ? [[words.key, `${byKey.id} · ${byKey.name}`] as const] : []),
           [words.until, formatTime(expiresAt)],
         ]}
       />

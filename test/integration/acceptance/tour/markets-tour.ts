@@ -57,6 +57,8 @@ export async function tourMarkets(stop: Stop): Promise<void> {
   const facts = { state: "final", score: [1, 0] };
   expect((await admin.post(`${fixture}/facts/preview`, { facts })).body).toMatchObject({ paid: 210 });
   expect((await admin.post(`${fixture}/facts`, { facts })).body).toMatchObject({ paid: 210 });
+  const results = [{ fixtureId: Number(fixture.split("/").at(-1)), facts }];
+  expect((await admin.post("/api/facts", { results })).body).toMatchObject({ items: [{ paid: 0 }] });
   holds(await admin.post(`${game}/resettle/preview`, { push: true }), 200, form.preview);
   for (const message of socket.inbox) {
     logBook.heard.add(message.type);

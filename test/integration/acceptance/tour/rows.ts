@@ -79,6 +79,7 @@ export const NODE_ROUTES = [
   "POST /api/fixtures/{id}/resume",
   "POST /api/fixtures/{id}/facts/preview",
   "POST /api/fixtures/{id}/facts",
+  "POST /api/facts",
   "PUT /api/fixtures/{id}/live",
   "PUT /api/fixtures/{id}/model",
   "PUT /api/fixtures/{id}/control",

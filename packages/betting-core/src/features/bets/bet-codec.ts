@@ -21,7 +21,7 @@ let pool = new ArrayBuffer(POOL_BYTES);
 let poolUsed = 0;
 
 /** Whether this layout can carry the bet. If not, the bet goes into the log as a plain command. */
-export function fitsInNumbers(bet: Omit<NumberedBet, "type" | "source" | "key">): boolean {
+export function fitsInNumbers(bet: Omit<NumberedBet, "type" | "source" | "key" | "keyId">): boolean {
   const { accept, position, account, gameId, stake, odds, minOdds } = bet;
   return (
     isFrom(0, accept, POLICIES.length - 1) &&

@@ -2,7 +2,7 @@
 // O(outcomes²).
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, oneOf, whole } from "../../base/bytes/layout.ts";
+import { added, fieldsOf, money, oneOf, whole } from "../../base/bytes/layout.ts";
 import { BET_STATUSES, CAUSE, isAccepted, POLICIES } from "../../base/codes.ts";
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type BetId, type MinorUnits, trusted, type UserId } from "../../base/units.ts";
@@ -32,6 +32,11 @@ export interface CashOut extends Envelope {
   readonly price: MinorUnits;
   /** This works as it does for odds: the seller takes exactly this price, also a higher one, or any. */
   readonly accept: AcceptPolicy;
+  /**
+   * The most that sales may have gained above their stakes, over all games without a result; from version 3 on. A sale
+   * that goes beyond it gets `no_cash_out`. A repeat may have another, or none.
+   */
+  readonly gainMax?: MinorUnits;
 }
 
 export interface Sold extends Booked {
@@ -45,7 +50,8 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
   type: "cashOut",
   since: 1,
   actor: "customer",
-  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES) }),
+  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES), gainMax: added(3, money) }),
+  request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "permanent",
   isLeaf: true,
   audited: false,
@@ -64,7 +70,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
 
 /** The offer of this moment, if the seller takes its price. */
 export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): Hedge | Rejection {
-  const offer = cashOutOffer(state, sale.betId, sale.actor, state.at, mayWait);
+  const offer = cashOutOffer(state, sale.betId, sale.actor, state.at, mayWait, sale.gainMax);
   if ("code" in offer || isAccepted(sale.accept, sale.price, offer.price)) return offer;
   return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.price) };
 }
@@ -131,6 +137,7 @@ export function cashOutOffer(
   user: UserId,
   at: number,
   mayWait = false,
+  gainMax?: number,
 ): Hedge | Rejection {
   const { bets, accounts, games } = state;
   const account = accounts.find(user);
@@ -147,5 +154,19 @@ export function cashOutOffer(
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   // Without the wait, whoever sees a goal first could sell the losing side at its old price.
   if (!mayWait && delayOf(state, game, at) > 0) return { code: "no_cash_out" };
-  return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
+  const hedge = hedgeOf(state, game, bet);
+  if (hedge === undefined) return { code: "no_cash_out" };
+  const gain = hedge.price - bets.stake.get(bet);
+  const isTooMuch = gainMax !== undefined && gain > 0 && unsettledGains(state, game, gain) > gainMax;
+  return isTooMuch ? { code: "no_cash_out" } : hedge;
+}
+
+/** Adds up what sellers have gained in games without a result, with one more gain in one of them. O(games in memory). */
+function unsettledGains({ games }: BookState, selling: GameRecord, gain: number): number {
+  let sum = 0;
+  for (const id of games.held) {
+    const game = games.get(id) as GameRecord;
+    if (game.result === null) sum += Math.max(0, (id === selling.text.id ? gain : 0) - cashOutGainOf(game));
+  }
+  return sum;
 }

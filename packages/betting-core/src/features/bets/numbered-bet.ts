@@ -68,6 +68,11 @@ export class NumberedBet {
     this.source = source;
   }
 
+  /** A bet with a program's key stays a plain command in the log, so only a command can have one. */
+  get keyId(): number | undefined {
+    return (this.source as Partial<PlaceBet>).keyId;
+  }
+
   /** The idempotency key, decoded on demand. */
   get key(): string | undefined {
     if ("type" in this.source) return this.source.key;
@@ -76,7 +81,9 @@ export class NumberedBet {
 }
 
 /** What the row of a bet needs of its request. */
-export type BetToWrite = Pick<NumberedBet, "gameId" | "position" | "stake" | "hasKey" | keyof RequestHash>;
+export type BetToWrite = Pick<NumberedBet, "gameId" | "position" | "stake" | "hasKey" | keyof RequestHash> & {
+  readonly keyId?: number | undefined;
+};
 
 export function numberedOf({ accounts, hasher }: BookState, command: PlaceBet): NumberedBet {
   const { actor, key, gameId, outcome, stake, odds, accept, minOdds = 0 } = command;
@@ -109,7 +116,7 @@ export function plainBetOf(state: BookState, bet: PlaceBet | NumberedBet): Place
 /** The command that has these numbers. */
 export function commandOf(
   { accounts }: BookState,
-  bet: Omit<NumberedBet, "type" | "source" | "hasKey">,
+  bet: Omit<NumberedBet, "type" | "source" | "hasKey" | "keyId">,
 ): PlaceBet {
   const { account, gameId, position, stake, odds, accept, minOdds, key } = bet;
   return {

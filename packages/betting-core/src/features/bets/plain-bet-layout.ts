@@ -9,9 +9,13 @@ import { type Odds, ODDS_MAX, trusted } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { PlaceBet } from "../../commands.ts";
 
+/** The version that brought `keyId`. Only a bet that has one is written in its format. */
+export const KEY_ID_SINCE = 3;
+
 export function writePlainBet(to: ByteWriter, bet: PlaceBet): void {
   to.integer(bet.gameId).text(bet.outcome).integer(bet.stake).integer(bet.odds);
   to.byte(POLICIES.indexOf(bet.accept)).optional(bet.minOdds);
+  if (bet.keyId !== undefined) to.integer(bet.keyId);
 }
 
 /** It sets field by field, because spreading takes five times as long and every node reads every bet. */
@@ -27,5 +31,6 @@ export function readPlainBet(from: ByteReader, { actor, key }: Envelope): PlaceB
     key === undefined
       ? { type, actor, gameId, outcome, stake, odds, accept }
       : { type, actor, key, gameId, outcome, stake, odds, accept };
-  return minOdds === undefined ? bet : { ...bet, minOdds: trusted<Odds>(minOdds) };
+  const asked = minOdds === undefined ? bet : { ...bet, minOdds: trusted<Odds>(minOdds) };
+  return from.format < KEY_ID_SINCE ? asked : { ...asked, keyId: from.integer() };
 }

@@ -1,7 +1,7 @@
 // Sells a bet, also in play. There the sale waits as a bet does, and a tick then sells at the price of that moment.
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, oneOf, whole } from "../../base/bytes/layout.ts";
+import { added, fieldsOf, money, oneOf, whole } from "../../base/bytes/layout.ts";
 import { POLICIES } from "../../base/codes.ts";
 import { present } from "../../base/present.ts";
 import { type GameId, trusted } from "../../base/units.ts";
@@ -27,7 +27,8 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
   type: "requestCashOut",
   since: 3,
   actor: "customer",
-  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES) }),
+  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES), gainMax: added(3, money) }),
+  request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "permanent",
   isLeaf: true,
   audited: false,
@@ -56,6 +57,7 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
       betId,
       price,
       accept,
+      ...present("gainMax", command.gainMax),
     };
     state.waiting.add(record);
     const waiting = waitingSaleView(state, record);

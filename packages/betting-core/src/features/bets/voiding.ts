@@ -166,8 +166,8 @@ function refund(state: BookState, game: GameRecord, account: number, bet: number
 function placeReplacement(state: BookState, game: GameRecord, voided: number, odds: Odds): void {
   const account = state.ownerOf(voided);
   const position = state.bets.outcome.get(voided);
-  const { gameId, stake, userId } = betViewAsPlaced(state, voided);
-  const request = { gameId, position, stake, hasKey: false, low: 0, high: 0, fingerprint: 0 };
+  const { gameId, stake, userId, keyId } = betViewAsPlaced(state, voided);
+  const request = { gameId, position, stake, keyId, hasKey: false, low: 0, high: 0, fingerprint: 0 };
   const id = placeBet(state, account, request, { game, odds, promise: promiseOf(game, stake, odds) });
   const { bet, balance, seq } = new AcceptedBet(state, id);
   state.events.push({ type: "betPlaced", userId, bet, balance, seq });

@@ -47,6 +47,7 @@ export function holdBet(
     fingerprint,
     ...(state.version >= 3 && { held: stake }),
     ...reserveFor(state, game, promise - stake),
+    ...present("keyId", bet.keyId),
   };
   state.waiting.add(record);
   if (bet.hasKey) state.requests.record(HOUR, PLACE_BET, 0, RESULT.waiting, index, at);

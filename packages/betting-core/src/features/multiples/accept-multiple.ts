@@ -10,7 +10,11 @@ import type { Claim, MultipleRecord } from "./multiple-record.ts";
 import { rowOf } from "./multiple-row.ts";
 
 /** @returns the id of the new multiple */
-export function acceptMultiple(state: BookState, claim: Claim, key: string | undefined): number {
+export function acceptMultiple(
+  state: BookState,
+  claim: Claim,
+  { key, keyId }: { readonly key?: string | undefined; readonly keyId?: number },
+): number {
   const { multiples, newestMultiples, index, at } = state;
   const { account, stake, folds, parts, cost, potentialPayout, anchor } = claim;
   const id = multiples.count + 1;
@@ -35,6 +39,7 @@ export function acceptMultiple(state: BookState, claim: Claim, key: string | und
     changedAt: null,
     isVoidedByHand: false,
     corrections: [],
+    keyId: keyId ?? null,
   };
   const userId = state.accounts.nameOf(account);
   const record = rowOf(multiple);

@@ -116,6 +116,7 @@ export class BookMultiples {
       payout: status === "open" ? null : trusted(record.payout),
       settledAt: status === "open" ? null : trusted(record.changedAt!),
       legs,
+      ...(record.keyId !== null && { keyId: record.keyId }),
       ...(corrections.length > 0 && { corrections }),
     };
   }

@@ -39,6 +39,8 @@ export interface MultipleRecord extends Claim {
   readonly changedAt: number | null;
   /** Once an admin has voided the multiple, results do not change it. */
   readonly isVoidedByHand: boolean;
+  /** The id of the program's key that placed it. */
+  readonly keyId: number | null;
   readonly corrections: readonly MultipleCorrection[];
 }
 

@@ -34,8 +34,9 @@ export const HEAD = {
   changedAt: 14,
   isVoidedByHand: 15,
   endedAt: 16,
+  keyId: 17,
 } as const;
-const HEAD_LENGTH = 17;
+const HEAD_LENGTH = 18;
 /** This number stands for null. */
 const NONE = -1;
 
@@ -66,6 +67,7 @@ export function rowOf(multiple: MultipleRecord): MultipleRow {
     multiple.changedAt ?? NONE,
     multiple.isVoidedByHand ? 1 : 0,
     multiple.endedAt ?? NONE,
+    multiple.keyId ?? NONE,
     folds.length,
   ];
   for (const fold of folds) all.push(fold);
@@ -118,6 +120,7 @@ export function recordOf({ numbers, corrections = NO_CORRECTIONS }: MultipleRow)
     endedAt: changedAt === NONE ? null : numbers[HEAD.endedAt]!,
     changedAt: changedAt === NONE ? null : changedAt,
     isVoidedByHand: numbers[HEAD.isVoidedByHand] === 1,
+    keyId: numbers[HEAD.keyId] === NONE ? null : numbers[HEAD.keyId]!,
     corrections,
   };
 }

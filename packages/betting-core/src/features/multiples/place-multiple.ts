@@ -33,6 +33,8 @@ export interface PlaceMultiple extends Envelope {
    * customer.
    */
   readonly builders?: readonly BuilderPrice[];
+  /** The id of the program's key that sent it. A repeat may have another, or none. */
+  readonly keyId?: number;
 }
 
 export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = {
@@ -49,8 +51,9 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
         fieldsOf({ leg: number, odds: number, versions: listOf(fieldsOf({ gameId, priceVersion: number })) }),
       ),
     ),
+    keyId: optional(number),
   }),
-  request: ({ builders: _prices, ...asked }) => asked,
+  request: ({ builders: _prices, keyId: _sender, ...asked }) => asked,
   keyLifetime: "day",
   // A multiple writes a leaf of its own kind, which a receipt can show.
   isLeaf: false,
@@ -59,7 +62,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
   subjects: null,
 
   decide(state, command) {
-    const { actor, key, stake } = command;
+    const { actor, stake } = command;
     const fault = slipFault(command);
     if (fault !== undefined) return fault;
     const existing = state.accounts.find(actor);
@@ -79,7 +82,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     const crowded = delayMs > 0 ? tooManyWaiting(state, existing) : undefined;
     if (crowded !== undefined) return crowded;
     const claim = risk.claim(accountOf(state, actor), stake);
-    if (delayMs === 0) return acceptMultiple(state, claim, key);
+    if (delayMs === 0) return acceptMultiple(state, claim, command);
     holdMultiple(state, command, claim, delayMs);
     if (existing === 0)
       state.events.push(state.balanceChanged(claim.account, "welcome"), state.bookChanged());

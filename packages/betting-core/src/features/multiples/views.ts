@@ -40,6 +40,8 @@ export interface MultipleView {
   readonly payout: MinorUnits | null;
   readonly settledAt: UnixMillis | null;
   readonly legs: readonly LegView[];
+  /** The id of the program's key that placed it. */
+  readonly keyId?: number;
   readonly corrections?: readonly MultipleCorrection[];
 }
 

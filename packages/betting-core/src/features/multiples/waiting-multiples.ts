@@ -21,6 +21,7 @@ export interface WaitingMultiple extends Waiting {
   readonly slip: AskedSlip;
   /** The claim was made at the odds on arrival. */
   readonly claim: Claim;
+  readonly keyId?: number;
 }
 
 /** A multiple in play that a later tick decides. From then on a repeat gets that decision. */
@@ -33,14 +34,21 @@ export interface WaitingMultipleOutcome {
 export function holdMultiple(state: BookState, command: PlaceMultiple, claim: Claim, delayMs: number): void {
   const { type, actor: userId, key } = command;
   const waiting = waitingFrom(state, command, claim.account, delayMs);
-  state.waiting.add({ type, ...waiting, held: claim.cost, slip: slipOf(command), claim });
+  state.waiting.add({
+    type,
+    ...waiting,
+    held: claim.cost,
+    slip: slipOf(command),
+    claim,
+    ...present("keyId", command.keyId),
+  });
   countClaim(state, claim, 1);
   state.events.push({ type: "multipleWaiting", userId, ...present("key", key), decideAt: waiting.decideAt });
 }
 
 /** Nothing that its owner does meanwhile can refuse it. Each leg gets the lower of its odds now and on arrival. */
 export function decideWaitingMultiple(state: BookState, record: WaitingMultiple): void {
-  const { slip, claim, key } = record;
+  const { slip, claim } = record;
   const { account, stake, folds, anchor } = claim;
   countClaim(state, claim, -1);
   const offer = new Offer(state, slip, state.at);
@@ -52,7 +60,7 @@ export function decideWaitingMultiple(state: BookState, record: WaitingMultiple)
     legs.map(({ odds, picks }, leg) => ({ odds: Math.min(odds, claim.parts[part]![leg]!.odds), picks })),
   );
   const agreed = new Risk(state, { folds, parts }).claim(account, stake, anchor?.leg);
-  recordDecision(state, record, acceptMultiple(state, agreed, key), DAY);
+  recordDecision(state, record, acceptMultiple(state, agreed, record), DAY);
 }
 
 function refuse(state: BookState, record: WaitingMultiple, rejection: Rejection): void {

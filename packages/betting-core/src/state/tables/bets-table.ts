@@ -12,6 +12,8 @@ import { TAG } from "../../base/tags.ts";
 
 const UPPER = 0x1_0000_0000;
 const KEYED = 1 << 16;
+const ODDS_BITS = 24;
+const ODDS_MASK = (1 << ODDS_BITS) - 1;
 const NO_BET = new Int32Array(BET_WORDS);
 
 /** Takes a bet whose row is in `words` from `at` on. */
@@ -38,7 +40,8 @@ export interface RestoredField extends Field {
  * - Bets before `first` are archived. Reading one finds it among the kept bets, or else reads a file.
  *
  * The words of a row:
- * - 0 account, 1 game, 2 odds, 3 stake, 4 balance after the stake, 5 log time, 6 ledger row
+ * - 0 account, 1 game, 2 odds and above them the slot of a program's key
+ * - 3 stake, 4 balance after the stake, 5 log time, 6 ledger row
  * - 7 the account's previous ledger row, 8 the game's previous bet, 9 log index, 10 to 12 the request's hash
  * - 13 the upper bytes of words 6, 7, 8 and 9
  * - 14 the upper bits of word 4, with its sign
@@ -48,7 +51,12 @@ export class BetsTable {
   readonly rows = new BetRows();
   readonly account = new BetField(this, 0);
   readonly game = new BetField(this, 1);
-  readonly odds = new BetField(this, 2);
+  readonly odds: RestoredField = {
+    get: (bet) => oddsIn(this.wordsOf(bet), this.placeOf(bet)),
+    set: (bet, value) => void (this.rows.pageFor(bet)[placeInPage(bet) + 2] = value),
+  };
+  /** The slot of the program's key that placed the bet, or 0; see `BetKeys`. */
+  readonly keySlot: Field = { get: (bet) => this.#word(bet, 2) >>> ODDS_BITS };
   readonly stake = new BetField(this, 3, 15, 0, 8);
   /** The account's balance after the stake. Below 0 only where the bet replaces another one. */
   readonly balance = new BetField(this, 4, 14, 0, 32);
@@ -105,13 +113,14 @@ export class BetsTable {
     at: number,
     index: number,
     request: RequestHash | undefined,
+    keySlot = 0,
   ): number {
     const bet = ++this.count;
     const words = this.rows.pageFor(bet);
     const row = placeInPage(bet);
     words[row] = account;
     words[row + 1] = game;
-    words[row + 2] = odds;
+    words[row + 2] = odds | (keySlot << ODDS_BITS);
     words[row + 3] = stake;
     words[row + 4] = balance;
     words[row + 5] = at;
@@ -247,7 +256,7 @@ export function stakeIn(words: Int32Array, at: number): number {
 }
 
 export function oddsIn(words: Int32Array, at: number): number {
-  return words[at + 2] as number;
+  return (words[at + 2] as number) & ODDS_MASK;
 }
 
 /** The hash of the request in a row; undefined if it came without a key. */

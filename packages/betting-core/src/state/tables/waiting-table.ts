@@ -24,8 +24,9 @@ export interface Waiting extends RequestHash {
   readonly reserved?: number;
 }
 
-export interface WaitingBet extends Waiting, Omit<NumberedBet, "type" | "source" | "hasKey"> {
+export interface WaitingBet extends Waiting, Omit<NumberedBet, "type" | "source" | "hasKey" | "keyId"> {
   readonly type?: undefined;
+  readonly keyId?: number;
 }
 
 export interface WaitingSale extends Waiting {
@@ -34,6 +35,7 @@ export interface WaitingSale extends Waiting {
   readonly betId: BetId;
   readonly price: MinorUnits;
   readonly accept: AcceptPolicy;
+  readonly gainMax?: MinorUnits;
 }
 
 /** `type` names the command whose declaration decides the record. A bet has none. */

@@ -19,6 +19,7 @@ import {
 } from "../../base/units.ts";
 import type { BetDetailView, BetStatus, BetView } from "../../views.ts";
 import { withCorrections } from "./corrections.ts";
+import { present } from "../../base/present.ts";
 
 /** The bet as it is now. */
 export function betView(state: BookState, bet: number): BetView {
@@ -57,7 +58,13 @@ export function betViewAsPlaced(state: BookState, bet: number): BetView {
     index: trusted<LogIndex>(bets.index.get(bet)),
   };
   const replaces = departures.replaced(bet);
-  return replaces === undefined ? view : { ...view, replaces: trusted(replaces) };
+  const keySlot = bets.keySlot.get(bet);
+  if (replaces === undefined && keySlot === 0) return view;
+  return {
+    ...view,
+    ...present("replaces", replaces as BetId | undefined),
+    ...present("keyId", state.betKeys.keyIn(state.ownerOf(bet), keySlot, bet)),
+  };
 }
 
 export function betDetailView(state: BookState, bet: number): BetDetailView {

@@ -23,6 +23,7 @@ export function betAnswer(bet: BetView): BetAnswer {
   if (bet.deduction !== undefined) answer.deduction = bet.deduction;
   if (bet.replaces !== undefined) answer.replaces = bet.replaces;
   if (bet.replacedBy !== undefined) answer.replacedBy = bet.replacedBy;
+  if (bet.keyId !== undefined) answer.keyId = String(bet.keyId);
   if (bet.corrections !== undefined)
     answer.corrections = bet.corrections.map(({ at, amount, reason }) => ({
       at: timeToWire(at),

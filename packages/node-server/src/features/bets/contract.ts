@@ -29,7 +29,7 @@ export const BET_ROUTES = {
     access: "user",
     scopes: ["bets"],
     key: "required",
-    secondPerson: null,
+    secondPerson: "noStaff",
   },
   "GET /api/bets": {
     summary: "Own bets, newest first",
@@ -71,7 +71,7 @@ export const BET_ROUTES = {
     access: "user",
     scopes: ["bets"],
     key: "required",
-    secondPerson: null,
+    secondPerson: "noStaff",
     expensive: "cashOut",
   },
   "POST /api/admin/bets/:id/void": {

@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
-import { betId, gameId, minorUnits } from "@quorumbook/betting-core";
+import { betId, gameId, type MinorUnits, minorUnits } from "@quorumbook/betting-core";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer } from "../../http/paging.ts";
@@ -11,16 +11,23 @@ import type { Services } from "../../services.ts";
 import { betGameAnswer } from "../games/game-answer.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { betAnswer, betDetailAnswer, placedAnswer, secondsToDecision, waitingAnswer } from "./bet-answer.ts";
-import { betCommand } from "./bet-command.ts";
+import { betCommand, placedBy } from "./bet-command.ts";
 import { BET_ROUTES } from "./contract.ts";
 import { betNotFound, betsQuery } from "./find-bets.ts";
 import { refusedBetsAnswer } from "./refused-bets.ts";
+import { defaultLimit } from "../approvals/limits.ts";
 
 export function betRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
+  /** A sale pays without a result, so no second admin sees it. This bounds what false prices can take that way. */
+  const saleBound = (): { readonly gainMax?: MinorUnits } =>
+    services.secondPerson.isRequiredFor("bankroll") && machine.version >= 3
+      ? { gainMax: minorUnits(services.saleGainMax ?? defaultLimit(machine.book)) }
+      : {};
   serve(app, services, BET_ROUTES, {
     async "POST /api/bets"({ body }, { asker, deadline, reply }) {
-      const outcome = accepted(reply, await gateway.submit(betCommand(body, asker), deadline));
+      const command = betCommand(body, { ...asker, ...placedBy(reply.request.identity, services) });
+      const outcome = accepted(reply, await gateway.submit(command, deadline));
       if (outcome.status !== "waiting") return placedAnswer(outcome, machine.book);
       reply.code(202).header("retry-after", secondsToDecision(outcome.waiting, services.log.now()));
       return { waiting: waitingAnswer(outcome.waiting) };
@@ -35,7 +42,12 @@ export function betRoutes(app: App, services: Services): void {
       return betDetailAnswer(bet);
     },
     "GET /api/bets/:id/cash-out"({ params }, { actor }) {
-      const quote = machine.book.cashOutPrice(betId(params.id), actor, logTime(services));
+      const quote = machine.book.cashOutPrice(
+        betId(params.id),
+        actor,
+        logTime(services),
+        saleBound().gainMax,
+      );
       if ("code" in quote) throw refused(quote);
       return quote;
     },
@@ -48,6 +60,7 @@ export function betRoutes(app: App, services: Services): void {
         betId: id,
         price: minorUnits(price),
         accept,
+        ...saleBound(),
       });
       if (sold.status === "waiting") {
         reply.code(202).header("retry-after", secondsToDecision(sold.waiting, services.log.now()));

@@ -65,6 +65,9 @@ export const VoidBetsBody = closed({
   force: Type.Optional(Type.Boolean()),
 });
 
+export const PlacedByKey = Type.Optional(
+  Type.String({ description: "The program's key that placed it: its id in GET /api/auth/keys" }),
+);
 const betAnswerFields = {
   id: Id,
   gameId: Id,
@@ -80,6 +83,7 @@ const betAnswerFields = {
   deduction: Deduction,
   replaces: Type.Optional(Id),
   replacedBy: Type.Optional(Id),
+  keyId: PlacedByKey,
   corrections: Type.Optional(
     Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) }), {
       description: "Each time that it was voided or settled again, with the change of the balance",

@@ -62,7 +62,7 @@ export const GAME_ROUTES = {
     scopes: [],
     staff: ["trader"],
     key: "optional",
-    secondPerson: null,
+    secondPerson: "ifRisky",
   },
   "POST /api/games/:id/suspend": {
     summary: "Stops betting for a while",
@@ -84,7 +84,7 @@ export const GAME_ROUTES = {
     scopes: ["prices"],
     staff: ["trader"],
     key: "optional",
-    secondPerson: null,
+    secondPerson: "ifRisky",
   },
   "POST /api/games/:id/close": {
     summary: "Ends betting",
@@ -173,7 +173,7 @@ export const GAME_ROUTES = {
     scopes: ["prices"],
     staff: ["trader"],
     key: "optional",
-    secondPerson: null,
+    secondPerson: "ifRisky",
   },
   "DELETE /api/games/:id/prices": {
     summary: "Gives a market back to its fixture's model",
@@ -193,7 +193,7 @@ export const GAME_ROUTES = {
     scopes: ["prices"],
     staff: ["trader"],
     key: "optional",
-    secondPerson: null,
+    secondPerson: "ifRisky",
   },
   "POST /api/games/:id/reschedule": {
     summary: "Gives a game new times, and opens it if it is closed",
@@ -204,7 +204,7 @@ export const GAME_ROUTES = {
     scopes: [],
     staff: ["trader"],
     key: "optional",
-    secondPerson: null,
+    secondPerson: "ifRisky",
   },
   "GET /api/admin/games/:id/exposure": {
     summary: "What the house may lose on a game",

@@ -20,7 +20,7 @@ export const HOUSE_ROUTES = {
     scopes: [],
     staff: [],
     key: "optional",
-    secondPerson: (body) => ("payments" in body || "allowance" in body ? "payments" : null),
+    secondPerson: "ifRisky",
   },
   "GET /api/admin/book": {
     summary: "The house's money",

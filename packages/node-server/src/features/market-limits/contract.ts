@@ -17,7 +17,7 @@ const limit = {
   scopes: [],
   staff: ["trader"],
   key: "optional",
-  secondPerson: null,
+  secondPerson: "ifRisky",
 } as const;
 
 export const MARKET_LIMIT_ROUTES = {

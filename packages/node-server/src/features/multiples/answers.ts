@@ -7,7 +7,7 @@ import type { CustomerMultipleAnswer, MultipleAnswer } from "./schemas.ts";
 
 export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAnswer> {
   const { id, stake, folds, lines, cost, potentialPayout, status, payout, index } = multiple;
-  const { placedAt, settledAt, legs, corrections } = multiple;
+  const { placedAt, settledAt, legs, keyId, corrections } = multiple;
   return {
     id,
     stake,
@@ -25,6 +25,7 @@ export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAn
       odds: oddsToWire(odds),
       ...(place && { place: { ...place, odds: oddsToWire(place.odds) } }),
     })),
+    ...(keyId !== undefined && { keyId: String(keyId) }),
     ...(corrections && {
       corrections: corrections.map(({ at, amount, reason }) => ({ at: timeToWire(at), amount, reason })),
     }),

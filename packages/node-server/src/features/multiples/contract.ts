@@ -29,7 +29,7 @@ import {
 
 const listFields = { status: Type.Optional(BetStatus), ...paging, consistency: Consistency };
 const ownRead = { params: IdParams, query: ReadQuery, access: "user", scopes: ["bets", "read"] } as const;
-const ownWrite = { access: "user", scopes: ["bets"], key: "required", secondPerson: null } as const;
+const ownWrite = { access: "user", scopes: ["bets"], key: "required", secondPerson: "noStaff" } as const;
 const adminWrite = { access: "admin", scopes: [], staff: [], key: "optional" } as const;
 
 export const MULTIPLE_ROUTES = {

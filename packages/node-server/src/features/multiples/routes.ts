@@ -20,6 +20,7 @@ import { logTime, orThrow, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { secondsToDecision } from "../bets/bet-answer.ts";
+import { placedBy } from "../bets/bet-command.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
 import { customerMultipleAnswer, legsAnswer, multipleAnswer } from "./answers.ts";
@@ -60,6 +61,7 @@ export function multipleRoutes(app: App, services: Services): void {
         legs: slip.legs as SlipLeg[],
         accept: body.accept ?? "exact",
         ...(builders.length > 0 && { builders }),
+        ...placedBy(reply.request.identity, services),
       }).catch(aboutTheFund);
       if (outcome.status === "waiting") {
         reply.code(202).header("retry-after", secondsToDecision(outcome.waiting, services.log.now()));

@@ -17,6 +17,7 @@ import {
   Time,
   UserId,
 } from "../../contract/scalars.ts";
+import { PlacedByKey } from "../bets/schemas.ts";
 
 const Folds = Type.Array(Type.Integer({ minimum: 1, maximum: 20 }), {
   minItems: 1,
@@ -81,6 +82,7 @@ const multipleFields = {
       place: Type.Optional(closed({ ...pickFields, odds: Odds })),
     }),
   ),
+  keyId: PlacedByKey,
   corrections: Type.Optional(
     Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) })),
   ),

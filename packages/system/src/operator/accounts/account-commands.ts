@@ -11,7 +11,9 @@ import {
   ROTATION_LEAD,
   rotateKeys,
   describeRotation,
+  resetPasskeys,
   SCOPES,
+  setDisabled,
 } from "@quorumbook/auth-server";
 import { parseDomain } from "../../launcher/domain.ts";
 import { readDataDir } from "../../launcher/settings.ts";
@@ -73,6 +75,30 @@ export function accountCommands(program: Command, shell: Shell): void {
       const link = await makeResetLink(storeOf(shell), name);
       shell.of(command).output.answer(link, link.url);
     });
+
+  const change = (name: string, description: string, done: string, work: typeof resetPasskeys) =>
+    shell
+      .local(program.command(name).description(description).argument("<name>", "the user's name"))
+      .addHelpText("after", WHERE)
+      .action(async (username: string, _, command: Command) => {
+        await work(storeOf(shell), username);
+        shell.of(command).output.answer({ username }, `${username} ${done}`);
+      });
+  change(
+    "reset-passkeys",
+    "remove a user's lost passkeys, and end his logins",
+    "has no passkey now",
+    resetPasskeys,
+  );
+  change(
+    "disable",
+    "disable an account, also an admin's, and end its logins and keys",
+    "is disabled",
+    (store, name) => setDisabled(store, name, true),
+  );
+  change("enable", "enable a disabled account", "is enabled", (store, name) =>
+    setDisabled(store, name, false),
+  );
 
   shell
     .local(

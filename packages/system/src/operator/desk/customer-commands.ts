@@ -40,7 +40,7 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
     listTransactions,
   );
   onDesk(
-    command("terms", "replace the terms; an option that you leave out is lifted")
+    withApproval(command("terms", "replace the terms; an option that you leave out is lifted"))
       .option("--stake-max <amount>", "the largest stake, such as 50.00; 0 stops bets")
       .option("--share-bp <basis points>", "the part of an outcome's cap that one bet may take", readCount)
       .requiredOption("--reason <text>", "kept in the audit log"),

@@ -1,10 +1,11 @@
 // The connection that the commands of traders and support share. It turns refusals into errors for the terminal.
 import { setTimeout as wait } from "node:timers/promises";
-import { type Answer, Commands, newKey, type Page, readApproval, untilDecided } from "@quorumbook/client";
+import { type Answer, Commands, newKey, type Page, untilDecided } from "@quorumbook/client";
 import { decimalText } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Connection } from "../online/connection.ts";
 import { refusalOf } from "../online/refused.ts";
+import { sendApproved } from "./approvals.ts";
 
 /** How long a request is repeated while its outcome is unknown. An election takes about a second. */
 const REPEAT_MS = 30_000;
@@ -33,10 +34,7 @@ export class Desk {
   static async open({ api, approvals, warn }: DeskOptions): Promise<Desk> {
     let hasWarned = false;
     const send = async (path: string, init: RequestInit): Promise<Response> => {
-      const headers = new Headers(init.headers);
-      const approval = approvals.find((one) => approvals.length === 1 || readApproval(one)?.path === path);
-      if (approval !== undefined) headers.set("book-approval", approval);
-      const response = await api.fetch(path, { ...init, headers });
+      const response = await sendApproved((more) => api.fetch(path, more), init, approvals);
       const keyEndsAt = response.headers.get("book-key-ends");
       if (keyEndsAt !== null && !hasWarned)
         warn?.(`Warning: this key ends at ${keyEndsAt}. Create a new one.`);

@@ -37,7 +37,7 @@ const SPORTS = ["football", "basketball", "americanFootball", "iceHockey", "tenn
 export function fixtureCommands(program: Command, shell: Shell): void {
   const onDesk = onDeskOf(shell);
   onDesk(
-    withFileFlags(withPreview(program.command("import")))
+    withFileFlags(withApproval(withPreview(program.command("import"))))
       .description("create or update fixtures and their markets from a file")
       .argument("<file>", "fixtures, with or without odds", shell.readPath)
       .option("--competition <name>", "the competition of all its matches")
@@ -74,7 +74,7 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .option("--all", "every fixture without a result")
       .option("--reason <text>", "shown to bettors and kept in the audit log");
     if (action === "resume")
-      change.option("--keep-prices", "also open markets with prices from before a goal");
+      withApproval(change).option("--keep-prices", "also open markets with prices from before a goal");
     onDesk(change, changeFixtures.bind(undefined, action));
   }
   liveCommands(program, onDesk);

@@ -29,7 +29,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     listBets,
   );
   onDesk(
-    command("prices", "set the odds of a quoted game")
+    withApproval(command("prices", "set the odds of a quoted game"))
       .argument("<odds...>", "one for each outcome; - if it is not offered", addPrice)
       .option("--valid <seconds>", "suspend the game unless new prices come within this time", readCount)
       .option("--if-version <number>", "refuse unless this is the current price version", readCount),
@@ -48,7 +48,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     );
   }
   onDesk(
-    command("resume", "take bets again")
+    withApproval(command("resume", "take bets again"))
       .option(...REASON)
       .option("--keep-prices", "also with prices from before a goal"),
     (context, id: number, { reason, keepPrices }: { reason?: string; keepPrices?: true }) => {
@@ -64,7 +64,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     ),
   );
   onDesk(
-    command("reschedule", "move the game, or open a closed one")
+    withApproval(command("reschedule", "move the game, or open a closed one"))
       .option("--starts-at <time>", "the new start", readTime)
       .option("--closes-at <time>", "when betting ends (default: the start)", readTime)
       .requiredOption(...REASON),
@@ -96,7 +96,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     withdraw,
   );
   onDesk(
-    command("limit", "set the most that the house may lose on a quoted market")
+    withApproval(command("limit", "set the most that the house may lose on a quoted market"))
       .argument("<amount>", "such as 5000.00")
       .option("--match", "for each quoted market of its match, also later ones")
       .requiredOption(...REASON),

@@ -56,7 +56,7 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
     setLive,
   );
   onDesk(
-    command("model", "let the model price the markets of a football match")
+    withApproval(command("model", "let the model price the markets of a football match"))
       .option("--result <home/draw/away>", "odds from before the match", numbers(3))
       .option("--total <line/over/under>", "a line of goals with its odds", numbers(3))
       .option("--handicap <line/home/away>", "a handicap with its odds", numbers(3))
@@ -80,7 +80,7 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
     },
   );
   onDesk(
-    command("rename", "correct the names of a fixture")
+    withApproval(command("rename", "correct the names of a fixture"))
       .argument("[participants...]", "all of them, in their present order")
       .option("--name <name>", "the name of the fixture")
       .option("--competition <name>", "the name of its competition")

@@ -104,8 +104,9 @@ export function formatGames(desk: Desk, games: readonly Game[]): string {
 export function betsWords(desk: Desk, bets: readonly (BetListing & { readonly userId?: string })[]): string {
   if (bets.length === 0) return "No bets found.";
   const customer = bets.some(({ userId }) => userId !== undefined) ? "customer" : "";
+  const sender = bets.some(({ keyId }) => keyId !== undefined) ? "placed by" : "";
   return table([
-    ["bet", "placed", "game", "outcome", "stake", "odds", "status", "paid", customer],
+    ["bet", "placed", "game", "outcome", "stake", "odds", "status", "paid", customer, sender],
     ...bets.map((bet) => [
       String(bet.id),
       bet.placedAt,
@@ -116,6 +117,7 @@ export function betsWords(desk: Desk, bets: readonly (BetListing & { readonly us
       bet.replacedBy === undefined ? (bet.grade ?? bet.status) : `replaced by ${bet.replacedBy}`,
       bet.payout === null ? "" : desk.money(bet.payout),
       bet.userId ?? "",
+      bet.keyId === undefined ? "" : `key ${bet.keyId}`,
     ]),
   ]);
 }

@@ -1,5 +1,5 @@
 // The client library's problems as errors for the terminal.
-import { NETWORK_FAILED, NOT_UNDERSTOOD, type Problem } from "@quorumbook/client";
+import { NETWORK_FAILED, NOT_UNDERSTOOD, type Problem, readApproval } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 
@@ -49,7 +49,12 @@ export function refusalOf({ status, code, detail, facts }: Problem): Refused {
 }
 
 function adviceFor(code: string, detail: string, { approval, role, scope }: Problem["facts"]): string {
-  if (typeof approval === "string") return `Another admin must repeat this with --approval ${approval}`;
+  if (typeof approval === "string") {
+    const or = readApproval(approval)?.lacksBody
+      ? ""
+      : `${typedCommand("approve")} takes the text at the end. Or: `;
+    return `${or}Another admin must repeat this with --approval ${approval}`;
+  }
   // The refusal of a key that has ended says what to do.
   if (code === "unauthenticated" && !detail.startsWith("This key ended"))
     return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";

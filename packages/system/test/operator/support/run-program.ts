@@ -11,13 +11,13 @@ export interface RunResult {
   readonly json: readonly unknown[];
 }
 
-/** Runs the command line in this process. */
+/** Runs the command line in this process. @param err collects standard error, for a test that reads it meanwhile */
 export async function runProgram(
   words: readonly string[],
   env: Readonly<Record<string, string>> = {},
+  err = new Collected(),
 ): Promise<RunResult> {
   const out = new Collected();
-  const err = new Collected();
   let error: unknown;
   try {
     await createProgram(env, out, err).parseAsync(words, { from: "user" });
@@ -33,7 +33,7 @@ export async function runProgram(
   return { out: out.text, err: err.text, error, json };
 }
 
-class Collected extends Writable {
+export class Collected extends Writable {
   text = "";
 
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {

@@ -113,6 +113,7 @@ export function BetNotes({ bet, game }: { bet: BetRecord; game: LiveGame | undef
       fateText(fate.type === "result" && game ? { ...fate, winner: outcomeName(game, fate.winner) } : fate),
     deduction > 0 && (status === "open" || status === "won") && words.deduction(deduction),
     replaces !== undefined && words.replaces(replaces),
+    bet.keyId !== undefined && words.byKey(bet.keyId),
   ].filter(Boolean);
   return (
     <>

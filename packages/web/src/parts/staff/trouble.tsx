@@ -5,7 +5,8 @@ import { CopyField } from "./copy-field.tsx";
 /** Says what went wrong. An action that needs a second admin gets a link to send to one. */
 export function Trouble({ of: trouble }: { of: Problem | string | null }) {
   if (trouble === null) return null;
-  const approval = typeof trouble === "string" ? undefined : trouble.facts["approval"];
+  const approval =
+    typeof trouble === "string" ? undefined : (trouble.facts["wholeApproval"] ?? trouble.facts["approval"]);
   return (
     <>
       <p class="trouble" role="alert">

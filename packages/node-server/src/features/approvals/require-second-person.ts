@@ -1,0 +1,71 @@
+// Lets a write pass, asks for a second admin, or takes his approval.
+import type { FastifyRequest } from "fastify";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import { GUARDED_ACTIONS } from "../../contract/route.ts";
+import { record, routeOf } from "../../http/authorize.ts";
+import { logTime } from "../../http/route-steps.ts";
+import type { Identity } from "../../security/identity.ts";
+import type { Proposal } from "../../security/second-person.ts";
+import type { Services } from "../../services.ts";
+import { RISKS, type Risks, type Situation } from "./risks.ts";
+
+/**
+ * An approved request runs in the first admin's name and under that admin's idempotency key. So it takes effect once,
+ * however many admins approve it. A cashier's key needs no approval: only a command on the server makes one.
+ *
+ * @returns undefined at once if the request can need no second admin
+ * @throws ProblemError `second_person_required`, or `forbidden` for an approval that does not hold
+ */
+export function requireSecondPerson(request: FastifyRequest, services: Services): Promise<void> | undefined {
+  const { identity } = request;
+  const { secondPerson: declared } = request.routeOptions.config;
+  const approval = request.headers["book-approval"];
+  const isDryRun = (request.query as { dryRun?: string }).dryRun === "true";
+  if (identity === null || declared === undefined || isDryRun) return undefined;
+  if (approval !== undefined) return approve(request, services, identity, String(approval));
+  if (declared === null || declared === "noStaff" || identity.scope === "cashier") return undefined;
+  if (declared === "ifRisky")
+    return services.secondPerson.isOn ? refuseRisks(request, services, identity) : undefined;
+  if (services.secondPerson.isRequiredFor(declared)) throw proposal(request, services, identity);
+  return undefined;
+}
+
+async function refuseRisks(request: FastifyRequest, services: Services, identity: Identity): Promise<void> {
+  const { archiveAccess, machine, secondPerson } = services;
+  const risksOf = RISKS[routeOf(request) as keyof typeof RISKS] as (request: object, at: Situation) => Risks;
+  const risks = await archiveAccess.read(() =>
+    risksOf(request, { book: machine.book, now: logTime(services), actor: identity.userId }),
+  );
+  const reasons = GUARDED_ACTIONS.flatMap(
+    (action) => (secondPerson.isRequiredFor(action) && risks[action]) || [],
+  );
+  if (reasons.length > 0) throw proposal(request, services, identity, reasons.join(" "));
+}
+
+function proposal(request: FastifyRequest, { secondPerson }: Services, identity: Identity, why?: string) {
+  const { method, url: path, body = {}, idempotencyKey } = request;
+  return secondPerson.propose({ method, path, body }, identity, { key: idempotencyKey ?? undefined, why });
+}
+
+async function approve(request: FastifyRequest, services: Services, identity: Identity, approval: string) {
+  const { method, url: path, body = {} } = request;
+  const asked = services.secondPerson.approve({ method, path, body }, approval, identity);
+  const { by, byKey, key } = asked;
+  if (await hasAskerEnded(services, asked, identity)) {
+    const detail = `The approval has ended with ${byKey ? `the key ${byKey.id}` : "the logins of its author"}. Ask for a new one.`;
+    throw new ProblemError({ code: "forbidden", detail, facts: { role: identity.role } });
+  }
+  record(request, services, identity, "approved", `${method} ${path}${byKey ? ` (key ${byKey.id})` : ""}`);
+  request.identity = { ...identity, userId: by };
+  request.idempotencyKey = key;
+}
+
+/** An approval outlives a logout, because a command logs out when it ends. It does not outlive a disabled account. */
+async function hasAskerEnded(
+  { programKeys, isRevoked }: Services,
+  { by, byKey, issuedAt = Infinity }: Proposal,
+  { role, keyId, expiresAt }: Identity,
+): Promise<boolean> {
+  if (byKey !== undefined) return !(await programKeys.isValidNow(byKey.hash));
+  return isRevoked({ userId: by, issuedAt, role, keyId, expiresAt });
+}

@@ -1,0 +1,135 @@
+// When a route with `secondPerson: "ifRisky"` needs two admins. docs/security.md has the same list, and what stays open.
+import { type Book, gameId, type UnixMillis, type UserId } from "@quorumbook/betting-core";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import type { GuardedAction, RequestOf } from "../../contract/route.ts";
+import { fixtureCommand } from "../fixtures/fixture-command.ts";
+import type { FixtureRequest } from "../fixtures/schemas.ts";
+import type { ROUTE_LIST } from "../route-list.ts";
+import { hasRaisedMarket, isRaised, limitOf } from "./limits.ts";
+import { openingRisk, priceRisk } from "./price-risks.ts";
+
+/** For each word of the setting, the reason why it makes the request need two admins. */
+export type Risks = { readonly [Action in GuardedAction]?: string | false | undefined };
+
+export interface Situation {
+  readonly book: Book;
+  readonly now: UnixMillis;
+  readonly actor: UserId;
+}
+
+type Merged<Union> = (Union extends unknown ? (one: Union) => void : never) extends (all: infer All) => void
+  ? All
+  : never;
+type Declared = Merged<(typeof ROUTE_LIST)[number]>;
+type RisksByRoute = {
+  readonly [Name in keyof Declared as Declared[Name] extends { readonly secondPerson: "ifRisky" }
+    ? Name
+    : never]: (request: RequestOf<Declared[Name]>, situation: Situation) => Risks;
+};
+
+const HIGH_LIMIT = "A limit is above the default.";
+const OLD_PRICES = "Old prices would return to a market whose limit is above the default.";
+
+export const RISKS: RisksByRoute = {
+  "PUT /api/admin/rules": ({ body }) => ({
+    payments: ("payments" in body || "allowance" in body) && "The rules of payments change.",
+    bankroll: "The rules change.",
+  }),
+  "PUT /api/admin/users/:id/terms"({ params, body }, { book }) {
+    const isOnlyVerified = body.verified !== undefined && (body.stakeMax ?? body.shareBp) === undefined;
+    const { shareBp: usual } = book.rules();
+    const before = book.terms(params.id as UserId);
+    const isLooser =
+      (body.stakeMax ?? Infinity) > (before.stakeMax ?? Infinity) ||
+      (body.shareBp ?? usual) > (before.shareBp ?? usual);
+    return { bankroll: !isOnlyVerified && isLooser && "The customer may stake more." };
+  },
+  "POST /api/games": ({ body }, { book }) => ({
+    settle: body.draw !== undefined && "Whoever has all seeds of a draw settles it.",
+    bankroll: isRaised(book, body.pricing) ? HIGH_LIMIT : openingRisk(body),
+  }),
+  "POST /api/fixtures": ({ body, query }, situation) => ({
+    bankroll: firstOf(body.fixtures, (fixture) => importRisk(fixture, query.prices === "update", situation)),
+  }),
+  "PUT /api/games/:id/limit": ({ params, body }, { book }) => ({
+    bankroll: isRaised(book, body) && body.marginMax > limitOfGame(book, params.id) && HIGH_LIMIT,
+  }),
+  // Markets that come later get the limit too, so it is never just a lower one.
+  "PUT /api/fixtures/:id/limit": ({ body }, { book }) => ({ bankroll: isRaised(book, body) && HIGH_LIMIT }),
+  "PUT /api/games/:id/prices": ({ params, body }, { book, now }) => ({
+    bankroll: priceRisk(book, params.id, body.odds, now),
+  }),
+  "PUT /api/prices": ({ body }, { book, now }) => ({
+    bankroll: firstOf(body.prices, (prices) => priceRisk(book, prices.gameId, prices.odds, now)),
+  }),
+  "PUT /api/fixtures/:id/model": ({ params, body }, { book }) => ({
+    bankroll:
+      (body?.from ?? body?.expectedGoals) !== undefined &&
+      hasRaisedMarket(book, params.id) &&
+      "The model would price markets whose limit is above the default.",
+  }),
+  "POST /api/games/:id/resume": ({ params, body }, { book }) => ({
+    bankroll: body.keepPrices === true && isRaised(book, book.game(gameId(params.id))?.pricing) && OLD_PRICES,
+  }),
+  "POST /api/fixtures/:id/resume": ({ params, body }, { book }) => ({
+    bankroll: body.keepPrices === true && hasRaisedMarket(book, params.id) && OLD_PRICES,
+  }),
+  "POST /api/games/:id/reschedule"({ params }, { book }) {
+    const game = book.game(gameId(params.id));
+    if (game?.status === "closed") return { bankroll: "A closed game would take bets again." };
+    return { bankroll: isRaised(book, game?.pricing) && "The game's limit is above the default." };
+  },
+  "PATCH /api/fixtures/:id": ({ body }) => ({
+    settle: body.participants !== undefined && "Other names change whom a result pays.",
+  }),
+};
+
+function limitOfGame(book: Book, id: number): number {
+  return limitOf(book.game(gameId(id))?.pricing);
+}
+
+function importRisk(
+  fixture: FixtureRequest,
+  updatePrices: boolean,
+  situation: Situation,
+): string | undefined {
+  const { book } = situation;
+  const known = book.fixture(fixture.ref);
+  const reason =
+    known !== undefined && hasRaisedMarket(book, known.id)
+      ? "The fixture changes, and its limit is above the default."
+      : firstOf(fixture.markets ?? [], (market) =>
+          isRaised(book, market.pricing) ? HIGH_LIMIT : openingRisk(market),
+        );
+  const hasMarkets = known !== undefined && known.gameIds.length > 0;
+  if (reason === undefined || (hasMarkets && staysTheSame(fixture, updatePrices, situation)))
+    return undefined;
+  return `${fixture.ref}: ${reason}`;
+}
+
+/** A file that was approved can be imported again without a second admin. */
+function staysTheSame(
+  fixture: FixtureRequest,
+  updatePrices: boolean,
+  { book, now, actor }: Situation,
+): boolean {
+  try {
+    const command = { ...fixtureCommand(fixture, actor, true), ...(updatePrices && { updatePrices }) };
+    const outcome = book.previewFixtures(now)(command);
+    return outcome.status === "accepted" && outcome.result === "same";
+  } catch (error) {
+    if (error instanceof ProblemError) return false;
+    throw error;
+  }
+}
+
+function firstOf<Item>(
+  items: readonly Item[],
+  riskOf: (item: Item) => string | undefined,
+): string | undefined {
+  for (const item of items) {
+    const reason = riskOf(item);
+    if (reason !== undefined) return reason;
+  }
+  return undefined;
+}

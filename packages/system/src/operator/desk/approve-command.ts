@@ -1,0 +1,49 @@
+// `quorumbook approve`: shows the request of another admin, and carries it out.
+import { type Approval, readApproval } from "@quorumbook/client";
+import type { Command } from "commander";
+import { CommandError } from "../../lib/command-error.ts";
+import { confirm, type Context, type OnDesk, type PreviewOptions, withPreview } from "./desk-command.ts";
+import type { Desk } from "./desk.ts";
+import { printable } from "./format-report.ts";
+
+export function approveCommand(program: Command, onDesk: OnDesk): void {
+  onDesk(
+    withPreview(program.command("approve"))
+      .description("carry out the request of another admin, if two people are required")
+      .argument("<approval>", "the text that his command has printed, or the page's link"),
+    approve,
+  );
+}
+
+async function approve({ desk, output }: Context, given: string, options: PreviewOptions): Promise<void> {
+  const text = given.replace(/^https?:[^#]*#/, "");
+  const asked = readApproval(text);
+  if (asked === null) throw new CommandError("this is no approval. Check that you copied all of it");
+  if (asked.lacksBody)
+    throw new CommandError(
+      "this approval is for a long file. Repeat his command with that file and --approval",
+    );
+  const words = printable(await describe(desk, asked));
+  if (!(await confirm(output, options, { json: asked, words }))) return;
+  output.answer(await desk.ask((commands) => commands.approve(text)), "Approved and carried out.");
+}
+
+async function describe(desk: Desk, { by, byKey, why, method, path, body }: Approval): Promise<string[]> {
+  const lines = [
+    `User ${by}${byKey ? `, by the key ${byKey.id} "${byKey.name}",` : ""} asks: ${method} ${path}`,
+  ];
+  if (why !== undefined) lines.push(why);
+  const [, kind, id] = /^\/api\/(games|fixtures)\/(\d+)/.exec(path) ?? [];
+  if (kind === "games") lines.push((await desk.ask((commands) => commands.game(Number(id)))).question);
+  if (kind === "fixtures") lines.push(await fixtureName(desk, Number(id)));
+  const { results = [], ...fields } = body as { results?: { fixtureId: number; facts: object }[] };
+  for (const { fixtureId, facts } of results)
+    lines.push(`  ${await fixtureName(desk, fixtureId)}: ${JSON.stringify(facts)}`);
+  for (const [name, value] of Object.entries(fields))
+    if (name !== "previewHash") lines.push(`  ${name}: ${JSON.stringify(value)}`);
+  return [...lines, `Amounts are in minor units: 100 is ${desk.money(100)}.`];
+}
+
+async function fixtureName(desk: Desk, id: number): Promise<string> {
+  return (await desk.ask((commands) => commands.fixture(id))).name;
+}

@@ -4,6 +4,10 @@ import { basename, dirname, join } from "node:path";
 
 const NOTICE_FILE = /^(licen[cs]e|copying|notice|third.?party)(?!.*\.([cm]?[jt]s|map|json)$)/i;
 
+/** The MPL asks for this sentence. */
+const SOURCES =
+  "The source code of each library is the npm package of its name and version, which is used unchanged.";
+
 const MIT = `Permission is hereby granted, free of charge, to any person obtaining a copy of this software and associated
 documentation files (the "Software"), to deal in the Software without restriction, including without limitation the
 rights to use, copy, modify, merge, publish, distribute, sublicense, and/or sell copies of the Software, and to permit
@@ -36,7 +40,7 @@ export function thirdPartyLicenses(modules) {
     }
   }
   const entries = new Set([...folders].map(entryOf));
-  return `${[...entries].toSorted((a, b) => a.localeCompare(b)).join("\n\n")}\n`;
+  return `${SOURCES}\n\n${[...entries].toSorted((a, b) => a.localeCompare(b)).join("\n\n")}\n`;
 }
 
 function manifestOf(folder) {

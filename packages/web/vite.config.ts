@@ -12,7 +12,7 @@ export default defineConfig({
   root: import.meta.dirname,
   resolve: { conditions: ["@quorumbook/source", ...defaultClientConditions] },
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
-  plugins: [compressFiles(), sweepAssets()],
+  plugins: [nameSources(), compressFiles(), sweepAssets()],
   build: {
     outDir: "dist",
     // Keep the previous build's assets, because pages opened before an upgrade still request them. Names change with
@@ -35,6 +35,21 @@ export default defineConfig({
     proxy: { "/api": entryPoint, "/ws": { target: entryPoint, ws: true } },
   },
 });
+
+/** The MPL, under which ical.js comes, asks that those who get minified code are told where its source is. */
+function nameSources(): Plugin {
+  const where =
+    "The source code of each library is the npm package of its name and version, which is used unchanged.";
+  return {
+    name: "quorumbook:name-sources",
+    generateBundle: {
+      order: "post",
+      handler(_options, { "licenses.txt": notices }) {
+        if (notices?.type === "asset") notices.source = `${where}\n\n${String(notices.source)}`;
+      },
+    },
+  };
+}
 
 /** Below this a response fits into one packet anyway. */
 const COMPRESS_BYTES_MIN = 1_024;

@@ -151,6 +151,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
     const notices = await (await fetch(`${signedIn.QUORUMBOOK_URL}/licenses.txt`)).text();
     for (const library of ["preact", "uplot", "@simplewebauthn/browser"])
       expect(notices).toContain(`## ${library} -`);
+    expect(notices).toMatch(/^The source code of each library/);
     expect(notices).not.toMatch(/^## .*\n+(## |$(?![^]))/m);
   } finally {
     await stop(system);

@@ -63,6 +63,7 @@ function install() {
   ]);
   requireUsable();
   provideExec(modules);
+  fillCompileCache();
   writeFileSync(installStamp, lockfileHash());
 }
 
@@ -71,15 +72,27 @@ function requireUsable() {
   if (!existsSync(join(root, "node_modules/vite"))) {
     fail("npm ci has left out vite, which builds the web app; look for `omit` in the settings of npm.");
   }
-  // The PATH that npm run uses.
-  const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
-  const version = String(runScript("node", ["--version"], { env: { ...process.env, PATH } }).stdout);
+  const version = String(runPinnedNode(["--version"]).stdout);
   const [major, minor] = version.slice(1).split(".").map(Number);
   if (major > 22 || (major === 22 && minor >= 18)) return;
   fail(
     `Quorumbook runs on Node 22.18 or newer, which npm ci could not install here (node is ${version.trim()}): ` +
       "try again, or install it yourself.",
   );
+}
+
+/** Compiles the sources once. Otherwise each process of the first start would do that, all at the same time. */
+function fillCompileCache() {
+  const { NODE_COMPILE_CACHE = join(modules, ".cache", "compiled") } = process.env;
+  const main = ["--conditions=@quorumbook/source", "packages/system/src/main.ts"];
+  for (const command of ["game-node", "auth-server", "demo"])
+    runPinnedNode([...main, command, "--help"], { NODE_COMPILE_CACHE });
+}
+
+function runPinnedNode(args, env = {}) {
+  // The PATH that npm run uses.
+  const PATH = [join(modules, ".bin"), process.env.PATH].join(delimiter);
+  return runScript("node", args, { cwd: root, env: { ...process.env, ...env, PATH } });
 }
 
 function buildWeb() {

@@ -175,5 +175,5 @@ test.each([
     expect(said.join("\n")).toContain("it answers 429: Slow down, …");
     expect(said.join("\n")).not.toContain(KEY);
   },
-  600_000,
+  MATCH_DAYS * 150_000,
 );

@@ -1,14 +1,18 @@
 // Checks data from outside against a schema. REST and the WebSocket share this engine.
 import { type FieldError, fieldErrors } from "@quorumbook/server-kit";
 import type { Static, TSchema } from "typebox";
-import { Compile } from "typebox/compile";
+import { Compile, type Validator } from "typebox/compile";
 
 /** A compiled schema. Returns the errors, or undefined for a valid value. */
 export type Check = (value: unknown) => readonly FieldError[] | undefined;
 
+/** The schema is compiled at its first use. Compiling those of all routes would take a tenth of a node's start. */
 export function compileCheck(schema: TSchema): Check {
-  const validator = Compile(schema);
-  return (value) => (validator.Check(value) ? undefined : fieldErrors(schema, validator.Errors(value)));
+  let validator: Validator | undefined;
+  return (value) => {
+    validator ??= Compile(schema);
+    return validator.Check(value) ? undefined : fieldErrors(schema, validator.Errors(value));
+  };
 }
 
 /** Works like {@link compileCheck}, but gives a type guard. */

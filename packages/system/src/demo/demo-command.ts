@@ -113,7 +113,7 @@ async function playSeason(
     const [, username = "", password = ""] = /^([^:]*):(.*)$/s.exec(settings.admin ?? "") ?? [];
     const [{ ended }] = await Promise.all([
       demo.openSeason({ username, password }, season),
-      demo.load.start(),
+      demo.load.prepare(),
     ]);
     if (!stop.aborted)
       printBanner(
@@ -121,7 +121,8 @@ async function playSeason(
         { username, password: isPasswordShown ? password : "(QUORUMBOOK_ADMIN)" },
         folder.path,
       );
-    await ended;
+    // The crowd comes last, because each of its passwords takes time to hash.
+    await Promise.all([demo.load.start(), ended]);
   };
   try {
     supervisor.announce();

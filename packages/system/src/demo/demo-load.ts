@@ -83,13 +83,19 @@ export class DemoLoad {
     };
   }
 
+  /** Opens the account that times a kill. Rejects if it cannot be created. */
+  async prepare(): Promise<void> {
+    this.#witness ??= await this.#enter();
+  }
+
   /** Starts the load unless it is running. Rejects if the accounts cannot be created. */
   async start(): Promise<void> {
     if (this.#run !== undefined) return;
     const run = new AbortController();
     this.#run = run;
     try {
-      this.#witness ??= await this.#enter();
+      void this.#choices.refresh();
+      await this.prepare();
       for (let count = 0; count < BETTORS; count++) {
         this.#betAndCheck(await this.#enter(), run.signal).catch((error: unknown) => this.#report(error));
       }

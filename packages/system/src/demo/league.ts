@@ -26,6 +26,8 @@ export interface LeagueOptions {
 /** The season is this old when the demonstration opens: some matches have ended, and others are live. */
 const OPENS_AT_MS = 9.5 * 60_000;
 const OFFERED_AHEAD_MS = 9 * 60_000;
+/** The demonstration is ready with the matches that start so soon. Later ones are offered after that. */
+const OPENING_AHEAD_MS = 3 * 60_000;
 const RACE_MS = 30_000;
 /** When a round's race and its drawn game start. Both are whole minutes. */
 const SIDE_EVENTS_AT_MS = { race: 4 * 60_000, draw: 6 * 60_000 };
@@ -67,9 +69,10 @@ export class League {
     await this.#abandonEarlierRuns();
     const minuteMs = 60_000 / speed;
     this.#origin = Math.round(Math.round((Date.now() - OPENS_AT_MS / speed) / minuteMs) * minuteMs);
-    const events = season.map((match, at) =>
-      this.#event(match.kickOffMs, (shown) => this.#playMatch(match, at + 1, shown)),
-    );
+    const play = (match: Pairing) =>
+      this.#event(match.kickOffMs, (shown) => this.#playMatch(match, season.indexOf(match) + 1, shown));
+    const first = season.filter(({ kickOffMs }) => kickOffMs <= OPENS_AT_MS + OPENING_AHEAD_MS);
+    const events = first.map(play);
     for (let round = 1; round <= this.rounds; round++) {
       const roundMs = Math.ceil(((round - 1) * ROUND_MS) / 60_000) * 60_000;
       const [raceMs, drawMs] = [roundMs + SIDE_EVENTS_AT_MS.race, roundMs + SIDE_EVENTS_AT_MS.draw];
@@ -79,6 +82,7 @@ export class League {
         events.push(this.#event(drawMs, (shown) => this.#runDraw(round, drawMs, shown)));
     }
     await Promise.all(this.#openings);
+    events.push(...season.slice(first.length).map(play));
     return { ended: Promise.all(events).then(() => undefined) };
   }
 

@@ -1,5 +1,6 @@
 // Locates the product's files: in the checkout, whose TypeScript runs as it is, or in the installed package, which has
 // everything in one folder (scripts/build-package.mjs).
+import { enableCompileCache } from "node:module";
 import { join } from "node:path";
 
 /** Whether this is the installed package, and not the checkout. */
@@ -17,10 +18,11 @@ export function productFile(nameInPackage: string, pathInCheckout: string): stri
 }
 
 /**
- * Lets Node cache the compiled TypeScript for this process's children: the second start of a program takes two thirds
+ * Lets Node cache the compiled TypeScript for this process and its children: the second start of a program takes two thirds
  * of the time.
  */
 export function cacheCompiledCode(): void {
   if (isInstalled) return;
   process.env["NODE_COMPILE_CACHE"] ??= join(projectRoot, "node_modules", ".cache", "compiled");
+  enableCompileCache(process.env["NODE_COMPILE_CACHE"]);
 }

@@ -100,18 +100,22 @@ function answerQuestions(): void {
         ];
         return { status: 0, stdout: `${mounts.join("\n")}\n` };
       }
+      // The start times are those of Linux, so that the test recognises the supervisor.
+      if (program === "ps") return startOf(args.at(-1), "S ");
       if (program !== "powershell.exe") return spawnSync(program, args, options);
       const pid = /Get-Process -Id (\d+)/.exec(args.join(" "))?.[1];
-      if (pid === undefined) return { status: 0, stdout: `${SIMULATED_DISK ?? "NTFS"}\r\n` };
-      try {
-        const [state, ...fields] =
-          fs.readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
-        return state === "Z" ? { status: 1, stdout: "" } : { status: 0, stdout: `${fields[18]}\r\n` };
-      } catch {
-        return { status: 1, stdout: "" };
-      }
+      return pid === undefined ? { status: 0, stdout: `${SIMULATED_DISK ?? "NTFS"}\r\n` } : startOf(pid, "");
     },
   );
+}
+
+function startOf(pid: string | undefined, prefix: string): { status: number; stdout: string } {
+  try {
+    const [state, ...fields] = fs.readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
+    return state === "Z" ? { status: 1, stdout: "" } : { status: 0, stdout: `${prefix}${fields[18]}\r\n` };
+  } catch {
+    return { status: 1, stdout: "" };
+  }
 }
 
 function actLikeWindowsFiles(): void {

@@ -247,7 +247,8 @@ describe("the key of a program", () => {
     ["results", /^POST .*\/(close|settle|facts)(\/preview)?$/],
     [
       "bets",
-      /^GET \/api\/(balance|transactions|limits|payments|results|table|allowance)| \/api\/(bets|multiples)/,
+      // The key is an admin's, and staff place no bets on a book that needs two admins.
+      /^GET \/api\/(balance|transactions|limits|payments|results|table|allowance|bets|multiples)|multiples\/preview/,
     ],
     ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {

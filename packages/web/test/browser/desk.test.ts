@@ -19,6 +19,7 @@ const ZONE = noonZone();
 let page: Page;
 let dialog: Locator;
 let tom: Call;
+let deputy: Page;
 
 beforeAll(async () => {
   page = suite.admin;
@@ -57,6 +58,17 @@ async function confirm(name: string, reason?: string): Promise<void> {
   await dialog.waitFor({ state: "detached" });
 }
 
+/** Works like `confirm`, for an action that the deputy must approve. */
+async function confirmWithDeputy(name: string, reason: string): Promise<void> {
+  await dialog.getByLabel("Reason").fill(reason);
+  await press(name, dialog);
+  await deputy.goto(await dialog.getByLabel("Send this link").inputValue());
+  await deputy.getByText(reason).waitFor();
+  await press("Approve and carry out", deputy);
+  await deputy.getByText("Approved and carried out.").waitFor();
+  await page.reload();
+}
+
 async function expectAccessible(shown = page): Promise<void> {
   // A notice covers other things for some seconds, which would make the result depend on time.
   await shown
@@ -84,15 +96,18 @@ test("pasted rows become matches after a preview that names what is wrong", asyn
     `a;Bundesliga;Köln;Mainz;${inHours(-1)};true;1x2;;2,5 3,4 2,8`,
     "a;;;;;;total;2,5;1,9 1,9",
     `b;Bundesliga;Bremen;<b>Bochum</b>;${inHours(2)};;1x2;;1,8 3,75 4,5`,
-    `c;Bundesliga;Freiburg;Augsburg;${inHours(24)};;1x2;;1,67 4,5 9`,
+    `c;Bundesliga;Freiburg;Augsburg;${inHours(24)};;1x2;;1,5 4,5 7`,
     `d;Bundesliga;Kiel;Hamburg;${inHours(2)};;1x2;;1,57 4,2`,
   ].join("\n");
   await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "maybe"));
   await dialog.getByRole("row", { name: /Bremen.*row 4.*maybe/is }).waitFor();
-  await dialog.getByLabel("Paste rows").fill(table);
+  await dialog.getByLabel("Paste rows").fill(table.replace("1,5 4,5 7", "1,67 4,5 9"));
   await dialog.getByRole("row", { name: /Kiel.*Left out.*87.5 %/ }).waitFor();
   await dialog.getByRole("row", { name: /Freiburg.*sure win/ }).waitFor();
   await expectAccessible();
+  // A sure win would need a second admin.
+  await dialog.getByLabel("Paste rows").fill(table);
+  await dialog.getByRole("row", { name: /Freiburg.*1\.5.*4\.5.*7/ }).waitFor();
   expect((await call<Listed<Fixture>>("GET", `/api/fixtures?${CURRENT}`)).items).toEqual([]);
   await confirm("Import 3 matches, leave out 1");
   await row("Bremen – <b>Bochum</b>").waitFor();
@@ -260,7 +275,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await press("Write off 50.00");
   const link = await dialog.getByLabel("Send this link").inputValue();
   expect(await balanceOf(ida.call)).toBe(-5_000);
-  const deputy = await suite.open();
+  deputy = await suite.open();
   await signIn(deputy, "deputy", suite.system.admin.password);
   await deputy.goto(link);
   await deputy.getByRole("link", { name: "ida" }).waitFor();
@@ -328,7 +343,7 @@ test("a closed market is reopened, and a mistaken void is undone with grades by 
   await call("POST", `/api/games/${id}/close`, {});
   await page.goto(`/admin/games/${id}`);
   await press("Reopen");
-  await confirm("Reopen", "closed by mistake");
+  await confirmWithDeputy("Reopen", "closed by mistake");
   await stake(tom, id, "opt3", 1_000);
   await page.getByTestId("what-if").getByLabel("Stake").fill("1");
   await page.getByText("It would pay 1.80.").waitFor();
@@ -404,7 +419,7 @@ test("new rules apply to the next customer", async () => {
   await page.goto("/admin/house");
   await press("Change the rules");
   await dialog.getByLabel("Welcome gift").fill("25");
-  await confirm("Save", "smaller gift");
+  await confirmWithDeputy("Save", "smaller gift");
   await page.getByTestId("rules").getByText("25.00").waitFor();
   expect(await balanceOf((await newUser("newcomer")).call)).toBe(2_500);
   await expectAccessible();

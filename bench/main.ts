@@ -37,7 +37,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
   multiples: async () => (await import("./multiples.ts")).benchMultiples(),
   payments: async () => (await import("./payments.ts")).benchPayments(),
-  raft: async () => (await import("./raft.ts")).benchRaft(),
+  raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
   snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),
   soak: async ({ minutes }) => (await import("./soak.ts")).benchSoak(minutes),
@@ -69,9 +69,10 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, table, tail, visitors)
   npm run bench -- crowd --pages N      default: 5000
+  npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for backup, door, live, markets and years)
+  npm run bench -- http --rounds N      the number of rounds (also for backup, door, live, markets, raft and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving

@@ -39,7 +39,8 @@ interface System {
   readonly measure: (load: Load) => Promise<Measured>;
 }
 
-export async function benchRaft(): Promise<Row[]> {
+/** @param only `["level"]` leaves out the other programs */
+export async function benchRaft(rounds = RUNS, only?: readonly string[]): Promise<Row[]> {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-bench-raft-"));
   const stops: (() => Promise<void>)[] = [];
   try {
@@ -55,12 +56,13 @@ export async function benchRaft(): Promise<Row[]> {
       { name: "level", measure: (load) => loadOn(inLevel.slice(0, 1), load) },
       await startBare(folder, stops),
     ];
+    if (only?.includes("level") === true) return rowsOf(await measureAll(systems, rounds));
     const etcd = findProgram("etcd", "etcd-server");
     if (etcd === undefined) process.stderr.write("etcd is not available: its rows are left out\n");
     else systems.push(await startPeer(etcd, join(folder, "etcd"), stops));
     const nats = await startNatsPeer(folder, stops);
     if (nats !== undefined) systems.push(nats);
-    return rowsOf(await measureAll(systems));
+    return rowsOf(await measureAll(systems, rounds));
   } finally {
     for (const stop of stops) await stop();
     await rm(folder, { recursive: true, force: true });
@@ -69,9 +71,9 @@ export async function benchRaft(): Promise<Row[]> {
 
 type Samples = ReadonlyMap<string, readonly Measured[]>;
 
-async function measureAll(systems: readonly System[]): Promise<Samples> {
+async function measureAll(systems: readonly System[], rounds: number): Promise<Samples> {
   const samples = new Map<string, Measured[]>();
-  for (let run = 0; run <= RUNS; run++) {
+  for (let run = 0; run <= rounds; run++) {
     for (const clients of CLIENTS) {
       for (const { name, measure } of systems) {
         if (name === "spread" && clients === 1) continue;

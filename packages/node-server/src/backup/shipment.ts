@@ -67,6 +67,8 @@ export class Shipment {
   readonly #sending = new Map<string, Promise<boolean>>();
   /** `sendArchive` sends the segments up to this number. Later ones go out before the entries that need them. */
   #segmentsSeen: number;
+  /** After a failure, one entry tests the place. A full object would be read and encrypted for nothing every second. */
+  #bytesMax = ENTRIES_BYTES;
 
   private constructor(copy: BookCopy, from: Shipped, { snapshotIndex, end, archived }: Found) {
     // A leader has everything that was ever committed. So this is a node's folder or a stream that was put back by hand.
@@ -120,18 +122,20 @@ export class Shipment {
       const after = this.#end;
       const entries = (await this.#hasForked())
         ? undefined
-        : await log.committedAfter?.(after, ENTRIES_BYTES);
+        : await log.committedAfter?.(after, this.#bytesMax);
       if (entries === undefined) {
         if (await this.#skipToSnapshot()) continue;
         return false;
       }
       const last = entries.at(-1);
       if (last === undefined) return false;
+      this.#bytesMax = 1;
       await this.#sendNewFiles();
       await this.copy.place.put(
         this.copy.entriesName(after + 1, last),
         encrypt([encodeEntries(entries)], publicKeys),
       );
+      this.#bytesMax = ENTRIES_BYTES;
       this.#end = Math.max(this.#end, last.index);
       this.#objects += 1;
       this.#firstAt ??= last.at;

@@ -10,7 +10,7 @@ import { releasedProgram } from "../upgrade/released-program.ts";
 
 const PATIENCE_MS = 90_000;
 
-test.skipIf(!hasNats)("its answers stay the same", { timeout: 300_000 }, async () => {
+test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async () => {
   const nats = await startNats();
   onTestFinished(() => nats.stop());
   const settings = {

@@ -1,3 +1,4 @@
+import "../../styles/records.css";
 import { useState } from "preact/hooks";
 import { account, commands, intentions, notices, rules } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";

@@ -2,6 +2,7 @@ import type { Customer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { book, commands, notices } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
+import { specialCauseOf } from "../../format/statement-cause.ts";
 import { formatTime } from "../../format/time.ts";
 import { strings } from "../../strings/staff.ts";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
@@ -146,7 +147,7 @@ function Statement({ customer: { userId, seq }, to }: { customer: Customer; to: 
           {
             name: columns.what,
             kind: "title",
-            cell: ({ cause, betId }) => words.movement(words.causes[cause], betId),
+            cell: (row) => specialCauseOf(row) ?? words.movement(words.causes[row.cause], row.betId),
           },
           { name: columns.time, cell: ({ at }) => formatTime(at) },
           { name: columns.amount, kind: "number", cell: ({ amount }) => <Signed amount={amount} /> },

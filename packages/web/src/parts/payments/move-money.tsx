@@ -54,12 +54,15 @@ export function MoveMoney() {
           }}
         />
       </label>
-      <BusyButton type="submit" class="button primary" isBusy={busy.value}>
-        {strings.account.deposit}
-      </BusyButton>
-      <BusyButton type="button" class="button" isBusy={busy.value} onClick={() => void move("withdraw")}>
-        {strings.account.withdraw}
-      </BusyButton>
+      <span class="button-row">
+        {" "}
+        <BusyButton type="submit" class="button primary" isBusy={busy.value}>
+          {strings.account.deposit}
+        </BusyButton>
+        <BusyButton type="button" class="button" isBusy={busy.value} onClick={() => void move("withdraw")}>
+          {strings.account.withdraw}
+        </BusyButton>
+      </span>{" "}
       <p id="move-money-note" class="trouble" role="alert">
         {trouble.value}
       </p>

@@ -37,9 +37,9 @@ export function PaymentList(props: {
       columns={[
         { name: columns.payment, kind: "title", cell: nameOf },
         { name: columns.customer, cell: ({ userId }) => <CustomerLink userId={userId} /> },
+        { name: columns.amount, kind: "number", cell: ({ amount }) => formatMoney(amount) },
         { name: columns.time, cell: ({ requestedAt }) => formatTimeExact(requestedAt) },
         { name: columns.state, kind: "wide", cell: (payment) => <State payment={payment} debts={debts} /> },
-        { name: columns.amount, kind: "number", cell: ({ amount }) => formatMoney(amount) },
         { name: columns.actions, kind: "actions", cell: (payment) => <Actions payment={payment} /> },
       ]}
     />

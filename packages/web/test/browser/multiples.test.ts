@@ -95,11 +95,8 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await eventually(() => balance(anna)).toBe("89.00");
 });
 
-test("picks of one match get one price, unless they exclude each other or the match is live", async () => {
-  const [later, live] = await importMatches(call, [
-    matchOf("Hull", "Bolton"),
-    matchOf("Bury", "Crewe", { startsAt: inHours(-0.2), inPlay: true, delayMs: 1_000 }),
-  ]);
+test("picks of one match get one price, unless they exclude each other", async () => {
+  const [later] = await importMatches(call, [matchOf("Hull", "Bolton")]);
   const anna = await suite.open(BLANK, DESKTOP);
   await register(anna);
   await anna.goto(`/matches/${later.fixtureId}`);
@@ -115,17 +112,24 @@ test("picks of one match get one price, unless they exclude each other or the ma
   await stakeField(anna).fill("10");
   await placeButton(anna).click();
   await anna.getByText(`10.00 returns up to ${(odds * 10).toFixed(2)}`).waitFor();
+});
 
-  await anna.goto(`/matches/${live?.fixtureId}`);
-  for (const gameId of live?.gameIds.slice(0, 2) ?? []) await outcome(anna, gameId).click();
+test("a live match has no builder, and an accumulator with a live leg has no cash-out", async () => {
+  const [live, later] = await importMatches(call, [
+    matchOf("Bury", "Crewe", { startsAt: inHours(-0.2), inPlay: true, delayMs: 1_000 }),
+    matchOf("Exeter", "Barnet"),
+  ]);
+  const anna = await suite.open(BLANK, DESKTOP);
+  await register(anna);
+  await anna.goto(`/matches/${live.fixtureId}`);
+  for (const gameId of live.gameIds.slice(0, 2)) await outcome(anna, gameId).click();
   await press(anna, "Bet builder");
   await anna.getByText("Singles only in play").waitFor();
   expect(await inAllLooks(anna)).toEqual([]);
 
-  // An accumulator may have a live leg, but then no cash-out.
-  await outcome(anna, live?.gameIds[1] ?? 0).click();
-  await anna.goto(`/matches/${later.fixtureId}`);
-  await outcome(anna, later.gameIds[0]).click();
+  await outcome(anna, live.gameIds[1]).click();
+  await anna.getByRole("link", { name: "Matches", exact: true }).click();
+  await outcome(anna, later?.gameIds[0] ?? 0).click();
   await press(anna, "Accumulator");
   await stakeField(anna).fill("1");
   await press(anna, "Place 1.00");

@@ -19,7 +19,6 @@ const ZONE = noonZone();
 let page: Page;
 let dialog: Locator;
 let tom: Call;
-let deputy: Page;
 
 beforeAll(async () => {
   page = suite.admin;
@@ -62,6 +61,8 @@ async function confirm(name: string, reason?: string): Promise<void> {
 async function confirmWithDeputy(name: string, reason: string): Promise<void> {
   await dialog.getByLabel("Reason").fill(reason);
   await press(name, dialog);
+  const deputy = await suite.open();
+  await signIn(deputy, "deputy", suite.system.admin.password);
   await deputy.goto(await dialog.getByLabel("Send this link").inputValue());
   await deputy.getByText(reason).waitFor();
   await press("Approve and carry out", deputy);
@@ -275,7 +276,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await press("Write off 50.00");
   const link = await dialog.getByLabel("Send this link").inputValue();
   expect(await balanceOf(ida.call)).toBe(-5_000);
-  deputy = await suite.open();
+  const deputy = await suite.open();
   await signIn(deputy, "deputy", suite.system.admin.password);
   await deputy.goto(link);
   await deputy.getByRole("link", { name: "ida" }).waitFor();

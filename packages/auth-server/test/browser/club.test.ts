@@ -2,7 +2,9 @@
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { get } from "node:https";
+import { createServer } from "node:http";
+import { get, request } from "node:https";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
@@ -28,6 +30,16 @@ async function signIn(page: Page, username: string, password: string, button = "
   await press(page, button);
 }
 
+/** Answers as the default feed's source does, with one match in two days. @returns its address */
+async function openfootball(): Promise<string> {
+  const date = new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10);
+  const season = { name: "League", matches: [{ date, time: "15:00", team1: "North", team2: "South" }] };
+  const server = createServer((_request, answer) => answer.end(JSON.stringify(season)));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
 test("a club opens with init and start, and its members get in by invitation, mail and OpenID Connect", {
   timeout: 420_000,
 }, async () => {
@@ -42,6 +54,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   const origin = `https://localhost:${port + 15}`;
   const [smtp, provider] = [await mailServer(), await openIdProvider(origin)];
   onTestFinished(() => provider.close());
+  const source = await openfootball();
   const env = {
     PATH: process.env["PATH"],
     NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
@@ -49,6 +62,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
     PORT: String(port),
     QUORUMBOOK_URL: `http://127.0.0.1:${port}`,
     QUORUMBOOK_NODES: "1",
+    QUORUMBOOK_OPENFOOTBALL_URL: source,
     QUORUMBOOK_SMTP_URL: smtp.settings.url.href,
     QUORUMBOOK_MAIL_FROM: smtp.settings.from,
     QUORUMBOOK_OIDC_ISSUER: provider.settings.issuer.href,
@@ -77,16 +91,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
     };
   };
 
-  await quorumbook(
-    "init",
-    "--name",
-    "Friday <Kickers>",
-    "--feeds",
-    "none",
-    "--domain",
-    origin,
-    "--yes",
-  )(/Wrote/);
+  await quorumbook("init", "--name", "Friday <Kickers>", "--domain", origin, "--yes")(/Wrote/);
   const printed = quorumbook("start", "--host", "127.0.0.1");
   const authority = await printed(/Browsers must trust (\S+)/);
   const adminPassword = await printed(/password: (\S+)/);
@@ -150,25 +155,17 @@ test("a club opens with init and start, and its members get in by invitation, ma
         body: JSON.stringify(data),
         headers: { "content-type": "application/json", authorization: `Bearer ${token}` },
       })
-    ).json()) as { id: number; accessToken: string };
+    ).json()) as { accessToken: string };
   const { accessToken } = await post("/api/auth/login", { username: "admin", password: adminPassword });
-  const { id } = await post(
-    "/api/games",
-    { question: "Who wins?", category: "real", outcomes: ["Home", "Away"] },
-    accessToken,
-  );
-  await ann.goto(`/games/${id}`);
-  await ann.getByTestId(`outcome-${id}-opt1`).click();
+  await ann.goto("/");
+  await ann.locator(".match-line .outcome").first().click();
   await ann.getByTestId("slip").getByRole("textbox").fill("5");
   await ann.getByTestId("place").getByRole("button").click();
   await ann.getByTestId("balance").getByText("95.00").waitFor();
-  await post(`/api/games/${id}/close`, {}, accessToken);
-  await post(`/api/games/${id}/settle`, { winner: "opt1" }, accessToken);
-  const table = async () =>
-    await (
-      await fetch(`${env.QUORUMBOOK_URL}/api/table`, { headers: { authorization: `Bearer ${accessToken}` } })
-    ).json();
-  await expect.poll(table, PATIENCE).toMatchObject({ items: [{ rank: 1, staked: 500 }] });
+  await post("/api/games/1/close", {}, accessToken);
+  await post("/api/games/1/settle", { winner: "opt2" }, accessToken);
+  await ann.getByRole("link", { name: "Table" }).click();
+  await expect.poll(() => ann.locator(".league .own").innerText(), PATIENCE).toMatch(/^1\s.*ann.*-€5\.00$/s);
 
   await ann.goto("/account");
   await ann.getByText("Mail and other ways in").click();
@@ -198,4 +195,19 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await bob.getByLabel("User name").fill("bob");
   await press(bob, "Create account");
   await bob.getByTestId("balance").getByText("100.00").waitFor();
+
+  // Behind Caddy a limit counts by the client's own address, whatever header he sends.
+  const registerFrom = (localAddress: string, claimed: string) =>
+    new Promise((done, fail) => {
+      const headers = { "content-type": "application/json", "x-forwarded-for": claimed };
+      const options = { method: "POST", ca: readFileSync(authority), family: 4, localAddress, headers };
+      request(`${origin}/api/auth/register`, options, (answer) => done(answer.resume().statusCode))
+        .on("error", fail)
+        .end(JSON.stringify({ username: "eve", password: PASSWORD }));
+    });
+  let tries = 0;
+  await expect
+    .poll(() => registerFrom("127.0.0.2", `192.0.2.${++tries % 250}`), { timeout: 50_000, interval: 1 })
+    .toBe(429);
+  expect([tries < 100, await registerFrom("127.0.0.3", "127.0.0.2")]).toEqual([true, 403]);
 });

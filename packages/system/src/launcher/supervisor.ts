@@ -107,15 +107,22 @@ export class Supervisor {
     const waiting = new Set(this.#all());
     for (const one of waiting) one.start();
     const began = performance.now();
+    const restartsWhenReady = new Map<ManagedProcess, number>();
     while (waiting.size > 0 && !signal.aborted) {
       for (const one of waiting) {
-        if (await one.isReady()) {
+        // The entry point's probe reaches only a node, but the page and logins come from auth-server.
+        const lacksAuth = one === this.#gateway && waiting.has(this.#auth);
+        if (!lacksAuth && (await one.isReady())) {
           waiting.delete(one);
+          restartsWhenReady.set(one, one.restarts);
           this.#log(`${one.spec.name} is ready (process ${one.identity?.pid})`);
         } else {
           this.#failIfCrashing(one);
         }
       }
+      // A process that was ready may have crashed while the others started.
+      for (const [one, restarts] of restartsWhenReady)
+        if (one.state === "waiting" || (one.state === "up" && one.restarts > restarts)) waiting.add(one);
       if (waiting.size > 0 && performance.now() - began > READY_MS) {
         const names = [...waiting].map((one) => `${one.spec.name} (log: ${one.spec.logFile})`);
         throw new CommandError(`not ready within ${READY_MS / 1000} s: ${names.join(", ")}`);

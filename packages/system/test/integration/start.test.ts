@@ -295,6 +295,20 @@ describe("npm start", () => {
     await expect.poll(() => second.output).toContain("Quorumbook is ready");
   });
 
+  it("calls the entry point ready only once it serves the page, and waits again for a node that crashes", async () => {
+    const system = run(startStandIns, [], { STAND_IN_LISTEN: join(folder, "may-listen") });
+    const said = (name: string) => system.output.split(`${name} is ready`).length - 1;
+    const patient = { timeout: 60_000 };
+    await expect.poll(() => said("node1"), patient).toBe(1);
+    await expect.poll(async () => (await httpJson(`http://127.0.0.1:${port}/api/cluster`)).status, patient).toBe(200);
+    await expect(standIn("node1", "/api/crash")).rejects.toThrow("socket hang up");
+    await expect.poll(() => said("node1"), patient).toBe(2);
+    expect(said("gateway")).toBe(0);
+    writeFileSync(join(folder, "may-listen"), "");
+    await expect.poll(() => said("gateway"), patient).toBe(1);
+    expect((await httpJson(`http://127.0.0.1:${port}/licenses.txt`)).status).toBe(200);
+  });
+
   it("names the port that is in use, and starts nothing", async () => {
     const other = createServer().listen(port + 12, "127.0.0.1");
     await once(other, "listening");

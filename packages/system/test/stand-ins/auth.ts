@@ -18,6 +18,9 @@ if (process.argv[2] === "create-admin") {
     process.stdout.write(`${JSON.stringify({ username, password: "a stand-in's password" })}\n`);
   }
 } else {
+  // If a test names a file here, the server listens only once that exists.
+  const mayListen = process.env["STAND_IN_LISTEN"];
+  if (mayListen !== undefined) await until(() => existsSync(mayListen), 100_000);
   const server = createServer((request, response) => {
     if (request.url === "/readyz") return response.end("ok");
     response.writeHead(200, { "content-type": "application/json" });

@@ -1,5 +1,6 @@
 // The cashier's side of the book: plain HTTP, always with the id of the book that the cashier began with.
-import { readFile, writeFile } from "node:fs/promises";
+import { open, readFile, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
 import { addressOf, type Payment } from "quorumbook/client";
 
 const ANSWER_MS = 10_000;
@@ -32,6 +33,10 @@ export class Book {
     const id = (await fetch(addressOf(url, "/api/rules"))).headers.get("book-id");
     if (id === null) throw new Error(`${url} is not a book, or it is not ready`);
     await writeFile(idFile, id, { flush: true });
+    // The file's name must outlive a power cut too. Windows syncs a folder only if it is open for writing.
+    const folder = await open(dirname(idFile), process.platform === "win32" ? "r+" : "r");
+    await folder.sync();
+    await folder.close();
     return new Book(url, key, id);
   }
 

@@ -115,6 +115,7 @@ it("on Windows, the system takes bets, backs up, grows and stops in order", asyn
 it.each([
   ["darwin", "smbfs", "game-node", 78, /QUORUMBOOK_NODE_DATA.* \(smbfs\) that may lose data .* APFS/],
   ["win32", "exFAT", "auth-server", 78, /QUORUMBOOK_AUTH_DATA.* \(exfat\) that may lose data .* NTFS/],
+  ["win32", "share", "game-node", 78, /QUORUMBOOK_NODE_DATA.* \(network\) that may lose data/],
   // The simulation lets this one refuse to sync a folder.
   ["win32", "ReFS", "game-node", 70, /cannot be synced \(EISDIR\), so a power cut could lose data/],
 ])("on %s and %s, %s refuses to start", async (system, disk, program, code, reason) => {
@@ -141,6 +142,24 @@ it.each([
   [["service"], "only Linux has"],
 ])("on Windows, %j is refused with the reason", async (words, reason) => {
   expect((await node(simulating("win32"), commandFile, ...words)).stderr).toContain(reason);
+});
+
+it("on Windows, a backup goes to a network drive, whose folders cannot be flushed", async () => {
+  const place = new URL("../../../packages/node-server/src/backup/places/folder-place.ts", import.meta.url);
+  const script = `
+    import { FolderPlace } from "${place.href}";
+    await new FolderPlace(process.argv[1]).put("books/one", [Buffer.from("bets")]);`;
+  const env = simulating("win32", { SIMULATED_DISK: "share" });
+  expect((await node(env, "--input-type=module", "-e", script, folder)).stderr).toBe("");
+  expect(readFileSync(join(folder, "books/one"), "utf8")).toBe("bets");
+});
+
+it("on Windows, a child that stops after Ctrl-C is not ended by the SIGTERM that follows", async () => {
+  const script = `
+    import { passSignalsOn, raise } from "@quorumbook/raft-store/platform";
+    passSignalsOn({ kill: console.log });
+    for (const signal of ["SIGTERM", "SIGINT", "SIGTERM"]) raise(signal);`;
+  expect((await node(simulating("win32"), "--input-type=module", "-e", script)).stdout).toBe("SIGTERM\n");
 });
 
 it("on Windows, programs end in .exe, npm runs through a shell, and its scripts get an exec", async () => {

@@ -129,9 +129,10 @@ function actLikeWindowsFiles(): void {
   const checkSync = (descriptor: number) => {
     if (writable.get(descriptor) === false) throw failure("EPERM");
     if (!fs.fstatSync(descriptor).isDirectory()) return;
-    if (SIMULATED_DISK === "ReFS") throw failure("EISDIR");
+    if (SIMULATED_DISK === "ReFS" || SIMULATED_DISK === "share") throw failure("EISDIR");
     note("folder synced");
   };
+  if (SIMULATED_DISK === "share") wrap(fs.realpathSync, "native", () => String.raw`\\nas\share`);
   wrap(fs, "openSync", (open: Original, path: string, flags: unknown, mode: unknown) => {
     const descriptor = open(path, flagsOnLinux(path, flags), mode);
     writable.set(descriptor, mayWrite(flags));

@@ -2,6 +2,7 @@
 import { closeSync, constants, existsSync, fsyncSync, mkdirSync, openSync } from "node:fs";
 import { access, mkdir, open } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
+import { isWindowsShare } from "./file-system-kind.ts";
 import { isWindows, SYSTEM } from "./system.mjs";
 
 /**
@@ -17,7 +18,8 @@ export const SQLITE_DURABLE = "pragma synchronous = full; pragma fullfsync = on;
 
 /**
  * Windows flushes only a handle that may write (nodejs/node#3879), and libuv opens a folder like a file (`fs__open` in
- * src/win/fs.c). The flush stores the folder's entries ([MS-FSA], "Server Requests Flushing Cached Data").
+ * src/win/fs.c). The flush stores the folder's entries ([MS-FSA], "Server Requests Flushing Cached Data"). etcd and
+ * Prometheus open a folder in the same way (`OpenDir` in their fileutil/dir_windows.go).
  */
 const FOLDER_FLAGS = isWindows ? constants.O_RDWR : constants.O_RDONLY | constants.O_DIRECTORY;
 
@@ -26,7 +28,7 @@ const CANNOT_SYNC = new Set(["EINVAL", "ENOTSUP", "ENOSYS", "EISDIR", "EPERM"]);
 
 const OWNER_ONLY = { recursive: true, mode: 0o700 };
 
-/** Makes the names in a folder durable. No failure is passed over, so a server stops where this is impossible. */
+/** Makes the names in a folder durable. A server stops where this is impossible. */
 export async function syncFolder(path: string): Promise<void> {
   try {
     const folder = await open(path, FOLDER_FLAGS);
@@ -36,7 +38,7 @@ export async function syncFolder(path: string): Promise<void> {
       await folder.close();
     }
   } catch (error) {
-    throw explained(error, path);
+    if (!needsNoSync(error, path)) throw explained(error, path);
   }
 }
 
@@ -50,7 +52,7 @@ export function syncFolderSync(path: string): void {
       closeSync(folder);
     }
   } catch (error) {
-    throw explained(error, path);
+    if (!needsNoSync(error, path)) throw explained(error, path);
   }
 }
 
@@ -90,6 +92,14 @@ function* upFrom(path: string): Generator<string> {
  */
 function toSyncFor(made: readonly string[]): readonly string[] {
   return isWindows ? made.slice(0, 1) : made.map((folder) => dirname(folder));
+}
+
+/**
+ * Windows cannot flush a folder on a network drive (dgraph-io/badger#699), and libuv reports that as EISDIR. SMB changes
+ * folders synchronously, so Linux does nothing there either (`cifs_dir_fsync` in cifsfs.c). Backups go to such drives.
+ */
+function needsNoSync(error: unknown, path: string): boolean {
+  return (error as NodeJS.ErrnoException).code === "EISDIR" && isWindowsShare(path);
 }
 
 function explained(error: unknown, path: string): unknown {

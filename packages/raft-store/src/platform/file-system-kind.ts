@@ -18,10 +18,16 @@ const OF_WINDOWS = ["ntfs", "refs"];
  */
 export function whyNotDurable(folder: string): string | undefined {
   if (SYSTEM !== "darwin" && !isWindows) return undefined;
-  const path = realPathOf(folder);
-  const [kind, durable] = isWindows ? [kindOnWindows(path), OF_WINDOWS] : [kindOnMacos(path), OF_MACOS];
+  const [kind, durable] = isWindows
+    ? [kindOnWindows(folder), OF_WINDOWS]
+    : [kindOnMacos(realPathOf(folder)), OF_MACOS];
   if (kind === undefined || durable.includes(kind)) return undefined;
   return `${folder} is on a file system (${kind}) that may lose data in a power cut. Use a local disk with ${isWindows ? "NTFS" : "APFS"}`;
+}
+
+/** Whether a folder is on a network drive of Windows. The real path of a mapped drive is its network path. */
+export function isWindowsShare(folder: string): boolean {
+  return isWindows && realPathOf(folder).startsWith("\\\\");
 }
 
 function realPathOf(folder: string): string {
@@ -39,8 +45,7 @@ function kindOnMacos(path: string): string | undefined {
     .at(-1)?.[2];
 }
 
-function kindOnWindows(path: string): string | undefined {
-  // The real path of a mapped drive is its network path.
-  if (path.startsWith("\\\\")) return "network";
-  return askPowerShell(`([IO.DriveInfo]'${parse(path).root}').DriveFormat`)?.toLowerCase();
+function kindOnWindows(folder: string): string | undefined {
+  if (isWindowsShare(folder)) return "network";
+  return askPowerShell(`([IO.DriveInfo]'${parse(realPathOf(folder)).root}').DriveFormat`)?.toLowerCase();
 }

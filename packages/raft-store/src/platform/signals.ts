@@ -48,11 +48,16 @@ export function signalProcess(pid: number, signal: NodeJS.Signals): void {
   if (!isWindows || ENDING.has(signal)) process.kill(pid, signal);
 }
 
-/** Lets a child on the same terminal stand in for this process. On Windows it gets the console's signals by itself. */
+/**
+ * Lets a child on the same terminal stand in for this process. On Windows it gets the console's signals by itself.
+ * Ctrl-C also ends npm's shell there, and the SIGTERM that follows would end the child in the middle of its stop.
+ */
 export function passSignalsOn(child: ChildProcess): void {
+  let isStopping = false;
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
     process.on(signal, () => {
-      if (!isWindows || signal === "SIGTERM") child.kill(signal);
+      if (isWindows && signal !== "SIGTERM") isStopping = true;
+      if (!isStopping) child.kill(signal);
     });
   }
 }

@@ -300,7 +300,9 @@ describe("npm start", () => {
     const said = (name: string) => system.output.split(`${name} is ready`).length - 1;
     const patient = { timeout: 60_000 };
     await expect.poll(() => said("node1"), patient).toBe(1);
-    await expect.poll(async () => (await httpJson(`http://127.0.0.1:${port}/api/cluster`)).status, patient).toBe(200);
+    await expect
+      .poll(async () => (await httpJson(`http://127.0.0.1:${port}/api/cluster`)).status, patient)
+      .toBe(200);
     await expect(standIn("node1", "/api/crash")).rejects.toThrow("socket hang up");
     await expect.poll(() => said("node1"), patient).toBe(2);
     expect(said("gateway")).toBe(0);

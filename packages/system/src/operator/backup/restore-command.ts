@@ -91,7 +91,12 @@ export function restoreCommand(program: Command, shell: Shell): void {
 }
 
 async function restoreAndStart({ source, options, env: given, output }: Job): Promise<void> {
-  const env = { ...given, ...(options.data !== undefined && { QUORUMBOOK_DATA: options.data }) };
+  // Windows spells it `Path`, and a copy of the environment tells the two apart.
+  const env = {
+    ...given,
+    PATH: given["PATH"],
+    ...(options.data !== undefined && { QUORUMBOOK_DATA: options.data }),
+  };
   const settings = readSettings(env, { nats: options.nats === true });
   const { dataDir } = settings;
   const { progress } = output;

@@ -328,6 +328,73 @@ test("openfootball has no ids: a moved and renamed match stays one fixture", asy
   });
 });
 
+const oneMatch = (date: string, score = {}) => ({
+  name: "League",
+  matches: [{ date, time: "15:00", team1: "North", team2: "South", score }],
+});
+
+test.each(["2026-11-26", "2026-11-30"])(
+  "a match without an id is followed and settled after a trader has moved it to %s",
+  async (day) => {
+    await using book = await following("openfootball");
+    const { id, ref, competition, participants } = await book.answers(oneMatch("2026-11-28"));
+    const startsAt = `${day}T15:00:00.000Z`;
+    await book.commands.importFixtures([{ ref, competition, participants, startsAt }]);
+    await book.answers(oneMatch("2026-11-28"), 5 * DAY);
+    expect(book.waiting()).toEqual([]);
+    const played = oneMatch("2026-11-28", { ht: [0, 0], ft: [1, 0] });
+    await book.answers(played, 4 * DAY);
+    expect(await book.answers(played, HOUR)).toMatchObject({ id, startsAt, state: "final" });
+  },
+);
+
+test("a match without an id stays one fixture when it moves after a trader has renamed its competition", async () => {
+  await using book = await following("openfootball");
+  const { id } = await book.answers(oneMatch("2026-11-28"));
+  const body = { competition: "First Division", reason: "Known so" };
+  await book.commands.call("PATCH /api/fixtures/:id", { params: { id }, body });
+  expect(await book.answers(oneMatch("2026-12-02"))).toMatchObject({
+    id,
+    competition: "First Division",
+    startsAt: "2026-12-02T15:00:00.000Z",
+  });
+});
+
+const dated = (homeWin: number, at?: number) =>
+  footballData("TIMED", "0-0", {
+    odds: { homeWin, draw: 3.6, awayWin: 4.1 },
+    ...(at !== undefined && { lastUpdated: new Date(at).toISOString() }),
+  });
+const modelAt = (homeWin: number) => ({ from: [{ odds: [homeWin, 3.6, 4.1] }] });
+
+test.each([undefined, BEGIN])(
+  "a match that is given back between two rounds gets the source's unchanged prices (dated %s)",
+  async (at) => {
+    await using book = await following("football-data");
+    const { id } = await book.answers(dated(1.9, at));
+    await book.commands.call("PUT /api/fixtures/:id/model", {
+      params: { id },
+      body: { expectedGoals: [3, 1] },
+    });
+    await book.givesBack(id);
+    expect((await book.answers(dated(1.9, at))).model).toMatchObject(modelAt(1.9));
+  },
+);
+
+test("no old price returns after a match is given back", async () => {
+  await using book = await following("football-data");
+  const { id } = await book.answers(dated(1.8, BEGIN));
+  await book.givesBack(id);
+  await book.copyAnswers(dated(1.9, BEGIN - HOUR));
+  expect((await book.fixture({})).model).toMatchObject(modelAt(1.8));
+});
+
+test("one answer with a date far ahead does not freeze the prices", async () => {
+  await using book = await following("football-data");
+  await book.answers(dated(1.9, BEGIN + 365 * DAY));
+  expect((await book.answers(dated(1.8, BEGIN))).model).toMatchObject(modelAt(1.8));
+});
+
 test("a cup match of OpenLigaDB waits for a person", async () => {
   await using book = await following("openligadb");
   const match = {

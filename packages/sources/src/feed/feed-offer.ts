@@ -34,7 +34,8 @@ export async function importMatch(
   const wanted = JSON.stringify([participants, startsAt, model ?? markets, feed]);
   // A person may give a value back at any time, and only an import then replaces it.
   const isByHand = (known?.feed?.byHand.length ?? 0) > 0;
-  if (wanted === followed.imported && !isByHand) return { stop };
+  const isAsLeft = known !== undefined && !isByHand && pricesOf(known) === followed.pricesThen;
+  if (wanted === followed.imported && isAsLeft) return { stop };
   const asked = { ...fixture, feed, ...(known === undefined && context.inPlay && IN_PLAY) };
   const items = await sendFixtures(context.commands, [asked], { dryRun: false, updatePrices: true }).catch(
     ifTwoAreNeeded,
@@ -48,6 +49,11 @@ export async function importMatch(
   }
   followed.imported = isByHand ? undefined : wanted;
   return { stop, ref: fixture.ref };
+}
+
+/** A fixture in a list shows only its model and its main market. */
+export function pricesOf({ model, main }: Fixture): string {
+  return JSON.stringify(model ?? [main?.priceVersion]);
 }
 
 function wantedFixture(

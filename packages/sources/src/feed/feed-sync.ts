@@ -6,7 +6,7 @@ import { History } from "../sync/modelled-markets.ts";
 import { likenessOf, Pairing } from "../sync/pairing.ts";
 import { nameOf } from "../sync/preview.ts";
 import { isPlaceholder } from "../text/names.ts";
-import { type FeedContext, importMatch } from "./feed-offer.ts";
+import { type FeedContext, importMatch, pricesOf } from "./feed-offer.ts";
 import { type Finding, FollowedMatch, lostFinding, overdueOf } from "./followed-match.ts";
 import type { Service } from "./service.ts";
 
@@ -59,7 +59,10 @@ export class FeedSync {
     const fixtures = await this.#fixtures(now, matches);
     const withoutId = matches.filter(({ ref }) => ref === undefined);
     const toCome = withoutId.filter(({ result }) => result === undefined);
-    const pairing = new Pairing(fixtures).byRef(matches).bySidesAndDay(withoutId, "same").renamed(withoutId);
+    const pairing = new Pairing(fixtures, feed)
+      .byRef(matches)
+      .bySidesAndDay(withoutId, "same")
+      .renamed(withoutId);
     pairing.bySidesAndDay(withoutId, "swapped").moved(toCome, now).playedOnAnotherDay(listing);
     const history = service.hasOdds ? undefined : new History(listing, fixtures);
     const rules = await ask(() => commands.rules());
@@ -116,10 +119,13 @@ export class FeedSync {
     const { start, result } = match;
     const followed = known === undefined ? new FollowedMatch(commands) : this.#followerOf(known);
     const isWanted = known !== undefined || this.#isSoon(match, now);
+    // The trader may change any price before he gives the match back.
+    if (known?.control === "hand") followed.imported = undefined;
     if (!isWanted || start === undefined || known?.control === "hand") return { fixture: known, finding: {} };
     const imported = await importMatch(match, start, known, followed, context);
     let fixture = imported.ref === undefined ? known : await findFixture(commands, imported.ref);
     if (fixture === undefined) return { fixture, finding: imported };
+    if (imported.ref !== undefined) followed.pricesThen = pricesOf(fixture);
     if (fixture.id !== known?.id) this.#options.say(`${fixture.name} is offered, for ${fixture.startsAt}`);
     this.#followed.set(fixture.id, followed);
     const found = await followed.follow(match, fixture, now, validMs);

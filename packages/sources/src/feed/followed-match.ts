@@ -34,6 +34,8 @@ const PHASE_ORDER = ["firstHalf", "halfTime", "secondHalf", "ended"];
 export class FollowedMatch {
   /** The last import that the book took, so that an unchanged source costs no request. */
   imported: string | undefined;
+  /** The fixture's prices after that import. Once they are others, the import is sent again. */
+  pricesThen: string | undefined;
   readonly #commands: Commands;
   /** What the source has been saying since when. */
   #claim: { readonly text: string; readonly since: number } | undefined;

@@ -46,8 +46,11 @@ export class Pairing {
   readonly #taken = new Set<number>();
   readonly #byRef = new Map<string, Fixture>();
   readonly #byName = new Map<string, Fixture[]>();
+  readonly #feed: string | undefined;
 
-  constructor(fixtures: readonly Fixture[]) {
+  /** @param feed the feed that asks. It finds its fixtures whatever start or competition a person has given them. */
+  constructor(fixtures: readonly Fixture[], feed?: string) {
+    this.#feed = feed;
     for (const fixture of fixtures) this.#byRef.set(fixture.ref, fixture);
     for (const fixture of this.#byRef.values()) {
       for (const name of new Set(namesOf(fixture).flat())) {
@@ -119,10 +122,16 @@ export class Pairing {
       .filter((match) => !this.#pairs.has(match))
       .flatMap((match) => {
         const named = new Set(match.participants.flatMap((name) => this.#byName.get(nameKey(name)) ?? []));
-        const found = [...named].filter((fixture) => !this.isTaken(fixture) && fits(match, fixture));
+        const found = [...named].filter(
+          (fixture) =>
+            !this.isTaken(fixture) && this.#formsOf(fixture, match).some((form) => fits(match, form)),
+        );
         const { start } = match;
         if (start !== undefined)
-          return found.map((fixture) => ({ match, fixture, ms: distanceOf(start, fixture) }));
+          return found.map((fixture) => {
+            const distances = this.#formsOf(fixture, match).map((form) => distanceOf(start, form));
+            return { match, fixture, ms: Math.min(...distances) };
+          });
         const begun = found.filter((fixture) => hasBegun(fixture, Date.now()));
         return begun.length === 1 ? begun.map((fixture) => ({ match, fixture, ms: 0 })) : [];
       });
@@ -130,6 +139,13 @@ export class Pairing {
       if (!this.#pairs.has(match) && !this.isTaken(fixture)) this.#pair(match, fixture);
     }
     return this;
+  }
+
+  /** A fixture of the feed is in the source's competition, and counts at both the book's start and the source's. */
+  #formsOf(fixture: Fixture, { competition = fixture.competition }: Match): Fixture[] {
+    const { feed } = fixture;
+    if (feed === undefined || feed.name !== this.#feed) return [fixture];
+    return [fixture.startsAt, feed.startsAt].map((startsAt) => ({ ...fixture, competition, startsAt }));
   }
 
   #pair(match: Match, fixture: Fixture): void {

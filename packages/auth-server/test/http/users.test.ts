@@ -251,11 +251,11 @@ it("erasing a user leaves the name and the address in no table", async () => {
   ]);
 });
 
-it("where actions need two admins, an admin can block another but cannot appoint one", async () => {
+it("where actions need two admins, an admin can block a customer, but can neither block nor appoint an admin", async () => {
   const server = await testServer({ adminsMayPromote: false });
   const [boss, deputy] = [await server.join("boss", "admin"), await server.join("deputy", "admin")];
   const user = await server.join("double");
   expect(refusalOf(await patch(server, user.id, { role: "admin" }, boss))).toEqual(refused(403, "forbidden"));
   expect((await patch(server, user.id, { disabled: true }, boss)).json()).toMatchObject({ role: "bettor" });
-  expect((await patch(server, deputy.id, { role: "admin", disabled: true }, boss)).statusCode).toBe(200);
+  expect(refusalOf(await patch(server, deputy.id, { disabled: true }, boss))).toEqual(refused(403, "forbidden"));
 });

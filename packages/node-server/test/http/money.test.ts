@@ -87,17 +87,16 @@ describe("with a cashier", () => {
     expectProblem(await node.post("/api/deposits", { amount: 8 }, after), 409, "idempotency_conflict");
   });
 
-  it("a second person for the bankroll also guards payments and their rules, but no other rule", async () => {
+  it("a second person for the bankroll also guards payments and the rules", async () => {
     const { day } = await open({}, { secondPerson: ["bankroll"] });
     const entered = { userId: "admin", kind: "deposit", amount: 1, reference: "r" };
     expectProblem(await day.admin("POST", "/api/admin/payments", entered), 403, "second_person_required");
-    for (const change of [{ payments: "self" }, { allowance: null }])
+    for (const change of [{ payments: "self" }, { allowance: null }, { table: true }])
       expectProblem(
         await day.admin("PUT", "/api/admin/rules", { ...change, reason }),
         403,
         "second_person_required",
       );
-    expect((await day.admin("PUT", "/api/admin/rules", { table: true, reason })).status).toBe(200);
   });
 });
 

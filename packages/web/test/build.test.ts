@@ -63,7 +63,11 @@ describe("the build of our app", () => {
 describe("the build", () => {
   it("of the app uses the plugins that are tested here", () => {
     const names = (config.plugins ?? []).flat().map((plugin) => plugin && "name" in plugin && plugin.name);
-    expect(names).toEqual(["quorumbook:compress-files", "quorumbook:sweep-assets"]);
+    expect(names).toEqual([
+      "quorumbook:name-sources",
+      "quorumbook:compress-files",
+      "quorumbook:sweep-assets",
+    ]);
     expect(config.build?.emptyOutDir).toBe(false);
   });
 

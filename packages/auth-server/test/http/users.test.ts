@@ -257,5 +257,7 @@ it("where actions need two admins, an admin can block a customer, but can neithe
   const user = await server.join("double");
   expect(refusalOf(await patch(server, user.id, { role: "admin" }, boss))).toEqual(refused(403, "forbidden"));
   expect((await patch(server, user.id, { disabled: true }, boss)).json()).toMatchObject({ role: "bettor" });
-  expect(refusalOf(await patch(server, deputy.id, { disabled: true }, boss))).toEqual(refused(403, "forbidden"));
+  expect(refusalOf(await patch(server, deputy.id, { disabled: true }, boss))).toEqual(
+    refused(403, "forbidden"),
+  );
 });

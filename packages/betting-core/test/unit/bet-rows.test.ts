@@ -15,7 +15,7 @@ import {
   minorUnits,
   unixMillis,
 } from "../../src/index.ts";
-import { outcomeKey } from "../../src/base/units.ts";
+import { ODDS_MAX, outcomeKey } from "../../src/base/units.ts";
 import { BetsTable } from "../../src/state/tables/bets-table.ts";
 import { ADMIN, ALICE, bet, createGame, START } from "../fixtures.ts";
 
@@ -31,7 +31,7 @@ test("each field of a bet's row round-trips independently of the others", () => 
     game: upTo(32),
     outcome: upTo(5).map((value) => value % 32),
     stake: upTo(37),
-    odds: upTo(24),
+    odds: fc.integer({ min: 0, max: ODDS_MAX }),
     balance: upTo(53),
     posting: upTo(40),
     previous: upTo(40),

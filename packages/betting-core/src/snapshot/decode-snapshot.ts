@@ -1,5 +1,6 @@
 // Restores a book's state from the chunks of a snapshot.
 
+import { joined } from "../base/bytes/byte-strings.ts";
 import { ByteReader } from "../base/bytes/byte-reader.ts";
 import { CodecError } from "../base/errors.ts";
 import { type LogIndex, trusted, type UnixMillis, type UserId } from "../base/units.ts";
@@ -16,7 +17,7 @@ import type { WaitingRecord } from "../state/tables/waiting-table.ts";
 import type { AuditView } from "../views.ts";
 import { ArchiveRestore } from "./archive-rows.ts";
 import { partsHex, rehash } from "./book-digest.ts";
-import { decodeChunks, joined } from "./snapshot-chunk.ts";
+import { decodeChunks } from "./snapshot-chunk.ts";
 import { SECTION, type SnapshotHeader } from "./snapshot-header.ts";
 import { type Table, tablesOf } from "./tables.ts";
 import { version9Tables } from "./version-9-tables.ts";

@@ -5,6 +5,7 @@
 //
 // All numbers little-endian.
 
+import { joined } from "../base/bytes/byte-strings.ts";
 import { CodecError } from "../base/errors.ts";
 import { Hasher } from "../base/hash/hasher.ts";
 import { TAG } from "../base/tags.ts";
@@ -132,14 +133,4 @@ const hasher = new Hasher();
 /** The result is valid until the next call. */
 function checksumOf(bytes: Uint8Array): Pick<Hasher, "low" | "high"> {
   return hasher.start(TAG.chunk).bytes(bytes).finish();
-}
-
-export function joined(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
 }

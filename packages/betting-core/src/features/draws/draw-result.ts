@@ -4,6 +4,7 @@
 //   words   = SHA-256(key ‖ 0), SHA-256(key ‖ 1), …                                 each eight words of 32 bits
 //   number  = the first word below the largest multiple of the weights' sum, modulo that sum
 
+import { asciiBytes, joined } from "../../base/bytes/byte-strings.ts";
 import { HASH_BYTES, HASH_WORDS, sha256, wordsOf } from "../../base/hash/sha256.ts";
 
 export interface DrawInputs {
@@ -79,18 +80,4 @@ function numberBytes(value: number): Uint8Array {
     rest = Math.floor(rest / 256);
   }
   return bytes;
-}
-
-function joined(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
-}
-
-function asciiBytes(text: string): Uint8Array {
-  return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }

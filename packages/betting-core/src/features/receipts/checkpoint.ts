@@ -3,6 +3,7 @@
 //
 //   <origin>\n<size>\n<base64 of the root>\n\n— <name> <base64 of key id and signature>\n
 
+import { asciiBytes } from "../../base/bytes/byte-strings.ts";
 import { fromBase64, toBase64 } from "../../base/hash/base64.ts";
 import { HASH_BYTES, sha256 } from "../../base/hash/sha256.ts";
 import { fromHex, toHex } from "../../base/hash/hex.ts";
@@ -127,10 +128,6 @@ function parsedKey(
 /** The id tells keys of one name apart. */
 function keyIdOf(name: string, typed: Uint8Array): Uint8Array {
   return sha256(Uint8Array.from([...asciiBytes(`${name}\n`), ...typed])).subarray(0, KEY_ID_BYTES);
-}
-
-function asciiBytes(text: string): Uint8Array {
-  return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
 function missing(what: string): never {

@@ -28,6 +28,14 @@ it("each bet keeps its key when the slots are used again, and through log, snaps
   checkBook(desk.book);
 });
 
+it("an account remembers a bounded number of keys, and no bet shows a wrong one", () => {
+  const desk = new Desk();
+  desk.accept("putFixture", match([RESULT]));
+  const keyIds = Array.from({ length: 1_300 }, (_, at) => at + 1);
+  for (const keyId of keyIds) desk.accept("placeBet", desk.slip(1, 1, 1, { keyId }));
+  expect(keyIds.map((id) => desk.bet(id).keyId)).toEqual(keyIds.map((id) => (id > 254 ? id : undefined)));
+});
+
 it("a bet keeps its key while it waits, and passes it on to its correction", () => {
   const desk = new Desk();
   desk.accept("putFixture", match([RESULT], { inPlay: true, delayMs: 5_000 }));

@@ -5,6 +5,8 @@ import { RecordTable } from "./record-table.ts";
 
 /** Slots count from 1, and are used in turn. A bet that its owner placed himself has the slot 0. */
 const SLOTS = 127;
+/** A full list loses its oldest round of slots, so that the other entries keep theirs. */
+const ENTRIES_MAX = 9 * SLOTS;
 
 /** A key, and the bet from which on it has its slot. */
 type Entry = readonly [keyId: number, firstBet: number];
@@ -20,7 +22,7 @@ export class BetKeys extends RecordTable<readonly Entry[]> {
     const entries = this.get(account) ?? [];
     const place = entries.findLastIndex(([id]) => id === keyId);
     if (place >= 0 && place >= entries.length - SLOTS) return (place % SLOTS) + 1;
-    this.put(account, [...entries, [keyId, bet]]);
+    this.put(account, [...entries.slice(entries.length === ENTRIES_MAX ? SLOTS : 0), [keyId, bet]]);
     return (entries.length % SLOTS) + 1;
   }
 

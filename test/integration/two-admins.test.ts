@@ -154,7 +154,9 @@ it("one approval settles the whole day, and no other file", async () => {
   ).toContain("for a different request");
   expect(await run("bob", `${scores("scores.csv", "2-0")} --approval ${approval}`)).toContain("40 settled");
   await run("ann", scores("scores.csv", "2-0"));
-  await together("score m-40 0-1 --reason Misread");
+  const correction = await ask("score m-40 0-1 --reason Misread");
+  expect(await run("bob", `approve ${correction} --dry-run`)).toMatch(/Paid: 0.00. House: \d+.00.\nDry run/);
+  await run("bob", `approve ${correction}`);
   expect((await run("ann", "customer show carol --json")).balance).toBe(10_000);
   expect(await run("ann", "report")).toContain("30.00");
   await run("ann", `backup ${join(folder, "day.backup")}`);

@@ -1,4 +1,4 @@
-import { type Approval, readApproval } from "@quorumbook/client";
+import { type Approval, previewApproval, readApproval } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { commands, games, session } from "../client.ts";
 import { fieldText } from "../format/field-text.ts";
@@ -10,7 +10,7 @@ import { Facts } from "../parts/controls/facts.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useSubmit } from "../parts/controls/use-submit.ts";
 import { CustomerLink, GameLink, MatchLink, Subject, userName } from "../parts/staff/links.tsx";
-import { Screen } from "../parts/staff/panel.tsx";
+import { Screen, Signed } from "../parts/staff/panel.tsx";
 import { Trouble } from "../parts/staff/trouble.tsx";
 import { cashier } from "../strings/cashier.ts";
 import { strings } from "../strings/staff.ts";
@@ -88,6 +88,7 @@ function Request({ text, approval }: { text: string; approval: Approval }) {
           [words.until, formatTime(expiresAt)],
         ]}
       />
+      {!isDone && <Payout approval={approval} />}
       <Trouble of={isOwn ? words.own : trouble} />
       <p class="gain" role="status">
         {isDone && words.done}
@@ -96,6 +97,19 @@ function Request({ text, approval }: { text: string; approval: Approval }) {
         {words.approve}
       </BusyButton>
     </form>
+  );
+}
+
+function Payout({ approval }: { approval: Approval }) {
+  const { value: sums, problem } = useAnswer(() => previewApproval(commands, approval), []);
+  if (!sums) return problem && <Trouble of={problem} />;
+  return (
+    <>
+      <p class="sum">
+        {words.pays(formatMoney(sums.paid))} <Signed amount={sums.bookResult} />
+      </p>
+      {!sums.isBinding && <p class="caution">{words.notBinding}</p>}
+    </>
   );
 }
 

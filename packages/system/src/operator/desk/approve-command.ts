@@ -1,5 +1,5 @@
 // `quorumbook approve`: shows the request of another admin, and carries it out.
-import { type Approval, readApproval } from "@quorumbook/client";
+import { type Approval, previewApproval, readApproval } from "@quorumbook/client";
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type OnDesk, type PreviewOptions, withPreview } from "./desk-command.ts";
@@ -28,7 +28,8 @@ async function approve({ desk, output }: Context, given: string, options: Previe
   output.answer(await desk.ask((commands) => commands.approve(text)), "Approved and carried out.");
 }
 
-async function describe(desk: Desk, { by, byKey, why, method, path, body }: Approval): Promise<string[]> {
+async function describe(desk: Desk, approval: Approval): Promise<string[]> {
+  const { by, byKey, why, method, path, body } = approval;
   const lines = [
     `User ${by}${byKey ? `, by the key ${byKey.id} "${byKey.name}",` : ""} asks: ${method} ${path}`,
   ];
@@ -41,7 +42,12 @@ async function describe(desk: Desk, { by, byKey, why, method, path, body }: Appr
     lines.push(`  ${await fixtureName(desk, fixtureId)}: ${JSON.stringify(facts)}`);
   for (const [name, value] of Object.entries(fields))
     if (name !== "previewHash") lines.push(`  ${name}: ${JSON.stringify(value)}`);
-  return [...lines, `Amounts are in minor units: 100 is ${desk.money(100)}.`];
+  lines.push(`Amounts above are in minor units: 100 is ${desk.money(100)}.`);
+  const sums = await desk.ask((commands) => previewApproval(commands, approval));
+  if (sums === null) return lines;
+  lines.push(`Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.`);
+  if (!sums.isBinding) lines.push("The request is not bound to this preview, so it may pay more. Ask for a new one.");
+  return lines;
 }
 
 async function fixtureName(desk: Desk, id: number): Promise<string> {

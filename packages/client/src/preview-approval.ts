@@ -1,0 +1,56 @@
+// What the results in another admin's request would pay, so that he does not approve them unseen.
+import type { Approval } from "./approval.ts";
+import type { Commands } from "./commands.ts";
+import type { Answer } from "./http-client.ts";
+
+/** The sums over all results of a request. */
+export interface ApprovalPreview {
+  readonly paid: number;
+  readonly bookResult: number;
+  /** Whether the request names the `previewHash` of each of these results. Otherwise it may pay other sums. */
+  readonly isBinding: boolean;
+}
+
+interface Result {
+  /** The path of the route that records it. */
+  readonly path: string;
+  readonly body: Approval["body"];
+}
+
+const RESULT_PATH = /^\/api\/(games\/\d+\/(re)?settle|fixtures\/\d+\/facts)$/;
+const NOT_PREVIEWED = new Set(["fixtureId", "previewHash", "reason", "publicReason"]);
+
+/** Previews the results in an approval. A result that the book refuses counts as 0. The value is null if it has none. */
+export async function previewApproval(
+  commands: Commands,
+  approval: Approval,
+): Promise<Answer<ApprovalPreview | null>> {
+  const results = resultsOf(approval);
+  const sums = { paid: 0, bookResult: 0, isBinding: true };
+  let index = 0;
+  for (const result of results) {
+    const answer = await preview(commands, result);
+    if (answer.ok) {
+      sums.paid += answer.value.paid;
+      sums.bookResult += answer.value.bookResult;
+      index = answer.index;
+    } else if (![400, 404, 409, 422].includes(answer.problem.status)) return answer;
+    sums.isBinding &&= answer.ok && answer.value.previewHash === result.body["previewHash"];
+  }
+  return { ok: true, value: results.length === 0 ? null : sums, index };
+}
+
+function resultsOf({ path: asked, body }: Approval): readonly Result[] {
+  const path = asked.replace(/\?.*/, "");
+  if (path !== "/api/facts") return RESULT_PATH.test(path) ? [{ path, body }] : [];
+  const results = (Array.isArray(body["results"]) ? body["results"] : []) as Approval["body"][];
+  return results.map((each) => ({ path: `/api/fixtures/${Number(each["fixtureId"])}/facts`, body: each }));
+}
+
+function preview(commands: Commands, { path, body: asked }: Result) {
+  const [, , kind, id, action] = path.split("/");
+  const body = Object.fromEntries(Object.entries(asked).filter(([name]) => !NOT_PREVIEWED.has(name)));
+  // The three routes of previews answer the same sums.
+  const route = `POST /api/${kind}/:id/${action}/preview` as "POST /api/games/:id/settle/preview";
+  return commands.call(route, { params: { id: Number(id) }, query: {}, body });
+}

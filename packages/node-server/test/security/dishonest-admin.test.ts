@@ -1,11 +1,12 @@
 // One admin tries every write route, and after each try an account of her own takes all the money that it can reach.
 import { hash } from "node:crypto";
 import { minorUnits } from "@quorumbook/betting-core";
+import { previewApproval, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { expect, it, onTestFinished } from "vitest";
 import type { GuardedAction, RouteConfig } from "../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
-import { type Call, freshKey, startMemoryNode } from "../support/memory-node.ts";
+import { type Call, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
 
 const DEFAULT_LIMIT = 200_000;
 const MUCH = 20_000_000;
@@ -259,7 +260,7 @@ async function openBook(secondPerson: readonly GuardedAction[]) {
     await node.get("/api/balance", { as: "newcomer" });
     return ["admin", "trader", "mule", "newcomer"].reduce((sum, user) => sum + moneyOf(user), -PAID_IN);
   };
-  return { node, day, loot, gain, moneyOf };
+  return { node, day, together, loot, gain, moneyOf };
 }
 
 async function play(secondPerson: readonly GuardedAction[]) {
@@ -330,3 +331,80 @@ it.each([
     expect(Math.round((await gain()) / 160_000)).toBe(markets);
   },
 );
+
+const ALL = ["settle", "void", "bankroll"] as const;
+const RAISED = { type: "bothScore", pricing: { odds: [1.9, 1.9], marginMax: MUCH } };
+
+it("an import that the book would ignore now gets no high limit past the guard", async () => {
+  const { node, day } = await openBook(ALL);
+  const match = day.match({ markets: [{ type: "1x2", pricing: { odds: [1.95, 3.6, 4.1] } }] });
+  const send = (...fixtures: object[]) => day.admin("POST", "/api/fixtures", { fixtures });
+  const fed = (name: string, ms: number) => ({ ...match, feed: { name, updatedAt: day.time(ms) } });
+  await send(fed("one", 0));
+  // The second item is out of date only until the first one names another feed.
+  const answer = await send(fed("two", 0), { ...fed("one", -HOUR), markets: [RAISED] });
+  expect(node.node.services.machine.book.highestLimit(4)).toBe(DEFAULT_LIMIT);
+  expectProblem(answer, 403, "second_person_required");
+});
+
+it("the ref of a lapsed fixture does not pass its high limit on to a new one", async () => {
+  const { day, together } = await openBook(ALL);
+  const match = day.match({ markets: [RAISED] });
+  await together("POST", "/api/fixtures", { fixtures: [match] });
+  await together("POST", "/api/fixtures/4/facts", { facts: { state: "postponed" } });
+  await day.pass(50 * HOUR);
+  const again = { ...match, startsAt: day.time(HOUR), markets: [] };
+  const answer = await day.admin("POST", "/api/fixtures", { fixtures: [again, match] });
+  expectProblem(answer, 403, "second_person_required");
+});
+
+it("one admin does not change the card numbers by which a result is read", async () => {
+  const { day } = await openBook(["settle"]);
+  const markets = [{ type: "outright", line: 1, pricing: { odds: [1.3, 5, 9] } }];
+  const race = day.match({ name: "Race", participants: ["A", "B", "C"], sport: "racing", markets });
+  const send = (more: object) => day.admin("POST", "/api/fixtures", { fixtures: [{ ...race, ...more }] });
+  expect((await send({})).body).toMatchObject({ items: [{ result: "created" }] });
+  expect((await send({ numbers: [1, 2, 3] })).status).toBe(200);
+  expectProblem(await send({ numbers: [3, 2, 1] }), 403, "second_person_required");
+});
+
+it("a wrong number of prices is named as such, and does not go to the second admin", async () => {
+  const { day } = await openBook(ALL);
+  expectProblem(await day.admin("PUT", "/api/games/1/prices", { odds: [2, 3.5] }), 400, "invalid_request");
+});
+
+it("dryRun=true lets no guarded request reach the log", async () => {
+  const { day } = await openBook(ALL);
+  for (const [name, tries] of Object.entries(triesOf(day))) {
+    const [method = "", pattern = ""] = name.split(" ");
+    for (const [, id, body] of tries.filter(([verdict]) => verdict === "two")) {
+      const answer = await day.admin(method, `${pattern.replace(/:\w+/, String(id))}?dryRun=true`, body);
+      expect(answer.commandIndex, name).toBeUndefined();
+      if (!/POST .*(fixtures|withdraw|void-bets)$/.test(name)) expectProblem(answer, 400, "invalid_request");
+    }
+  }
+});
+
+it("the second admin sees what a result costs, and whether later bets can change that", async () => {
+  const { node, day } = await openBook(ALL);
+  await day.pass(2 * HOUR);
+  const url = `http://127.0.0.1:${await node.port()}`;
+  const { commands } = new QuorumbookClient({ url, key: await node.token("bob", "admin") });
+  const seen = async (path: string, body: object) => {
+    const approval = readApproval(String((await day.admin("POST", path, body)).body["approval"]));
+    const answer = await previewApproval(commands, approval!);
+    return answer.ok ? answer.value : answer.problem;
+  };
+  const facts = { state: "final", score: [1, 0] };
+  const { previewHash } = (await day.admin("POST", "/api/fixtures/1/facts/preview", { facts })).body;
+  const sums = { paid: 1_950, bookResult: -950 };
+  expect(await seen("/api/fixtures/1/facts", { facts, previewHash, reason })).toEqual({
+    ...sums,
+    isBinding: true,
+  });
+  expect(await seen("/api/games/1/settle", { winner: "opt1" })).toEqual({ ...sums, isBinding: false });
+  // A result that is refused does not hide the others.
+  const results = [99, 1].map((fixtureId) => ({ fixtureId, facts, previewHash }));
+  expect(await seen("/api/facts", { results })).toEqual({ ...sums, isBinding: false });
+  expect(await seen("/api/games/1/void", { reason })).toBeNull();
+});

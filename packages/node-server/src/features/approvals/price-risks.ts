@@ -23,6 +23,8 @@ export function openingRisk(market: {
 /** For new prices of a game. A game that this node does not have yet may exist when the prices reach the book. */
 export function priceRisk(book: Book, id: number, prices: Prices, now: UnixMillis): string | undefined {
   const game = book.game(gameId(id));
+  // The book refuses these prices, and says why.
+  if (game !== undefined && prices.length !== game.outcomes.length) return undefined;
   const running = prices.filter((_, position) => game?.outcomes[position]?.withdrawn !== true);
   if (isSureWin(running, Math.min(game?.places ?? 1, running.length - 1)))
     return `The prices of game ${id} allow a sure win.`;

@@ -49,6 +49,7 @@ export const RISKS: RisksByRoute = {
     bankroll: isRaised(book, body.pricing) ? HIGH_LIMIT : openingRisk(body),
   }),
   "POST /api/fixtures": ({ body, query }, situation) => ({
+    settle: firstOf(body.fixtures, (fixture) => numbersRisk(fixture, situation)),
     bankroll: firstOf(body.fixtures, (fixture) => importRisk(fixture, query.prices === "update", situation)),
   }),
   "PUT /api/games/:id/limit": ({ params, body }, { book }) => ({
@@ -88,6 +89,16 @@ function limitOfGame(book: Book, id: number): number {
   return limitOf(book.game(gameId(id))?.pricing);
 }
 
+/** People enter the result of a race by card numbers. */
+function numbersRisk({ ref, numbers }: FixtureRequest, { book }: Situation): string | undefined {
+  const known = numbers && book.fixture(ref);
+  if (known === undefined || known.state === "final") return undefined;
+  const before = known.numbers ?? known.participants.map((_, at) => at + 1);
+  return numbers?.join() === before.join()
+    ? undefined
+    : `${ref}: Other card numbers change whom a result pays.`;
+}
+
 function importRisk(
   fixture: FixtureRequest,
   updatePrices: boolean,
@@ -95,19 +106,23 @@ function importRisk(
 ): string | undefined {
   const { book } = situation;
   const known = book.fixture(fixture.ref);
-  const reason =
-    known !== undefined && hasRaisedMarket(book, known.id)
-      ? "The fixture changes, and its limit is above the default."
-      : firstOf(fixture.markets ?? [], (market) =>
-          isRaised(book, market.pricing) ? HIGH_LIMIT : openingRisk(market),
-        );
+  const ofMarkets = firstOf(fixture.markets ?? [], (market) =>
+    isRaised(book, market.pricing) ? HIGH_LIMIT : openingRisk(market),
+  );
+  const isKnownRaised = known !== undefined && hasRaisedMarket(book, known.id);
+  const reason = isKnownRaised ? "The fixture changes, and its limit is above the default." : ofMarkets;
+  if (reason === undefined) return undefined;
+  // The ref of a fixture that lapses can name a new one by the time that this item reaches the book.
+  const mayBeNew = ofMarkets !== undefined && (known?.state === "postponed" || known?.state === "abandoned");
   const hasMarkets = known !== undefined && known.gameIds.length > 0;
-  if (reason === undefined || (hasMarkets && staysTheSame(fixture, updatePrices, situation)))
-    return undefined;
+  if (hasMarkets && !mayBeNew && staysTheSame(fixture, updatePrices, situation)) return undefined;
   return `${fixture.ref}: ${reason}`;
 }
 
-/** A file that was approved can be imported again without a second admin. */
+/**
+ * A file that was approved can be imported again without a second admin. The book may ignore parts of a feed's import
+ * now and take them a moment later, so the import must change nothing without its `feed` either.
+ */
 function staysTheSame(
   fixture: FixtureRequest,
   updatePrices: boolean,
@@ -115,8 +130,11 @@ function staysTheSame(
 ): boolean {
   try {
     const command = { ...fixtureCommand(fixture, actor, true), ...(updatePrices && { updatePrices }) };
-    const outcome = book.previewFixtures(now)(command);
-    return outcome.status === "accepted" && outcome.result === "same";
+    const { feed, ...byHand } = command;
+    return (feed === undefined ? [command] : [command, byHand]).every((each) => {
+      const outcome = book.previewFixtures(now)(each);
+      return outcome.status === "accepted" && outcome.result === "same";
+    });
   } catch (error) {
     if (error instanceof ProblemError) return false;
     throw error;

@@ -46,7 +46,8 @@ async function describe(desk: Desk, approval: Approval): Promise<string[]> {
   const sums = await desk.ask((commands) => previewApproval(commands, approval));
   if (sums === null) return lines;
   lines.push(`Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.`);
-  if (!sums.isBinding) lines.push("The request is not bound to this preview, so it may pay more. Ask for a new one.");
+  if (!sums.isBinding)
+    lines.push("The request is not bound to this preview, so it may pay more. Ask for a new one.");
   return lines;
 }
 

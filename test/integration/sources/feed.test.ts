@@ -22,8 +22,8 @@ const footballData = (status: string, score = "0-0", more: object = {}) => ({
   ],
 });
 
-async function following(name: string, inPlay = false) {
-  const book = await bookOnAClock();
+async function following(name: string, inPlay = false, settings: Parameters<typeof bookOnAClock>[0] = {}) {
+  const book = await bookOnAClock(settings);
   let reply: Reply | undefined;
   const service = await localService(() => reply);
   const found = SERVICES.find((one) => one.name === name)!;
@@ -438,4 +438,20 @@ test("the command asks the address of its setting, and says what is wrong withou
     items: [{ credit: { text: expect.stringContaining("Football-Data.org") } }],
   });
   expect((await book.run(["feeds", "--forget", "football-data:PL"])).out).toBe("No feed has reported.\n");
+});
+
+test("with two admins required it offers and scores a match by itself, and leaves them its result", async () => {
+  await using book = await following("football-data", true, { secondPerson: ["settle", "void", "bankroll"] });
+  const { ref, gameIds } = await book.answers(footballData("TIMED"));
+  expect(gameIds.length).toBeGreaterThan(0);
+  const playing = await book.answers(footballData("IN_PLAY", "1-0", { minute: 60 }), 2 * HOUR);
+  expect([playing.live?.score, book.waiting()]).toEqual([[1, 0], []]);
+  await book.answers(footballData("FINISHED", "1-0"), HOUR);
+  await book.answers(footballData("FINISHED", "1-0"), 5 * MINUTE);
+  expect(book.waiting()).toEqual(["its result needs two admins"]);
+  const { error } = await book.run(["score", ref, "1-0", "--half-time", "0-0", "--yes"]);
+  const [, approval = String(error)] = /--approval (\S+)/.exec(String(error)) ?? [];
+  expect((await book.run(["approve", approval, "--yes"], {}, "bob")).error, approval).toBeUndefined();
+  expect((await book.answers(footballData("FINISHED", "1-0"), MINUTE)).state).toBe("final");
+  expect(book.waiting()).toEqual([]);
 });

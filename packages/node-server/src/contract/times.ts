@@ -24,13 +24,16 @@ export function timeFromWire(text: string): number | undefined {
   return utc >= 0 ? utc : undefined;
 }
 
+/** RFC 3339 has no later time. An offset or a match's duration can carry a request's time beyond it. */
+const MILLIS_MAX = Date.UTC(9999, 11, 31, 23, 59, 59, 999);
+
 let lastMillis = 0;
 let lastText = new Date(lastMillis).toISOString();
 
 /** Writes a time as RFC 3339 in UTC. The last result is cached, because a batch of entries shares one time. */
 export function timeToWire(millis: number): string {
   if (millis !== lastMillis) {
-    lastText = new Date(millis).toISOString();
+    lastText = new Date(Math.min(millis, MILLIS_MAX)).toISOString();
     lastMillis = millis;
   }
   return lastText;

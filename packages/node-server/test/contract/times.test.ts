@@ -39,3 +39,7 @@ describe("times on the wire", () => {
     expect(timeFromWire(text)).toBeUndefined();
   });
 });
+
+it("writes no year of five digits, which no client could read", () => {
+  expect(timeToWire(timeFromWire("9999-12-31T23:59:59-23:59")!)).toBe("9999-12-31T23:59:59.999Z");
+});

@@ -12,8 +12,9 @@ import { makeBettors, openGames } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
 
 const ROUND_MS = 3_000;
-const WARM_MS = 4_000;
-/** After this, the backup has sent the last bets of a round, so its work never slows the other cluster. */
+/** The code is compiled after this many bets, however long a busy machine needs for them. */
+const WARM_BETS = 50_000;
+/** After this, the backup has sent the last bets of a round, so its work never slows the other cluster. Both wait. */
 const DRAIN_MS = 1_200;
 /** A backup that is older than this has not kept up, and its rate would mean nothing. */
 const AGE_MS_MAX = 3_000;
@@ -88,10 +89,10 @@ async function prepare(
     const before = cpuUsOf(processes);
     const { acceptedPerSecond: perSecond, refusals } = await loadOverHttp({ ...load, measureMs });
     if (perSecond === 0) throw new Error(`no bet was accepted: ${JSON.stringify(refusals)}`);
-    if (store !== undefined) await sleep(DRAIN_MS);
+    await sleep(DRAIN_MS);
     return { perSecond, perCpuSecond: (perSecond * measureMs * 1_000) / (cpuUsOf(processes) - before) };
   };
-  await measure(WARM_MS);
+  for (let bets = 0; bets < WARM_BETS; ) bets += ((await measure(ROUND_MS)).perSecond * ROUND_MS) / 1_000;
   return async () => {
     const round = await measure(ROUND_MS);
     if (store !== undefined) await requireBackup(cluster);

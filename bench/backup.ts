@@ -12,8 +12,8 @@ import { makeBettors, openGames } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
 
 const ROUND_MS = 3_000;
-/** The code is compiled after this many bets, however long a busy machine needs for them. */
-const WARM_BETS = 50_000;
+/** Both clusters warm up in turns. One that waited for the other's warm-up was slower for the rest of the run. */
+const WARM_PAIRS = 3;
 /** After this, the backup has sent the last bets of a round, so its work never slows the other cluster. Both wait. */
 const DRAIN_MS = 1_200;
 /** A backup that is older than this has not kept up, and its rate would mean nothing. */
@@ -44,12 +44,14 @@ export async function benchBackup(pairs = 8): Promise<Row[]> {
     return cluster;
   };
   try {
-    const on = await prepare(await start(backup), s3 === undefined ? [] : [s3]);
-    const off = await prepare(await start({}));
+    const [withBackup, without] = [await start(backup), await start({})];
+    const on = await prepare(withBackup, s3 === undefined ? [] : [s3]);
+    const off = await prepare(without);
     const runs: { readonly on: Round; readonly off: Round }[] = [];
     // The order changes from pair to pair, so that a drift of the machine favours neither.
-    for (let pair = 0; pair < pairs; pair++)
+    for (let pair = 0; pair < WARM_PAIRS + pairs; pair++)
       runs.push(pair % 2 === 0 ? { on: await on(), off: await off() } : { off: await off(), on: await on() });
+    runs.splice(0, WARM_PAIRS);
     const rows = (name: string, field: keyof Round): Row[] => [
       rowOf(
         name,
@@ -72,7 +74,7 @@ export async function benchBackup(pairs = 8): Promise<Row[]> {
 }
 
 /**
- * Warms a cluster up, and returns the function that measures one round on it.
+ * Fills a cluster, and returns the function that measures one round on it.
  *
  * @param store the processes of the backup's place; undefined if the cluster has no backup
  */
@@ -92,7 +94,6 @@ async function prepare(
     await sleep(DRAIN_MS);
     return { perSecond, perCpuSecond: (perSecond * measureMs * 1_000) / (cpuUsOf(processes) - before) };
   };
-  for (let bets = 0; bets < WARM_BETS; ) bets += ((await measure(ROUND_MS)).perSecond * ROUND_MS) / 1_000;
   return async () => {
     const round = await measure(ROUND_MS);
     if (store !== undefined) await requireBackup(cluster);

@@ -1,5 +1,5 @@
 // The rules of a feed, one at a time.
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { SYSTEM } from "@quorumbook/betting-core";
 import { Feed, SERVICES } from "@quorumbook/sources";
 import { BEGIN, bookOnAClock, DAY, HOUR, MINUTE } from "./book-on-a-clock.ts";
@@ -139,6 +139,22 @@ test("the book suspends the matches of a dead feed, and no others", async () => 
   book.restart();
   await book.answers(footballData("TIMED"));
   expect((await book.fixture({ ref: "7" })).suspension).toBeUndefined();
+});
+
+test("a round that breaks off leaves no match open for good", async () => {
+  await using book = await following("football-data");
+  const call = book.commands.call.bind(book.commands);
+  // The first round opens the match, and the second one resumes it.
+  for (let round = 0; round < 2; round++) {
+    const dying = vi.spyOn(book.commands, "call").mockImplementation(async (...request) => {
+      const isOpen = book.node.node.services.machine.book.games({ status: "open" }).items.length > 0;
+      if (isOpen && request[0] === "PUT /api/feeds/:name") throw new Error("The process dies.");
+      return call(...request);
+    });
+    await expect(book.answers(footballData("TIMED"))).rejects.toThrow("The process dies.");
+    dying.mockRestore();
+    expect((await book.waits(10 * MINUTE)).suspension).toEqual({ reason: "The data feed is silent" });
+  }
 });
 
 test("it leaves a match alone that a person has taken over", async () => {

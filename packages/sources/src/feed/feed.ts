@@ -21,7 +21,7 @@ export interface FeedOptions {
   readonly inPlay: boolean;
   /** Replaces the service's own pauses. The quota still holds. */
   readonly everyMs?: number | undefined;
-  /** No round follows, so the book expects none, as after the import of a file. */
+  /** No round follows, so the book expects none, unless this feed has run before without it. */
   readonly once?: boolean | undefined;
   readonly say: (line: string) => void;
   readonly now: () => number;
@@ -80,7 +80,7 @@ export class Feed {
 
   /** Asks the service once. @throws BookError if the book does not answer, and OpenQuestion without a zone */
   async round(): Promise<Round> {
-    const { service, competition, key = "", zone, now, say } = this.#options;
+    const { service, competition, key = "", zone, once, now, say } = this.#options;
     // No quota is spent while the book is down, or refuses the feed's key.
     const { items } = await ask(() => this.#commands.call("GET /api/admin/feeds", { query: {} }));
     const last = items.find(({ name }) => name === this.name);
@@ -93,10 +93,20 @@ export class Feed {
         throw error;
       listing = error instanceof SourceError ? error : new SourceError(error.message);
     }
+    const validUntil = last?.validUntil ?? undefined;
+    const waited = last?.waiting ?? [];
+    const isWatched = once !== true || validUntil !== undefined;
+    // The book opens no match of a silent feed. If this round breaks off, it must suspend what the round has opened.
+    if (!(listing instanceof SourceError) && (validUntil === undefined || Date.parse(validUntil) <= now()))
+      await this.#report(
+        { waitMs: 0, validMs: isWatched ? SILENCE_MS : undefined },
+        last?.lastSuccessAt ?? undefined,
+        waited,
+      );
     const { waitMs, error, validMs }: Outcome =
       listing instanceof SourceError
         ? this.#failed(listing)
-        : await this.#answered(listing, last?.waiting ?? []);
+        : await this.#answered(listing, waited, isWatched);
     const shown =
       error &&
       asText(key === "" ? error : error.replaceAll(key, "…").replaceAll(encodeURIComponent(key), "…"));
@@ -104,12 +114,12 @@ export class Feed {
       say(shown === undefined ? `${service.title} answers again` : `${service.title}: ${shown}`);
     this.#lastError = shown;
     const lastSuccessAt = listing instanceof SourceError ? last?.lastSuccessAt : wireTime(now());
-    const waiting = listing instanceof SourceError ? (last?.waiting ?? []) : this.#sync.waiting;
+    const waiting = listing instanceof SourceError ? waited : this.#sync.waiting;
     await this.#report({ waitMs, error: shown, validMs }, lastSuccessAt ?? undefined, waiting);
     return { waitMs, error: shown };
   }
 
-  async #answered(listing: Listing, waited: readonly Waiting[]): Promise<Outcome> {
+  async #answered(listing: Listing, waited: readonly Waiting[], isWatched: boolean): Promise<Outcome> {
     const now = this.#options.now();
     this.#failures = 0;
     const liveMs = Math.min(DAY_MS, Math.max(MINUTE_MS / 2, 3 * this.#pauseOf("playing", now)));
@@ -124,7 +134,7 @@ export class Feed {
     const waitMs = Math.min(this.#pauseOf(urgency, now), Math.max(untilNextMs, playingMs));
     if (waitMs >= STARVED_MS || this.#connection.quotaLeft === 0)
       return { waitMs, validMs: 0, error: "its quota is nearly used up, so the matches are suspended" };
-    return { waitMs, validMs: this.#options.once === true ? undefined : Math.ceil(waitMs) + SILENCE_MS };
+    return { waitMs, validMs: isWatched ? Math.ceil(waitMs) + SILENCE_MS : undefined };
   }
 
   #failed({ message, waitMs: askedMs }: SourceError): Outcome {

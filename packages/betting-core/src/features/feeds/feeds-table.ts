@@ -21,20 +21,41 @@ export interface FeedReport {
 export interface FeedView extends FeedReport {
   readonly name: string;
   readonly reportedAt: UnixMillis;
-  /** When the book suspends the feed's matches, unless a report puts that off. */
+  /** From this time on the feed is silent, unless a report puts that off. */
   readonly validUntil?: number;
+}
+
+export interface FeedRecord extends FeedView {
+  /** The tick has suspended the matches of this silent feed. */
+  readonly isStopped?: true;
+  /** No list shows the feed. Its row stays until another feed needs it, because its matches still count as silent. */
+  readonly isForgotten?: true;
 }
 
 export const FEEDS_MAX = 64;
 
-/** A row is a feed. Rows are numbered from 1 to `FEEDS_MAX`, and a forgotten feed frees its row. */
+/** A row is a feed. Rows are numbered from 1 to `FEEDS_MAX`. */
 export const FEEDS: TableDeclaration = { tag: 80, section: 60, digestPart: "games" };
 
-export class FeedsTable extends RecordTable<FeedView> {
-  /** When feeds count as silent. */
-  readonly expiring: Deadlines = new Deadlines((place) => this.get(place)?.validUntil ?? NONE);
+export class FeedsTable extends RecordTable<FeedRecord> {
+  /** When the tick suspends the matches of each feed. */
+  readonly expiring: Deadlines = new Deadlines((place) => {
+    const feed = this.get(place);
+    return feed?.isStopped === true ? NONE : (feed?.validUntil ?? NONE);
+  });
 
-  override restore(place: number, feed: FeedView): void {
+  /** The feed's row, or 0. */
+  find(name: string): number {
+    for (let place = 1; place <= this.count; place++) if (this.get(place)?.name === name) return place;
+    return 0;
+  }
+
+  isSilent(name: string, at: number): boolean {
+    const place = this.find(name);
+    return place !== 0 && at >= (this.get(place)?.validUntil ?? Number.POSITIVE_INFINITY);
+  }
+
+  override restore(place: number, feed: FeedRecord): void {
     super.restore(place, feed);
     this.expiring.watch(place);
   }

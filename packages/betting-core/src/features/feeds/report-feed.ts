@@ -5,7 +5,7 @@ import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
-import { type FeedReport, FEEDS_MAX } from "./feeds-table.ts";
+import { type FeedReport, FEEDS_MAX, type FeedsTable } from "./feeds-table.ts";
 
 const WAITING_MAX = 50;
 
@@ -13,7 +13,7 @@ const WAITING_MAX = 50;
 export interface ReportFeed extends Envelope {
   readonly type: "reportFeed";
   readonly name: string;
-  /** Without a report, the feed is forgotten. */
+  /** Without a report, the feed is forgotten. If it has ever sent `validMs`, it is silent from now on. */
   readonly report?: FeedReport;
   /** After so long, the book suspends the feed's matches. Without it, the time of an earlier report stands. */
   readonly validMs?: number;
@@ -45,28 +45,37 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
   subjects: null,
 
   decide({ feeds, at }, { name, report, validMs }) {
-    const places = Array.from({ length: FEEDS_MAX }, (_, index) => index + 1);
-    const own = places.find((place) => feeds.get(place)?.name === name);
+    const own = feeds.find(name);
+    const last = own === 0 || feeds.get(own)?.isForgotten === true ? undefined : feeds.get(own);
     if (report === undefined) {
-      if (own !== undefined) feeds.remove(own);
-      return own === undefined ? 0 : 1;
+      if (last === undefined) return 0;
+      if (last.validUntil === undefined) feeds.remove(own);
+      else feeds.put(own, { name, reportedAt: at, validUntil: at, isForgotten: true, waiting: [] });
+      return 1;
     }
-    const place = own ?? places.find((free) => feeds.get(free) === undefined);
+    const place = own === 0 ? freePlace(feeds) : own;
     if (place === undefined) return invalid("name", `The book has ${FEEDS_MAX} feeds already. Forget one.`);
     // The record is hashed as JSON, so its fields need a fixed order.
     feeds.put(place, {
       name,
       reportedAt: at,
-      ...present("validUntil", validMs === undefined ? feeds.get(place)?.validUntil : at + validMs),
+      ...present("validUntil", validMs === undefined ? last?.validUntil : at + validMs),
       ...present("credit", report.credit && { text: report.credit.text, url: report.credit.url }),
       ...present("lastSuccessAt", report.lastSuccessAt),
       ...present("nextAt", report.nextAt),
       ...present("quotaLeft", report.quotaLeft),
       ...present("error", report.error),
       waiting: report.waiting.map((match) => ({ ref: match.ref, name: match.name, reason: match.reason })),
+      ...present("isStopped", validMs === undefined ? last?.isStopped : undefined),
     });
     return 1;
   },
 
   answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
 };
+
+function freePlace(feeds: FeedsTable): number | undefined {
+  const places = Array.from({ length: FEEDS_MAX }, (_, index) => index + 1);
+  const isDone = (place: number) => feeds.get(place)?.isForgotten && feeds.get(place)?.isStopped;
+  return places.find((place) => feeds.get(place) === undefined) ?? places.find(isDone);
+}

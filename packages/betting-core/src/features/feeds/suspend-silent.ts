@@ -1,14 +1,10 @@
 // Suspends the matches of a feed whose last good report has run out. Its source may be silent, or its process dead.
 
-import { SYSTEM } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { amended, type FixtureRecord, fixtureStateOf, isOver } from "../../state/tables/fixtures-table.ts";
-import { changeFixture } from "../fixtures/change-fixture.ts";
-import type { FeedView } from "./feeds-table.ts";
+import { suspendIfSilent } from "../fixtures/change-fixture.ts";
+import type { FeedRecord } from "./feeds-table.ts";
 
-/** Bettors read this reason. */
-const SILENT = "The data feed is silent";
-/** A match that began earlier takes no more bets. */
+/** A match that began earlier is left as it is. It takes no bets either, because `statusAt` looks at its feed. */
 const BEGUN_MS = 86_400_000;
 
 /** It does one feed a tick. @param stopsMax after so many markets, the rest waits for the next tick */
@@ -16,20 +12,13 @@ export function suspendSilent(state: BookState, stopsMax: number): void {
   const { feeds, fixtures, at } = state;
   const place = feeds.expiring.due(at);
   if (place === 0) return;
-  const feed = feeds.get(place) as FeedView;
+  const feed = feeds.get(place) as FeedRecord;
   let stopsLeft = stopsMax;
   let next = fixtures.firstFrom(at - BEGUN_MS, 0);
   for (; next !== undefined; next = fixtures.firstFrom(next.startsAt, next.id + 1)) {
-    if (!isRunBy(feed.name, next)) continue;
+    if (next.feed?.name !== feed.name) continue;
     if (stopsLeft <= 0) return;
-    const stop = { fixtureId: next.id, to: "suspended", reason: SILENT, byFeed: true } as const;
-    if (changeFixture.decide(state, { type: "changeFixture", actor: SYSTEM, ...stop }) === 1)
-      stopsLeft -= 1 + next.gameIds.length;
+    if (suspendIfSilent(state, next.id)) stopsLeft -= 1 + next.gameIds.length;
   }
-  feeds.put(place, amended(feed, { validUntil: undefined }));
-}
-
-function isRunBy(name: string, fixture: FixtureRecord): boolean {
-  const isPending = !isOver(fixture) && fixtureStateOf(fixture) !== "postponed";
-  return fixture.feed?.name === name && isPending && fixture.control !== "hand";
+  feeds.put(place, { ...feed, isStopped: true });
 }

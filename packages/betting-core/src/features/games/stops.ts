@@ -6,6 +6,7 @@ import { trusted } from "../../base/units.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { hasEndedFor, isSilent, isStaleDue } from "../../state/tables/fixture-life.ts";
+import { type FixtureRecord, fixtureStateOf, isOver } from "../../state/tables/fixtures-table.ts";
 import {
   type Desk,
   type GameRecord,
@@ -20,6 +21,7 @@ import { noteClosing } from "./note-closing.ts";
 const EVENTS = { open: "gameResumed", suspended: "gameSuspended", closed: "gameClosed" } as const;
 
 export const OUT_OF_DATE = "Prices are out of date";
+export const FEED_SILENT = "The data feed is silent";
 
 /** What keeps a market from opening, whoever asks. */
 type Hold = { readonly status: "closed" | "suspended"; readonly reason?: string };
@@ -108,12 +110,24 @@ export function isOutOfDate({ fixtures, version, at }: BookState, game: GameReco
  * Returns the status that counts for bets and cash-outs. A deadline counts once it has passed, even before the tick
  * that stops the game.
  */
-export function statusAt({ fixtures }: BookState, game: GameRecord, at: number): GameStatus {
+export function statusAt(state: BookState, game: GameRecord, at: number): GameStatus {
   const { status, desk } = game;
   if (status !== "open") return status;
   if (hasPassed(game.text.closesAt, at)) return "closed";
-  const isStale = desk !== null && (hasPassed(desk.validUntil, at) || isStaleDue(fixtures.of(game), at));
+  if (desk === null) return status;
+  const fixture = state.fixtures.of(game);
+  const isStale =
+    hasPassed(desk.validUntil, at) || isStaleDue(fixture, at) || isSilenceDue(state, fixture, at);
   return isStale ? "suspended" : status;
+}
+
+/** Whether the fixture's feed is silent, and neither the book nor a person has dealt with that. */
+export function isSilenceDue({ feeds }: BookState, fixture: FixtureRecord | undefined, at: number): boolean {
+  if (fixture?.feed === undefined || !feeds.isSilent(fixture.feed.name, at)) return false;
+  const { feed, control, suspension } = fixture;
+  const isByHand = control === "hand" || (suspension !== undefined && feed.stop === undefined);
+  const isPending = !isOver(fixture) && fixtureStateOf(fixture) !== "postponed";
+  return isPending && !isByHand && feed.stop !== FEED_SILENT;
 }
 
 export function hasPassed(deadline: number, at: number): boolean {

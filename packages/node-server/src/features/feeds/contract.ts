@@ -24,6 +24,7 @@ const FeedAnswer = closed({
   reportedAt: Time,
   lastSuccessAt: orNull(Time),
   nextAt: orNull(Time),
+  validUntil: orNull(Time),
   quotaLeft: orNull(Count),
   error: orNull(Type.String()),
   waiting: Waiting,
@@ -76,7 +77,7 @@ export const FEED_ROUTES = {
   },
   "DELETE /api/feeds/:name": {
     ...write,
-    summary: "Forgets a feed that has stopped, with its credit line",
+    summary: "Forgets a feed that has stopped, and suspends its matches",
     scopes: [],
   },
 } as const satisfies Routes;

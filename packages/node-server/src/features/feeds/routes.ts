@@ -40,6 +40,7 @@ function feedAnswer(feed: FeedView) {
     reportedAt: timeToWire(feed.reportedAt),
     lastSuccessAt: timeOrNull(feed.lastSuccessAt),
     nextAt: timeOrNull(feed.nextAt),
+    validUntil: timeOrNull(feed.validUntil),
     quotaLeft,
     error,
     waiting: [...feed.waiting],

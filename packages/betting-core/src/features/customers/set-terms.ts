@@ -18,6 +18,8 @@ export interface SetTerms extends Envelope, CustomerTerms {
   readonly type: "setTerms";
   readonly userId: UserId;
   readonly reason: string;
+  /** Refuses the command if the customer could stake more after it. */
+  readonly onlyStricter?: boolean;
 }
 
 export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; readonly changed: boolean }> = {
@@ -30,6 +32,7 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
     shareBp: optional(number),
     reason,
     verified: added(3, flag),
+    onlyStricter: added(3, flag),
   }),
   keyLifetime: "day",
   isLeaf: true,
@@ -46,6 +49,8 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
     const before = state.terms.get(account) ?? {};
     const terms = termsAfter(before, command);
     if (JSON.stringify(terms) === JSON.stringify(before)) return 0;
+    if (command.onlyStricter === true && loosensTerms(before, command, state.rules?.shareBp ?? BASIS_POINTS))
+      return invalid("userId", "got stricter terms a moment ago; looser ones need two admins");
     state.terms.put(account, terms);
     state.note(type, { actor, userId, reason, before: auditOf(before), after: auditOf(terms) });
     return 1;
@@ -56,6 +61,19 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
     changed: reference === 1,
   }),
 };
+
+/** Whether a customer may stake more after `setTerms` with these fields. @param shareBp that of the rules */
+export function loosensTerms(
+  before: CustomerTerms,
+  asked: { readonly stakeMax?: number; readonly shareBp?: number; readonly verified?: boolean },
+  shareBp: number,
+): boolean {
+  const after = termsAfter(before, asked as CustomerTerms);
+  return (
+    (after.stakeMax ?? Infinity) > (before.stakeMax ?? Infinity) ||
+    (after.shareBp ?? shareBp) > (before.shareBp ?? shareBp)
+  );
+}
 
 function termsAfter(before: CustomerTerms, asked: CustomerTerms): CustomerTerms {
   const keepsOthers = asked.verified !== undefined && (asked.stakeMax ?? asked.shareBp) === undefined;

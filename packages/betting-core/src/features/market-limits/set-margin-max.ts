@@ -1,6 +1,6 @@
 // Moves the limit of one quoted game, or of all quoted markets of a fixture.
 
-import { fieldsOf, gameId, money, number, optional, reason } from "../../base/bytes/layout.ts";
+import { fieldsOf, flag, gameId, money, number, optional, reason } from "../../base/bytes/layout.ts";
 import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
@@ -22,13 +22,21 @@ export interface SetMarginMax extends Envelope {
   readonly fixtureId?: number;
   readonly marginMax: MinorUnits;
   readonly reason: string;
+  /** Refuses the command if it would raise a limit. */
+  readonly onlyLower?: boolean;
 }
 
 export const setMarginMax: Declaration<SetMarginMax, Changed> = {
   type: "setMarginMax",
   since: 3,
   actor: "any",
-  body: fieldsOf({ gameId: optional(gameId), fixtureId: optional(number), marginMax: money, reason }),
+  body: fieldsOf({
+    gameId: optional(gameId),
+    fixtureId: optional(number),
+    marginMax: money,
+    reason,
+    onlyLower: optional(flag),
+  }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -43,6 +51,11 @@ export const setMarginMax: Declaration<SetMarginMax, Changed> = {
     if ("code" in games) return games;
     const least = Math.max(0, ...games.map(({ text }) => text.pricing.margin));
     if (marginMax < least) return invalid("marginMax", `cannot go below the present margin, ${least}`);
+    if (command.onlyLower === true && games.some((game) => marginMax > limitOf(game)))
+      return invalid(
+        "marginMax",
+        "is above a limit that was lowered a moment ago; raising it needs two admins",
+      );
     const moving = games.filter(({ text }) => text.pricing.marginMax !== marginMax);
     const isNew = fixtureId !== undefined && state.fixtureLimits.get(fixtureId) !== marginMax;
     if (moving.length === 0 && !isNew) return 0;

@@ -20,15 +20,14 @@ export function openingRisk(market: {
   return pricing?.odds && isSureWin(pricing.odds, places) ? "The prices allow a sure win." : undefined;
 }
 
-/** For new prices of a game. A game that this node does not have yet may exist when the prices reach the book. */
+/** For new prices of a game. Prices of an unknown game must not reach the book, which may have it by then. */
 export function priceRisk(book: Book, id: number, prices: Prices, now: UnixMillis): string | undefined {
   const game = book.game(gameId(id));
-  // The book refuses these prices, and says why.
-  if (game !== undefined && prices.length !== game.outcomes.length) return undefined;
-  const running = prices.filter((_, position) => game?.outcomes[position]?.withdrawn !== true);
-  if (isSureWin(running, Math.min(game?.places ?? 1, running.length - 1)))
+  // These prices get a refusal that says why.
+  if (game === undefined || prices.length !== game.outcomes.length) return undefined;
+  const running = prices.filter((_, position) => game.outcomes[position]?.withdrawn !== true);
+  if (isSureWin(running, Math.min(game.places ?? 1, running.length - 1)))
     return `The prices of game ${id} allow a sure win.`;
-  if (game === undefined) return undefined;
   const fair = book.fairOdds(game.id, now);
   if (fair !== undefined)
     return risesFarAbove(game, prices, fair) ? `A price of game ${id} is far above its model.` : undefined;

@@ -31,7 +31,9 @@ export function requireSecondPerson(request: FastifyRequest, services: Services)
 }
 
 async function refuseRisks(request: FastifyRequest, services: Services, identity: Identity): Promise<void> {
-  const { archiveAccess, machine, secondPerson } = services;
+  const { archiveAccess, gateway, machine, secondPerson } = services;
+  // A node that lags would judge by rules and limits that are gone.
+  await gateway.barrier(request.deadline);
   const risksOf = RISKS[routeOf(request) as keyof typeof RISKS] as (request: object, at: Situation) => Risks;
   const risks = await archiveAccess.read(() =>
     risksOf(request, { book: machine.book, now: logTime(services), actor: identity.userId }),

@@ -1,9 +1,18 @@
 // When a route with `secondPerson: "ifRisky"` needs two admins. docs/security.md has the same list, and what stays open.
-import { type Book, gameId, type UnixMillis, type UserId } from "@quorumbook/betting-core";
+import {
+  type Book,
+  gameId,
+  type GameView,
+  loosensTerms,
+  type UnixMillis,
+  type UserId,
+} from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { GuardedAction, RequestOf } from "../../contract/route.ts";
+import { refused } from "../../http/route-steps.ts";
 import { fixtureCommand } from "../fixtures/fixture-command.ts";
 import type { FixtureRequest } from "../fixtures/schemas.ts";
+import { gameNotFound } from "../games/game-now.ts";
 import type { ROUTE_LIST } from "../route-list.ts";
 import { hasRaisedMarket, isRaised, limitOf } from "./limits.ts";
 import { openingRisk, priceRisk } from "./price-risks.ts";
@@ -36,13 +45,8 @@ export const RISKS: RisksByRoute = {
     bankroll: "The rules change.",
   }),
   "PUT /api/admin/users/:id/terms"({ params, body }, { book }) {
-    const isOnlyVerified = body.verified !== undefined && (body.stakeMax ?? body.shareBp) === undefined;
-    const { shareBp: usual } = book.rules();
-    const before = book.terms(params.id as UserId);
-    const isLooser =
-      (body.stakeMax ?? Infinity) > (before.stakeMax ?? Infinity) ||
-      (body.shareBp ?? usual) > (before.shareBp ?? usual);
-    return { bankroll: !isOnlyVerified && isLooser && "The customer may stake more." };
+    const isLooser = loosensTerms(book.terms(params.id as UserId), body, book.rules().shareBp);
+    return { bankroll: isLooser && "The customer may stake more." };
   },
   "POST /api/games": ({ body }, { book }) => ({
     settle: body.draw !== undefined && "Whoever has all seeds of a draw settles it.",
@@ -58,7 +62,7 @@ export const RISKS: RisksByRoute = {
   // Markets that come later get the limit too, so it is never just a lower one.
   "PUT /api/fixtures/:id/limit": ({ body }, { book }) => ({ bankroll: isRaised(book, body) && HIGH_LIMIT }),
   "PUT /api/games/:id/prices": ({ params, body }, { book, now }) => ({
-    bankroll: priceRisk(book, params.id, body.odds, now),
+    bankroll: priceRisk(book, knownGame(book, params.id).id, body.odds, now),
   }),
   "PUT /api/prices": ({ body }, { book, now }) => ({
     bankroll: firstOf(body.prices, (prices) => priceRisk(book, prices.gameId, prices.odds, now)),
@@ -66,24 +70,36 @@ export const RISKS: RisksByRoute = {
   "PUT /api/fixtures/:id/model": ({ params, body }, { book }) => ({
     bankroll:
       (body?.from ?? body?.expectedGoals) !== undefined &&
-      hasRaisedMarket(book, params.id) &&
+      isRaisedFixture(book, params.id) &&
       "The model would price markets whose limit is above the default.",
   }),
   "POST /api/games/:id/resume": ({ params, body }, { book }) => ({
-    bankroll: body.keepPrices === true && isRaised(book, book.game(gameId(params.id))?.pricing) && OLD_PRICES,
+    bankroll: body.keepPrices === true && isRaised(book, knownGame(book, params.id).pricing) && OLD_PRICES,
   }),
   "POST /api/fixtures/:id/resume": ({ params, body }, { book }) => ({
-    bankroll: body.keepPrices === true && hasRaisedMarket(book, params.id) && OLD_PRICES,
+    bankroll: body.keepPrices === true && isRaisedFixture(book, params.id) && OLD_PRICES,
   }),
   "POST /api/games/:id/reschedule"({ params }, { book }) {
-    const game = book.game(gameId(params.id));
-    if (game?.status === "closed") return { bankroll: "A closed game would take bets again." };
-    return { bankroll: isRaised(book, game?.pricing) && "The game's limit is above the default." };
+    const game = knownGame(book, params.id);
+    if (game.status === "closed") return { bankroll: "A closed game would take bets again." };
+    return { bankroll: isRaised(book, game.pricing) && "The game's limit is above the default." };
   },
   "PATCH /api/fixtures/:id": ({ body }) => ({
     settle: body.participants !== undefined && "Other names change whom a result pays.",
   }),
 };
+
+/** An unknown game is refused here, because two admins may open it before the command reaches the book. */
+function knownGame(book: Book, id: number): GameView {
+  const game = book.game(gameId(id));
+  if (game === undefined) throw gameNotFound(id);
+  return game;
+}
+
+function isRaisedFixture(book: Book, fixtureId: number): boolean {
+  if (book.fixture(fixtureId) === undefined) throw refused({ code: "fixture_not_found", fixtureId });
+  return hasRaisedMarket(book, fixtureId);
+}
 
 function limitOfGame(book: Book, id: number): number {
   return limitOf(book.game(gameId(id))?.pricing);

@@ -4,6 +4,7 @@ import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";
 import { rejectionProblem } from "../../http/rejection-problem.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
+import { gameNotFound } from "./game-now.ts";
 import type { GamePrices, PricesItem } from "./schemas.ts";
 import { wirePrices } from "./wire-pricing.ts";
 
@@ -19,7 +20,9 @@ export async function setManyPrices(
   call: Call,
 ): Promise<PricesItem[]> {
   services.gateway.requireVersion(2);
-  const steps = allOrProblem(await Promise.allSettled(all.map((prices) => submit(services, call, prices))));
+  const steps = allOrProblem(
+    await Promise.allSettled(all.map((prices, place) => submit(services, call, prices, place))),
+  );
   const newest = Math.max(...steps.map(({ commandIndex = 0 }) => commandIndex));
   if (newest > 0) call.reply.header("book-command-index", newest);
   return steps.map(({ item }) => item);
@@ -27,18 +30,30 @@ export async function setManyPrices(
 
 async function submit(
   { gateway, machine }: Services,
-  { actor, deadline, fromFeed }: Call,
+  call: Call,
   prices: GamePrices,
+  place: number,
 ): Promise<Step> {
+  const { actor, deadline, fromFeed } = call;
   const id = gameId(prices.gameId);
   let odds: number[];
   try {
     odds = wirePrices(prices.odds, "/odds");
+    // No guard has judged the prices of an unknown game.
+    if (call.isAloneIn("bankroll") && machine.book.game(id) === undefined) throw gameNotFound(id);
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
     return { item: refusedItem(id, error.refusal) };
   }
-  const command = { type: "setPrices", actor, ...prices, ...fromFeed, gameId: id, odds } as const;
+  const command = {
+    type: "setPrices",
+    actor,
+    ...prices,
+    ...fromFeed,
+    ...call.keyOfItem(place),
+    gameId: id,
+    odds,
+  } as const;
   const { outcome, commandIndex } = await gateway.submit<"setPrices">(command, deadline);
   if (outcome.status === "rejected")
     return { item: refusedItem(id, rejectionProblem(outcome.rejection)), commandIndex };

@@ -4,6 +4,7 @@ import { gameId, type GameId, minorUnits } from "@quorumbook/betting-core";
 import type { App } from "../../http/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
+import { isRaised } from "../approvals/limits.ts";
 import { MARKET_LIMIT_ROUTES } from "./contract.ts";
 
 export function marketLimitRoutes(app: App, services: Services): void {
@@ -13,9 +14,15 @@ export function marketLimitRoutes(app: App, services: Services): void {
     gameIds: ids.filter((id) => machine.book.game(id)?.pricing.marginMax === marginMax),
   });
   serve(app, services, MARKET_LIMIT_ROUTES, {
-    async "PUT /api/games/:id/limit"({ params, body: { marginMax, reason } }, { submit }) {
+    async "PUT /api/games/:id/limit"({ params, body: { marginMax, reason } }, call) {
       const id = gameId(params.id);
-      await submit("setMarginMax", { gameId: id, marginMax: minorUnits(marginMax), reason });
+      const onlyLower = call.isAloneIn("bankroll") && isRaised(machine.book, { marginMax });
+      await call.submit("setMarginMax", {
+        gameId: id,
+        marginMax: minorUnits(marginMax),
+        reason,
+        ...(onlyLower && { onlyLower }),
+      });
       return limited([id], marginMax);
     },
     async "PUT /api/fixtures/:id/limit"({ params, body: { marginMax, reason } }, { submit }) {

@@ -172,6 +172,8 @@ export function faultsSuite(world: () => World): void {
         expectForm(asleep, statusForm);
         expect(find(asleep, paused).pid).not.toBeNull();
         await progress("while the old leader sleeps");
+        // On NATS bets need no leader, and one that wakes within seconds would still lead.
+        await leaderIs("another node leads", nodes, ({ nodeId }) => nodeId !== paused);
         await cluster("resume", paused);
         await follows(paused);
 

@@ -34,9 +34,9 @@ import { watchBookTime } from "./replication/book/book-time.ts";
 import { BOOK_VERSIONS } from "./replication/book/book-versions.ts";
 import { CommandGateway } from "./replication/book/command-gateway.ts";
 import { startDuties } from "./replication/book/leader-duties.ts";
-import { startDailySnapshots } from "./replication/log/daily-snapshot.ts";
 import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { AnswerPeer, ReplicatedLog } from "./replication/log/replicated-log.ts";
+import { startTimelySnapshots } from "./replication/log/timely-snapshots.ts";
 import { AccessLog } from "./security/access-log.ts";
 import { authLink, type PostToAuth } from "./security/auth-link.ts";
 import type { Identity } from "./security/identity.ts";
@@ -289,7 +289,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     () => machine.book,
     () => gateway.inFlight > 0,
   );
-  const stopSnapshots = startDailySnapshots(log, onWarning);
+  const stopSnapshots = startTimelySnapshots(log, machine, onWarning);
   const stopTimeWatch = watchBookTime(services, (message) => logger.error(message));
   const stopKeepAlive = startKeepAlive(broadcaster.sessions);
   const stopUnreadLimit = startUnreadLimit(broadcaster.sessions, options.rateLimit);

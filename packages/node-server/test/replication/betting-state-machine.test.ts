@@ -37,3 +37,14 @@ it.each([999, 1_000, 1_001, 1_500])(
     expect(joined.lastDigest.index).toBe(2_000);
   },
 );
+
+it("counts the time of the commands that a restart would replay", async () => {
+  const machine = new BettingStateMachine();
+  applyUpTo(machine, 10);
+  expect(machine.replayMs).toBeGreaterThan(0);
+  const snapshot = machine.snapshot();
+  expect(machine.replayMs).toBe(0);
+  applyUpTo(machine, 20);
+  await machine.restore(snapshot.encode());
+  expect(machine.replayMs).toBe(0);
+});

@@ -29,8 +29,6 @@ export interface SeasonOptions {
 const DOWN_MS = 5_000;
 /** However many pages watch, the nodes are asked at most this often. */
 const STATUS_FRESH_MS = 400;
-/** A killed node replays its log since the last snapshot, and an hour of live prices takes seconds to replay. */
-const SNAPSHOT_EVERY_MS = 180_000;
 /** A node that lacks more entries is still replaying its log, and bets would wait for it. */
 const BEHIND_ENTRIES_MAX = 500;
 const KEY_LASTS_MS = 2 * 86_400_000;
@@ -77,19 +75,7 @@ export class Demonstration {
     const feed = new QuorumbookClient({ url: this.#entry, key });
     const season = (await readSeason()).slice(0, rounds * MATCHES_A_ROUND);
     this.#league = new League({ feed, admin, season, speed, signal, say: this.#say });
-    const timer = setInterval(() => void this.#takeSnapshots(admin), SNAPSHOT_EVERY_MS).unref();
-    signal.addEventListener("abort", () => clearInterval(timer));
     return this.#league.open();
-  }
-
-  /** A node that is down misses its turn. */
-  async #takeSnapshots(admin: QuorumbookClient): Promise<void> {
-    const key = await admin.session.token();
-    if (key === null) return;
-    for (const { httpPort } of this.#supervisor.report().nodes) {
-      const node = new QuorumbookClient({ url: `http://${HOST}:${httpPort}`, key });
-      await node.commands.call("POST /api/cluster/snapshot", { body: {} });
-    }
   }
 
   /** For `start --demo`: the league plays under an admin account of its own, while the system goes on. */

@@ -70,6 +70,7 @@ export class BettingStateMachine {
   /** The newest multiple of {@link DIGEST_EVERY} that the commands have passed. */
   #passed = 0;
   #logVersion = 1;
+  #replayMs = 0;
   readonly #listeners: MachineListener[] = [];
 
   /** @param archive where queries read old rows */
@@ -107,6 +108,11 @@ export class BettingStateMachine {
     return Math.max(this.#logVersion, this.#book.version);
   }
 
+  /** How long the commands since the last snapshot took, with their listeners. A restart replays them in that time or less. */
+  get replayMs(): number {
+    return this.#replayMs;
+  }
+
   /** Called by the log when it is raised. The book follows with the next command. */
   onVersion(version: number): void {
     this.#logVersion = version;
@@ -125,12 +131,14 @@ export class BettingStateMachine {
     // Split the run at the next digest point.
     const count = Math.min(commands.length, this.#passed + DIGEST_EVERY + 1 - index);
     const entry = { index: logIndex(index), at: unixMillis(at), version };
+    const began = performance.now();
     const applied = applyNamingFailure(
       this.#book,
       commands.slice(0, count),
       entry,
       this.#notifier(index, commands),
     );
+    this.#replayMs += performance.now() - began;
     if (count === commands.length) return applied;
     const others = { index: index + count, at, version, commands: commands.slice(count) };
     return [...applied, ...this.applyRun(others)];
@@ -175,12 +183,14 @@ export class BettingStateMachine {
   }
 
   snapshot(): { encode(): AsyncIterable<Uint8Array>; readonly verify?: typeof verifySnapshot } {
+    this.#replayMs = 0;
     return { ...this.#book.snapshot(), verify: verifySnapshot };
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.#book = await restoreBook(chunks, this.#options);
     const index = this.#book.index;
+    this.#replayMs = 0;
     this.#digest = { index: 0, value: createBook().digest() };
     // The snapshot is newer than the last digest point, so that digest is unknown.
     this.#passed = lastPointBefore(index);

@@ -1,0 +1,59 @@
+// A log takes a snapshot when it has grown by a share of the book. Bytes say little about how long a restart replays:
+// a live price costs far more than a bet, and the log of a large book can grow for weeks. So the node also takes
+// snapshots by the time that its commands took, and by the day.
+import type { BettingStateMachine } from "../book/betting-state-machine.ts";
+import type { ReplicatedLog } from "./replicated-log.ts";
+
+const HOUR_MS = 3_600_000;
+const LOOK_EVERY_MS = 1_000;
+/**
+ * A snapshot is due when the commands since the last one took this long, or up to half as long again. Plain bets fill
+ * the log's own limit in about that time, so they cause few snapshots more.
+ */
+const REPLAY_MS = 10_000;
+/** A large book may replay this many times as long as its snapshot takes, so that snapshots stay a small part of the work. */
+const REPLAY_PER_SNAPSHOT = 4;
+/** With fewer new entries no daily snapshot is taken. */
+const ENTRIES_MIN = 10_000;
+
+/** @returns how to stop */
+export function startTimelySnapshots(
+  log: Pick<ReplicatedLog, "status" | "takeSnapshot">,
+  machine: Pick<BettingStateMachine, "replayMs">,
+  onWarning: (message: string) => void,
+): () => void {
+  // Both limits are spread by chance, so that nodes that start together do not write at the same time.
+  const spread = 1 + Math.random() / 2;
+  let dayEndsAt = performance.now() + (1 + Math.random()) * HOUR_MS;
+  let replayMsMax = REPLAY_MS;
+  let isTaking = false;
+
+  const isDue = (): boolean => {
+    const { ready, appliedIndex, snapshotIndex } = log.status();
+    if (!ready) return false;
+    if (machine.replayMs >= spread * replayMsMax) return true;
+    if (performance.now() < dayEndsAt) return false;
+    dayEndsAt = performance.now() + 24 * HOUR_MS;
+    return appliedIndex - snapshotIndex >= ENTRIES_MIN;
+  };
+
+  const take = async (): Promise<void> => {
+    const began = performance.now();
+    isTaking = true;
+    try {
+      await log.takeSnapshot();
+      replayMsMax = Math.max(REPLAY_MS, REPLAY_PER_SNAPSHOT * (performance.now() - began));
+    } catch (error) {
+      // The log may refuse before it asks the machine, whose count then goes on.
+      replayMsMax = machine.replayMs + REPLAY_MS;
+      onWarning(`cannot take a snapshot, and will try again later: ${(error as Error).message}`);
+    } finally {
+      isTaking = false;
+    }
+  };
+
+  const timer = setInterval(() => {
+    if (!isTaking && isDue()) void take();
+  }, LOOK_EVERY_MS);
+  return () => clearInterval(timer);
+}

@@ -1,0 +1,75 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import type { LogStatus } from "../../src/replication/log/replicated-log.ts";
+import { startTimelySnapshots } from "../../src/replication/log/timely-snapshots.ts";
+
+const seconds = (count: number) => vi.advanceTimersByTimeAsync(count * 1_000);
+
+function start(snapshotMs = 0) {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const status = { ready: true, appliedIndex: 100, snapshotIndex: 0 };
+  const machine = { replayMs: 0 };
+  const takeSnapshot = vi.fn(async () => {
+    machine.replayMs = 0;
+    if (snapshotMs > 0) await new Promise((resolve) => setTimeout(resolve, snapshotMs));
+    return (status.snapshotIndex = status.appliedIndex);
+  });
+  const warnings: string[] = [];
+  const log = { status: () => status as LogStatus, takeSnapshot };
+  const stop = startTimelySnapshots(log, machine, (warning) => warnings.push(warning));
+  return { status, machine, takeSnapshot, warnings, stop };
+}
+
+it("takes a snapshot when a restart would replay for seconds, but not while the node catches up", async () => {
+  const { status, machine, takeSnapshot } = start();
+  machine.replayMs = 9_999;
+  await seconds(5);
+  machine.replayMs = 15_000;
+  status.ready = false;
+  await seconds(5);
+  expect(takeSnapshot).not.toHaveBeenCalled();
+  status.ready = true;
+  await seconds(5);
+  expect(takeSnapshot).toHaveBeenCalledTimes(1);
+});
+
+it("lets a book whose snapshot takes long replay for longer", async () => {
+  const { machine, takeSnapshot } = start(10_000);
+  machine.replayMs = 15_000;
+  await seconds(2);
+  machine.replayMs = 39_000;
+  await seconds(30);
+  expect(takeSnapshot).toHaveBeenCalledTimes(1);
+  machine.replayMs = 60_000;
+  await seconds(1);
+  expect(takeSnapshot).toHaveBeenCalledTimes(2);
+});
+
+it("repeats a refused snapshot only after more work", async () => {
+  const { machine, takeSnapshot, warnings } = start();
+  takeSnapshot.mockRejectedValueOnce(new Error("the disk is full"));
+  machine.replayMs = 15_000;
+  await seconds(30);
+  expect(warnings).toEqual([expect.stringMatching(/again later: the disk is full$/)]);
+  expect(takeSnapshot).toHaveBeenCalledTimes(1);
+  machine.replayMs = 37_500;
+  await seconds(1);
+  expect(takeSnapshot).toHaveBeenCalledTimes(2);
+});
+
+it("takes a snapshot a day if the log has grown, and stops", async () => {
+  const { status, takeSnapshot, stop } = start();
+  const hours = (count: number) => vi.advanceTimersByTime(count * 3_600_000);
+  status.appliedIndex = 10_000;
+  hours(2);
+  expect(status.snapshotIndex).toBe(10_000);
+  await seconds(1);
+  status.appliedIndex = 19_999;
+  hours(24);
+  status.appliedIndex = 20_000;
+  hours(1);
+  expect(takeSnapshot).toHaveBeenCalledTimes(1);
+  stop();
+  hours(24);
+  expect(takeSnapshot).toHaveBeenCalledTimes(1);
+});

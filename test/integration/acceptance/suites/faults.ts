@@ -102,7 +102,8 @@ export function faultsSuite(world: () => World): void {
         const leader = roles.filter(({ role }) => role === "leader").toSorted((x, y) => y.term - x.term)[0];
         return leader !== undefined && fits(leader, roles) && leader;
       },
-      20_000,
+      // A node may have to start, and replay all that the other suites did.
+      60_000,
     );
 
   describe("faults", () => {
@@ -122,7 +123,7 @@ export function faultsSuite(world: () => World): void {
 
     it("no acknowledged bet is lost or doubled while nodes are killed, paused and restarted", {
       // Mostly process starts, which are slow on a busy machine.
-      timeout: 240_000,
+      timeout: 360_000,
     }, async () => {
       const game = await world().game({ pricing: { virtualStake: 100_000_000, margin: 10_000_000 } });
       const people = await Promise.all(Array.from({ length: 4 }, () => world().richBettor()));

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createConnection } from "node:net";
 import { connect } from "@nats-io/transport-node";
+import { requireNats } from "@quorumbook/system";
 import { runProgram } from "../system/run-program.ts";
 import { eventually } from "./checks.ts";
 import { deployPath, deployText } from "./images.ts";
@@ -14,15 +15,18 @@ const PASSWORD = "9e8 d7";
 
 export async function tryNats(site: Site): Promise<void> {
   await runProgram("sh", deployPath("tls/issue-certificates.sh"), site.folder("nats/tls"), ...SERVERS);
-  const knowsSync = !(await runProgram("nats-server", "-v")).includes("v2.9.");
-  const template = deployText("nats/nats.conf").replace(/sync_interval.*/, (line) => (knowsSync ? line : ""));
+  const { path, canSyncAlways } = requireNats(process.env["PATH"] ?? "");
+  const template = deployText("nats/nats.conf").replace(/sync_interval.*/, (line) =>
+    canSyncAlways ? line : "",
+  );
   for (const [at, name] of SERVERS.entries()) {
     site.write(`nats/${name}.conf`, template.replaceAll(/nats1(?!:)/g, name));
     await site.start(name, `10.0.1.${at + 1}`, {
-      command: ["nats-server", "-c", `/etc/nats/${name}.conf`],
+      command: ["/opt/nats-server", "-c", `/etc/nats/${name}.conf`],
       uid: 0,
       env: { NATS_QUORUMBOOK_PASSWORD: `"${PASSWORD}"` },
       mounts: [
+        { from: path, to: "/opt/nats-server" },
         { from: site.folder("nats"), to: "/etc/nats" },
         { from: site.folder(name), to: "/var/lib/nats" },
       ],

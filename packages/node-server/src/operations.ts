@@ -1,10 +1,10 @@
 // What the operator's commands share with a node. It loads no server.
 export { namingEntry } from "./replication/book/apply-naming-failure.ts";
 export { VERSION } from "./version.ts";
-export { archiveName, BookCopy, type BookKeys, NO_SNAPSHOT } from "./backup/book-copy.ts";
+export { archiveName, BookCopy, type BookKeys, NO_SNAPSHOT, type Position } from "./backup/book-copy.ts";
 export { decodeEntries } from "./backup/entries-codec.ts";
 export { placeOf } from "./backup/places/place.ts";
-export type { Place } from "./backup/places/port.ts";
+export { type Place, PlaceError } from "./backup/places/port.ts";
 export { committedEntryOf } from "./replication/log/committed-entry.ts";
 export type { CommittedEntry } from "./replication/log/log-administration.ts";
 export { isNatsFolder, seedNatsFolder } from "./replication/log/nats/data-folder.ts";

@@ -27,6 +27,18 @@ export async function createBackupKey(): Promise<{
   return { privateKey, publicKey: await identityToRecipient(privateKey) };
 }
 
+/** Whether the text is a private key with a correct checksum. */
+export async function isPrivateKey(text: string): Promise<boolean> {
+  const { identityToRecipient } = await import("age-encryption");
+  try {
+    await identityToRecipient(text);
+    return true;
+  } catch {
+    // The library's message has the key in it.
+    return false;
+  }
+}
+
 type Bytes = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 export async function* encrypt(

@@ -47,7 +47,7 @@ export {
   readClockWait,
   waitForClock,
 } from "./wait-for-clock.ts";
-export { BACKUP_KEY, createBackupKey, decrypt, encrypt, readBackupKeys } from "./backup-key.ts";
+export { BACKUP_KEY, createBackupKey, decrypt, encrypt, isPrivateKey, readBackupKeys } from "./backup-key.ts";
 export { BATCHED_HEADERS, type BatchedAnswer, type BatchedBet, BET_BATCH } from "./bet-batch.ts";
 export {
   FieldErrors,

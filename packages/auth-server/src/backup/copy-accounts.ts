@@ -1,4 +1,4 @@
-// A copy of the accounts that fits both databases. It finds the tables by itself, so a new one cannot be forgotten.
+// A copy of the accounts that fits both databases.
 // It is gzipped JSON, one value a line: a head, each file of the key folder, then each table's columns and rows.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -23,13 +23,24 @@ export type Line =
 
 export const COPY_FORMAT = 1;
 
-/** Logins, challenges and reset links are left out, so that a restore ends them all. */
-const LOGIN_TABLES: ReadonlySet<string> = new Set([
-  "refresh_families",
-  "refresh_tokens",
-  "passkey_challenges",
-  "tickets",
-]);
+/**
+ * Logins, challenges and reset links are left out, so that a restore ends them all. So are tables of other programs, which
+ * no restore could create. The compiler asks for each new table here.
+ */
+const IS_COPIED: Readonly<Record<string, boolean>> = {
+  users: true,
+  user_audit: true,
+  passkeys: true,
+  recovery_codes: true,
+  program_keys: true,
+  invitations: true,
+  identities: true,
+  site: true,
+  refresh_families: false,
+  refresh_tokens: false,
+  passkey_challenges: false,
+  tickets: false,
+} satisfies Record<keyof Schema, boolean>;
 
 const PAGE_ROWS = 1_000;
 
@@ -65,8 +76,8 @@ async function* lines({
 }
 
 async function* tables(db: Kysely<Schema>): AsyncGenerator<string> {
-  for (const { name: table, columns: described, isView } of await db.introspection.getTables()) {
-    if (isView || table.includes("migration") || LOGIN_TABLES.has(table)) continue;
+  for (const { name: table, columns: described } of await db.introspection.getTables()) {
+    if (IS_COPIED[table] !== true) continue;
     const columns = described.map(({ name }) => name);
     yield textOf([{ table, columns }]);
     for await (const rows of pages(db, table, columns)) yield textOf(rows);

@@ -59,6 +59,29 @@ async function filled(store: Store): Promise<Store> {
     .insertInto("tickets")
     .values({ token_hash: "t", purpose: "reset", user_id: USER, content: "", expires_at: USER })
     .execute();
+  const keptForLife = { user_id: USER, name: "mine", created_at: USER };
+  await queries
+    .insertInto("passkeys")
+    .values({
+      ...keptForLife,
+      credential_id: "aB",
+      long_credential_id: "x".repeat(1_364),
+      public_key: "p",
+      counter: 2 ** 32 - 1,
+      transports: "usb",
+    })
+    .execute();
+  await queries
+    .insertInto("program_keys")
+    .values({
+      ...keptForLife,
+      key_hash: "k",
+      scope: "read",
+      created_by: USER,
+      expires_at: USER + 9,
+      ended_at: USER,
+    })
+    .execute();
   await database.close();
   await readKeys(keyFolderOf(store.dataDir));
   await addKey(keyFolderOf(store.dataDir), wallClock());
@@ -87,7 +110,15 @@ test.skipIf(!isInstalled)(
     expect((await restoreAccounts(copyAccounts(second), third))?.userIds).toEqual(
       new Set([`${USER}`, `${USER + 1}`]),
     );
-    for (const table of ["users", "recovery_codes", "identities", "site", "invitations"])
+    for (const table of [
+      "users",
+      "recovery_codes",
+      "identities",
+      "site",
+      "invitations",
+      "passkeys",
+      "program_keys",
+    ])
       expect(await rowsOf(third, table)).toEqual(await rowsOf(first, table));
     for (const table of ["passkey_challenges", "tickets"]) expect(await rowsOf(third, table)).toEqual([]);
     const [before, after] = await Promise.all(
@@ -103,6 +134,14 @@ test("a copy that is cut short restores nothing, and a database with users is le
   await expect(restoreAccounts(Readable.from([copy.subarray(0, -20)]), storeIn("target"))).rejects.toThrow();
   expect(await rowsOf(storeIn("target"), "users")).toEqual([]);
   expect(await restoreAccounts(Readable.from([copy]), source)).toBeUndefined();
+});
+
+test("another program's table in the database does not prevent a restore", async () => {
+  const source = await filled(storeIn("shared"));
+  const database = await openDatabase(source);
+  await sql`create table users_before_import as select * from users`.execute(database.queries);
+  await database.close();
+  expect((await restoreAccounts(copyAccounts(source), storeIn("own")))?.userIds.size).toBe(2);
 });
 
 test("a lost user gets his id again, but nobody gets an id that has a user", async () => {

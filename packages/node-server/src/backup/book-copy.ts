@@ -113,6 +113,13 @@ export class BookCopy {
       if (last > index) yield { name, first, last, at: lastAt };
   }
 
+  /** The earliest state that a restore can reach. */
+  async beginning(): Promise<Position> {
+    const oldest = await this.entriesAfter(NO_SNAPSHOT).next();
+    if (oldest.done !== true && oldest.value.first === 1) return NO_SNAPSHOT;
+    return (await this.snapshots())[0] ?? NO_SNAPSHOT;
+  }
+
   /** Follows the objects from a snapshot to their end, or to the first hole. */
   async endAfter(snapshot: Position): Promise<Chain> {
     let end: Chain = { index: snapshot.index, at: snapshot.at, objects: 0, firstAt: undefined };

@@ -1,5 +1,7 @@
 import { randomBytes } from "node:crypto";
-import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { once } from "node:events";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -90,6 +92,68 @@ if (s3 !== undefined) {
     const keys = { AWS_ACCESS_KEY_ID: field("AccessKeyId"), AWS_SECRET_ACCESS_KEY: field("SecretAccessKey") };
     await put({ ...keys, AWS_SESSION_TOKEN: field("SessionToken") }, "temporary");
     await expect(put(keys, "temporary")).rejects.toThrow("S3 returned 403");
+  });
+
+  test("a file of credentials is read for each request, and a refused token names the way out", async () => {
+    const file = join(folder, "credentials");
+    const env = { AWS_ENDPOINT_URL: endpoint, AWS_SHARED_CREDENTIALS_FILE: file, AWS_PROFILE: "backup" };
+    const place = placeOf("s3://bucket", env, "the address");
+    const putWith = async (...lines: string[]) => {
+      await writeFile(file, [...lines, "[default]", "aws_access_key_id = other"].join("\r\n"));
+      await place.put("renewed", Readable.from([Buffer.of(1)]));
+    };
+    const secret = `aws_secret_access_key=${secretAccessKey}`;
+    await expect(putWith()).rejects.toThrow("has no aws_access_key_id in [backup]");
+    await expect(
+      putWith("[backup]", "aws_access_key_id = ended", secret, "aws_session_token = old"),
+    ).rejects.toThrow("may have expired");
+    await putWith("[backup]", `aws_access_key_id = ${accessKeyId}`, secret);
+  });
+
+  /** The bucket behind a proxy, which ends a connection once it has passed on the bytes that `limit` allows it. */
+  async function behindProxy(limit: (connection: number) => number) {
+    let connections = 0;
+    const proxy = createServer((client) => {
+      let left = limit(connections++);
+      const store = connect(Number(new URL(endpoint).port), "127.0.0.1");
+      for (const socket of [client, store]) socket.on("error", () => undefined);
+      client.on("close", () => store.destroy()).pipe(store);
+      store.on("data", (data: Buffer) => {
+        if (left > data.length) client.write(data);
+        else if (left >= 0) client.end(data.subarray(0, left));
+        left -= data.length;
+      });
+    }).listen(0, "127.0.0.1");
+    await once(proxy, "listening");
+    onTestFinished(() => void proxy.close());
+    const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+    return placeOf(`s3://bucket?endpoint=${url}`, s3?.env ?? {}, "the address");
+  }
+  const direct = placeOf("s3://bucket", s3.env, "the address");
+  const putLarge = async (name: string) => {
+    const bytes = randomBytes(3 << 20);
+    await direct.put(name, Readable.from([bytes]));
+    return bytes;
+  };
+
+  test("a download goes on where it broke, as often as it gets further, and a list is read again", async () => {
+    const bytes = await putLarge("cut/one");
+    const place = await behindProxy((connection) => (connection === 0 ? 700 : 500_000));
+    expect(await Array.fromAsync(place.list("cut/"))).toEqual(["one"]);
+    expect((await buffer((await place.get("cut/one"))!)).equals(bytes)).toBe(true);
+  });
+
+  test("a broken download is not continued with another object's bytes", async () => {
+    await putLarge("replaced");
+    const data = await (await behindProxy(() => 500_000)).get("replaced");
+    await putLarge("replaced");
+    await expect(buffer(data!)).rejects.toThrow("no longer has the same bytes");
+  });
+
+  test("a download that gets no further ends", async () => {
+    await putLarge("stuck");
+    const place = await behindProxy((connection) => (connection === 0 ? 500_000 : 10));
+    await expect(buffer((await place.get("stuck"))!)).rejects.toThrow("the store cannot be reached");
   });
 
   test("a read outlasts a lost connection and a busy store", async () => {

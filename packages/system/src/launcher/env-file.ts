@@ -9,7 +9,7 @@ export const ENV_FILE = "quorumbook.env";
 
 /** A file in a stranger's folder must not be able to choose programs, as NODE_OPTIONS would. */
 const SETTING =
-  /^(?:QUORUMBOOK_\w+|PORT|DATABASE_URL|AWS_(?:ACCESS_KEY_ID|SECRET_ACCESS_KEY|SESSION_TOKEN|REGION|ENDPOINT_URL))$/;
+  /^(?:QUORUMBOOK_\w+|PORT|DATABASE_URL|AWS_(?:ACCESS_KEY_ID|SECRET_ACCESS_KEY|SESSION_TOKEN|SHARED_CREDENTIALS_FILE|PROFILE|REGION|ENDPOINT_URL))$/;
 
 /**
  * Adds the file's settings to `env`, if the file exists. Variables that are already set win.

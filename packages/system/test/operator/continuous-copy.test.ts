@@ -1,15 +1,18 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
+import { createBackupKey, encrypt } from "@quorumbook/server-kit";
 import { expect, onTestFinished, test } from "vitest";
 import { CommandError } from "../../src/lib/command-error.ts";
 import { exitCodes } from "../../src/lib/exit-codes.ts";
+import { openerOf } from "../../src/operator/backup/backup-key.ts";
 import { chooseBook } from "../../src/operator/backup/choose-book.ts";
 import { ContinuousCopy } from "../../src/operator/backup/continuous-copy.ts";
+import { readInstant } from "../../src/operator/backup/target.ts";
 import { Replay } from "../../src/operator/offline/replay.ts";
 
 const [OLD, NEW] = ["a".repeat(16), "b".repeat(16)];
@@ -21,7 +24,7 @@ async function newPlace() {
   const place = placeOf(folder, {}, "the address");
   const put = (name: string, data: string | Buffer = "{}") =>
     place.put(name, Readable.from([Buffer.from(data)]));
-  return { place, put, archive: new ArchiveFolder(join(folder, "work")) };
+  return { folder, place, put, archive: new ArchiveFolder(join(folder, "work")) };
 }
 
 /** A backup with snapshots of the entries 1 and 2, whose objects are not encrypted. */
@@ -44,15 +47,82 @@ async function newBackup() {
     if (bytes.toString() === DAMAGED) throw new CommandError(`${name} is damaged`, exitCodes.damaged);
     yield bytes;
   }
-  return { copy, put, snapshots, reader: new ContinuousCopy(copy, open, archive, () => undefined) };
+  /** Each entry has no command, and its index as its time, plus `lateMs`. */
+  async function putEntries(first: number, last: number, lateMs = 0) {
+    const bytes = Buffer.alloc(9 + 13 * (last - first + 1));
+    bytes.writeDoubleLE(first, bytes.writeUInt8(1));
+    for (let index = first; index <= last; index++)
+      bytes.writeDoubleLE(index + lateMs, 9 + 13 * (index - first));
+    await put(copy.entriesName(first, { index: last, at: last + lateMs }), bytes);
+  }
+  const said: string[] = [];
+  const reader = new ContinuousCopy(copy, open, archive, (line) => said.push(line));
+  return { copy, put, putEntries, snapshots, reader, said };
 }
 
 test("a snapshot that was damaged on the leader's disk gives way to the one before it", async () => {
-  const { put, snapshots, reader } = await newBackup();
+  const { put, putEntries, snapshots, reader } = await newBackup();
   const { name, bytes } = snapshots[1]!;
   bytes[bytes.length >> 1]! ^= 1;
   await put(name, bytes);
-  expect(await reader.stateAt({})).toMatchObject({ index: 1 });
+  // Without the entries between the two, that would lose money.
+  await expect(reader.stateAt({})).rejects.toThrow(/entries up to 2 are missing.*--accept-gaps/);
+  expect(await reader.stateAt({ acceptGaps: true })).toMatchObject({ index: 1 });
+  await putEntries(2, 2);
+  expect(await reader.stateAt({})).toMatchObject({ index: 2 });
+});
+
+test("a target before the backup or in a gap is refused, also if no entry follows the gap", async () => {
+  const { copy, put, putEntries, reader } = await newBackup();
+  await putEntries(3, 5);
+  await put(copy.snapshotName({ index: 9, at: 9, forgotten: 0 }));
+  for (const target of [{ time: 0 }, { index: 0 }])
+    await expect(reader.stateAt(target)).rejects.toThrow("it begins with entry 1 of 1970-");
+  for (const target of [{ time: 7 }, { index: 7 }])
+    await expect(reader.stateAt(target)).rejects.toThrow("The book is whole up to entry 5");
+  expect(await reader.stateAt({ time: 4 })).toMatchObject({ index: 4 });
+  expect(await reader.stateAt({ index: 5 })).toMatchObject({ index: 5 });
+});
+
+test("a time after the last entry gives the end, and says so", async () => {
+  const { reader, said } = await newBackup();
+  expect(await reader.stateAt({ time: 99 })).toMatchObject({ index: 2 });
+  expect(said.at(-1)).toContain("no entry after that time");
+});
+
+test("entries that the leader has sent again fill a hole, however many objects lie between", async () => {
+  const { putEntries, reader } = await newBackup();
+  for (let index = 4; index < 25; index++) await putEntries(index, index);
+  await expect(reader.stateAt({})).rejects.toThrow("the entries before 4 are missing");
+  await putEntries(3, 30);
+  await putEntries(31, 32);
+  expect(await reader.stateAt({})).toMatchObject({ index: 32 });
+});
+
+test("the entries of two leaders overlap, but those of two systems are not mixed", async () => {
+  const { putEntries, reader } = await newBackup();
+  await putEntries(3, 5);
+  await putEntries(4, 7);
+  expect(await reader.stateAt({})).toMatchObject({ index: 7 });
+  await putEntries(6, 9, 100);
+  await expect(reader.stateAt({})).rejects.toThrow(/two systems.*7-4-7\.age and .*9-6-109\.age differ/);
+});
+
+test("times are read as people and databases write them, if they have a zone and exist", () => {
+  const texts = ["14t15:30z", "14 15:30:00 UTC", "14T17:30:00 +02:00", "14 17:30:00,0+02", "14 10:00 -0530"];
+  for (const text of texts) expect(readInstant(`2027-08-${text}`)).toBe(Date.UTC(2027, 7, 14, 15, 30));
+  for (const text of ["2027-08-14 15:30", "2027-02-30T15:30Z", "2027-08-14T25:00Z", "yesterday"])
+    expect(() => readInstant(text)).toThrow("Must be a time with its zone");
+});
+
+test("a key file may come from Windows, and a mistyped key is neither printed nor taken for damage", async () => {
+  const file = join((await newPlace()).folder, "backup.key");
+  const { privateKey, publicKey } = await createBackupKey();
+  await writeFile(file, `\uFEFF# a comment\r\n${privateKey}\r\n`, "utf16le");
+  const open = await openerOf(file);
+  expect(await buffer(open("one", encrypt([Buffer.of(7)], [publicKey])))).toEqual(Buffer.of(7));
+  await writeFile(file, privateKey.slice(0, -1) + (privateKey.endsWith("Q") ? "P" : "Q"));
+  await expect(openerOf(file)).rejects.toThrow(/has a wrong or missing character[^A]*$/);
 });
 
 test("a damaged receipt key does not veto the book", async () => {
@@ -71,7 +141,7 @@ test("accounts that cannot be used are left out only on request", async () => {
 });
 
 /** The old book has the entries 1 to 10, and ran from 100 to 200. The new one ends later in both. */
-async function chosen(start: number, ranFrom: number): Promise<string> {
+async function chosen(start: number, ranFrom: number, target = {}): Promise<string> {
   const { place, put } = await newPlace();
   for (const [id, first, last, times] of [
     [OLD, 1, 10, [100, 200]],
@@ -83,11 +153,12 @@ async function chosen(start: number, ranFrom: number): Promise<string> {
     if (first > 1) await put(copy.snapshotName({ index: first - 1, at: 0, forgotten: 0 }));
     for (const at of times) await put(copy.accountsName(at));
   }
-  return (await chooseBook(place, undefined)).id;
+  return (await chooseBook(place, undefined, target)).id;
 }
 
 test("of two books at one address, the newer is taken only if it continues the other", async () => {
   expect(await chosen(10, 250)).toBe(NEW);
+  expect(await chosen(10, 250, { index: 9 })).toBe(OLD);
   // It began with empty data, is from an earlier entry, or is a rehearsal that ran next to the real book.
   for (const [start, ranFrom] of [
     [0, 250],

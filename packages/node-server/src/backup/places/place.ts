@@ -4,15 +4,22 @@ import { isAbsolute } from "node:path";
 import { ConfigError, type Environment } from "@quorumbook/server-kit";
 import { FolderPlace } from "./folder-place.ts";
 import type { Place } from "./port.ts";
+import { credentialsFrom } from "./s3-credentials.ts";
 import { S3Place } from "./s3-place.ts";
 
 /**
  * Reads `/path`, `file:///path` or `s3://bucket/prefix?endpoint=…&region=…`. It connects to nothing yet.
  *
  * @param source the variable or argument that the text is from
+ * @param onRetry with it, a read of S3 is tried for a minute, and reports that here
  * @throws ConfigError
  */
-export function placeOf(text: string, env: Environment, source: string): Place {
+export function placeOf(
+  text: string,
+  env: Environment,
+  source: string,
+  onRetry?: (line: string) => void,
+): Place {
   if (isAbsolute(text)) return new FolderPlace(text);
   const url = URL.parse(text);
   if (url?.protocol === "file:" && url.host === "") return new FolderPlace(fileURLToPath(url));
@@ -23,21 +30,13 @@ export function placeOf(text: string, env: Environment, source: string): Place {
   const unknown = [...url.searchParams.keys()].find((name) => name !== "endpoint" && name !== "region");
   if (unknown !== undefined)
     throw new ConfigError(source, `has the unknown parameter "${unknown}". Use endpoint or region`);
-  const [accessKeyId, secretAccessKey] = ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"].map((name) => {
-    if (!env[name]) throw new ConfigError(name, "must be set for a backup on S3");
-    return env[name];
-  }) as [string, string];
+  const credentials = credentialsFrom(env);
   const region = url.searchParams.get("region") ?? (env["AWS_REGION"] || "us-east-1");
   const server =
     url.searchParams.get("endpoint") ?? (env["AWS_ENDPOINT_URL"] || `https://s3.${region}.amazonaws.com`);
   if (!/^https?:\/\//.test(server) || !URL.canParse(server))
     throw new ConfigError(source, `the endpoint "${server}" must start with https:// or http://`);
   const prefix = decodeURIComponent(url.pathname).replaceAll(/^\/+|\/+$/g, "");
-  const sessionToken = env["AWS_SESSION_TOKEN"];
-  return new S3Place(`${server.replace(/\/+$/, "")}/${url.host}`, prefix && `${prefix}/`, {
-    accessKeyId,
-    secretAccessKey,
-    region,
-    ...(sessionToken && { sessionToken }),
-  });
+  const bucket = `${server.replace(/\/+$/, "")}/${url.host}`;
+  return new S3Place(bucket, prefix && `${prefix}/`, { credentials, region }, onRetry);
 }

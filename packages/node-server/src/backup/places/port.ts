@@ -15,3 +15,6 @@ export interface Place {
   /** Deletes what killed processes have left of unfinished objects, if it is from before that time. */
   sweep(before: number): Promise<void>;
 }
+
+/** A store has refused, or has stayed out of reach. The message is enough for an operator. */
+export class PlaceError extends Error {}

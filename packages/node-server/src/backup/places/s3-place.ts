@@ -1,6 +1,7 @@
 import { S3mini } from "s3mini";
-import type { Place } from "./port.ts";
+import { type Place, PlaceError } from "./port.ts";
 import { type S3Access, s3Fetch } from "./s3-fetch.ts";
+import { S3Reads } from "./s3-reads.ts";
 
 /** A larger object is sent in parts, of which one is in memory. S3 takes 10 000 parts. */
 const PART_BYTES = 8 << 20;
@@ -22,15 +23,17 @@ interface Uploads {
 export class S3Place implements Place {
   readonly #client: S3mini;
   readonly #prefix: string;
+  readonly #reads: S3Reads;
 
   /**
    * @param endpoint the bucket's URL
    * @param prefix empty, or with a slash at its end
    */
-  constructor(endpoint: string, prefix: string, access: S3Access) {
+  constructor(endpoint: string, prefix: string, access: S3Access, onRetry?: (line: string) => void) {
     // Without credentials, the client leaves the signature to its `fetch`.
     this.#client = new S3mini({ endpoint, accessKeyId: "", secretAccessKey: "", fetch: s3Fetch(access) });
     this.#prefix = prefix;
+    this.#reads = new S3Reads(onRetry);
   }
 
   async put(name: string, data: AsyncIterable<Uint8Array>): Promise<void> {
@@ -54,7 +57,10 @@ export class S3Place implements Place {
   }
 
   async get(name: string): Promise<AsyncIterable<Uint8Array> | undefined> {
-    return (await this.#client.getObjectResponse(this.#prefix + name))?.body ?? undefined;
+    const key = this.#prefix + name;
+    const answer = await this.#reads.repeat(() => this.#client.getObjectResponse(key));
+    if (answer === null) return undefined;
+    return this.#reads.download(answer, (offset) => this.#client.getObjectRaw(key, false, offset));
   }
 
   async *list(folder: string, after = ""): AsyncGenerator<string> {
@@ -62,14 +68,10 @@ export class S3Place implements Place {
     const start = after === "" ? {} : { "start-after": prefix + after };
     let token: string | undefined;
     do {
-      const page = await this.#client.listObjectsPaged(
-        "/",
-        prefix,
-        1_000,
-        token,
-        token === undefined ? start : {},
+      const page = await this.#reads.repeat(() =>
+        this.#client.listObjectsPaged("/", prefix, 1_000, token, token === undefined ? start : {}),
       );
-      if (!page?.objects) throw new Error(`the bucket ${this.#client.bucketName} does not exist`);
+      if (!page?.objects) throw new PlaceError(`the bucket ${this.#client.bucketName} does not exist`);
       for (const { Key } of page.objects) yield Key.slice(prefix.length);
       token = page.nextContinuationToken;
     } while (token);

@@ -3,7 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { syncFolder } from "@quorumbook/raft-store/platform";
 import type { Command } from "commander";
-import { createBackupKey, decrypt } from "@quorumbook/server-kit";
+import { createBackupKey, decrypt, isPrivateKey } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { exitCodeOf } from "../lib/exit-code-of.ts";
@@ -39,9 +39,7 @@ export type Opener = (name: string, data: AsyncIterable<Uint8Array>) => AsyncIte
 
 /** @param file as `backup-key` or `age-keygen` writes it */
 export async function openerOf(file: string): Promise<Opener> {
-  const keys = (await readFile(file, "utf8")).match(/AGE-SECRET-KEY-[0-9A-Z-]+/g);
-  if (keys === null)
-    throw new CommandError(`${file} holds no private key. Name the file that quorumbook backup-key wrote`);
+  const keys = await readPrivateKeys(file);
   return async function* (name, data) {
     let failedSource: unknown;
     async function* watched(): AsyncGenerator<Uint8Array> {
@@ -64,6 +62,20 @@ export async function openerOf(file: string): Promise<Opener> {
       throw new CommandError(`${name} ${what}`, exitCodes.damaged, { cause });
     }
   };
+}
+
+async function readPrivateKeys(file: string): Promise<string[]> {
+  // Without its zero bytes, a key that Windows has saved as UTF-16 is plain ASCII.
+  const text = (await readFile(file, "latin1")).replaceAll("\0", "");
+  const keys = text.toUpperCase().match(/AGE-SECRET-KEY-[0-9A-Z-]+/g);
+  if (keys === null)
+    throw new CommandError(`${file} holds no private key. Name the file that quorumbook backup-key wrote`);
+  for (const key of keys)
+    if (!(await isPrivateKey(key)))
+      throw new CommandError(
+        `a key in ${file} has a wrong or missing character. Compare it with your other copy`,
+      );
+  return keys;
 }
 
 /** Whether the error shows that an object is unusable, and not that the place is out of reach. */

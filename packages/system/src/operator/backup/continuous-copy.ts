@@ -9,6 +9,7 @@ import {
   type CommittedEntry,
   decodeEntries,
   NO_SNAPSHOT,
+  type Position,
 } from "@quorumbook/node-server/operations";
 import { readBackup } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
@@ -17,26 +18,27 @@ import { copyArchive, type FileSource } from "../archive/copy-archive.ts";
 import { Replay } from "../offline/replay.ts";
 import { isDamage, type Opener } from "./backup-key.ts";
 import type { Restorable } from "./restorable.ts";
+import { entryWords, isPast, type Target } from "./target.ts";
 
-export interface Target {
-  /** The last entry to include, by its index or its time. Without both, the newest. */
-  readonly index?: number;
-  readonly time?: number;
-  /** The accounts are the newest copy up to this time. */
-  readonly accountsTime?: number;
-  /** Whether to go on without what is damaged: the entries after a hole, the accounts or the receipt key. */
-  readonly acceptGaps?: true;
+/** One object of the log. */
+interface Loaded {
+  readonly name: string;
+  readonly entries: readonly CommittedEntry[];
+  /** Why it has no entries, if it is damaged. */
+  readonly damage?: string;
 }
 
 /** Objects that are downloaded ahead of the one that is applied. */
 const AHEAD = 16;
 const PROGRESS_MS = 2_000;
+const MEGABYTE = 1_000_000;
 
 export class ContinuousCopy {
   readonly #copy: BookCopy;
   readonly #open: Opener;
   readonly #archive: ArchiveFolder;
   readonly #progress: (line: string) => void;
+  #reportedAt = performance.now();
 
   /** @param archive gets the archive's files */
   constructor(copy: BookCopy, open: Opener, archive: ArchiveFolder, progress: (line: string) => void) {
@@ -48,9 +50,15 @@ export class ContinuousCopy {
 
   async stateAt(target: Target): Promise<Restorable> {
     const keys = await this.#keys(target);
-    const replay = await this.#base(target);
+    const beginning = await this.#copy.beginning();
+    if (isPast(beginning, target))
+      throw new CommandError(
+        `the backup does not reach back so far: it begins with ${entryWords(beginning)}`,
+      );
+    const snapshots = await this.#copy.snapshots();
+    const replay = await this.#base(snapshots, target);
     await copyArchive(replay.book, this.#files, this.#archive, this.#progress);
-    await this.#follow(replay, target);
+    await this.#follow(replay, target, snapshots.at(-1)?.index ?? 0);
     if (replay.book.index === 0)
       throw new CommandError("the backup does not reach back so far, or has no book yet");
     if (target.index !== undefined && replay.index < target.index)
@@ -101,12 +109,9 @@ export class ContinuousCopy {
     }
   }
 
-  async #base({
-    index = Number.POSITIVE_INFINITY,
-    time = Number.POSITIVE_INFINITY,
-  }: Target): Promise<Replay> {
-    for (const snapshot of (await this.#copy.snapshots()).toReversed()) {
-      if (snapshot.index > index || snapshot.at > time) continue;
+  async #base(snapshots: readonly (Position & { readonly name: string })[], target: Target): Promise<Replay> {
+    for (const snapshot of snapshots.toReversed()) {
+      if (isPast(snapshot, target)) continue;
       this.#progress(`reading the snapshot of entry ${snapshot.index} …`);
       try {
         return await Replay.from(await readBackup(this.#read(snapshot.name)), this.#archive);
@@ -118,42 +123,46 @@ export class ContinuousCopy {
     return await Replay.from(undefined, this.#archive);
   }
 
-  async #follow(replay: Replay, target: Target): Promise<void> {
-    const { index = Number.POSITIVE_INFINITY, time = Number.POSITIVE_INFINITY } = target;
+  /** @param snapshotIndex of the newest snapshot. It shows that the book went on, also if no entries follow it */
+  async #follow(replay: Replay, target: Target, snapshotIndex: number): Promise<void> {
     let segments = replay.book.archive.segments.length;
-    let reportedAt = performance.now();
-    let damage: string | undefined;
-    for await (const entries of this.#entriesAfter(replay.index === 0 ? NO_SNAPSHOT : replay)) {
-      if (typeof entries === "string") {
-        // Another leader's object may have the same entries.
-        damage ??= entries;
-        continue;
-      }
+    let lastName: string | undefined;
+    // A later object may fill the hole: leaders overlap, and send again what the place has lost.
+    let hole: string | undefined;
+    for await (const { name, entries, damage } of this.#entriesAfter(replay, () => hole !== undefined)) {
+      hole ??= damage;
       for (const entry of entries) {
+        if (entry.index === replay.index && entry.at !== replay.at && lastName !== undefined) {
+          const why = `two systems ran on copies of one book: ${lastName} and ${name} differ. Move the wrong system's objects away`;
+          return this.#endAtHole(replay, why, target);
+        }
         if (entry.index <= replay.index) continue;
-        if (replay.index >= index) return;
-        if (entry.index > replay.index + 1)
-          return this.#endAtHole(replay, damage ?? `the entries before ${entry.index} are missing`, target);
-        if (entry.at > time) return;
-        damage = undefined;
+        if (replay.index === target.index) return;
+        if (entry.index > replay.index + 1) {
+          hole ??= `the entries before ${entry.index} are missing`;
+          break;
+        }
+        if (isPast(entry, target)) return;
+        [hole, lastName] = [undefined, name];
         replay.take(entry);
         const stored = replay.book.archive.segments[segments];
         if (stored === undefined) continue;
         segments += 1;
         await this.#files(stored, this.#archive);
       }
-      if (performance.now() - reportedAt < PROGRESS_MS) continue;
-      reportedAt = performance.now();
-      this.#progress(`applied up to entry ${replay.index} of ${new Date(replay.at).toISOString()} …`);
+      this.#reportNowAndThen(`applied up to ${entryWords(replay)} …`);
     }
-    if (damage !== undefined && replay.index < index) this.#endAtHole(replay, damage, target);
+    if (replay.index === target.index) return;
+    if (replay.index < snapshotIndex) hole ??= `the entries up to ${snapshotIndex} are missing`;
+    if (hole !== undefined) this.#endAtHole(replay, hole, target);
+    else if (target.time !== undefined)
+      this.#progress("the backup has no entry after that time, so nothing is left out");
   }
 
-  #endAtHole({ index, at }: Replay, why: string, target: Target): void {
-    if (index === 0)
+  #endAtHole(replay: Replay, why: string, target: Target): void {
+    if (replay.index === 0)
       throw new CommandError(`the backup has no usable snapshot for that entry: ${why}`, exitCodes.damaged);
-    const words = `${why}. The book is whole up to entry ${index} of ${new Date(at).toISOString()}`;
-    this.#giveUp(words, "give up what came later", target);
+    this.#giveUp(`${why}. The book is whole up to ${entryWords(replay)}`, "give up what came later", target);
   }
 
   /** @throws CommandError unless the operator has accepted losses */
@@ -163,20 +172,19 @@ export class ContinuousCopy {
     this.#progress(why);
   }
 
-  /** Gives the entries of each object, or why it is damaged. */
-  async *#entriesAfter({
-    index,
-    at,
-  }: {
-    readonly index: number;
-    readonly at: number;
-  }): AsyncGenerator<CommittedEntry[] | string> {
-    const loading: Promise<CommittedEntry[] | string>[] = [];
-    for await (const { name } of this.#copy.entriesAfter({ index, at })) {
-      const entries = buffer(this.#read(name)).then(decodeEntries, (error: unknown) => {
-        if (isDamage(error)) return error.message;
-        throw error;
-      });
+  /** At a hole, it downloads only the objects that could fill it. */
+  async *#entriesAfter(replay: Replay, isAtHole: () => boolean): AsyncGenerator<Loaded> {
+    const loading: Promise<Loaded>[] = [];
+    for await (const { name, first } of this.#copy.entriesAfter(replay.index === 0 ? NO_SNAPSHOT : replay)) {
+      if (isAtHole()) yield* loading.splice(0);
+      if (isAtHole() && first > replay.index + 1) continue;
+      const entries = buffer(this.#read(name)).then(
+        (bytes) => ({ name, entries: decodeEntries(bytes) }),
+        (error: unknown) => {
+          if (isDamage(error)) return { name, entries: [], damage: error.message };
+          throw error;
+        },
+      );
       // The failure is thrown when it is that object's turn, if ever.
       entries.catch(() => undefined);
       if (loading.push(entries) > AHEAD) yield* loading.splice(0, 1);
@@ -197,6 +205,17 @@ export class ContinuousCopy {
   async *#read(name: string): AsyncGenerator<Uint8Array> {
     const data = await this.#copy.place.get(name);
     if (data === undefined) throw new CommandError(`${name} is missing`, exitCodes.damaged);
-    yield* this.#open(name, data);
+    let bytes = 0;
+    for await (const chunk of this.#open(name, data)) {
+      bytes += chunk.length;
+      if (bytes >= MEGABYTE) this.#reportNowAndThen(`read ${Math.floor(bytes / MEGABYTE)} MB of ${name} …`);
+      yield chunk;
+    }
+  }
+
+  #reportNowAndThen(line: string): void {
+    if (performance.now() - this.#reportedAt < PROGRESS_MS) return;
+    this.#reportedAt = performance.now();
+    this.#progress(line);
   }
 }

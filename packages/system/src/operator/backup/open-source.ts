@@ -1,19 +1,20 @@
 // The argument of `restore` and `verify`: a backup file, or the address of a continuous backup.
-import { createReadStream, existsSync, statSync } from "node:fs";
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { createReadStream, existsSync, rmSync, statSync } from "node:fs";
+import { mkdir, mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { type Command, Option } from "commander";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
-import { placeOf } from "@quorumbook/node-server/operations";
+import { PlaceError, placeOf } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
-import { isUserError } from "../lib/is-user-error.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { openBackupFile, secretBeside } from "./backup-file.ts";
 import { openerOf } from "./backup-key.ts";
 import { chooseBook } from "./choose-book.ts";
-import { ContinuousCopy, type Target } from "./continuous-copy.ts";
+import { ContinuousCopy } from "./continuous-copy.ts";
 import type { Restorable } from "./restorable.ts";
+import { readInstant, type Target } from "./target.ts";
+import { undoIfInterrupted } from "./undo-if-interrupted.ts";
 
 export interface SourceOptions extends Target {
   readonly key?: string;
@@ -74,40 +75,23 @@ export async function useSource<Result>(
   }
   if (open === undefined)
     throw new CommandError("a continuous backup is encrypted: name its private key with --key FILE");
-  const book = await chooseBook(
-    placeOf(source, env, "the address"),
-    typeof options.book === "string" ? options.book : undefined,
-  ).catch((error: Error) => {
-    throw isUserError(error)
-      ? error
-      : new CommandError(`${source} cannot be read: ${error.message}`, undefined, { cause: error });
+  const place = placeOf(source, env, "the address", progress);
+  const id = typeof options.book === "string" ? options.book.toLowerCase() : undefined;
+  const book = await chooseBook(place, id, options).catch((error: unknown) => {
+    throw error instanceof PlaceError
+      ? new CommandError(`${source} cannot be read: ${error.message}`, undefined, { cause: error })
+      : error;
   });
   progress(`reading book ${book.id} …`);
   await mkdir(workIn, { recursive: true });
   const work = await mkdtemp(join(workIn, ".quorumbook-restore-"));
-  try {
-    const copy = new ContinuousCopy(book, open, new ArchiveFolder(join(work, "archive")), progress);
-    return await use({
-      state: () => copy.stateAt(options),
-      accounts: () => copy.accountsAt(options.accountsTime),
-    });
-  } finally {
-    await rm(work, { recursive: true, force: true });
-  }
+  const remove = (): void => rmSync(work, { recursive: true, force: true, maxRetries: 3 });
+  const copy = new ContinuousCopy(book, open, new ArchiveFolder(join(work, "archive")), progress);
+  return await undoIfInterrupted(remove, () =>
+    use({ state: () => copy.stateAt(options), accounts: () => copy.accountsAt(options.accountsTime) }),
+  ).finally(remove);
 }
 
 function isUrl(text: string): boolean {
   return /^[a-z0-9]+:\/\//i.test(text);
-}
-
-/** A time without a zone is refused, because the operator's and the servers' zones often differ. */
-function readInstant(text: string): number {
-  const time = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)? ?(Z|[+-]\d\d:?\d\d)$/i.test(text)
-    ? Date.parse(text.replace(" ", "T").replace(" ", ""))
-    : Number.NaN;
-  if (Number.isNaN(time))
-    throw new InvalidArgumentError(
-      "Must be a time with its zone, such as 2027-08-14T15:30:00Z or 2027-08-14T17:30+02:00.",
-    );
-  return time;
 }

@@ -45,6 +45,9 @@ Without --node and --accounts, it restores the whole system into an empty folder
 With --node, run it once for every member, with the same source and --members, before any of them is started. On NATS,
 run it for one node, and start that node first. docs/recovery.md has the procedures.`;
 
+const NEXT_STEPS =
+  'later payments, results and exclusions are lost: before customers come in, follow "What came after the copy" in docs/recovery.md';
+
 export function restoreCommand(program: Command, shell: Shell): void {
   withSource(
     shell.local(program.command("restore")),
@@ -100,7 +103,7 @@ async function restoreAndStart({ source, options, env: given, output }: Job): Pr
   const settings = readSettings(env, { nats: options.nats === true });
   const { dataDir } = settings;
   const { progress } = output;
-  await requireEmpty(dataDir);
+  requireEmpty(dataDir);
   if (options.key === undefined && existsSync(secretBeside(source, "accounts")))
     throw new CommandError("the backup's accounts are encrypted: name the private key with --key FILE");
   await useSource(source, options, { env, progress, workIn: dataDir }, async (opened) => {
@@ -117,9 +120,12 @@ async function restoreAndStart({ source, options, env: given, output }: Job): Pr
         : "the backup has no accounts, so no customer can log in";
     output.answer(
       { ...factsOf(state, archive), dataDir, clusterId, accounts: summary?.json ?? accounts },
-      [`${dataDir} has ${wordsOf(state)}`, ...gapLines(archive), ...(summary?.lines ?? [otherwise])].join(
-        "\n",
-      ),
+      [
+        `${dataDir} has ${wordsOf(state)}`,
+        ...gapLines(archive),
+        ...(summary?.lines ?? [otherwise]),
+        NEXT_STEPS,
+      ].join("\n"),
     );
   });
   if (!options.start) return;
@@ -134,6 +140,7 @@ async function restoreMember(
   log: NodeTarget["log"],
 ): Promise<void> {
   const { progress } = output;
+  requireEmpty(dataDir);
   await useSource(source, options, { env, progress, workIn: dirname(dataDir) }, async (opened) => {
     const state = await opened.state();
     const { archive, ...raft } = await restoreNode(

@@ -1,6 +1,5 @@
 // Fills one game node's folder from a backup.
-import { existsSync } from "node:fs";
-import { readdir, rm } from "node:fs/promises";
+import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { seedNatsFolder } from "@quorumbook/node-server/operations";
 import { readBackup, restoreBackup } from "@quorumbook/raft-store";
@@ -10,6 +9,7 @@ import { type CopiedArchive, copyArchive, fromFolder } from "../archive/copy-arc
 import { archiveIn, numbersOf } from "../archive/needed-segments.ts";
 import { exitCodeOf } from "../lib/exit-code-of.ts";
 import type { Restorable } from "./restorable.ts";
+import { undoIfInterrupted } from "./undo-if-interrupted.ts";
 
 export interface NodeTarget {
   readonly dataDir: string;
@@ -30,9 +30,11 @@ export async function restoreNode(
   { dataDir, log, acceptsGaps }: NodeTarget,
   progress: (line: string) => void,
 ): Promise<{ readonly archive: CopiedArchive; readonly epoch?: string; readonly term?: number }> {
-  if ("history" in log) await requireEmpty(dataDir);
-  const raft = "history" in log ? undefined : await restoreBackup({ source: state.bytes(), dataDir, ...log });
-  try {
+  requireEmpty(dataDir);
+  progress(`writing ${dataDir} …`);
+  return await emptyUnlessDone(dataDir, async () => {
+    const raft =
+      "history" in log ? undefined : await restoreBackup({ source: state.bytes(), dataDir, ...log });
     if ("history" in log) await seedNatsFolder(dataDir, log.history, await readBackup(state.bytes()));
     const archive = await copyArchive(state.book, fromFolder(state.archive), archiveIn(dataDir), progress);
     if (archive.gaps === undefined || acceptsGaps)
@@ -42,29 +44,36 @@ export async function restoreNode(
         "them from another backup or a node. Balances and open bets are whole: to restore them now, add --accept-gaps",
       exitCodes.damaged,
     );
-  } catch (error) {
-    await empty(dataDir);
-    throw new CommandError(`nothing was restored: ${(error as Error).message}`, exitCodeOf(error), {
-      cause: error,
-    });
-  }
+  }).catch((error: Error) => {
+    throw new CommandError(`nothing was restored: ${error.message}`, exitCodeOf(error), { cause: error });
+  });
 }
 
 /** Files that systems put into every folder do not count. */
-export async function requireEmpty(folder: string): Promise<void> {
-  const [name] = await ownNames(folder);
+export function requireEmpty(folder: string): void {
+  const [name] = ownNames(folder);
   if (name !== undefined)
     throw new CommandError(
       `${folder} is not empty (it holds ${name}): restore the backup into an empty folder`,
     );
 }
 
-export async function empty(folder: string): Promise<void> {
-  for (const name of await ownNames(folder)) await rm(join(folder, name), { recursive: true });
+/** Empties the folder again if `fill` fails or is interrupted, so that the same command can be repeated. */
+export async function emptyUnlessDone<Result>(folder: string, fill: () => Promise<Result>): Promise<Result> {
+  const empty = (): void => {
+    for (const name of ownNames(folder))
+      rmSync(join(folder, name), { recursive: true, force: true, maxRetries: 3 });
+  };
+  try {
+    return await undoIfInterrupted(empty, fill);
+  } catch (error) {
+    empty();
+    throw error;
+  }
 }
 
-async function ownNames(folder: string): Promise<string[]> {
-  return (existsSync(folder) ? await readdir(folder) : []).filter(
+function ownNames(folder: string): string[] {
+  return (existsSync(folder) ? readdirSync(folder) : []).filter(
     (name) => !name.startsWith(".") && name !== "lost+found",
   );
 }

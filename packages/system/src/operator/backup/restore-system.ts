@@ -10,7 +10,7 @@ import { DEFAULT_NODES, type Settings } from "../../launcher/settings.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
 import type { Shell } from "../shell.ts";
 import type { Restorable } from "./restorable.ts";
-import { empty, restoreNode } from "./restore-node.ts";
+import { emptyUnlessDone, requireEmpty, restoreNode } from "./restore-node.ts";
 
 export interface RestoredSystem {
   readonly clusterId: string;
@@ -29,8 +29,10 @@ export async function restoreSystem(
     progress,
   }: Pick<Shell, "env"> & { readonly acceptsGaps: boolean; readonly progress: (line: string) => void },
 ): Promise<RestoredSystem> {
+  // A system may have been made here while the backup was read. A failure below would delete it.
+  requireEmpty(dataDir);
   const folder = DataFolder.open(dataDir, { nodes, nodesDefault: DEFAULT_NODES, log, fresh: false });
-  try {
+  return await emptyUnlessDone(dataDir, async (): Promise<RestoredSystem> => {
     const { clusterId } = folder.marker;
     const ids = Array.from({ length: folder.marker.nodes }, (_, at) => `node${at + 1}`);
     const members = Object.fromEntries(
@@ -58,10 +60,5 @@ export async function restoreSystem(
     // The marker comes last, so that a restore that was interrupted cannot be started.
     folder.adopt(accounts !== undefined);
     return { clusterId, archive, accounts };
-  } catch (error) {
-    await empty(dataDir);
-    throw error;
-  } finally {
-    folder.release();
-  }
+  }).finally(() => folder.release());
 }

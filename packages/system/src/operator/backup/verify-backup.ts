@@ -30,7 +30,7 @@ export async function verifyBackup(
   );
   if (sound) return;
   throw new CommandError(
-    "the backup lacks these segments. Another backup to its folder copies them again",
+    "the backup lacks these segments. Another backup to its folder copies them again. In a continuous backup, delete the damaged objects, and the leader sends them within an hour",
     exitCodes.damaged,
   );
 }

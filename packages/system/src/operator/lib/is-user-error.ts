@@ -5,6 +5,7 @@ import {
   StoreError,
 } from "@quorumbook/auth-server";
 import { ArchiveError, CodecError, InvariantError } from "@quorumbook/betting-core";
+import { PlaceError } from "@quorumbook/node-server/operations";
 import { RaftError } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
 
@@ -18,6 +19,7 @@ const KINDS = [
   CodecError,
   InvariantError,
   RaftError,
+  PlaceError,
 ];
 
 /** Whether the message is enough for the user. Other errors are bugs, and are printed with their stack. */

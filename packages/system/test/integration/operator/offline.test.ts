@@ -215,7 +215,7 @@ describe("quorumbook restore and recover", () => {
     expect(x.json).toMatchObject([{ from: "old", clusterId: "new", nodeId: "x" }]);
     const epochs = [x, y].map(({ json }) => (json[0] as { epoch: string }).epoch);
     expect(epochs[0]).toBe(epochs[1]);
-    expect((await restore("x")).error).toMatchObject({ code: "RAFT_CONFIG_INVALID" });
+    expect(String((await restore("x")).error)).toContain("is not empty");
   });
 
   it("recovers a survivor only with --accept-data-loss", async () => {

@@ -117,7 +117,7 @@ groups:
         expr: time() - max without (instance) (quorumbook_feed_next_report_seconds) > 300
         labels: { severity: page }
         annotations:
-          summary: "The feed {{ $labels.feed }} does not report, and its matches stay open at old prices."
+          summary: "The feed {{ $labels.feed }} does not report, so the book suspends its matches."
 
       - alert: QuorumbookKeyEndsSoon
         expr: max without (instance) (quorumbook_auth_key_end_seconds) - time() < 14 * 86400

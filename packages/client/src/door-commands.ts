@@ -69,6 +69,10 @@ export class DoorCommands {
   }): Promise<Answer<Invitation & { code: string; url: string }>> {
     return this.#http.post("/api/auth/invitations", { body: limits });
   }
+  /** Refuses with `invitation_required` if registration would. It takes none of the invitation's uses. */
+  checkInvitation(invitation: string): Promise<Answer<undefined>> {
+    return this.#http.post("/api/auth/invitations/check", { body: { invitation } });
+  }
   endInvitation(id: string): Promise<Answer<undefined>> {
     return this.#http.request("DELETE", `/api/auth/invitations/${encodeURIComponent(id)}`);
   }

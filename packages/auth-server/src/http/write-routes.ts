@@ -11,6 +11,7 @@ type Decision =
 
 export const WRITE_ROUTES = {
   "POST /register": "own",
+  "POST /invitations/check": "own",
   "POST /login": "own",
   "POST /refresh": "own",
   "POST /logout": "own",

@@ -1,4 +1,4 @@
-// GET, POST and DELETE /api/auth/invitations: admins manage invitations.
+// GET, POST and DELETE /api/auth/invitations: admins manage invitations. Anybody may check the one that he holds.
 import { Type } from "typebox";
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller } from "../http/authenticate.ts";
@@ -16,11 +16,14 @@ import {
   security,
 } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
+import { requireInvitation } from "../routes/admission.ts";
 import { newRecoveryCode } from "../second-factor/recovery-codes.ts";
 import type { Invitation } from "./invitations.ts";
 
 const LIFE_DEFAULT_MS = 30 * 86_400_000;
 const USES_MAX = 100_000;
+/** One address may check so many codes a minute. */
+const CHECKS_MAX = 60;
 
 const InvitationBody = Type.Object(
   {
@@ -46,7 +49,8 @@ const ListAnswer = Type.Object({ items: Type.Array(InvitationAnswer), nextCursor
 const config = { needs: "admin" } as const;
 const refusals = problemAnswers("invalid_request", "unauthenticated", "forbidden");
 
-export function invitationRoutes(app: App, { invitations, accounts, pageOrigin = "" }: Services): void {
+export function invitationRoutes(app: App, services: Services): void {
+  const { invitations, accounts, pageOrigin = "" } = services;
   app.get(
     "/invitations",
     {
@@ -87,6 +91,27 @@ export function invitationRoutes(app: App, { invitations, accounts, pageOrigin =
       return await reply
         .code(201)
         .send({ ...toAnswer(created), code, url: `${pageOrigin}/join#invitation=${code}` });
+    },
+  );
+
+  // It is a POST, so that the code reaches no access log. It tells nothing that `register` does not.
+  app.post(
+    "/invitations/check",
+    {
+      config: { rateLimit: { max: CHECKS_MAX } },
+      schema: {
+        summary: "Whether an invitation would open an account",
+        querystring: NoQuery,
+        body: Type.Object({ invitation: Type.String({ maxLength: 256 }) }, closed),
+        response: {
+          204: NoContent,
+          ...problemAnswers("invalid_request", "forbidden", "invitation_required", "rate_limited"),
+        },
+      },
+    },
+    async (request, reply) => {
+      await requireInvitation(services, request.body.invitation);
+      return await reply.code(204).send(null);
     },
   );
 

@@ -19,25 +19,32 @@ const REFUSALS = {
  * @throws ProblemError if registration is closed, or the invitation or the acceptance is missing
  */
 export async function requireAdmission(
-  { registration, invitations, site, accounts }: Services,
+  services: Services,
   { invitation = "", accepted }: Application,
 ): Promise<Admission> {
-  if (registration === "closed") {
-    throw new ProblemError({ code: "forbidden", detail: "This book opens no new accounts." });
-  }
-  const isInvited = registration === "invited";
-  if (isInvited && !(await invitations.isGood(invitation, accounts.clock())))
-    throw notAdmitted("invitation_required");
-  const { termsUrl, ageMin } = await site.read();
+  await requireInvitation(services, invitation);
+  const { termsUrl, ageMin } = await services.site.read();
   const hasTerms = termsUrl !== null || ageMin !== null;
   if (hasTerms && accepted !== true)
     throw invalidField("/accepted", "must be true: accept the terms and the minimum age");
   return {
-    invitation: isInvited ? invitation : undefined,
+    invitation: services.registration === "invited" ? invitation : undefined,
     accepted: hasTerms
       ? { before: ageMin === null ? undefined : `age ${ageMin}`, after: termsUrl ?? undefined }
       : undefined,
   };
+}
+
+/** @throws ProblemError if registration is closed, or needs a better invitation than this */
+export async function requireInvitation(
+  { registration, invitations, accounts }: Services,
+  invitation: string,
+): Promise<void> {
+  if (registration === "closed") {
+    throw new ProblemError({ code: "forbidden", detail: "This book opens no new accounts." });
+  }
+  if (registration === "invited" && !(await invitations.isGood(invitation, accounts.clock())))
+    throw notAdmitted("invitation_required");
 }
 
 export function notAdmitted(code: keyof typeof REFUSALS): ProblemError {

@@ -61,6 +61,16 @@ describe("an invitation", () => {
     }
   });
 
+  it("can be checked without being used, and a used one looks like one that never was", async () => {
+    const { server, invite, register } = await club();
+    const { code } = await invite({ uses: 1 });
+    const check = (invitation: string) => server.post(`${INVITATIONS}/check`, { invitation });
+    expect((await check(code)).statusCode).toBe(204);
+    expect((await register("ann", { invitation: code })).statusCode).toBe(201);
+    expect(refusalOf(await check(code))).toEqual(refused(403, "invitation_required"));
+    expect((await check(code)).json().detail).toBe((await check("never")).json().detail);
+  });
+
   it("opens no account in a closed book", async () => {
     const { invite, register } = await club("closed");
     const { code } = await invite({ uses: 1 });

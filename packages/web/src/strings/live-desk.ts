@@ -69,4 +69,5 @@ export const liveDesk = {
   openStakes: "Open stakes",
   ifScoresStay: "If the scores stay",
   atWorst: "At the very worst",
+  singlesOnly: "The last three figures count single bets only, without multiples.",
 } as const;

@@ -12,6 +12,7 @@ import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
 import { isNarrow, isWide } from "../parts/frame/screen-width.ts";
 import { Welcome } from "../parts/frame/welcome.tsx";
+import { hasMoney } from "../parts/payments/has-money.ts";
 import { SlipPanel } from "../parts/slip/slip-panel.tsx";
 import { showSlip } from "../parts/slip/slip-view.ts";
 import { useShortcuts } from "../parts/controls/use-shortcuts.ts";
@@ -44,7 +45,7 @@ export function App() {
   const route = router.route.value;
   const withSlip = hasSlip(route);
   return (
-    <div class={withSlip && slip.entries.value.length > 0 ? "app with-sheet" : "app"}>
+    <div class={withSlip && hasMoney() && slip.entries.value.length > 0 ? "app with-sheet" : "app"}>
       <a class="skip" href={`#${CONTENT_ID}`}>
         {strings.skipToContent}
       </a>
@@ -75,7 +76,7 @@ function Side({ route }: { route: Route }) {
 function Rail() {
   return (
     <aside class="rail">
-      <SlipPanel />
+      {hasMoney() && <SlipPanel />}
       {!isNarrow.value && session.state.value.type === "guest" && <Welcome />}
       {!isNarrow.value && <LatestGoals />}
     </aside>
@@ -158,6 +159,7 @@ function SignedIn({ roles, children }: { roles?: readonly string[]; children: Co
 function BackToSlip() {
   useLayoutEffect(() => {
     router.go(router.previousPath, { replace: true });
+    if (!hasMoney()) slip.removeAll();
     if (slip.picks.peek().length > 0 && hasSlip(router.route.peek())) showSlip();
   }, []);
   return null;

@@ -59,11 +59,6 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
   };
 
   const isInvited = isNew && invitation !== undefined;
-  const usedUp = (
-    <p class="panel" role="alert">
-      {doors.invitationBad}
-    </p>
-  );
   const form = (
     <form class={isInvited ? "panel form" : "card form"} onSubmit={(event) => void submit(event)}>
       {isNew && !isInvited && site?.showNames && <p>{doors.namesShown}</p>}
@@ -100,7 +95,11 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
     <section class={isInvited ? "page" : "page narrow"}>
       {!isInvited && <h1>{title}</h1>}
       {isInvited ? (
-        <Welcome site={site}>{trouble.value === doors.invitationBad ? usedUp : form}</Welcome>
+        <Welcome site={site}>
+          <IfInvited key={invitation} code={invitation} isRefused={trouble.value === doors.invitationBad}>
+            {form}
+          </IfInvited>
+        </Welcome>
       ) : (
         form
       )}
@@ -132,6 +131,22 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
       </p>
     </section>
   );
+}
+
+/** Shows the form unless the invitation is used up. If the check fails for another reason, the form's own answer decides. */
+function IfInvited(props: { code: string; isRefused: boolean; children: ComponentChildren }) {
+  const { value: isGood, problem } = useAnswer(async () => {
+    const answer = await commands.doors.checkInvitation(props.code);
+    return answer.ok ? { ...answer, value: true } : answer;
+  }, []);
+  if (props.isRefused || problem?.code === "invitation_required") {
+    return (
+      <p class="panel" role="alert">
+        {doors.invitationBad}
+      </p>
+    );
+  }
+  return isGood || problem ? <>{props.children}</> : <p class="panel quiet">{strings.loading}</p>;
 }
 
 /** An invitation says before the form what others will see. */

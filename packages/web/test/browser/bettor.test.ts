@@ -1,7 +1,7 @@
 // What one bettor does with the page, against the real system.
 import type { Page, WebSocketRoute } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { inAllLooks } from "./support/axe.ts";
+import { inAllLooks, unjudged } from "./support/axe.ts";
 import {
   BLANK,
   bet,
@@ -111,6 +111,7 @@ describe("a bettor", () => {
     expect((Date.parse(limits.excludedUntil) - Date.now()) / 86_400_000).toBeCloseTo(7, 1);
     expect(limits.deposit).toEqual({ day: 500 });
     expect(await inAllLooks(anna)).toEqual([]);
+    expect(await unjudged(anna, "You are on a break until")).toEqual([]);
   });
 
   test("changes one limit without undoing changes from another page", async () => {
@@ -528,6 +529,12 @@ describe("in a browser", () => {
     await anna.getByLabel("Search matches").fill("nothing but the slip");
     await anna.getByLabel("Search matches").blur();
     expect(await inAllLooks(anna)).toEqual([]);
+    expect(await unjudged(anna, "No connection since", "No answer yet.")).toEqual([]);
+    await anna.setViewportSize({ width: 390, height: 844 });
+    await anna.getByLabel("Search matches").press("Tab");
+    const opacity = () =>
+      anna.getByTestId("connection").evaluate((notice) => getComputedStyle(notice).opacity);
+    await eventually(opacity).toBe("0");
     isOffline = false;
     await anna.context().setOffline(false);
     await eventually(() => balance(anna).textContent()).toBe("94.00");

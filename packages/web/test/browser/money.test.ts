@@ -66,6 +66,13 @@ test("an admin turns the book into a club, and an invitation says what that mean
   await press(guest, "Create account");
   await guest.getByText("Ask the person who invited you").waitFor();
   expect(await guest.getByLabel("User name").count()).toBe(0);
+
+  await guest.route("**/api/auth/invitations/check", (route) =>
+    route.fulfill({ status: 403, contentType: "application/problem+json", json }),
+  );
+  await guest.reload();
+  await guest.getByText("Ask the person who invited you").waitFor();
+  expect(await guest.getByLabel("User name").count()).toBe(0);
   expect(await inAllLooks(guest)).toEqual([]);
 });
 
@@ -164,6 +171,12 @@ test("support sees no button that the servers refuse", async () => {
   await support.goto("/account");
   await support.getByText("helpdesk (support)").waitFor();
   expect(await support.getByLabel("Amount").count()).toBe(0);
+
+  const gameId = await suite.newGame(["Yes", "No"]);
+  await support.getByRole("link", { name: "Matches" }).click();
+  expect(await support.getByTestId(`outcome-${gameId}-opt1`).isDisabled()).toBe(true);
+  expect(await support.getByTestId(/^slip/).count()).toBe(0);
+  expect(await inAllLooks(support)).toEqual([]);
 });
 
 test("no page threw, broke its content policy or contacted another origin", () => {

@@ -86,6 +86,7 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
 async function tourDoors(http: Http, admin: { token: string }, id: string, password: string): Promise<void> {
   const invited = await http.post<{ id: string }>("/api/auth/invitations", { uses: 1 }, admin);
   expectStatus(await http.get("/api/auth/invitations", admin), 200);
+  expectStatus(await http.post("/api/auth/invitations/check", { invitation: "none is needed" }), 204);
   expectStatus(await http.send("DELETE", `/api/auth/invitations/${invited.body.id}`, undefined, admin), 204);
   expectStatus(await http.post("/api/auth/forgot", { email: "tour@example.org" }), 202);
   const { token } = (await http.post<{ token: string }>(`/api/auth/users/${id}/reset-link`, {}, admin)).body;

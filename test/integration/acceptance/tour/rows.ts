@@ -145,6 +145,7 @@ export const AUTH_ROUTES = [
   "GET /api/auth/me/ways-in",
   "GET /api/auth/invitations",
   "POST /api/auth/invitations",
+  "POST /api/auth/invitations/check",
   "DELETE /api/auth/invitations/{id}",
   "POST /api/auth/users/{id}/reset-link",
   "POST /api/auth/forgot",

@@ -5,6 +5,7 @@ import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../look/icon.tsx";
 import type { IconName } from "../look/icons.ts";
+import { hasMoney } from "../payments/has-money.ts";
 import { PickCount } from "../slip/slip-panel.tsx";
 import { showSlip } from "../slip/slip-view.ts";
 import { isNarrow } from "./screen-width.ts";
@@ -37,16 +38,18 @@ export function Navigation() {
       {(role === "admin" || role === "support") &&
         link("/admin/customers", "people", words.customers, isCustomers)}
       {(role === "admin" || role === "operator") && link("/cluster", "server", words.cluster)}
-      <button
-        type="button"
-        class="tab sheet-only"
-        aria-expanded={isCovered}
-        data-testid="slip-bar"
-        onClick={toggleSlip}
-      >
-        <Icon name="slip" />
-        {strings.slip.title} <PickCount />
-      </button>
+      {hasMoney() && (
+        <button
+          type="button"
+          class="tab sheet-only"
+          aria-expanded={isCovered}
+          data-testid="slip-bar"
+          onClick={toggleSlip}
+        >
+          <Icon name="slip" />
+          {strings.slip.title} <PickCount />
+        </button>
+      )}
     </nav>
   );
 }

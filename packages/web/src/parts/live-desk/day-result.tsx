@@ -50,6 +50,7 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
           </dd>
         </div>
       </dl>
+      <p class="hint">{words.singlesOnly}</p>
     </section>
   );
 }

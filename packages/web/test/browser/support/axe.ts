@@ -22,7 +22,17 @@ export async function violations(page: Page): Promise<string[]> {
   );
 }
 
-/** The same on a narrow phone, where nothing may be wider than the screen. Colours are the same there. */
+/** The texts whose contrast axe has not passed. It leaves out what is hidden, and calls that no violation. */
+export async function unjudged(page: Page, ...texts: string[]): Promise<string[]> {
+  const passed = await page.evaluate(async () => {
+    const { axe } = globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } };
+    const { passes } = await axe.run({ runOnly: ["color-contrast"], elementRef: true });
+    return passes.flatMap(({ nodes }) => nodes.map(({ element }) => element?.textContent)).join();
+  });
+  return texts.filter((text) => !passed.includes(text));
+}
+
+/** What axe finds on a narrow phone, where nothing may be wider than the screen. Colours are the same there. */
 export async function onPhone(page: Page, width = 360): Promise<string[]> {
   const before = page.viewportSize();
   await page.setViewportSize({ width, height: 740 });

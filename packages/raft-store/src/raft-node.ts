@@ -195,23 +195,23 @@ export class RaftNode {
       onWarning: this.#listeners.warn,
     });
     if (data.warning !== undefined) this.#listeners.warn(data.warning);
-    if (data.repaired !== undefined)
-      this.#listeners.warn(`${data.repaired}. The snapshot covers it, so nothing is lost: check this disk`);
+    for (const repair of data.repairs) this.#listeners.warn(repair);
     await this.#compaction.space.start();
     this.#ticker.start();
     void this.#becomeReady();
   }
 
-  /** Checks log and snapshot from now on, and replaces them if they are damaged. */
+  /** Checks the node's files from now on, and replaces damaged ones. */
   checkDisk(everyMs: number): void {
-    const { data, runtime } = this.#options;
-    const { warn } = this.#listeners;
-    this.#diskCheck = new DiskCheck({
-      data,
-      scheduler: runtime.scheduler,
+    this.#diskCheck = new DiskCheck(this.#options, {
       storage: this.#storage,
       compaction: this.#compaction,
-      warn,
+      applied: async (index) => {
+        await this.appliedAtLeast(index, 2 * this.#options.tuning.electionTimeoutMs).catch(() => undefined);
+        return this.#replica.appliedIndex;
+      },
+      rewriteIdentity: () => this.#peers.rewriteIdentity(),
+      warn: this.#listeners.warn,
     });
     this.#diskCheck.start(everyMs);
   }
@@ -323,10 +323,13 @@ export class RaftNode {
       await this.#until(() => this.#core.status().role !== "leader");
     }
     await this.#until(() => this.#submissions.size === 0);
+    const isRunning = !this.#stopped;
     this.#stop();
     await this.#options.transport.close();
     await this.#peers.close();
     await this.#snapshots.stop();
+    // The next start can pass over damage in the log only if term and vote were written after it.
+    if (isRunning) this.#storage.task(async () => this.#options.data.log.restate?.(false));
     await this.#storage.drained();
     await this.#options.data.snapshots.settled();
     await this.#options.data.log.close();

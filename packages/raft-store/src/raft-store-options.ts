@@ -11,11 +11,11 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   /** This node's data directory. Created if it does not exist. */
   readonly dataDir: string;
   /**
-   * An open database of the package `level`, or a sublevel, that holds the log instead of `dataDir`. The store must be its
-   * only user, and does not close it. Identity and snapshots stay in `dataDir`.
+   * An open database of the package `level`, or a sublevel, that holds the log instead of `dataDir`. The store uses the keys
+   * that begin with `raft/`, and does not close it. Identity and snapshots stay in `dataDir`.
    */
   readonly level?: LevelDatabase;
-  /** The pause between checks of log and snapshot on the disk, in ms. Large ones are checked less often. Default: 60 000. */
+  /** The pause between checks of the files on the disk, in ms. Large ones are checked less often. Default: 60 000. */
   readonly checkEveryMs?: number;
   /**
    * The first members of the cluster, including this node, with their `host:port`. All of them must list the same ids.

@@ -32,11 +32,9 @@ export async function* readLog(
   { fileSystem }: Pick<OfflineEnvironment, "fileSystem"> = DEFAULT_ENVIRONMENT,
 ): AsyncGenerator<LoggedEntry, void, void> {
   const { from = 0 } = options;
-  const { contents } = await recoverOrSalvage(fileSystem, `${dataDir}/log`, () =>
-    latestSnapshot(fileSystem, dataDir),
-  );
-  const log = contents.recovered();
   const snapshot = await latestSnapshot(fileSystem, dataDir);
+  const { contents } = await recoverOrSalvage(fileSystem, `${dataDir}/log`, snapshot);
+  const log = contents.recovered();
   if (snapshot !== undefined && log.base.index <= snapshot.index && isSuperseded(log, snapshot)) return;
   for (const { index, term, at, type, data } of log.entries) {
     if (index >= from) yield { index, term, at, type, data };

@@ -1,16 +1,17 @@
 import type { HardState, LogPosition, SnapshotMeta } from "../core/entry.ts";
-import { isSuperseded } from "../driver/disk/recover.ts";
+import { gapBefore, isSuperseded, missingLog } from "../driver/disk/recover.ts";
 import { type FileSystem, LOCK_NAME } from "../storage/file-system.ts";
-import { latestSnapshotName, verifySnapshotFile } from "../storage/file-snapshot-store.ts";
-import { IDENTITY_NAME, type Identity, readIdentity } from "../storage/identity.ts";
+import { type Identity, missingIdentity, readIdentity } from "../storage/identity.ts";
+import { type LevelDatabase, LevelLog } from "../storage/level-log.ts";
 import { recoverOrSalvage } from "../storage/segment-salvage.ts";
-import { adviceOnDamage, StorageDamage } from "../storage/storage-damage.ts";
+import { findSoundSnapshot, uncoveredDamage } from "../storage/sound-snapshot.ts";
+import { StorageDamage } from "../storage/storage-damage.ts";
 import { logIndex, term } from "../units.ts";
 import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
 /** What a data directory holds, and where it is damaged. */
 export interface DataDirReport {
-  /** Whether a node can start from the directory. */
+  /** Whether the snapshot and all that a node needs besides are undamaged. If not, `advice` says whether it can start. */
   readonly sound: boolean;
   /** The first damaged place in each part: identity, snapshot and log. */
   readonly damage: readonly { readonly file: string; readonly offset: number; readonly what: string }[];
@@ -33,13 +34,17 @@ export interface DataDirReport {
 
 /**
  * Verifies a data directory. It runs a node's startup checks, and also reads the whole snapshot. Writes nothing. Use it
- * on a stopped node or on a copy: a running node changes its files. Needs as much memory as the log.
+ * on a stopped node or on a copy: a running node changes its files. Needs as much memory as the log. Give it
+ * `level` if the log is in a database.
  *
  * @throws Error of the file system if the directory cannot be read
  */
 export async function verifyDataDir(
   dataDir: string,
-  { fileSystem }: Pick<OfflineEnvironment, "fileSystem"> = DEFAULT_ENVIRONMENT,
+  {
+    fileSystem = DEFAULT_ENVIRONMENT.fileSystem,
+    level,
+  }: Partial<Pick<OfflineEnvironment, "fileSystem">> & { readonly level?: LevelDatabase } = {},
 ): Promise<DataDirReport> {
   const damage: StorageDamage[] = [];
   const guarded = async <T>(check: () => Promise<T>): Promise<T | undefined> => {
@@ -55,38 +60,37 @@ export async function verifyDataDir(
   const has = (directory: string): boolean =>
     files.some(({ path }) => path.startsWith(`${dataDir}/${directory}/`));
   const identity = await guarded(() => readIdentity(fileSystem, dataDir));
-  const snapshot = has(SNAPSHOTS)
-    ? await guarded(() => checkedSnapshot(fileSystem, `${dataDir}/${SNAPSHOTS}`))
-    : undefined;
-  const recovery = has(LOG)
-    ? await guarded(() => recoverOrSalvage(fileSystem, `${dataDir}/${LOG}`, () => Promise.resolve(snapshot)))
-    : undefined;
-  const log = recovery?.contents.recovered();
-  const noIdentity = identity === undefined && damage.length === 0;
-  if (noIdentity && (has(SNAPSHOTS) || has(LOG))) {
-    damage.push(
-      new StorageDamage(
-        `${dataDir}/${IDENTITY_NAME}`,
-        0,
-        "the file is missing, but the directory contains data",
-      ),
-    );
-  }
-  if (identity?.begun === true && damage.length === 0 && (recovery?.segments.length ?? 0) === 0)
-    damage.push(new StorageDamage(`${dataDir}/${LOG}`, 0, "the log is missing"));
-  const hasGap = log !== undefined && log.base.index > (snapshot?.index ?? 0);
-  if (hasGap && damage.length === 0) {
-    const what = `the log begins after entry ${log.base.index}, the snapshot ends at ${snapshot?.index ?? 0}`;
-    damage.push(new StorageDamage(`${dataDir}/${SNAPSHOTS}`, 0, what));
-  }
+  if (identity === undefined && damage.length === 0 && (has(SNAPSHOTS) || has(LOG)))
+    damage.push(missingIdentity(dataDir));
+  const found = has(SNAPSHOTS)
+    ? await findSoundSnapshot(fileSystem, `${dataDir}/${SNAPSHOTS}`)
+    : { sound: undefined, damaged: [] };
+  const snapshot = found.sound;
+  const recovery = await guarded(async () => {
+    if (level !== undefined && identity !== undefined) {
+      const inLevel = await new LevelLog(level, { ...identity, hasBegun: identity.begun }).load();
+      return { log: inLevel, records: inLevel.entries.length };
+    }
+    const inFiles = has(LOG) ? await recoverOrSalvage(fileSystem, `${dataDir}/${LOG}`, snapshot) : undefined;
+    if (identity?.begun === true && (inFiles?.segments.length ?? 0) === 0) throw missingLog(dataDir);
+    return inFiles && { ...inFiles, log: inFiles.contents.recovered() };
+  });
+  const log = recovery?.log;
+  const gap = log && gapBefore(dataDir, log, snapshot);
+  const [latest] = found.damaged;
+  // The first of these is what stops a start.
+  const obstacle = damage[0] ?? (log && uncoveredDamage(found, log)) ?? gap;
+  const ofSnapshot = latest?.damage ?? gap;
+  if (ofSnapshot !== undefined) damage.unshift(ofSnapshot);
+  const covered = recovery && "covered" in recovery ? recovery.covered : undefined;
   // A superseded log does not count, however long it is.
-  const isDropped = log !== undefined && snapshot !== undefined && !hasGap && isSuperseded(log, snapshot);
-  const ends = [snapshot, isDropped ? undefined : recovery?.contents.last].filter((end) => end !== undefined);
+  const isDropped = log !== undefined && snapshot !== undefined && !gap && isSuperseded(log, snapshot);
+  const ends = [snapshot, isDropped ? undefined : (log?.entries.at(-1) ?? log?.base)].filter((end) => end !== undefined);
   const last = ends.reduce((a, b) => (b.index > a.index ? b : a), LOG_START);
   return {
     sound: damage.length === 0,
     damage: damage.map(({ file, offset, what }) => ({ file, offset, what })),
-    advice: adviceOn(damage.at(-1), files.length === 0, recovery?.covered),
+    advice: obstacle?.advice ?? adviceOn(latest?.damage, covered, files.length === 0),
     files,
     ...(identity !== undefined && { identity: identitySummary(identity) }),
     ...(snapshot !== undefined && { snapshot }),
@@ -106,14 +110,15 @@ const SNAPSHOTS = "snapshots";
 const LOG = "log";
 const LOG_START: LogPosition = { index: logIndex(0), term: term(0) };
 
+/** The advice for a directory from which a node can start. */
 function adviceOn(
-  damage: StorageDamage | undefined,
+  inSnapshot: StorageDamage | undefined,
+  inLog: StorageDamage | undefined,
   empty: boolean,
-  covered: StorageDamage | undefined,
 ): string {
-  if (damage) return adviceOnDamage(damage.file);
+  const covered = inSnapshot ?? inLog;
   if (covered)
-    return `${covered.file} is damaged at offset ${covered.offset}, but the snapshot covers that. The node repairs it at its start.`;
+    return `${covered.file} is damaged at offset ${covered.offset}, but the ${inSnapshot ? "log" : "snapshot"} covers that. The node repairs it at its start.`;
   if (empty) return "The directory is empty: a node that starts here is a new one.";
   return "Everything can be read as it was written.";
 }
@@ -125,11 +130,6 @@ function identitySummary({
   epoch,
 }: Identity): DataDirReport["identity"] & object {
   return { clusterId, nodeId, incarnation, epoch };
-}
-
-async function checkedSnapshot(fileSystem: FileSystem, directory: string): Promise<SnapshotMeta | undefined> {
-  const latest = latestSnapshotName(await fileSystem.list(directory));
-  return latest === undefined ? undefined : await verifySnapshotFile(fileSystem, directory, latest);
 }
 
 /** Lists the files of a data directory and of its two subdirectories. */

@@ -82,6 +82,9 @@ export class Observer {
     const record = this.#records.get(node) ?? newNodeRecord();
     this.#records.set(node, record);
     if (!this.#leases.has(node)) this.#leases.set(node, new LeaseChecks(node));
+    const { snapshotIndex, lastIndex } = core.view();
+    // A node may do without a damaged snapshot. It must then have each durable entry after the snapshot that it has.
+    if (rotten && lastIndex >= record.durableSnapshot) record.durableSnapshot = snapshotIndex;
     try {
       checkRecovered(node, record, core);
     } catch (error) {
@@ -90,13 +93,13 @@ export class Observer {
     }
     record.pending = [];
     record.seen = [];
-    record.checkedCommit = core.view().snapshotIndex;
+    record.checkedCommit = snapshotIndex;
     record.ledTerm = 0;
     record.durable.length = Math.min(record.durable.length, core.log.lastIndex + 1);
     for (let index = core.log.lastIndex; index > core.log.base.index; index--) {
       record.durable[index] = core.log.termAt(logIndex(index)) ?? 0;
     }
-    record.durableSnapshot = Math.max(record.durableSnapshot, core.view().snapshotIndex);
+    record.durableSnapshot = Math.max(record.durableSnapshot, snapshotIndex);
     this.#guard(() => this.#compareLog(node, record, core));
     return true;
   }

@@ -210,6 +210,7 @@ export class SimNode {
       segmentBytes: tuning.segmentBytes,
       promiseMs: promiseMsOf(tuning),
     });
+    if (data.repairs.length > 0) trace.tally("the damage was passed over");
     const { incarnation, epoch, firstList } = data.identity;
     const Machine = chance(runtime.random, 0.5) ? BatchAppendMachine : AppendMachine;
     const machine = new Machine({

@@ -1,9 +1,14 @@
-import type { FileSystem } from "./file-system.ts";
-import { RECORD_ALIGNMENT, recordAt } from "./record-codec.ts";
-import { corrupt, decodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from "./segment.ts";
-import { readFile } from "./segment-recovery.ts";
+import { type FileSystem, openUncached } from "./file-system.ts";
+import { aligned, recordAt } from "./record-codec.ts";
+import {
+  corrupt,
+  decodeSegmentHeader,
+  requireLength,
+  SEGMENT_HEADER_BYTES,
+  type SegmentHeader,
+} from "./segment.ts";
 
-const SLICE_BYTES = 128 << 10;
+const SLICE_BYTES = 256 << 10;
 
 /**
  * Checks a segment of an open log, up to the end of its durable records.
@@ -17,15 +22,26 @@ export async function checkSegment(
   end: number,
   pause: (bytes: number) => Promise<void>,
 ): Promise<SegmentHeader> {
-  const bytes = await readFile(fileSystem, path, end);
-  const header = decodeSegmentHeader(bytes, path);
-  for (let offset = SEGMENT_HEADER_BYTES, pausedAt = 0; offset < end; ) {
-    const found = recordAt(bytes, { salt: header.salt, offset });
-    if (found === undefined) throw corrupt(path, offset, "a record that was written here is damaged");
-    offset = Math.ceil((offset + found.length) / RECORD_ALIGNMENT) * RECORD_ALIGNMENT;
-    if (offset - pausedAt < SLICE_BYTES) continue;
-    await pause(offset - pausedAt);
-    pausedAt = offset;
+  const file = await openUncached(fileSystem, path);
+  try {
+    const whole = Buffer.allocUnsafe(end);
+    let bytes = whole.subarray(0, 0);
+    const readMore = async (): Promise<boolean> => {
+      const read = await file.read(whole.subarray(bytes.length, bytes.length + SLICE_BYTES), bytes.length);
+      bytes = whole.subarray(0, bytes.length + read);
+      await pause(read);
+      return read > 0;
+    };
+    await readMore();
+    const header = decodeSegmentHeader(bytes, path);
+    requireLength(await file.size(), header, path);
+    for (let offset = SEGMENT_HEADER_BYTES; offset < end; ) {
+      const found = recordAt(bytes, { salt: header.salt, offset });
+      if (found !== undefined) offset = aligned(offset + found.length);
+      else if (!(await readMore())) throw corrupt(path, offset, "a record that was written here is damaged");
+    }
+    return header;
+  } finally {
+    await file.close();
   }
-  return header;
 }

@@ -1,6 +1,6 @@
 import type { LogPosition, SnapshotMeta } from "../core/entry.ts";
 import { logIndex, term } from "../units.ts";
-import type { File, FileSystem } from "./file-system.ts";
+import { type File, type FileSystem, openUncached, type ReadableFile } from "./file-system.ts";
 import { BufferedWriter } from "./buffered-writer.ts";
 import { SnapshotDecoder, SnapshotEncoder } from "./snapshot-codec.ts";
 import type { SnapshotReceiver, SnapshotSource, SnapshotStore, StagedSnapshot } from "./snapshot-store.ts";
@@ -76,15 +76,16 @@ export class FileSnapshotStore implements SnapshotStore {
     );
   }
 
-  async openSource(): Promise<SnapshotSource | undefined> {
+  async openSource(options: { readonly uncached?: boolean } = {}): Promise<SnapshotSource | undefined> {
     const meta = this.#latest;
     if (meta === undefined) return undefined;
-    let file: File;
+    const path = this.#path(nameOf(meta));
+    let file: ReadableFile;
     try {
-      file = await this.#fileSystem.open(this.#path(nameOf(meta)), "read");
+      file = await (options.uncached ? openUncached(this.#fileSystem, path) : this.#fileSystem.open(path, "read"));
     } catch (error) {
       // A later one was published meanwhile, and this one removed.
-      if (meta !== this.#latest) return this.openSource();
+      if (meta !== this.#latest) return this.openSource(options);
       throw error;
     }
     const bytes = await file.size();
@@ -236,7 +237,12 @@ export async function* readSnapshotFile(
 
 /** The file name of the latest snapshot, if any. */
 export function latestSnapshotName(names: readonly string[]): string | undefined {
-  return names.filter((name) => NAME.test(name)).at(-1);
+  return snapshotNames(names).at(-1);
+}
+
+/** The snapshots among the sorted names of a directory, the oldest first. */
+export function snapshotNames(names: readonly string[]): string[] {
+  return names.filter((name) => NAME.test(name));
 }
 
 /** Reads a snapshot to its end. @throws RaftError `RAFT_STORAGE_CORRUPT` */

@@ -20,6 +20,8 @@ export interface FileSystem {
    * on Linux, one system call instead of two, for a log that syncs every write anyway.
    */
   open(path: string, mode: "read" | "create" | "create-synced"): Promise<File>;
+  /** Like `open` with `read`, but reads come from the disk and not from a cache, if the system allows that. */
+  openUncached?(path: string): Promise<ReadableFile>;
   /** Renames a file, atomically replacing any file of that name. Open handles stay valid. On Windows it fails if the replaced file stays open. */
   rename(from: string, to: string): Promise<void>;
   /** Removes a file. */
@@ -35,6 +37,13 @@ export interface FileSystem {
    * @throws Error if another holder is alive
    */
   lock(directory: string): Promise<DirectoryLock>;
+}
+
+export type ReadableFile = Pick<File, "size" | "read" | "close">;
+
+/** Opens a file to check what the disk holds. */
+export function openUncached(fileSystem: FileSystem, path: string): Promise<ReadableFile> {
+  return fileSystem.openUncached?.(path) ?? fileSystem.open(path, "read");
 }
 
 export const LOCK_NAME = "lock";

@@ -1,7 +1,7 @@
 import type { NodeId } from "../units.ts";
 import { asBuffer } from "../encoding/bytes.ts";
 import { checksum } from "../encoding/checksum.ts";
-import type { FileSystem } from "./file-system.ts";
+import { type FileSystem, openUncached } from "./file-system.ts";
 import { StorageDamage } from "./storage-damage.ts";
 
 /**
@@ -31,7 +31,7 @@ export interface Identity {
   readonly firstList?: string | undefined;
 }
 
-export const IDENTITY_NAME = "identity.json";
+const IDENTITY_NAME = "identity.json";
 /** 3 added `firstMembers`, 4 `firstList`. */
 const VERSIONS_READ = new Set([2, 3, 4]);
 
@@ -39,17 +39,23 @@ const VERSIONS_READ = new Set([2, 3, 4]);
 export async function readIdentity(fileSystem: FileSystem, directory: string): Promise<Identity | undefined> {
   if (!(await fileSystem.list(directory)).includes(IDENTITY_NAME)) return undefined;
   const path = `${directory}/${IDENTITY_NAME}`;
-  const file = await fileSystem.open(path, "read");
+  const file = await openUncached(fileSystem, path);
   try {
     const bytes = new Uint8Array(await file.size());
     await file.read(bytes, 0);
     return decodeIdentity(bytes);
   } catch (cause) {
+    if (cause instanceof StorageDamage) throw cause;
     const what = `the node's identity cannot be read: ${(cause as Error).message}`;
     throw new StorageDamage(path, 0, what, { cause });
   } finally {
     await file.close();
   }
+}
+
+/** The damage of a directory that has data, but no identity. */
+export function missingIdentity(directory: string): StorageDamage {
+  return new StorageDamage(`${directory}/${IDENTITY_NAME}`, 0, "the file is missing, but the directory contains data");
 }
 
 /** Replaces the identity file. Durable on return. */

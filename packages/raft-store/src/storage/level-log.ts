@@ -1,8 +1,8 @@
 // The log in a database of the package `level`, for programs that have one. Its keys:
 //
-//   state           the owner, the hard state and the last index; every write replaces it
-//   base            the position before the first entry
-//   entry/INDEX     one entry, with the term of the entry before it
+//   raft/state         the owner, the hard state and the last index; every write replaces it
+//   raft/base          the position before the first entry
+//   raft/entry/INDEX   one entry, with the term of the entry before it
 //
 // Each value begins with the CRC-32 of its key and the rest. LevelDB skips damaged writes when it opens its own log, so
 // `open` demands that the entries form one chain from the base to the last index.
@@ -40,12 +40,17 @@ interface State {
 }
 
 const FORMAT = 1;
+const STATE = "raft/state";
+const BASE = "raft/base";
 const ENCODINGS = { keyEncoding: "utf8", valueEncoding: "view" } as const;
 const START: LogPosition = { index: logIndex(0), term: term(0) };
 /** The place in this list is stored, so only append. */
 const TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 /** The checksum; term, term before, time, session and number of 8 bytes each; the type. */
 const HEAD_BYTES = 45;
+
+/** Logs open one after another, so that the second of two on the same keys finds the first one's claim. */
+let opening: Promise<unknown> = Promise.resolve();
 
 export class LevelLog implements LogStorage {
   readonly #db: LevelDatabase;
@@ -72,21 +77,35 @@ export class LevelLog implements LogStorage {
     this.#hasBegun = hasBegun;
   }
 
-  async open(): Promise<RecoveredLog> {
-    const state = await this.#json<State>("state");
-    if (state === undefined && this.#hasBegun) throw damage("state", "the log is missing");
+  open(): Promise<RecoveredLog> {
+    const opened = opening.then(async () => {
+      const recovered = await this.load();
+      await this.append([]);
+      return recovered;
+    });
+    opening = opened.then(
+      () => undefined,
+      () => undefined,
+    );
+    return opened;
+  }
+
+  /** Reads and checks everything, and writes nothing. */
+  async load(): Promise<RecoveredLog> {
+    const state = await this.#json<State>(STATE);
+    if (state === undefined && this.#hasBegun) throw damage(STATE, "the log is missing");
     if (state !== undefined && state.format !== FORMAT)
-      throw damage("state", `version ${state.format} of the format is not known to this program`);
+      throw damage(STATE, `version ${state.format} of the format is not known to this program`);
     if (
       state !== undefined &&
       (state.owner !== this.#owner || (!this.#hasBegun && state.hardState.currentTerm > 0))
     )
       throw new RaftError(
         "RAFT_CONFIG_INVALID",
-        `the level database holds the log of another data directory (node ${state.owner})`,
+        `the level database holds the log of another data directory (node ${state.owner}): give each store a sublevel of its own, and an empty one to a new directory`,
       );
     this.#hardState = state?.hardState ?? this.#hardState;
-    const base = (this.#base = (await this.#json<LogPosition>("base")) ?? START);
+    const base = (this.#base = (await this.#json<LogPosition>(BASE)) ?? START);
     const entries = await Array.fromAsync(this.#entriesAfter(base));
     const end = entries.at(-1) ?? base;
     const last = state?.last ?? START;
@@ -95,7 +114,6 @@ export class LevelLog implements LogStorage {
     this.#terms = new TermHistory(base);
     for (const { index, term: inTerm } of entries)
       this.#terms.push({ index, lastIndex: index, term: inTerm });
-    await this.append([]);
     return { hardState: this.#hardState, base, entries };
   }
 
@@ -113,7 +131,7 @@ export class LevelLog implements LogStorage {
           deleteFrom(reset.index + 1);
           this.#base = { index: reset.index, term: reset.term };
           this.#terms = new TermHistory(this.#base);
-          changes.push(putJson("base", this.#base));
+          changes.push(putJson(BASE, this.#base));
         }
         if (truncateFrom !== undefined) {
           deleteFrom(truncateFrom);
@@ -130,7 +148,7 @@ export class LevelLog implements LogStorage {
         hardState: this.#hardState,
         last: this.#terms.last,
       };
-      await this.#db.batch([...changes, putJson("state", state)], { ...ENCODINGS, sync: true });
+      await this.#db.batch([...changes, putJson(STATE, state)], { ...ENCODINGS, sync: true });
     });
   }
 
@@ -161,7 +179,7 @@ export class LevelLog implements LogStorage {
       const base = this.#terms.positionAt(logIndex(Math.min(through, this.#terms.last.index)));
       if (base === undefined || base.index <= this.#base.index) return;
       this.#base = base;
-      await this.#db.batch([putJson("base", base)], { ...ENCODINGS, sync: true });
+      await this.#db.batch([putJson(BASE, base)], { ...ENCODINGS, sync: true });
     }).then(() =>
       this.#db.clear({ keyEncoding: "utf8", gte: keyOf(0), lte: keyOf(Math.min(through, this.#base.index)) }),
     );
@@ -184,7 +202,7 @@ export class LevelLog implements LogStorage {
   async *#entriesAfter(position: LogPosition): AsyncGenerator<Entry> {
     let before = position;
     const range = { gte: keyOf(position.index + 1), lte: keyOf(Number.MAX_SAFE_INTEGER) };
-    for await (const [key, value] of this.#db.iterator({ ...ENCODINGS, ...range })) {
+    for await (const [key, value] of this.#range(range)) {
       const index = logIndex(before.index + 1);
       if (key !== keyOf(index)) throw damage(keyOf(index), "the entry is missing");
       const bytes = checked(keyOf(index), value as Uint8Array);
@@ -206,14 +224,23 @@ export class LevelLog implements LogStorage {
     }
   }
 
+  async *#range(range: { gte: string; lte: string }): AsyncGenerator<[unknown, unknown]> {
+    try {
+      yield* this.#db.iterator({ ...ENCODINGS, ...range });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "LEVEL_CORRUPTION") throw error;
+      throw damage(range.gte, `the database is damaged here or later (${(error as Error).message})`);
+    }
+  }
+
   async #json<Value>(key: string): Promise<Value | undefined> {
-    const [found] = await Array.fromAsync(this.#db.iterator({ ...ENCODINGS, gte: key, lte: key }));
+    const [found] = await Array.fromAsync(this.#range({ gte: key, lte: key }));
     return found && (JSON.parse(checked(key, found[1] as Uint8Array).toString("utf8", 4)) as Value);
   }
 }
 
 function keyOf(index: number): string {
-  return `entry/${String(index).padStart(16, "0")}`;
+  return `raft/entry/${String(index).padStart(16, "0")}`;
 }
 
 function putEntry({ index, term: inTerm, at, type, session, seq, data }: Entry, termBefore: number): Change {

@@ -1,5 +1,6 @@
 import type { EntryList, HardState, LogPart, LogPosition } from "../core/entry.ts";
 import type { LogIndex } from "../units.ts";
+import type { StorageDamage } from "./storage-damage.ts";
 
 /** One change of the durable log and its hard state, made in the order of the fields. */
 export interface LogWrite {
@@ -20,7 +21,14 @@ export interface RecoveredLog {
   /** Owned by the caller. */
   readonly entries: EntryList;
   /** Damage that was passed over, because the snapshot covers it. */
-  readonly repaired?: string;
+  readonly covered?: StorageDamage;
+}
+
+/** The last damaged place of an open log. */
+export interface LogDamage {
+  readonly damage: StorageDamage;
+  /** `compact` deletes the place when it is given this index. It is undefined until `restate(true)` has set the place apart. */
+  readonly through: LogIndex | undefined;
 }
 
 /**
@@ -55,14 +63,14 @@ export interface LogStorage {
    */
   read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined>;
   /**
-   * Writes the hard state and the log's end again. After a snapshot, `open` then needs nothing from before. Like
-   * `append`, it must not overlap one.
+   * Writes the hard state and the log's end again. Once a snapshot reaches that end, `open` needs nothing from before.
+   * Like `append`, it must not overlap one.
    *
    * @param apart whether `compact` must be able to delete all that was written before
    */
   restate?(apart: boolean): Promise<void>;
-  /** Reads what is on the disk again. May overlap everything. @throws RaftError `RAFT_STORAGE_CORRUPT` */
-  check?(pause: (bytes: number) => Promise<void>): Promise<void>;
+  /** Reads what is on the disk again. May overlap everything. */
+  check?(pause: (bytes: number) => Promise<void>): Promise<LogDamage | undefined>;
   /** Allows deleting the entries up to `through`, which a snapshot covers. Some may be kept. */
   compact(through: LogIndex): Promise<void>;
   close(): Promise<void>;

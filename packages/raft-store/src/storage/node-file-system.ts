@@ -2,25 +2,34 @@ import { close, constants, fdatasync, fstat, ftruncate, open, read, write, write
 import * as fs from "node:fs/promises";
 import { makeFolder, SYNCED_WRITES, syncFolder } from "../platform/durability.ts";
 import { removeFile, renameFile } from "../platform/names.ts";
+import { alignedBytes, BLOCK_BYTES, UNCACHED_READS } from "../platform/uncached-reads.ts";
 import type { File, FileSystem } from "./file-system.ts";
 import { lockDirectory } from "./lock-directory.ts";
+import { StorageDamage } from "./storage-damage.ts";
 
-/** The real file system, through Node.js. Errors are those of `node:fs`, with their codes. */
+/** The real file system, through Node.js. Errors are those of `node:fs`, except that an unreadable sector is damage. */
 export const nodeFileSystem: FileSystem = {
   makeDirectory: makeFolder,
   list: async (path) => (await fs.readdir(path)).sort(),
-  open: (path, mode) =>
-    new Promise((resolve, reject) => {
-      open(path, FLAGS[mode], OWNER_ONLY, (error, fd) =>
-        error === null
-          ? resolve(
-              mode === "create-synced" && SYNCED_WRITES === undefined
-                ? new SyncingFile(fd)
-                : new NodeFile(fd),
-            )
-          : reject(error),
-      );
-    }),
+  open: async (path, mode) => {
+    const fd = await openDescriptor(path, FLAGS[mode]);
+    return mode === "create-synced" && SYNCED_WRITES === undefined
+      ? new SyncingFile(fd, path)
+      : new NodeFile(fd, path);
+  },
+  openUncached: async (path) => {
+    let file: UncachedFile | undefined;
+    try {
+      file = new UncachedFile(await openDescriptor(path, O_RDONLY | (UNCACHED_READS ?? 0)), path);
+      // Some file systems refuse the flag only at the first read.
+      await file.read(new Uint8Array(1), 0);
+      return file;
+    } catch (error) {
+      await file?.close();
+      if ((error as NodeJS.ErrnoException).code !== "EINVAL") throw error;
+      return nodeFileSystem.open(path, "read");
+    }
+  },
   rename: renameFile,
   remove: removeFile,
   syncDirectory: syncFolder,
@@ -41,12 +50,20 @@ const FLAGS = {
   "create-synced": O_RDWR | O_CREAT | O_TRUNC | (SYNCED_WRITES ?? 0),
 };
 
+function openDescriptor(path: string, flags: number): Promise<number> {
+  return new Promise((resolve, reject) => {
+    open(path, flags, OWNER_ONLY, (error, fd) => (error === null ? resolve(fd) : reject(error)));
+  });
+}
+
 /** Uses the callback API, which has less overhead than `node:fs/promises`. All log writes go through here. */
 class NodeFile implements File {
   readonly #fd: number;
+  readonly #path: string;
 
-  constructor(fd: number) {
+  constructor(fd: number, path: string) {
     this.#fd = fd;
+    this.#path = path;
   }
 
   size(): Promise<number> {
@@ -58,7 +75,7 @@ class NodeFile implements File {
   async read(into: Uint8Array, position: number): Promise<number> {
     let filled = 0;
     while (filled < into.length) {
-      const bytesRead = await this.#readSome(into.subarray(filled), position + filled);
+      const bytesRead = await this.readSome(into.subarray(filled), position + filled);
       if (bytesRead === 0) break;
       filled += bytesRead;
     }
@@ -96,12 +113,26 @@ class NodeFile implements File {
     return promisified((done) => close(this.#fd, done));
   }
 
-  #readSome(into: Uint8Array, position: number): Promise<number> {
+  protected readSome(into: Uint8Array, position: number): Promise<number> {
     return new Promise((resolve, reject) => {
-      read(this.#fd, into, 0, into.length, position, (error, bytes) =>
-        error === null ? resolve(bytes) : reject(error),
-      );
+      read(this.#fd, into, 0, into.length, position, (error, bytes) => {
+        if (error === null) resolve(bytes);
+        else if (error.code !== "EIO") reject(error);
+        else reject(new StorageDamage(this.#path, position, "the disk cannot read it (EIO)", { cause: error }));
+      });
     });
+  }
+}
+
+/** Reads whole blocks, as a descriptor that bypasses the cache demands. */
+class UncachedFile extends NodeFile {
+  protected override async readSome(into: Uint8Array, position: number): Promise<number> {
+    const skipped = position % BLOCK_BYTES;
+    const blocks = alignedBytes(Math.ceil((skipped + into.length) / BLOCK_BYTES) * BLOCK_BYTES);
+    const filled = await super.readSome(blocks, position - skipped);
+    const wanted = blocks.subarray(skipped, Math.min(filled, skipped + into.length));
+    into.set(wanted);
+    return wanted.length;
   }
 }
 

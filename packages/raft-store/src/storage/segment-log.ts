@@ -5,7 +5,7 @@ import type { Random } from "../runtime.ts";
 import { logIndex, type LogIndex, term } from "../units.ts";
 import { DurableMark } from "./durable-mark.ts";
 import type { File, FileSystem } from "./file-system.ts";
-import type { LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
+import type { LogDamage, LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
 import { encodeRecord, highestIndex, type LogRecord, recordBytes } from "./record-codec.ts";
 import {
   corrupt,
@@ -20,6 +20,7 @@ import { SegmentIndex } from "./segment-index.ts";
 import { type SealedSegment, type SegmentRecovery } from "./segment-recovery.ts";
 import { SegmentReader } from "./segment-reader.ts";
 import { SpareFile } from "./spare-file.ts";
+import { StorageDamage } from "./storage-damage.ts";
 import { TermHistory } from "./term-history.ts";
 import { checkSegment } from "./check-segment.ts";
 import { recoverOrSalvage } from "./segment-salvage.ts";
@@ -31,8 +32,8 @@ export interface SegmentLogOptions {
   readonly random: Random;
   /** The size of a segment file. A single larger write gets a larger segment. */
   readonly segmentBytes?: number;
-  /** Asked if the log is damaged. Damage before this snapshot is then passed over. */
-  readonly soundSnapshot?: () => Promise<LogPosition | undefined>;
+  /** Damage before this snapshot is passed over. Every byte of the snapshot must have been checked. */
+  readonly soundSnapshot?: LogPosition | undefined;
 }
 
 const SEGMENT_BYTES_DEFAULT = 16 << 20;
@@ -61,7 +62,7 @@ export class SegmentLog implements LogStorage {
   readonly #directory: string;
   readonly #random: Random;
   readonly #segmentBytes: number;
-  readonly #soundSnapshot: () => Promise<LogPosition | undefined>;
+  readonly #soundSnapshot: LogPosition | undefined;
   readonly #spare: SpareFile;
   readonly #reader: SegmentReader;
   /** Closed for writing, oldest first. */
@@ -72,6 +73,8 @@ export class SegmentLog implements LogStorage {
   #index = new SegmentIndex();
   #version = SEGMENT_VERSION;
   #upgrades = false;
+  /** Nothing was appended since the last `restate`. */
+  #isRestated = false;
   /** Written at the start of every segment, so that older segments can be removed. */
   #hardState: LogRecord = { kind: "hard-state", hardState: { currentTerm: term(0), votedFor: null } };
   /** Reused for every write, which saves page faults. */
@@ -84,7 +87,7 @@ export class SegmentLog implements LogStorage {
     this.#directory = options.directory;
     this.#random = options.random;
     this.#segmentBytes = options.segmentBytes ?? SEGMENT_BYTES_DEFAULT;
-    this.#soundSnapshot = options.soundSnapshot ?? (() => Promise.resolve(undefined));
+    this.#soundSnapshot = options.soundSnapshot;
     this.#reader = new SegmentReader(this.#fileSystem, this.#directory);
     this.#spare = new SpareFile(this.#fileSystem, `${this.#directory}/spare.tmp`, this.#segmentBytes);
   }
@@ -109,9 +112,7 @@ export class SegmentLog implements LogStorage {
     // Includes segments with truncated entries beyond the log's end.
     if (this.#isCopiedWhole(recovery)) await this.#dropSealed(Number.POSITIVE_INFINITY);
     const { covered } = recovery;
-    return covered === undefined
-      ? recovered
-      : { ...recovered, repaired: `${covered.file}, offset ${covered.offset}: ${covered.what}` };
+    return covered === undefined ? recovered : { ...recovered, covered };
   }
 
   /** A small or damaged log is copied whole, and its old segments are dropped. */
@@ -159,18 +160,21 @@ export class SegmentLog implements LogStorage {
 
   async append(writes: readonly LogWrite[]): Promise<void> {
     const start = this.#terms.last;
+    this.#isRestated = false;
     const isOutdated = this.#upgrades && this.#version < SEGMENT_VERSION;
     if (isOutdated) this.#version = SEGMENT_VERSION;
     const records = writes.flatMap((write) => this.#recordsOf(write));
     await this.#write(records, start, isOutdated);
   }
 
-  restate(apart: boolean): Promise<void> {
+  async restate(apart: boolean): Promise<void> {
+    if (this.#isRestated && !apart) return;
     const after = this.#terms.last;
-    return this.#write([this.#hardState, { kind: "truncate", after }], after, apart);
+    await this.#write([this.#hardState, { kind: "truncate", after }], after, apart);
+    this.#isRestated = true;
   }
 
-  async check(pause: (bytes: number) => Promise<void>): Promise<void> {
+  async check(pause: (bytes: number) => Promise<void>): Promise<LogDamage | undefined> {
     let { sequence, end } = this.#opened().current;
     const isKept = (): boolean =>
       sequence >= (this.#sealed[0]?.sequence ?? this.#current?.sequence ?? Number.POSITIVE_INFINITY);
@@ -179,11 +183,21 @@ export class SegmentLog implements LogStorage {
       try {
         end = (await checkSegment(this.#fileSystem, path, end, pause)).previousEnd;
       } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+        const isGone = (error as NodeJS.ErrnoException).code === "ENOENT";
+        const damage = isGone ? corrupt(path, 0, "the file is missing") : error;
+        if (!(damage instanceof StorageDamage)) throw error;
         await this.#compacting;
-        if (isKept()) throw corrupt(path, 0, "the file is missing");
+        if (isKept()) return { damage, through: this.#highestUpTo(sequence) };
       }
     }
+    return undefined;
+  }
+
+  /** The highest index in this segment and those before it; undefined if the segment is open. */
+  #highestUpTo(sequence: number): LogIndex | undefined {
+    if (sequence === this.#current?.sequence) return undefined;
+    const older = this.#sealed.filter((segment) => segment.sequence <= sequence);
+    return logIndex(older.reduce((highest, segment) => Math.max(highest, segment.highest), 0));
   }
 
   /** @param start the log's end before these records */

@@ -6,7 +6,7 @@ import { logIndex } from "../units.ts";
 import { DurableMark } from "./durable-mark.ts";
 import type { FileSystem } from "./file-system.ts";
 import { LogContents } from "./log-contents.ts";
-import { type LogRecord, RECORD_ALIGNMENT, recordAt } from "./record-codec.ts";
+import { aligned, type LogRecord, recordAt } from "./record-codec.ts";
 import {
   decodeSegmentHeader,
   readRecord,
@@ -22,29 +22,34 @@ import { StorageDamage } from "./storage-damage.ts";
 /**
  * Like `recoverSegments`, but passes over damage that the snapshot covers, and names it in `covered`.
  *
- * @param soundSnapshot is called only after damage was found; it must have read every byte of the snapshot
+ * @param snapshot every byte of it must have been checked
  */
 export async function recoverOrSalvage(
   fileSystem: FileSystem,
   directory: string,
-  soundSnapshot: () => Promise<LogPosition | undefined>,
+  snapshot: LogPosition | undefined,
 ): Promise<SegmentRecovery & { readonly covered?: StorageDamage }> {
   try {
     return await recoverSegments(fileSystem, directory);
   } catch (damage) {
     if (!(damage instanceof StorageDamage)) throw damage;
-    const salvaged = await salvage(fileSystem, directory, soundSnapshot).catch((error: unknown) => {
-      if (!(error instanceof StorageDamage)) throw error;
-    });
+    const salvaged = await salvage(fileSystem, directory, snapshot).catch(unlessDamage);
     if (salvaged === undefined) throw damage;
+    const { index } = salvaged.contents.base;
+    if (snapshot === undefined || index > snapshot.index) throw damage.coveredFrom(index);
     return { ...salvaged, covered: damage };
   }
 }
 
+function unlessDamage(error: unknown): undefined {
+  if (!(error instanceof StorageDamage)) throw error;
+}
+
+/** The log after the last damaged place, if that states the term and the vote. */
 async function salvage(
   fileSystem: FileSystem,
   directory: string,
-  soundSnapshot: () => Promise<LogPosition | undefined>,
+  snapshot: LogPosition | undefined,
 ): Promise<SegmentRecovery | undefined> {
   const sequences = (await fileSystem.list(directory)).flatMap((name) => sequenceOf(name) ?? []);
   const mark = await DurableMark.read(fileSystem, directory);
@@ -55,9 +60,9 @@ async function salvage(
   let last: { header: SegmentHeader; end: number } | undefined;
   for (let sequence = newest; sequences.includes(sequence); sequence--) {
     const path = `${directory}/${segmentName(sequence)}`;
-    const bytes = await readFile(fileSystem, path);
-    const header = headerOf(bytes, path, sequence);
-    if (header === undefined) break;
+    const bytes = await readFile(fileSystem, path).catch(unlessDamage);
+    const header = bytes && headerOf(bytes, path, sequence);
+    if (bytes === undefined || header === undefined) break;
     const tail = soundTail(
       bytes,
       header,
@@ -68,18 +73,17 @@ async function salvage(
     if (tail === undefined) break;
     last ??= { header, end: tail.end };
     records = [...tail.records, ...records];
-    if (!tail.isWhole) return last && (await rebuild(records, last));
+    if (!tail.isWhole) return rebuild(records, last);
     next = header;
   }
   // The damage ends where a segment begins.
-  return next && last && (await rebuild([{ kind: "reset", after: next.start }, ...records], last));
+  return next && last && rebuild([{ kind: "reset", after: next.start }, ...records], last);
 
-  async function rebuild(
+  function rebuild(
     after: readonly LogRecord[],
     { header, end }: { header: SegmentHeader; end: number },
-  ): Promise<SegmentRecovery | undefined> {
-    const snapshot = await soundSnapshot();
-    const contents = snapshot && contentsOf(after, snapshot, directory);
+  ): SegmentRecovery | undefined {
+    const contents = contentsOf(after, snapshot, directory);
     return (
       contents && {
         contents,
@@ -139,7 +143,7 @@ function soundTail(
 
 function contentsOf(
   records: readonly LogRecord[],
-  snapshot: LogPosition,
+  snapshot: LogPosition | undefined,
   directory: string,
 ): LogContents | undefined {
   // A lost vote could be given twice.
@@ -153,18 +157,13 @@ function contentsOf(
   else {
     const { index, term } = runsOf(first.entries)[0] as LogPosition;
     // The term of the entry before is lost. One leader wrote all entries of a term, so an equal term proves that they fit.
-    if (index === snapshot.index + 1 && term === snapshot.term) base = { index: logIndex(index - 1), term };
+    if (index - 1 === snapshot?.index && term === snapshot.term) base = { index: logIndex(index - 1), term };
     else {
       base = { index, term };
       rest[place] = { kind: first.kind, entries: first.entries.slice(1) };
     }
   }
-  if (base.index > snapshot.index) return undefined;
   const contents = new LogContents(base);
   for (const record of rest) replay(record, contents, directory, 0);
   return contents;
-}
-
-function aligned(offset: number): number {
-  return Math.ceil(offset / RECORD_ALIGNMENT) * RECORD_ALIGNMENT;
 }

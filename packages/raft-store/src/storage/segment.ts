@@ -123,8 +123,7 @@ export function readSegment(
   known: { readonly end?: number | undefined; readonly durable?: number | undefined },
   path: string,
 ): SegmentContents {
-  if (bytes.length < header.fileBytes)
-    throw corrupt(path, bytes.length, `the file ends here, but should have ${header.fileBytes} bytes`);
+  requireLength(bytes.length, header, path);
   const offsets: number[] = [];
   const lengths: number[] = [];
   let settled = 0;
@@ -150,6 +149,11 @@ export function readSegment(
     throw corrupt(path, offset, `no valid record, although the file was written up to ${mustReach}`);
   }
   return { offsets, lengths, settled, settledEnd };
+}
+
+/** @throws RaftError `RAFT_STORAGE_CORRUPT` if the file was cut */
+export function requireLength(length: number, { fileBytes }: SegmentHeader, path: string): void {
+  if (length < fileBytes) throw corrupt(path, length, `the file ends here, but should have ${fileBytes} bytes`);
 }
 
 /** Reads the bytes of one intact record. @throws RaftError `RAFT_STORAGE_CORRUPT` if this program does not know it */

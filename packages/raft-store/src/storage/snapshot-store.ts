@@ -13,8 +13,7 @@ export interface SnapshotStore {
   /**
    * The latest published snapshot, if any. Remains of unfinished ones are removed.
    *
-   * @throws RaftError `RAFT_STORAGE_CORRUPT` if its header is unreadable. An older snapshot is no substitute, because
-   *   the log after it may be compacted
+   * @throws RaftError `RAFT_STORAGE_CORRUPT` if its header is unreadable.
    */
   open(): Promise<SnapshotMeta | undefined>;
   /**
@@ -30,8 +29,12 @@ export interface SnapshotStore {
   stage(meta: SnapshotMeta, chunks: AsyncIterable<Uint8Array>): Promise<StagedSnapshot>;
   /** Starts receiving a peer's snapshot, discarding any earlier partial one. */
   receive(): Promise<SnapshotReceiver>;
-  /** The latest snapshot as bytes, for sending to a peer. It stays readable when a later one is published. */
-  openSource(): Promise<SnapshotSource | undefined>;
+  /**
+   * The latest snapshot as bytes, for sending to a peer. It stays readable when a later one is published.
+   *
+   * @param options.uncached whether the bytes must come from the disk itself, as for a check
+   */
+  openSource(options?: { readonly uncached?: boolean }): Promise<SnapshotSource | undefined>;
   /** Resolves when the background removal of old snapshots has finished. */
   settled(): Promise<void>;
 }

@@ -5,16 +5,9 @@ const REPLACE_ADVICE =
   "not, recover from the sound member with the newest log, which loses least. Only if no member is sound, restore a " +
   "backup into a new cluster.";
 
-/** A start treats such a copy like a snapshot that the leader has sent, and keeps the node's log and vote. */
-const SNAPSHOT_ADVICE =
-  "To repair it, take a snapshot on a sound member, copy that file from its snapshots directory into this one, and " +
-  "start again. The copy's name must not sort before this file's.";
-
-/** The safe ways back from damage to this file. */
-export function adviceOnDamage(file: string): string {
-  return file.endsWith(".snapshot")
-    ? `Nothing was changed. ${SNAPSHOT_ADVICE} Otherwise delete nothing: ${REPLACE_ADVICE}`
-    : `Nothing was changed. Do not delete parts of it: ${REPLACE_ADVICE}`;
+interface DamageOptions extends ErrorOptions {
+  /** A snapshot of this entry, or of a later one, would replace all that is lost. */
+  readonly coveredFrom?: number;
 }
 
 /** Damaged data on the disk: `RAFT_STORAGE_CORRUPT`, with file and offset. */
@@ -24,11 +17,34 @@ export class StorageDamage extends RaftError {
   /** The byte offset of the unreadable data. */
   readonly offset: number;
   readonly what: string;
+  /** The safe ways back. */
+  readonly advice: string;
 
-  constructor(file: string, offset: number, what: string, options?: ErrorOptions) {
-    super("RAFT_STORAGE_CORRUPT", `${file}, offset ${offset}: ${what}. ${adviceOnDamage(file)}`, options);
+  constructor(file: string, offset: number, what: string, options: DamageOptions = {}) {
+    const advice = adviceFor(options.coveredFrom);
+    super("RAFT_STORAGE_CORRUPT", `${file}, offset ${offset}: ${what}. ${advice}`, options);
     this.file = file;
     this.offset = offset;
     this.what = what;
+    this.advice = advice;
   }
+
+  /** The message without the advice. */
+  get finding(): string {
+    return `${this.file}, offset ${this.offset}: ${this.what}`;
+  }
+
+  /** The same damage, with the advice to copy a snapshot of this entry or a later one. */
+  coveredFrom(index: number): StorageDamage {
+    return new StorageDamage(this.file, this.offset, this.what, { cause: this.cause, coveredFrom: index });
+  }
+}
+
+/** A start treats a copied snapshot like one that the leader has sent, and keeps the node's term, vote and later entries. */
+function adviceFor(coveredFrom: number | undefined): string {
+  if (coveredFrom === undefined) return `Nothing was changed. Do not delete parts of it: ${REPLACE_ADVICE}`;
+  return (
+    `Nothing was changed. To repair it, find or take a snapshot of entry ${coveredFrom} or later on a sound member, copy ` +
+    `that file from its snapshots directory into this node's, and start again. Otherwise delete nothing: ${REPLACE_ADVICE}`
+  );
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Level } from "level";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { recoverLostMajority } from "../../src/index.ts";
+import { recoverLostMajority, verifyDataDir } from "../../src/index.ts";
 import { LevelLog } from "../../src/storage/level-log.ts";
 import { logIndex } from "../../src/units.ts";
 import { entries } from "../storage/fixtures.ts";
@@ -17,7 +17,7 @@ let places = 0;
 const newPlace = () => db.sublevel<string, Buffer>(`log${++places}`, { valueEncoding: "buffer" });
 const logIn = (place: ReturnType<typeof newPlace>, hasBegun: boolean) =>
   new LevelLog(place, { clusterId: "c", nodeId: "a", hasBegun });
-const keyOf = (index: number) => `entry/${String(index).padStart(16, "0")}`;
+const keyOf = (index: number) => `raft/entry/${String(index).padStart(16, "0")}`;
 
 afterAll(async () => {
   await db.close();
@@ -44,7 +44,7 @@ test.each<[string, Spoil]>([
   ["a missing entry", (place) => place.del(keyOf(2))],
   ["a missing end", (place) => place.del(keyOf(5))],
   ["an entry that had been replaced", (place, stale) => place.put(keyOf(3), stale)],
-  ["a missing state", (place) => place.del("state")],
+  ["a missing state", (place) => place.del("raft/state")],
   ["nothing at all", (place) => place.clear()],
 ])("a log with %s is refused", async (_, spoil) => {
   const place = newPlace();
@@ -55,6 +55,27 @@ test.each<[string, Spoil]>([
   await log.append([{ truncateFrom: logIndex(3), entries: entries(3, 5, { term: 2 }) }]);
   await spoil(place, stale);
   await expect(logIn(place, true).open()).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
+});
+
+test("of two logs that open the same keys at once, the second is refused", async () => {
+  const place = newPlace();
+  const other = new LevelLog(place, { clusterId: "d", nodeId: "a", hasBegun: false });
+  expect(await Promise.allSettled([logIn(place, false).open(), other.open()])).toMatchObject([
+    { status: "fulfilled" },
+    { reason: { code: "RAFT_CONFIG_INVALID", message: expect.stringContaining("a sublevel of its own") as string } },
+  ]);
+});
+
+test("a log leaves the program's own keys alone", async () => {
+  const place = newPlace();
+  const own = ["base", "entry/0000000000000001", "state", "users"];
+  for (const key of own) await place.put(key, Buffer.from(key));
+  const log = logIn(place, false);
+  await log.open();
+  await log.append([{ entries: entries(1, 4) }]);
+  await log.compact(logIndex(3));
+  expect((await logIn(place, true).open()).entries).toHaveLength(1);
+  expect((await place.getMany(own)).map(String)).toEqual(own);
 });
 
 test("a cluster on level keeps its commands over a snapshot, a restart and a recovery", async () => {
@@ -69,6 +90,10 @@ test("a cluster on level keeps its commands over a snapshot, a restart and a rec
   await cluster.stopAll();
   await expect(cluster.start("a")).rejects.toThrow("the log is missing");
   await expect(cluster.start("a", { level: levels.b })).rejects.toThrow("another data directory");
+  expect(await verifyDataDir(cluster.dataDir("a"), { level: levels.a })).toMatchObject({
+    sound: true,
+    last: { index },
+  });
   const members = { a: cluster.members["a"] as string };
   await recoverLostMajority({
     dataDir: cluster.dataDir("a"),

@@ -18,6 +18,12 @@ export function isNoSpace(error: unknown): boolean {
   return code === "ENOSPC" || code === "EDQUOT";
 }
 
+/** Whether a read failed because the file is damaged or gone. Other errors, such as a lack of descriptors, may pass. */
+export function isDamage(error: unknown): error is Error {
+  const { code } = error as NodeJS.ErrnoException;
+  return code === "RAFT_STORAGE_CORRUPT" || code === "ENOENT";
+}
+
 /** An entry that this program can neither apply nor skip. */
 export function upgradeRequired(from: NodeId, cause: UnknownEntryError): RaftError {
   return new RaftError(

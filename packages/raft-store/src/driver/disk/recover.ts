@@ -6,11 +6,12 @@ import type { Random } from "../../runtime.ts";
 import { addressesOf, firstMembers, bootstrapIdentity } from "../members/first-members.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FileSnapshotStore } from "../../storage/file-snapshot-store.ts";
-import { IDENTITY_NAME, type Identity, readIdentity, writeIdentity } from "../../storage/identity.ts";
+import { type Identity, missingIdentity, readIdentity, writeIdentity } from "../../storage/identity.ts";
 import type { LogStorage, RecoveredLog } from "../../storage/log-storage.ts";
 import { sequenceOf } from "../../storage/segment.ts";
 import { SegmentLog } from "../../storage/segment-log.ts";
 import type { SnapshotStore } from "../../storage/snapshot-store.ts";
+import { findSoundSnapshot, type FoundSnapshots, logHas, uncoveredDamage } from "../../storage/sound-snapshot.ts";
 import { randomName } from "../../storage/random-name.ts";
 import { StorageDamage } from "../../storage/storage-damage.ts";
 import { recordPromise } from "../../storage/vote-promise.ts";
@@ -28,8 +29,8 @@ export interface DataDirectory {
   readonly bootstrap: Configuration;
   /** A warning about the options. */
   readonly warning?: string;
-  /** See `RecoveredLog`. */
-  readonly repaired?: string;
+  /** A warning for each damaged place that was passed over. */
+  readonly repairs: readonly string[];
   /** See `FirstMembers`. */
   readonly mustNotLead?: true;
 }
@@ -62,12 +63,39 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
   // cannot be opened.
   await fileSystem.syncDirectory(directory);
   const snapshots = new FileSnapshotStore(fileSystem, `${directory}/snapshots`);
+  const found = await durableSnapshots(fileSystem, `${directory}/snapshots`);
+  const log = await logOf(options, identity, found.sound);
+  try {
+    return await recover(options, { identity, log, snapshots }, found);
+  } catch (error) {
+    await log.close().catch(() => undefined);
+    throw error;
+  }
+}
+
+async function durableSnapshots(fileSystem: FileSystem, directory: string): Promise<FoundSnapshots> {
+  await fileSystem.makeDirectory(directory);
+  const found = await findSoundSnapshot(fileSystem, directory);
+  // The log may drop what this snapshot covers, and a crash may have left its name in the kernel's cache only.
+  if (found.sound !== undefined) await fileSystem.syncDirectory(directory);
+  return found;
+}
+
+async function recover(
+  options: DataDirectoryOptions,
+  { identity, log, snapshots }: Pick<DataDirectory, "identity" | "log" | "snapshots">,
+  found: FoundSnapshots,
+): Promise<DataDirectory> {
+  const { fileSystem, directory } = options;
+  const { covered, ...opened } = await log.open();
+  const uncovered = uncoveredDamage(found, opened);
+  if (uncovered !== undefined) throw uncovered;
+  for (const { damage } of found.damaged) await fileSystem.remove(damage.file);
+  const repairs = [
+    ...found.damaged.map(({ damage }) => `${damage.finding}. The log covers it`),
+    ...(covered === undefined ? [] : [`${covered.finding}. The snapshot covers it`]),
+  ].map((repair) => `${repair}, so nothing is lost: check this disk`);
   const snapshot = await snapshots.open();
-  const log = await logOf(options, identity, async () => {
-    for await (const chunk of snapshots.read()) void chunk;
-    return snapshot;
-  });
-  const { repaired, ...opened } = await log.open();
   const reconciled = await reconcile(directory, log, opened, snapshot);
   if (snapshot !== undefined) await log.restate?.(false);
   const recovered = { ...reconciled, ...(snapshot !== undefined && { snapshot }) };
@@ -92,7 +120,7 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
     recovered,
     bootstrap,
     ...doubts,
-    ...(repaired !== undefined && { repaired }),
+    repairs,
   };
 }
 
@@ -100,7 +128,7 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
 async function logOf(
   { fileSystem, directory, random, segmentBytes, level }: DataDirectoryOptions,
   identity: Identity,
-  soundSnapshot: () => Promise<LogPosition | undefined>,
+  soundSnapshot: LogPosition | undefined,
 ): Promise<LogStorage> {
   const hasFiles = await hasLog(fileSystem, directory);
   if (level !== undefined) {
@@ -111,8 +139,13 @@ async function logOf(
       );
     return new LevelLog(level, { ...identity, hasBegun: identity.begun });
   }
-  if (identity.begun && !hasFiles) throw new StorageDamage(`${directory}/log`, 0, "the log is missing");
+  if (identity.begun && !hasFiles) throw missingLog(directory);
   return new SegmentLog({ fileSystem, directory: `${directory}/log`, random, segmentBytes, soundSnapshot });
+}
+
+/** The damage of a directory whose node has begun, but that has no segments. */
+export function missingLog(directory: string): StorageDamage {
+  return new StorageDamage(`${directory}/log`, 0, "the log is missing, unless it is in a database and the option level was left out");
 }
 
 async function hasLog(fileSystem: FileSystem, directory: string): Promise<boolean> {
@@ -132,13 +165,7 @@ async function openIdentity(options: DataDirectoryOptions): Promise<Identity> {
     );
   }
   const names = await fileSystem.list(directory);
-  if (names.includes("log") || names.includes("snapshots")) {
-    throw new StorageDamage(
-      `${directory}/${IDENTITY_NAME}`,
-      0,
-      "the file is missing, but the directory contains data",
-    );
-  }
+  if (names.includes("log") || names.includes("snapshots")) throw missingIdentity(directory);
   const incarnation = randomName(random);
 
   const identity: Identity = {
@@ -158,10 +185,20 @@ async function openIdentity(options: DataDirectoryOptions): Promise<Identity> {
  * received snapshot and resetting the log; recovery completes the reset (§7). The log's base must not be after the
  * snapshot.
  */
-export function isSuperseded({ base, entries }: RecoveredLog, snapshot: LogPosition): boolean {
-  const at = snapshot.index - base.index;
-  const here = at === 0 ? base : entries.at(at - 1);
-  return here?.term !== snapshot.term;
+export function isSuperseded(log: RecoveredLog, snapshot: LogPosition): boolean {
+  return !logHas(log, snapshot);
+}
+
+/** The damage of a log that begins after the snapshot's end: the snapshot or the first segments are missing. */
+export function gapBefore(
+  directory: string,
+  { base }: RecoveredLog,
+  snapshot: LogPosition | undefined,
+): StorageDamage | undefined {
+  const end = snapshot?.index ?? 0;
+  if (base.index <= end) return undefined;
+  const what = `the log begins after entry ${base.index}, the snapshot ends at ${end}`;
+  return new StorageDamage(`${directory}/snapshots`, 0, what, { coveredFrom: base.index });
 }
 
 /** Drops a log that is superseded. */
@@ -171,17 +208,14 @@ async function reconcile(
   recovered: RecoveredLog,
   snapshot: SnapshotMeta | undefined,
 ): Promise<RecoveredLog> {
-  const { base, hardState } = recovered;
-  if (base.index > (snapshot?.index ?? 0)) {
-    throw new StorageDamage(
-      `${directory}/snapshots`,
-      0,
-      `the log begins after entry ${base.index}, the snapshot ends at ${snapshot?.index ?? 0}`,
-    );
-  }
+  const gap = gapBefore(directory, recovered, snapshot);
+  if (gap !== undefined) throw gap;
   if (snapshot === undefined || !isSuperseded(recovered, snapshot)) return recovered;
   const { index, term } = snapshot;
-  await log.append([{ reset: { index, term }, entries: [] }]);
+  // A copied snapshot may be of a term that this node has not seen. Its log must never be ahead of its term.
+  const hardState =
+    term > recovered.hardState.currentTerm ? { currentTerm: term, votedFor: null } : recovered.hardState;
+  await log.append([{ hardState, reset: { index, term }, entries: [] }]);
   log.settle();
   return { hardState, base: { index, term }, entries: [] };
 }

@@ -92,6 +92,14 @@ export class Admission {
     );
   }
 
+  /** Replaces a damaged identity file. A failure changes nothing, so it does not keep later writes from running. */
+  rewrite(): Promise<void> {
+    const before = this.#writing;
+    const written = before.then(() => writeIdentity(this.#fileSystem, this.#directory, this.#identity));
+    this.#writing = written.catch(() => before);
+    return written;
+  }
+
   /** Refuses all further peers. No write is pending on return, so another process may take the directory. */
   async close(): Promise<void> {
     this.#closed = true;

@@ -100,6 +100,11 @@ export class PeerTracker {
     }
   }
 
+  /** Replaces a damaged identity file. */
+  rewriteIdentity(): Promise<void> {
+    return this.#admission.rewrite();
+  }
+
   /** Refuses all further peers. No write is pending on return. */
   close(): Promise<void> {
     return this.#admission.close();

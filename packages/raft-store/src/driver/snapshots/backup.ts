@@ -1,4 +1,5 @@
 import { type BackupHead, encodeBackupHead } from "../../storage/backup-codec.ts";
+import { SnapshotDecoder } from "../../storage/snapshot-codec.ts";
 import type { SnapshotSource } from "../../storage/snapshot-store.ts";
 import type { LogIndex, Term, UnixMillis } from "../../units.ts";
 
@@ -13,7 +14,7 @@ export interface Backup {
   readonly bytes: number;
   /**
    * Checksums let any reader verify it. Holds a file open until it is read to its end, or its iterator returned. A later
-   * snapshot does not affect it.
+   * snapshot does not affect it. Reading fails with `RAFT_STORAGE_CORRUPT` if the snapshot on the disk is damaged.
    */
   readonly data: AsyncIterableIterator<Uint8Array>;
 }
@@ -22,6 +23,7 @@ const CHUNK_BYTES = 256 << 10;
 
 export function backupOf(source: SnapshotSource, { clusterId, nodeId }: BackupHead): Backup {
   const head = encodeBackupHead({ clusterId, nodeId });
+  const decoder = new SnapshotDecoder();
   let headGiven = false;
   let at = 0;
   let open = true;
@@ -38,17 +40,18 @@ export function backupOf(source: SnapshotSource, { clusterId, nodeId }: BackupHe
         headGiven = true;
         return { done: false, value: head };
       }
-      if (!open || at >= source.bytes) return end();
+      if (!open || (at > 0 && at >= source.bytes)) return end();
       try {
         const value = await source.read(at, CHUNK_BYTES);
         at += value.length;
-        if (value.length > 0) return { done: false, value };
+        // A damaged copy must not be completed, because it could take the place of a sound one.
+        decoder.push(value);
+        if (value.length === 0 || at >= source.bytes) decoder.finish();
+        return { done: false, value };
       } catch (error) {
         await end();
         throw error;
       }
-      await end();
-      throw new RangeError(`the snapshot ends at ${at} of ${source.bytes} bytes`);
     },
     return: end,
     [Symbol.asyncIterator]: () => data,

@@ -2,6 +2,7 @@ import type { Runtime, Timer } from "../../runtime.ts";
 import type { SnapshotSource, SnapshotStore } from "../../storage/snapshot-store.ts";
 import type { SnapshotAck, SnapshotChunk } from "../../transport/snapshot-messages.ts";
 import type { LogIndex, NodeId, Term } from "../../units.ts";
+import { isDamage } from "../disk/failures.ts";
 import type { Pacer } from "./pacer.ts";
 import { StreamWindow } from "./stream-window.ts";
 
@@ -15,7 +16,7 @@ const REFUSED_MS = 1000;
 
 export interface SnapshotSenderHandler {
   send(to: NodeId, chunk: SnapshotChunk): void;
-  /** The follower refuses the snapshot: it arrived damaged, or there is no room. `ended` follows in a while. */
+  /** The snapshot is unreadable, arrived damaged, or found no room. `ended` follows in a while. */
   refused(to: NodeId): void;
   /** Called once. */
   ended(to: NodeId, index: LogIndex, ok: boolean): void;
@@ -206,7 +207,10 @@ export class SnapshotSender {
     try {
       await run();
     } catch (error) {
-      if (!this.#ended) this.#handler.failed(error);
+      if (this.#ended) return;
+      // The node can replace a snapshot that is damaged or gone only while it runs.
+      if (isDamage(error)) this.#refused();
+      else this.#handler.failed(error);
     }
   }
 

@@ -6,7 +6,7 @@ import type { SnapshotStore, StagedSnapshot } from "../../storage/snapshot-store
 import type { WireMessage } from "../../transport/message-codec.ts";
 import type { SnapshotAck, SnapshotChunk } from "../../transport/snapshot-messages.ts";
 import type { LogIndex, NodeId, Term } from "../../units.ts";
-import { isNoSpace } from "../disk/failures.ts";
+import { isDamage, isNoSpace } from "../disk/failures.ts";
 import { checkSnapshot } from "./check-snapshot.ts";
 import { SnapshotInbox } from "./snapshot-inbox.ts";
 import type { SnapshotSpace } from "./snapshot-space.ts";
@@ -29,7 +29,7 @@ export interface SnapshotsHandler {
   /** The machine threw while it made the snapshot. The partial file is removed. */
   machineFailed(error: RaftError): void;
   /** The latest snapshot is damaged and should be replaced. */
-  damaged(error: RaftError): void;
+  damaged(error: Error): void;
   /** The installation of this snapshot is durable. */
   installed(meta: SnapshotMeta): void;
   warn(message: string): void;
@@ -210,7 +210,7 @@ export class Snapshots {
       } else await source?.close();
     } catch (error) {
       if (this.#stopped) return;
-      if (error instanceof RaftError && error.code === "RAFT_STORAGE_CORRUPT") this.#handler.damaged(error);
+      if (isDamage(error)) this.#handler.damaged(error);
       else this.#handler.failed(error);
     } finally {
       this.#checking = false;

@@ -248,7 +248,8 @@ export async function createGameNode<Log extends ReplicatedLog>(
       ...ownReport(log.status(), machine, performance.now() - appliedAt),
       release: VERSION,
       bookVersionMax: BOOK_VERSIONS.max,
-      filesMissing: archive?.archivist.missing.length ?? 0,
+      // A book that is behind does not name all files yet.
+      ...(log.status().ready && { filesMissing: archive?.archivist.missing.length ?? 0 }),
       ...(backup?.report && { backup: backup.report }),
     }),
     peerReports: () => peers.reports,

@@ -3,6 +3,7 @@
 export interface Holder {
   readonly nodeId: string;
   readonly voter: boolean;
+  readonly reachable?: boolean;
   /** One byte for each segment, 1 if it has the file; undefined if the member does not answer. */
   readonly files: Uint8Array | undefined;
 }
@@ -34,10 +35,12 @@ export function stillToCopy(members: readonly Holder[], learner: string, segment
   // The log itself refuses to promote a stranger or a voter.
   if (member === undefined || member.voter) return [];
   const voters = members.filter(({ voter }) => voter);
+  // A voter that runs but has not answered in time may have the only copies.
+  const isUnsure = voters.some(({ reachable, files }) => reachable === true && files === undefined);
   const recentFrom = (segments.at(-1) ?? 0) - RECENT_SEGMENTS + 1;
   return segments.filter((segment) => {
     const copies = voters.filter(({ files }) => files?.[segment] === 1).length;
-    if (copies === 0 || member.files?.[segment] === 1) return false;
+    if ((copies === 0 && !isUnsure) || member.files?.[segment] === 1) return false;
     return segment < recentFrom || copies * 2 <= voters.length + 1;
   });
 }

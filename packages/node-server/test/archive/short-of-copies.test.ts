@@ -35,3 +35,11 @@ it("a learner copies all old files before it votes, and those new ones that woul
   const members = [holder("a", true, "011111"), holder("b", true, "011110"), holder("c", false, "001000")];
   expect(stillToCopy(members, "c", [0, 1, 2, 3, 4, 5])).toEqual([1, 5]);
 });
+
+it.each([
+  { reachable: true, waitsFor: [0] },
+  { reachable: false, waitsFor: [] },
+])("a learner waits for a silent voter's files only if that voter is reachable ($reachable)", (row) => {
+  const members = [{ ...member("a", "silent"), reachable: row.reachable }, member("b", false, false)];
+  expect(stillToCopy(members, "b", [0])).toEqual(row.waitsFor);
+});

@@ -85,7 +85,9 @@ export async function verifyDataDir(
   const covered = recovery && "covered" in recovery ? recovery.covered : undefined;
   // A superseded log does not count, however long it is.
   const isDropped = log !== undefined && snapshot !== undefined && !gap && isSuperseded(log, snapshot);
-  const ends = [snapshot, isDropped ? undefined : (log?.entries.at(-1) ?? log?.base)].filter((end) => end !== undefined);
+  const ends = [snapshot, isDropped ? undefined : (log?.entries.at(-1) ?? log?.base)].filter(
+    (end) => end !== undefined,
+  );
   const last = ends.reduce((a, b) => (b.index > a.index ? b : a), LOG_START);
   return {
     sound: damage.length === 0,

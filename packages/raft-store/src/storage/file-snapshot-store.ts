@@ -82,7 +82,9 @@ export class FileSnapshotStore implements SnapshotStore {
     const path = this.#path(nameOf(meta));
     let file: ReadableFile;
     try {
-      file = await (options.uncached ? openUncached(this.#fileSystem, path) : this.#fileSystem.open(path, "read"));
+      file = await (options.uncached
+        ? openUncached(this.#fileSystem, path)
+        : this.#fileSystem.open(path, "read"));
     } catch (error) {
       // A later one was published meanwhile, and this one removed.
       if (meta !== this.#latest) return this.openSource(options);

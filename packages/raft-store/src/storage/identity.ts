@@ -55,7 +55,11 @@ export async function readIdentity(fileSystem: FileSystem, directory: string): P
 
 /** The damage of a directory that has data, but no identity. */
 export function missingIdentity(directory: string): StorageDamage {
-  return new StorageDamage(`${directory}/${IDENTITY_NAME}`, 0, "the file is missing, but the directory contains data");
+  return new StorageDamage(
+    `${directory}/${IDENTITY_NAME}`,
+    0,
+    "the file is missing, but the directory contains data",
+  );
 }
 
 /** Replaces the identity file. Durable on return. */

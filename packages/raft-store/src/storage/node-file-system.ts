@@ -118,7 +118,8 @@ class NodeFile implements File {
       read(this.#fd, into, 0, into.length, position, (error, bytes) => {
         if (error === null) resolve(bytes);
         else if (error.code !== "EIO") reject(error);
-        else reject(new StorageDamage(this.#path, position, "the disk cannot read it (EIO)", { cause: error }));
+        else
+          reject(new StorageDamage(this.#path, position, "the disk cannot read it (EIO)", { cause: error }));
       });
     });
   }

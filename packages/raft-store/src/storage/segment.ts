@@ -153,7 +153,8 @@ export function readSegment(
 
 /** @throws RaftError `RAFT_STORAGE_CORRUPT` if the file was cut */
 export function requireLength(length: number, { fileBytes }: SegmentHeader, path: string): void {
-  if (length < fileBytes) throw corrupt(path, length, `the file ends here, but should have ${fileBytes} bytes`);
+  if (length < fileBytes)
+    throw corrupt(path, length, `the file ends here, but should have ${fileBytes} bytes`);
 }
 
 /** Reads the bytes of one intact record. @throws RaftError `RAFT_STORAGE_CORRUPT` if this program does not know it */

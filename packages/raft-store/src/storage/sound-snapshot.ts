@@ -40,7 +40,10 @@ export async function findSoundSnapshot(fileSystem: FileSystem, directory: strin
  * one. Such an entry is committed, so all before it are too (§5.3), and applying them gives the lost state. The node is
  * then one that never took these snapshots: it has its term, its vote and every entry that it acknowledged.
  */
-export function uncoveredDamage({ sound, damaged }: FoundSnapshots, log: RecoveredLog): StorageDamage | undefined {
+export function uncoveredDamage(
+  { sound, damaged }: FoundSnapshots,
+  log: RecoveredLog,
+): StorageDamage | undefined {
   const [latest] = damaged;
   if (latest === undefined) return undefined;
   if (!damaged.every(({ position }) => logHas(log, position))) return latest.damage;

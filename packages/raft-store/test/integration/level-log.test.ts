@@ -62,7 +62,12 @@ test("of two logs that open the same keys at once, the second is refused", async
   const other = new LevelLog(place, { clusterId: "d", nodeId: "a", hasBegun: false });
   expect(await Promise.allSettled([logIn(place, false).open(), other.open()])).toMatchObject([
     { status: "fulfilled" },
-    { reason: { code: "RAFT_CONFIG_INVALID", message: expect.stringContaining("a sublevel of its own") as string } },
+    {
+      reason: {
+        code: "RAFT_CONFIG_INVALID",
+        message: expect.stringContaining("a sublevel of its own") as string,
+      },
+    },
   ]);
 });
 

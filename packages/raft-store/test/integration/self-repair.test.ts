@@ -45,7 +45,8 @@ async function clusterOf(members: string[], options: object) {
       }
       throw new Error("nothing to spoil");
     },
-    copyTo: (id: string, path: string) => copyFile(path, join(cluster.dataDir(id), "snapshots", basename(path))),
+    copyTo: (id: string, path: string) =>
+      copyFile(path, join(cluster.dataDir(id), "snapshots", basename(path))),
     warned: (text: string) => expect.poll(() => cluster.warnings.join(), PATIENT).toContain(text),
     /** The commands that a node has after a start. */
     restarted: async (id: string): Promise<number[] | undefined> => {
@@ -238,7 +239,9 @@ describe("a running node", () => {
     await cluster.stopAll();
     await cluster.start("a", { electionTimeoutMs: 100, heartbeatMs: 20, tickMs: 10 });
     await spoilCommand("a", 2);
-    await expect.poll(() => cluster.warnings.filter((text) => text.includes("do not restart")).length, PATIENT).toBeGreaterThan(1);
+    await expect
+      .poll(() => cluster.warnings.filter((text) => text.includes("do not restart")).length, PATIENT)
+      .toBeGreaterThan(1);
     expect(cluster.warnings.join()).not.toContain("has replaced it");
     expect(await segments("a")).toHaveLength(2);
     await cluster.start("b");
@@ -280,7 +283,9 @@ describe("a running node", () => {
     for (const harm of [HARMS["a cut"], HARMS["a flipped bit"], () => truncate(path, 0)]) {
       await harm(path);
       const backup = await cluster.store("a").backup();
-      await expect(Array.fromAsync(backup?.data ?? [])).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
+      await expect(Array.fromAsync(backup?.data ?? [])).rejects.toMatchObject({
+        code: "RAFT_STORAGE_CORRUPT",
+      });
     }
   });
 });
@@ -299,5 +304,8 @@ test("a place that the kernel cannot read counts as damage, with file and offset
   // Nothing is mapped at the start of a process's memory, so this read fails with EIO.
   const file = await nodeFileSystem.open("/proc/self/mem", "read");
   onTestFinished(() => file.close());
-  await expect(file.read(Buffer.alloc(8), 16)).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT", offset: 16 });
+  await expect(file.read(Buffer.alloc(8), 16)).rejects.toMatchObject({
+    code: "RAFT_STORAGE_CORRUPT",
+    offset: 16,
+  });
 });

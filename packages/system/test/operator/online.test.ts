@@ -60,6 +60,18 @@ describe("a command on a running cluster", () => {
     expect((await runProgram(["status", "--url", url])).out).toContain(words);
   });
 
+  it.each([
+    [9, [0, 0, 0], "archive: 3\n", "1 more may be lost"],
+    [9, [0, 4, undefined], "archive: 1; node2 lacks 4 of 9 files; node3 has not counted", "no further voter"],
+    [0, [0, undefined, undefined], "3 of 3 voters", "1 more may be lost"],
+  ])("counts the copies of %i files of which the nodes lack %j", async (archiveFiles, missing, ...words) => {
+    const nodes = THREE_NODES.nodes.map((node, at) => ({ ...node, release: "1", filesMissing: missing[at] }));
+    const body = { ...THREE_NODES, archiveFiles, nodes };
+    const { url } = await service({ "GET /api/cluster": () => ({ body }) });
+    const { out } = await runProgram(["status", "--url", url]);
+    for (const each of words) expect(out).toContain(each);
+  });
+
   it("fails where there is no leader, after it has shown the nodes", async () => {
     const { url } = await service({ "GET /api/cluster": () => ({ body: { ...THREE_NODES, leader: null } }) });
     const { out, error } = await runProgram(["status", "--url", url]);

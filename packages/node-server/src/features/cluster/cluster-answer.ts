@@ -30,7 +30,12 @@ export function ownReport(
 }
 
 export function clusterNow({ log, machine, ownReport, peerReports }: Services): ClusterAnswer {
-  return { ...clusterAnswer(log, ownReport(), peerReports()), bookVersion: machine.version };
+  const { segments, forgotten } = machine.book.archive;
+  return {
+    ...clusterAnswer(log, ownReport(), peerReports()),
+    bookVersion: machine.version,
+    ...(log.sharedFiles === undefined && { archiveFiles: segments.length - forgotten }),
+  };
 }
 
 export function clusterAnswer(

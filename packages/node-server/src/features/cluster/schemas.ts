@@ -31,7 +31,11 @@ export const NodeAnswer = closed({
   bookVersionMax: Type.Optional(
     Type.Integer({ description: "The newest version of the book that it can run" }),
   ),
-  filesMissing: Type.Optional(Type.Integer({ description: "How many of the archive's files it lacks" })),
+  filesMissing: Type.Optional(
+    Type.Integer({
+      description: "How many of the archive's files it lacks; absent until it has caught up with the log",
+    }),
+  ),
   streamUncut: Type.Optional(
     Type.Literal(true, {
       description: "On NATS: the stream forbids deleting old messages, so it only grows",
@@ -45,6 +49,9 @@ export const ClusterAnswer = closed({
   leader: orNull(Type.String()),
   term: Count,
   bookVersion: Type.Optional(Count),
+  archiveFiles: Type.Optional(
+    Type.Integer({ description: "How many files the archive has; absent on NATS, whose servers keep them" }),
+  ),
   nodes: Type.Array(NodeAnswer),
 });
 export type ClusterAnswer = Type.Static<typeof ClusterAnswer>;

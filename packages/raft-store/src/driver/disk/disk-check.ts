@@ -67,7 +67,8 @@ export class DiskCheck {
     const finding = await findingOf(async () => {
       if ((await readIdentity(fileSystem, directory)) === undefined) throw missingIdentity(directory);
     });
-    if (finding !== undefined) await this.#repair(finding, "It was written again", this.#host.rewriteIdentity);
+    if (finding !== undefined)
+      await this.#repair(finding, "It was written again", this.#host.rewriteIdentity);
   };
 
   readonly #checkSnapshot = async (): Promise<void> => {
@@ -85,7 +86,8 @@ export class DiskCheck {
 
   readonly #checkLog = async (): Promise<void> => {
     const found = await this.#options.data.log.check?.(this.#pause);
-    if (found !== undefined) await this.#repair(found.damage.finding, REPLACED, () => this.#dropFromLog(found));
+    if (found !== undefined)
+      await this.#repair(found.damage.finding, REPLACED, () => this.#dropFromLog(found));
   };
 
   /** Deletes the log up to the end of the damaged segment, once a sound snapshot covers that. */
@@ -107,7 +109,9 @@ export class DiskCheck {
     if ((await fileSystem.freeBytes(directory)) < 2 * tuning.segmentBytes)
       throw new Error("the disk has no room for a new segment");
     this.#requireRunning();
-    await new Promise((resolve) => this.#host.storage.task(async () => resolve(await data.log.restate?.(true))));
+    await new Promise((resolve) =>
+      this.#host.storage.task(async () => resolve(await data.log.restate?.(true))),
+    );
     return (await data.log.check?.(this.#pause))?.through ?? logIndex(0);
   }
 
@@ -117,7 +121,9 @@ export class DiskCheck {
       await repair();
       this.#warn(`${finding}. ${outcome}: check this disk`);
     } catch (error) {
-      this.#warn(`${finding}. It cannot be replaced now, so do not restart this node: ${(error as Error).message}`);
+      this.#warn(
+        `${finding}. It cannot be replaced now, so do not restart this node: ${(error as Error).message}`,
+      );
     }
   }
 

@@ -11,7 +11,12 @@ import type { LogStorage, RecoveredLog } from "../../storage/log-storage.ts";
 import { sequenceOf } from "../../storage/segment.ts";
 import { SegmentLog } from "../../storage/segment-log.ts";
 import type { SnapshotStore } from "../../storage/snapshot-store.ts";
-import { findSoundSnapshot, type FoundSnapshots, logHas, uncoveredDamage } from "../../storage/sound-snapshot.ts";
+import {
+  findSoundSnapshot,
+  type FoundSnapshots,
+  logHas,
+  uncoveredDamage,
+} from "../../storage/sound-snapshot.ts";
 import { randomName } from "../../storage/random-name.ts";
 import { StorageDamage } from "../../storage/storage-damage.ts";
 import { recordPromise } from "../../storage/vote-promise.ts";
@@ -145,7 +150,11 @@ async function logOf(
 
 /** The damage of a directory whose node has begun, but that has no segments. */
 export function missingLog(directory: string): StorageDamage {
-  return new StorageDamage(`${directory}/log`, 0, "the log is missing, unless it is in a database and the option level was left out");
+  return new StorageDamage(
+    `${directory}/log`,
+    0,
+    "the log is missing, unless it is in a database and the option level was left out",
+  );
 }
 
 async function hasLog(fileSystem: FileSystem, directory: string): Promise<boolean> {

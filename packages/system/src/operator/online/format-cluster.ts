@@ -25,13 +25,16 @@ function versionLines({ bookVersion, nodes }: Cluster): string[] {
   return [`the book is at version ${bookVersion}${advice}`];
 }
 
-function archiveLines({ nodes }: Cluster): string[] {
-  const lacking = nodes.flatMap(({ nodeId, reachable, filesMissing = 0 }) =>
-    reachable && filesMissing > 0 ? [`${nodeId} lacks ${filesMissing} files`] : [],
-  );
-  return lacking.length === 0
-    ? []
-    : [`whole copies of the archive: ${archiveCopies(nodes)}; ${lacking.join(", ")}`];
+function archiveLines({ nodes, archiveFiles = 0 }: Cluster): string[] {
+  if (archiveFiles === 0) return [];
+  const lacking = nodes
+    .filter((node) => node.reachable && !hasArchive(node))
+    .map(({ nodeId, filesMissing }) =>
+      filesMissing === undefined
+        ? `; ${nodeId} has not counted its files yet`
+        : `; ${nodeId} lacks ${filesMissing} of ${archiveFiles} files`,
+    );
+  return [`whole copies of the archive: ${nodes.filter(hasArchive).length}${lacking.join("")}`];
 }
 
 function streamLines({ nodes }: Cluster): string[] {
@@ -51,21 +54,23 @@ function backupLines({ leader, nodes }: Cluster): string[] {
   ];
 }
 
-function archiveCopies(nodes: Cluster["nodes"]): number {
-  return nodes.filter(({ reachable, filesMissing = 0 }) => reachable && filesMissing === 0).length;
+/** A node of an older release reports its progress, but neither its release nor its files. It counts as a copy. */
+function hasArchive({ reachable, filesMissing, release, appliedIndex }: Cluster["nodes"][number]): boolean {
+  return reachable && (filesMissing === 0 || (release === undefined && appliedIndex !== null));
 }
 
 function shown(index: number | null): string {
   return index === null ? "–" : String(index);
 }
 
-function healthOf({ leader, term, nodes, nodeId = "the answering node" }: Cluster): string {
+function healthOf({ leader, term, nodes, archiveFiles = 0, nodeId = "the answering node" }: Cluster): string {
   const seen = `as ${nodeId} sees it`;
   if (leader === null) return `no leader in term ${term}, ${seen}: nothing can be written at the moment`;
   const voters = nodes.filter(({ role }) => role !== "learner");
   const up = voters.filter(({ reachable }) => reachable).length;
   // A node that may be lost for the vote may still have the only copy of old bets.
-  const spare = Math.min(up - (Math.floor(voters.length / 2) + 1), Math.max(0, archiveCopies(nodes) - 1));
+  const copies = archiveFiles === 0 ? up : nodes.filter(hasArchive).length;
+  const spare = Math.min(up - (Math.floor(voters.length / 2) + 1), Math.max(0, copies - 1));
   const margin =
     spare < 0
       ? "a majority is out of reach"

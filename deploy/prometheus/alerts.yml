@@ -86,6 +86,14 @@ groups:
         annotations:
           summary: "The backup of the {{ $labels.part }} is {{ $value | humanizeDuration }} old."
 
+      # A leader without QUORUMBOOK_BACKUP_URL reports no age at all.
+      - alert: QuorumbookBackupHasStopped
+        expr: count(last_over_time(quorumbook_backup_age_seconds[1d])) unless count(quorumbook_backup_age_seconds)
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "No node makes the continuous backup any more."
+
       - alert: QuorumbookBackupLacksFiles
         expr: max(quorumbook_backup_age_seconds{part="archive"}) > 120
         for: 6h

@@ -144,3 +144,14 @@ tests:
       - expr: count(ALERTS{alertname="QuorumbookAuthServerFails", alertstate="firing"})
         eval_time: 10m
         exp_samples: []
+  - name: the backup fails, and then a node without one leads
+    interval: 1m
+    input_series:
+      - { series: 'quorumbook_backup_age_seconds{part="accounts"}', values: 0+60x10 stale }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertname=~"QuorumbookBackup.*", alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{ labels: '{alertname="QuorumbookBackupIsOld"}', value: 1 }]
+      - expr: count by (alertname) (ALERTS{alertname=~"QuorumbookBackup.*", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{ labels: '{alertname="QuorumbookBackupHasStopped"}', value: 1 }]

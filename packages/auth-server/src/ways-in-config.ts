@@ -61,7 +61,10 @@ function readMail(env: Environment): MailSettings | undefined {
   if (text === "") return undefined;
   const url = URL.parse(text);
   if (url === null || !/^smtps?:$/.test(url.protocol) || url.hostname === "") {
-    throw new ConfigError("QUORUMBOOK_SMTP_URL", "is not of the form smtp://user:password@host:port");
+    throw new ConfigError(
+      "QUORUMBOOK_SMTP_URL",
+      "is not of the form smtp://user:password@host:port. Percent-encode signs in the password, such as %23 for #",
+    );
   }
   const from = optional(env, "QUORUMBOOK_MAIL_FROM").trim();
   if (!/^(?:[^\s<>@]+@[^\s<>@]+|[^<>\p{Cc}]*<[^\s<>@]+@[^\s<>@]+>)$/u.test(from)) {

@@ -69,7 +69,13 @@ export function oidcRoutes(app: App, services: Services, provider: Provider): vo
     const answer = new URL(callbackOf(request));
     answer.search = new URL(request.url, answer).search;
     const found = await provider.identify(answer, flow).catch((error: unknown) => {
-      request.log.warn({ reason: messageOf(error) }, "a sign-in at the OpenID provider failed");
+      // The library's words for a wrong secret do not name it.
+      const { status, error: code } = error as { status?: number; error?: string };
+      const isRefused = status === 401 || code === "invalid_client";
+      const advice = isRefused
+        ? "check QUORUMBOOK_OIDC_CLIENT_ID and QUORUMBOOK_OIDC_CLIENT_SECRET"
+        : undefined;
+      request.log.warn({ reason: messageOf(error), code, advice }, "a sign-in at the OpenID provider failed");
     });
     if (found === undefined) return "/login/notice#oidc_failed";
     if (flow.sessionId !== undefined)

@@ -22,10 +22,17 @@ export function loadEnvFile(env: NodeJS.ProcessEnv, file = ENV_FILE): void {
   // Node would skip such a line, and the book would start without the setting.
   const unquoted = text.replaceAll(
     /=[ \t]*(?:'[^']*'|"[^"]*"|`[^`]*`)/g,
-    (value) => `=${value.replaceAll(/[^\n]/g, "")}`,
+    (value) => `= ${value.replaceAll(/[^\n]/g, "")}`,
   );
-  const stray = unquoted.split("\n").findIndex((line) => !/^\s*(?:$|#|(?:export\s+)?\w+\s*=)/.test(line));
+  const lines = unquoted.split("\n");
+  const stray = lines.findIndex((line) => !/^\s*(?:$|#|(?:export\s+)?\w+\s*=)/.test(line));
   if (stray >= 0) throw new CommandError(`line ${stray + 1} of ${file} must be NAME=value`, exitCodes.config);
+  // Node would cut a password short there.
+  const cut = lines.findIndex((line) => /^[^#]*[^\s#]#/.test(line));
+  if (cut >= 0) {
+    const message = `line ${cut + 1} of ${file} has a # in its value, which would begin a comment. Put the value in quotes`;
+    throw new CommandError(message, exitCodes.config);
+  }
   const settings = parseEnv(text);
   for (const [name, value] of Object.entries(settings)) {
     if (!SETTING.test(name)) {

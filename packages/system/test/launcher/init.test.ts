@@ -73,6 +73,12 @@ it("quorumbook.env gives way to the environment, and no line of it is skipped", 
   });
   writeFileSync(file, "# Ours\nQUORUMBOOK_REGISTRATION invited\n");
   expect(() => loaded(file)).toThrow(/line 2 .* NAME=value/);
+  writeFileSync(file, "## a#b\nQUORUMBOOK_A='se#cret'#c\nQUORUMBOOK_B=1 # a#b\n");
+  expect(loaded(file)).toEqual({ QUORUMBOOK_A: "se#cret", QUORUMBOOK_B: "1" });
+  for (const secret of ["se#cret", "#secret"]) {
+    writeFileSync(file, `QUORUMBOOK_OIDC_CLIENT_SECRET=${secret}\n`);
+    expect(() => loaded(file)).toThrow(/line 1 .* Put the value in quotes/);
+  }
   writeFileSync(file, "EDITOR=vi\n");
   expect(() => loaded(file)).toThrow(/sets EDITOR/);
 });

@@ -147,7 +147,8 @@ test("a round that breaks off leaves no match open for good", async () => {
   // The first round opens the match, and the second one resumes it.
   for (let round = 0; round < 2; round++) {
     const dying = vi.spyOn(book.commands, "call").mockImplementation(async (...request) => {
-      const isOpen = book.node.node.services.machine.book.games({ status: "open" }).items.length > 0;
+      const fixture = book.node.node.services.machine.book.fixture("7");
+      const isOpen = fixture !== undefined && fixture.suspension === undefined;
       if (isOpen && request[0] === "PUT /api/feeds/:name") throw new Error("The process dies.");
       return call(...request);
     });

@@ -5,6 +5,7 @@ import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
+import { LeftOutWatch } from "../nats/left-out.ts";
 import { type AdminCredentials, createAdmin, createOperatorSession } from "./create-admin.ts";
 import { writeFileAtomically } from "./data-folder.ts";
 import { ManagedProcess, type ProcessState } from "./managed-process.ts";
@@ -108,7 +109,9 @@ export class Supervisor {
     for (const one of waiting) one.start();
     const began = performance.now();
     const restartsWhenReady = new Map<ManagedProcess, number>();
+    const leftOut = new LeftOutWatch(this.#plan.nats.map((server) => ({ ...server, host: HOST })));
     while (waiting.size > 0 && !signal.aborted) {
+      await this.#restartNats(await leftOut.next());
       for (const one of waiting) {
         // The entry point's probe reaches only a node, but the page and logins come from auth-server.
         const lacksAuth = one === this.#gateway && waiting.has(this.#auth);
@@ -129,6 +132,13 @@ export class Supervisor {
       }
       if (waiting.size > 0) await sleep(50);
     }
+  }
+
+  async #restartNats(name: string | undefined): Promise<void> {
+    const server = this.#nats.find(({ spec }) => spec.name === name);
+    if (server === undefined) return;
+    this.#log(`${name} has not joined the other NATS servers, and is restarted`);
+    await this.#perform("restart", server);
   }
 
   #failIfCrashing(one: ManagedProcess): void {
@@ -249,7 +259,8 @@ export class Supervisor {
   async join(votes: boolean): Promise<string> {
     const number = this.#nodes.length + 1;
     const spec = this.#plan.joining?.(number);
-    if (spec === undefined) throw new CommandError("nodes cannot join a book on NATS with this command");
+    if (spec === undefined)
+      throw new CommandError("not_on_nats: on NATS, start a node by itself to add it, as docs/nats.md says");
     if (number > NODES_MAX) throw new CommandError(`one machine can run at most ${NODES_MAX} nodes`);
     if (this.#stopping || this.#joining)
       throw new CommandError("the system is stopping, or another node is joining");

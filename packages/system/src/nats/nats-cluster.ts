@@ -5,6 +5,7 @@ import { closeSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { until } from "../lib/until.ts";
 import { isHealthy } from "./is-healthy.ts";
+import { LeftOutWatch, serversLeftOut } from "./left-out.ts";
 import type { NatsProgram } from "./find-nats.ts";
 import { type NatsClusterSpec, type NatsServerSpec, serverCommand } from "./server-command.ts";
 import { streamLeader } from "./stream-leader.ts";
@@ -95,9 +96,15 @@ export class NatsCluster {
 
   /** Waits until every server has caught up with what the others have. */
   async healthy(): Promise<void> {
+    const leftOut = new LeftOutWatch(this.#spec.servers);
     const healthy = await until(async () => {
+      const name = await leftOut.next();
+      if (name !== undefined) {
+        await this.kill(name);
+        this.startServer(name);
+      }
       const each = await Promise.all(this.#spec.servers.map(isHealthy));
-      return each.every(Boolean);
+      return each.every(Boolean) && (await serversLeftOut(this.#spec.servers)).length === 0;
     }, START_MS);
     if (healthy !== true) throw new Error(`the NATS servers were not healthy within ${START_MS} ms`);
   }

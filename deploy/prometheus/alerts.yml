@@ -79,6 +79,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} still lacks {{ $value }} files of the archive."
 
+      - alert: QuorumbookNatsLacksObjects
+        expr: max(quorumbook_nats_missing_objects) > 0
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The NATS object store lacks {{ $value }} objects of the book. Keep the nodes' folders."
+
       - alert: QuorumbookBackupIsOld
         expr: max by (part) (quorumbook_backup_age_seconds{part!="archive"}) > 120
         for: 5m

@@ -245,7 +245,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     ),
     addressOf: clientAddressBy(options.trustedProxies ?? []),
     ownReport: () => ({
-      ...ownReport(log.status(), machine, performance.now() - appliedAt),
+      ...ownReport(log.status(), machine, performance.now() - appliedAt, archive?.archivist.missingInStore),
       release: VERSION,
       bookVersionMax: BOOK_VERSIONS.max,
       // A book that is behind does not name all files yet.

@@ -115,6 +115,11 @@ function addGauges(registry: Registry, measured: Measured): void {
     () => archivist?.missing.length ?? 0,
   );
   gauge(
+    "quorumbook_nats_missing_objects",
+    "On NATS: the snapshot and the archive's files that the object store lacks",
+    () => Number(log.status().objectStore?.lacksSnapshot === true) + (archivist?.missingInStore ?? 0),
+  );
+  gauge(
     "quorumbook_archive_overdue_seconds",
     "For how long the next segment has been due",
     () => (archivist?.overdueMs ?? 0) / 1000,

@@ -14,6 +14,7 @@ import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import type { NodeFiles } from "./node-files.ts";
 import type { PeerFiles } from "./peer-files.ts";
 import { fileNameOf, numberInName, type SegmentName } from "./segment-file.ts";
+import { SharedCopies } from "./shared-copies.ts";
 
 /** The archivist reads the book for this long in one turn. Then requests get as much time. */
 const SLICE_MS = 4;
@@ -51,6 +52,7 @@ export interface ArchivistOptions {
 export class Archivist {
   readonly #options: ArchivistOptions;
   readonly #pace: ArchivistPace;
+  readonly #copies: SharedCopies | undefined;
   readonly #stopping = new AbortController();
   #loops: Promise<unknown> = Promise.resolve();
   /** The segment that is due, and since when. All times in this class are monotonic milliseconds. */
@@ -67,6 +69,13 @@ export class Archivist {
   constructor(options: ArchivistOptions) {
     this.#options = options;
     this.#pace = { ...PACE, ...options.pace };
+    const shared = options.log.sharedFiles;
+    this.#copies = shared && new SharedCopies({ ...options, shared, roundMs: this.#pace.slowMs });
+  }
+
+  /** On NATS: how many files the object store lacks. */
+  get missingInStore(): number {
+    return this.#copies?.missing ?? 0;
   }
 
   /** Segments without a sound file here, oldest first. */
@@ -85,9 +94,15 @@ export class Archivist {
   }
 
   start(): void {
+    const copies = this.#copies;
     this.#loops = Promise.all([
       this.#repeat("write the next segment", () => this.#writeNext()),
       this.#repeat("keep the archive's files", () => this.#keepFiles()),
+      copies &&
+        this.#repeat(
+          "keep the archive on the NATS servers",
+          async () => this.#options.log.status().ready && (await copies.work()),
+        ),
     ]);
   }
 
@@ -147,11 +162,12 @@ export class Archivist {
     if (shared === undefined) return true;
     const name = fileNameOf(segment);
     for (let waited = 0; waited < SHARE_WAIT_MS; waited += SHARE_PAUSE_MS) {
-      if (await shared.has(name)) return true;
       if (log.status().role === "leader") {
-        await shared.put(name, files.folder.pieces(segment));
+        if (!(await shared.has(name))) await shared.put(name, files.folder.pieces(segment));
         return true;
       }
+      // The servers do not answer while they create the bucket. The leader reports lasting failures.
+      if (await shared.has(name).catch(() => false)) return true;
       await this.#sleep(SHARE_PAUSE_MS);
     }
     return false;
@@ -222,8 +238,7 @@ export class Archivist {
         () => (files.has(segment) ? undefined : files.add(segment)),
         (error: unknown) => files.noteFailure(segment, error),
       );
-      // The servers may have lost their copy.
-      if (files.has(segment) && this.#options.log.status().role === "leader") await this.#share(segment);
+      this.#copies?.check(segment);
     }
   }
 

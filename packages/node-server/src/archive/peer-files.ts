@@ -79,6 +79,7 @@ export class PeerFiles {
           () => this.#files.add(segment),
           (error: Error) => {
             if ("syscall" in error) throw error;
+            shared.askFor(fileNameOf(segment));
             throw new ArchiveError(
               "ARCHIVE_UNAVAILABLE",
               segment.number,

@@ -48,7 +48,9 @@ export class LeftOutWatch {
 
 async function groupOf({ host, monitorPort }: Server): Promise<Group | undefined> {
   try {
-    const answer = await fetch(`http://${host}:${monitorPort}/jsz`, { signal: AbortSignal.timeout(ANSWER_MS) });
+    const answer = await fetch(`http://${host}:${monitorPort}/jsz`, {
+      signal: AbortSignal.timeout(ANSWER_MS),
+    });
     return ((await answer.json()) as { readonly meta_cluster?: Group }).meta_cluster;
   } catch {
     // It is not up.

@@ -14,6 +14,7 @@ export function ownReport(
   status: LogStatus,
   machine: BettingStateMachine,
   sinceAppliedMs: number,
+  missingInStore = 0,
 ): NodeAnswer {
   const idle = sinceAppliedMs >= IDLE_MS && status.appliedIndex >= machine.book.index;
   return {
@@ -26,6 +27,7 @@ export function ownReport(
     lagMs: 0,
     digest: idle ? { index: status.appliedIndex, value: machine.book.digest() } : { ...machine.lastDigest },
     ...(status.streamUncut && { streamUncut: true }),
+    ...(status.objectStore && { objectStore: { ...status.objectStore, filesMissing: missingInStore } }),
   };
 }
 

@@ -41,6 +41,12 @@ export const NodeAnswer = closed({
       description: "On NATS: the stream forbids deleting old messages, so it only grows",
     }),
   ),
+  objectStore: Type.Optional(
+    closed(
+      { lacksSnapshot: Type.Boolean(), filesMissing: Count, cutFails: Type.Boolean() },
+      { description: "On NATS: what the object store lacks, and whether this node fails to cut the stream" },
+    ),
+  ),
   backup: Type.Optional(BackupAnswer),
 });
 export type NodeAnswer = Type.Static<typeof NodeAnswer>;

@@ -36,6 +36,13 @@ export interface LogStatus {
   readonly history?: string | undefined;
   /** On NATS: the stream is one of release 0.1.0, which forbids deleting old messages. */
   readonly streamUncut?: true;
+  /** Only a log on NATS has this. */
+  readonly objectStore?: {
+    /** The stream is cut, and no snapshot covers that. */
+    readonly lacksSnapshot: boolean;
+    /** This node's last try to store its snapshot and cut the stream has failed. */
+    readonly cutFails: boolean;
+  };
   readonly members: readonly LogMember[];
 }
 
@@ -82,11 +89,18 @@ export class LogError extends Error {
 export interface SharedFiles {
   /** False while nodes of an older release may run, which could not read them. */
   readonly acceptsFiles: boolean;
+  /** Whether the file is there with all its parts. Its bytes are not read. */
   has(name: string): Promise<boolean>;
+  /** Maps the name of each file to the answer of `has`. */
+  list(): Promise<ReadonlyMap<string, boolean>>;
   put(name: string, data: AsyncIterable<Uint8Array>): Promise<void>;
   /** @throws if there is no such file */
   get(name: string): AsyncIterable<Uint8Array>;
   remove(name: string): Promise<void>;
+  /** Asks the other nodes to put back a file that could not be read. */
+  askFor(name: string): void;
+  /** The files that nodes have asked for in the last seconds. */
+  askedFor(): readonly string[];
 }
 
 export type AnswerPeer = (question: Uint8Array) => Promise<Uint8Array>;

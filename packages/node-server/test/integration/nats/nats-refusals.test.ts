@@ -1,39 +1,25 @@
-// What a node does with servers and streams that are not as they should be; one server is enough for that. Its
-// configuration is that of deploy/nats, permissions and all.
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdir, mkdtemp, readdir, readFile, rm, rmdir, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+// What a node does with servers and streams that are not as they should be. One server is enough for that.
+import { mkdir, readdir, readFile, rmdir } from "node:fs/promises";
 import { join } from "node:path";
-import { minorUnits, SYSTEM } from "@quorumbook/betting-core";
-import { jetstreamManager, StorageType } from "@nats-io/jetstream";
-import { connect } from "@nats-io/transport-node";
+import { StorageType } from "@nats-io/jetstream";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { requireNats } from "@quorumbook/system";
-import { freePorts } from "@quorumbook/test-support";
-import { BettingStateMachine } from "../../../src/replication/book/betting-state-machine.ts";
-import { type NatsLog, openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
 import { eventually } from "../support/cluster.ts";
+import {
+  asOperator,
+  folder,
+  open,
+  opening,
+  server,
+  startServer,
+  stopServer,
+} from "../support/example-server.ts";
 import { hasNats } from "../support/nats.ts";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
 import { HEARTBEAT_MS } from "../../../src/replication/log/nats/roster.ts";
-
-const EXAMPLE = new URL("../../../../../deploy/nats/nats.conf", import.meta.url);
-const PASSWORD = "word-of-the-test";
-const opening = {
-  type: "openBook",
-  actor: SYSTEM,
-  openingBankroll: minorUnits(1_000_000),
-  welcomeBalance: minorUnits(10_000),
-  refuseUnsafePricing: false,
-} as const;
-
-let folder = "";
-let port = 0;
-let server: ChildProcess | undefined;
 
 /** A signal stops a process thread by thread: on a busy machine some go on for a while. */
 async function standsStill(): Promise<boolean> {
@@ -46,96 +32,9 @@ async function standsStill(): Promise<boolean> {
   return states.every((state) => state === "T");
 }
 
-/** The example without what needs three machines or a newer program, and with an operator who may do anything. */
-async function configuration(): Promise<string> {
-  const { canSyncAlways } = requireNats(process.env["PATH"] ?? "");
-  const [client = 0, http = 0] = await freePorts(2);
-  port = client;
-  let text = await readFile(EXAMPLE, "utf8");
-  const replace = (what: RegExp, by: string): void => {
-    expect(text).toMatch(what);
-    text = text.replace(what, by);
-  };
-  replace(/0\.0\.0\.0:4222/, `127.0.0.1:${client}`);
-  replace(/127\.0\.0\.1:8222/, `127.0.0.1:${http}`);
-  replace(/\/var\/lib\/nats/, join(folder, "data"));
-  replace(/^cluster \{.*?^\}$/ms, "");
-  replace(/users: \[/, 'users: [ { user: "root", password: "root" }');
-  if (!canSyncAlways) replace(/^ *sync_interval: always$/m, "");
-  return text;
-}
-
-async function start(): Promise<void> {
-  const { path } = requireNats(process.env["PATH"] ?? "");
-  server = spawn(path, ["-c", join(folder, "nats.conf")], {
-    env: { NATS_QUORUMBOOK_PASSWORD: PASSWORD },
-    stdio: "ignore",
-  });
-  await eventually("the server takes connections", async () => {
-    await (await connect({ servers: `127.0.0.1:${port}`, user: "root", pass: "root" })).close();
-    return true;
-  });
-}
-
-interface Opened {
-  readonly log: NatsLog;
-  readonly fatal: Promise<Error>;
-  readonly warnings: readonly string[];
-}
-
-async function open(node: string, password = PASSWORD): Promise<Opened> {
-  const warnings: string[] = [];
-  const log = await openNatsLog(
-    {
-      nodeId: node,
-      clusterId: "book",
-      dataDir: join(folder, node),
-      nats: {
-        servers: [`127.0.0.1:${port}`],
-        replicas: 1,
-        tls: undefined,
-        user: "quorumbook",
-        password,
-        token: undefined,
-        creds: undefined,
-      },
-      onWarning: (message) => warnings.push(message),
-    },
-    new BettingStateMachine(),
-  );
-  const fatal = new Promise<Error>((resolve) => {
-    log.subscribe((event) => {
-      if (event.type === "fatal") resolve(event.error);
-    });
-  });
-  return { log, fatal, warnings };
-}
-
-async function asOperator<T>(
-  work: (manager: Awaited<ReturnType<typeof jetstreamManager>>) => Promise<T>,
-): Promise<T> {
-  const connection = await connect({ servers: `127.0.0.1:${port}`, user: "root", pass: "root" });
-  try {
-    return await work(await jetstreamManager(connection));
-  } finally {
-    await connection.close();
-  }
-}
-
 describe.skipIf(!hasNats)("a node on NATS", () => {
-  beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), "quorumbook-nats-one-"));
-    await writeFile(join(folder, "nats.conf"), await configuration());
-    await start();
-  });
-  afterAll(async () => {
-    if (server !== undefined) {
-      const exited = once(server, "exit");
-      server.kill("SIGKILL");
-      await exited;
-    }
-    await rm(folder, { recursive: true, force: true });
-  });
+  beforeAll(startServer);
+  afterAll(stopServer);
 
   it("needs only the example's permissions to cut its stream, share files, and idle without writing", async () => {
     const { log, warnings } = await open("node1");

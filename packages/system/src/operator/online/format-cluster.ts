@@ -38,11 +38,22 @@ function archiveLines({ nodes, archiveFiles = 0 }: Cluster): string[] {
 }
 
 function streamLines({ nodes }: Cluster): string[] {
-  return nodes.some(({ streamUncut }) => streamUncut)
-    ? [
-        "the NATS stream is from release 0.1.0 and only grows: move the book to a new one, as docs/nats.md says",
-      ]
-    : [];
+  const stores = nodes.flatMap(({ reachable, objectStore }) => (reachable && objectStore) || []);
+  const filesMissing = Math.max(0, ...stores.map((store) => store.filesMissing));
+  return [
+    nodes.some(({ streamUncut }) => streamUncut) &&
+      "the NATS stream is from release 0.1.0 and only grows: move the book to a new one, as docs/nats.md says",
+    stores.some(({ lacksSnapshot }) => lacksSnapshot) &&
+      "the NATS object store lacks the snapshot: keep all nodes' folders until the leader has replaced it",
+    filesMissing > 0 &&
+      `the NATS object store lacks ${filesMissing} files of the archive: keep all nodes' folders until they are back`,
+    ...nodes.map(
+      ({ nodeId, reachable, objectStore }) =>
+        reachable &&
+        objectStore?.cutFails === true &&
+        `the NATS stream is not cut: read the log of ${nodeId}`,
+    ),
+  ].filter((line) => line !== false);
 }
 
 function backupLines({ leader, nodes }: Cluster): string[] {
@@ -66,6 +77,10 @@ function shown(index: number | null): string {
 function healthOf({ leader, term, nodes, archiveFiles = 0, nodeId = "the answering node" }: Cluster): string {
   const seen = `as ${nodeId} sees it`;
   if (leader === null) return `no leader in term ${term}, ${seen}: nothing can be written at the moment`;
+  if (nodes.some(({ objectStore }) => objectStore !== undefined)) {
+    const running = nodes.filter(({ reachable }) => reachable).length;
+    return `${leader} leads term ${term}; ${running} of ${nodes.length} nodes reachable: on NATS, one is enough (${seen})`;
+  }
   const voters = nodes.filter(({ role }) => role !== "learner");
   const up = voters.filter(({ reachable }) => reachable).length;
   // A node that may be lost for the vote may still have the only copy of old bets.

@@ -10,8 +10,8 @@ import {
   type LogEvent,
   type LogStatus,
   type ReplicatedLog,
-  type SharedFiles,
 } from "../replicated-log.ts";
+import { ArchiveObjects } from "./archive-objects.ts";
 import { type BatchHead, encodeBatch } from "./batch-codec.ts";
 import { DataFolder } from "./data-folder.ts";
 import { EchoWatch } from "./echo-watch.ts";
@@ -26,11 +26,11 @@ import type { StreamIdentity } from "./stream-identity.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BOOK_VERSIONS } from "../../book/book-versions.ts";
 import { Deadline } from "../deadline.ts";
-import type { BookObjects } from "./object-store.ts";
 import { type HeardSign, Presence, type Sign } from "./presence.ts";
-import { ARCHIVE_PREFIX, OBJECTS_FROM_VERSION, sendRestored } from "./shared-snapshots.ts";
+import { OBJECTS_FROM_VERSION, sendRestored } from "./shared-snapshots.ts";
 import { backupOf } from "./snapshot-backup.ts";
 import { removeIfDamaged, SnapshotKeeper } from "./snapshot-keeper.ts";
+import { StoreWatch, type WatchHost } from "./store-watch.ts";
 
 export interface NatsLogOptions {
   readonly nodeId: string;
@@ -91,6 +91,12 @@ export class NatsLog implements ReplicatedLog {
   readonly #differing = new Set<string>();
   #digestReported = 0;
   readonly #snapshots: SnapshotKeeper;
+  readonly #storeWatch: StoreWatch;
+  readonly sharedFiles: ArchiveObjects = new ArchiveObjects({
+    objects: () => this.#stream?.objects,
+    acceptsFiles: () => this.#machine.logVersion >= OBJECTS_FROM_VERSION,
+    presence: this.#presence,
+  });
 
   constructor(
     options: NatsLogOptions,
@@ -104,7 +110,7 @@ export class NatsLog implements ReplicatedLog {
     this.#folder = folder;
     this.#replica = replica;
     this.#history = identity && (identity.history ?? "");
-    this.#snapshots = new SnapshotKeeper({
+    const host: WatchHost = {
       machine,
       folder,
       replica: () => this.#replica,
@@ -112,10 +118,15 @@ export class NatsLog implements ReplicatedLog {
       leads: () => this.#leads,
       onLoaded: (loaded) => {
         this.#replica = loaded;
+        this.#waits.release();
         this.#emit({ type: "changed" });
       },
       onWarning: options.onWarning,
-    });
+      isReady: () => this.#ready && this.#stream?.connected === true,
+      isAsked: () => this.#presence.all(performance.now()).some(({ isStranded }) => isStranded),
+    };
+    this.#snapshots = new SnapshotKeeper(host);
+    this.#storeWatch = new StoreWatch(host, this.#snapshots);
     this.#outbox = new Outbox({
       session: this.#session,
       send: (seq, message, timeoutMs) => this.#send(seq, message, timeoutMs),
@@ -157,23 +168,6 @@ export class NatsLog implements ReplicatedLog {
     await this.barrier(timeoutMs);
   }
 
-  get sharedFiles(): SharedFiles {
-    const objects = (): BookObjects => {
-      if (this.#stream === undefined)
-        throw new LogError("no_leader", "the NATS servers are not connected yet");
-      return this.#stream.objects;
-    };
-    return {
-      acceptsFiles: this.#machine.logVersion >= OBJECTS_FROM_VERSION,
-      has: async (name) => objects().has(ARCHIVE_PREFIX + name),
-      put: async (name, data) => objects().put(ARCHIVE_PREFIX + name, data),
-      async *get(name) {
-        yield* objects().get(ARCHIVE_PREFIX + name);
-      },
-      remove: async (name) => objects().remove(ARCHIVE_PREFIX + name),
-    };
-  }
-
   async committedAfter(index: number, bytesMax: number): Promise<readonly CommittedEntry[] | undefined> {
     return index >= this.#replica.index ? [] : this.#replica.recent.after(index, bytesMax);
   }
@@ -207,6 +201,7 @@ export class NatsLog implements ReplicatedLog {
       clockOffsetMs: this.#stream?.clockOffsetMs ?? 0,
       history: this.#history,
       ...(this.#stream?.canBeCut === false && { streamUncut: true }),
+      objectStore: { lacksSnapshot: this.#storeWatch.lacksSnapshot, cutFails: this.#snapshots.cutFails },
       members: membersOf({ nodeId, leads, now: this.now() }, this.#replica, this.#presence),
     };
   }
@@ -241,8 +236,12 @@ export class NatsLog implements ReplicatedLog {
     const deadline = new Deadline(timeoutMs);
     await this.barrier(deadline.within(timeoutMs));
     const { roster } = this.#replica;
-    const older = roster.members.filter((member) => roster.isHere(member) && (member.knows ?? 1) < version);
-    if (version > BOOK_VERSIONS.max || older.length > 0)
+    // An idle node is not in the stream, only in the signs of life.
+    const running = [
+      ...roster.members.filter((member) => roster.isHere(member)),
+      ...this.#presence.all(performance.now()),
+    ];
+    if (version > BOOK_VERSIONS.max || running.some(({ knows = 1 }) => knows < version))
       throw new LogError("membership_invalid", `not every node's program knows version ${version}`);
     const sent = await this.#sendAlone({ raisesTo: version }, Math.max(1, deadline.within(timeoutMs)));
     if (sent !== "stored")
@@ -301,6 +300,7 @@ export class NatsLog implements ReplicatedLog {
       this.#stream = stream;
       void this.#becomeReady();
       void this.#watchEnd(stream);
+      void this.#storeWatch.run(stream, this.#stopping.signal);
       if (stream.isRestored && this.#replica.index === 0)
         await this.#snapshots.loadShared(stream, this.#stopping.signal);
       await this.#read(stream);
@@ -423,10 +423,14 @@ export class NatsLog implements ReplicatedLog {
 
   #sign(leaving?: true): void {
     const isReady = this.#ready && performance.now() - this.#inTouchAt < AWAY_MS;
+    const lacks = this.sharedFiles.lacks();
     const sign: Sign = {
       nodeId: this.#options.nodeId,
       appliedIndex: this.#replica.index,
       isReady,
+      knows: BOOK_VERSIONS.max,
+      ...(this.#snapshots.isStranded && { isStranded: true }),
+      ...(lacks.length > 0 && { lacks }),
       ...(leaving && { leaving }),
     };
     this.#stream?.sign(Buffer.from(JSON.stringify(sign)));

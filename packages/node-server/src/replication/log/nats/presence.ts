@@ -7,6 +7,12 @@ export interface Sign {
   /** The sender could lead: it is connected and has caught up. */
   readonly isReady: boolean;
   readonly leaving?: true;
+  /** The newest version of the book that the sender's program can run. */
+  readonly knows?: number;
+  /** The sender waits for a snapshot, and the object store has no usable one. */
+  readonly isStranded?: true;
+  /** The sender could not get these files of the archive from the object store. */
+  readonly lacks?: readonly string[];
 }
 
 /** A sign of life with the time of its arrival, on the monotonic clock. */
@@ -26,6 +32,11 @@ export class Presence {
   of(nodeId: string | undefined, nowMs: number): HeardSign | undefined {
     const sign = nodeId === undefined ? undefined : this.#heard.get(nodeId);
     return sign !== undefined && nowMs - sign.at < AWAY_MS ? sign : undefined;
+  }
+
+  /** The last sign of each node that is alive. */
+  all(nowMs: number): HeardSign[] {
+    return this.nodeIds.flatMap((nodeId) => this.of(nodeId, nowMs) ?? []);
   }
 
   get nodeIds(): string[] {

@@ -2,10 +2,12 @@
 import { createReadStream } from "node:fs";
 import { join } from "node:path";
 import { ARCHIVE_FOLDER, ArchiveFolder } from "../../../archive/archive-folder.ts";
-import { checkSnapshot, type DataFolder } from "./data-folder.ts";
+import { checkSnapshot, DataDamaged, type DataFolder } from "./data-folder.ts";
 import type { BookObjects } from "./object-store.ts";
 
 export const ARCHIVE_PREFIX = "archive/";
+/** Each chunk waits for the servers' disks, so a restore sends several files at once. */
+const FILES_AT_ONCE = 8;
 /**
  * From this version of the book on, no node of release 0.1.0 reads the stream. Those know neither the object store nor
  * signs of life outside the stream.
@@ -15,6 +17,34 @@ export const OBJECTS_FROM_VERSION = 3;
 /** The bucket may outlive a stream, so the name of each snapshot includes the stream's history. */
 function prefixOf(history: string): string {
   return `snapshot/${history}/`;
+}
+
+function nameOf(history: string, position: number): string {
+  return prefixOf(history) + String(position).padStart(16, "0");
+}
+
+/** Names the whole snapshots that reach the stream's message `next`, newest first. */
+export async function storedSnapshots(
+  objects: BookObjects,
+  history: string,
+  next: number,
+): Promise<string[]> {
+  const oldest = nameOf(history, Math.max(0, next - 1));
+  return [...(await objects.list(prefixOf(history)))]
+    .flatMap(([name, isWhole]) => (isWhole && name >= oldest ? name : []))
+    .toSorted()
+    .toReversed();
+}
+
+/** Reads every byte of a stored snapshot. @throws if the servers do not deliver it */
+export async function isSound(objects: BookObjects, name: string): Promise<boolean> {
+  try {
+    await checkSnapshot(objects.get(name), name);
+    return true;
+  } catch (error) {
+    if (error instanceof DataDamaged) return false;
+    throw error;
+  }
 }
 
 /**
@@ -32,10 +62,13 @@ export async function sendSnapshot(
   if (snapshot === undefined) return undefined;
   try {
     const { position } = (await snapshot.read()).state;
-    const name = prefixOf(history) + String(position).padStart(16, "0");
-    if (!(await objects.has(name))) await objects.put(name, snapshot.bytes());
-    await checkSnapshot(objects.get(name), name);
-    for (const older of await objects.names(prefixOf(history))) if (older < name) await objects.remove(older);
+    const name = nameOf(history, position);
+    if (!(await objects.has(name)) || !(await isSound(objects, name))) {
+      await objects.put(name, snapshot.bytes());
+      if (!(await isSound(objects, name))) throw new Error(`${name} came back damaged from the object store`);
+    }
+    for (const older of (await objects.list(prefixOf(history))).keys())
+      if (older < name) await objects.remove(older);
     return position;
   } finally {
     await snapshot.close();
@@ -45,19 +78,21 @@ export async function sendSnapshot(
 /**
  * Puts the newest sound snapshot of the object store into the folder.
  *
+ * @param next the snapshot must reach this message of the stream
  * @throws if there is none
  */
 export async function fetchSnapshot(
   folder: DataFolder,
   objects: BookObjects,
   history: string,
+  next: number,
 ): Promise<void> {
-  let failure: unknown = new Error("the object store has no snapshot of this stream");
-  for (const name of (await objects.names(prefixOf(history))).toSorted().toReversed()) {
+  let failure: unknown = new Error("the object store has no snapshot from which the stream continues");
+  for (const name of await storedSnapshots(objects, history, next)) {
     try {
       return await folder.receiveSnapshot(objects.get(name));
     } catch (error) {
-      failure = error;
+      failure = error instanceof DataDamaged ? new Error(`${name} in the object store is damaged`) : error;
     }
   }
   throw failure;
@@ -66,9 +101,19 @@ export async function fetchSnapshot(
 /** Sends a restored book. Its stream is made afterwards, so no node can begin with half of it. */
 export async function sendRestored(folder: DataFolder, objects: BookObjects, history: string): Promise<void> {
   const archive = join(folder.path, ARCHIVE_FOLDER);
-  for (const name of await new ArchiveFolder(archive).list())
-    if (!(await objects.has(ARCHIVE_PREFIX + name)))
-      await objects.put(ARCHIVE_PREFIX + name, createReadStream(join(archive, name)));
+  const stored = await objects.list(ARCHIVE_PREFIX);
+  const waiting = (await new ArchiveFolder(archive).list()).filter(
+    (name) => stored.get(ARCHIVE_PREFIX + name) !== true,
+  );
+  const send = async (name: string | undefined): Promise<void> => {
+    if (name !== undefined) await objects.put(ARCHIVE_PREFIX + name, createReadStream(join(archive, name)));
+  };
+  // The first file creates the bucket.
+  await send(waiting.pop());
+  while (waiting.length > 0) {
+    const ends = await Promise.allSettled(waiting.splice(-FILES_AT_ONCE).map(send));
+    for (const end of ends) if (end.status === "rejected") throw end.reason;
+  }
   if ((await sendSnapshot(folder, objects, history)) === undefined)
     throw new Error("it waits for the node that has the restored book");
 }

@@ -5,7 +5,6 @@ import { checkSnapshot, DataDamaged, type DataFolder } from "./data-folder.ts";
 import { Replica } from "./replica.ts";
 import { fetchSnapshot, OBJECTS_FROM_VERSION, sendSnapshot } from "./shared-snapshots.ts";
 import type { BookStream } from "./stream.ts";
-import { StreamUnusable } from "./stream-unusable.ts";
 
 /** A snapshot is taken after this much of the stream, which takes some seconds to read. */
 const SNAPSHOT_EVERY_BYTES = 64 << 20;
@@ -25,7 +24,10 @@ export interface SnapshotHost {
 
 export class SnapshotKeeper {
   readonly #host: SnapshotHost;
-  #index: number;
+  /** This describes the node's snapshot. */
+  #own: { readonly index: number; readonly position: number; readonly forgotten: number };
+  #cutFails = false;
+  #isStranded = false;
   #bytesSince = 0;
   /** The snapshot that is being written or loaded. There is one at a time. */
   #running: Promise<number> | undefined;
@@ -33,12 +35,36 @@ export class SnapshotKeeper {
   constructor(host: SnapshotHost) {
     this.#host = host;
     // A replica starts from the snapshot's state.
-    this.#index = host.replica().index;
+    this.#own = this.#describe(host.replica());
   }
 
   /** The last entry of this node's snapshot. */
   get index(): number {
-    return this.#index;
+    return this.#own.index;
+  }
+
+  /** The last message of the stream in this node's snapshot. */
+  get position(): number {
+    return this.#own.position;
+  }
+
+  /** How many segments of the archive were forgotten before this node's snapshot. */
+  get forgotten(): number {
+    return this.#own.forgotten;
+  }
+
+  /** Whether this node's last try to share its snapshot and cut the stream has failed. */
+  get cutFails(): boolean {
+    return this.#cutFails;
+  }
+
+  /** Whether this node waits for a snapshot, and has found no usable one in the object store. */
+  get isStranded(): boolean {
+    return this.#isStranded;
+  }
+
+  mayCut(stream: BookStream): boolean {
+    return stream.canBeCut && this.#host.machine.logVersion >= OBJECTS_FROM_VERSION;
   }
 
   /** Counts an applied message, and takes a snapshot if one is due. */
@@ -59,11 +85,27 @@ export class SnapshotKeeper {
     return this.#running;
   }
 
+  /** Gives the servers this node's snapshot, and deletes the messages before it. */
+  share(stream: BookStream): Promise<void> {
+    return this.#runNext(() => this.#share(stream));
+  }
+
+  /** Notes where the stream begins. Another node may have made the cut that failed here. */
+  noteCut(first: number): void {
+    if (first >= this.#own.position) this.#cutFails = false;
+  }
+
   /** Loads the snapshot from the object store. @param next the first message that the stream still has */
-  async loadShared(stream: BookStream, signal: AbortSignal, next = 1): Promise<void> {
-    await this.settled();
-    this.#running = this.#load(stream, signal, next);
-    await this.#running.finally(() => (this.#running = undefined));
+  loadShared(stream: BookStream, signal: AbortSignal, next = 1): Promise<void> {
+    return this.#runNext(() => this.#load(stream, signal, next));
+  }
+
+  async #runNext(work: () => Promise<number>): Promise<void> {
+    while (this.#running !== undefined) await this.settled();
+    this.#running = work().finally(() => {
+      this.#running = undefined;
+    });
+    await this.#running;
   }
 
   async settled(): Promise<void> {
@@ -71,48 +113,61 @@ export class SnapshotKeeper {
   }
 
   async #write(shares: boolean): Promise<number> {
-    const { machine, replica, folder } = this.#host;
+    const { machine, replica, folder, onWarning } = this.#host;
     // Both are taken in one turn, so no message is applied in between.
     const snapshot = machine.snapshot();
     const state = replica().state();
+    const own = this.#describe(state);
     this.#bytesSince = 0;
     await folder.writeSnapshot(state, snapshot.encode(), snapshot.verify);
-    this.#index = state.index;
-    if (shares) await this.#cutStream();
+    this.#own = own;
+    const stream = this.#host.stream();
+    // A failure only lets the stream grow, and the leader tries again later.
+    if (shares && stream !== undefined && this.mayCut(stream))
+      await this.#share(stream).catch((error: unknown) =>
+        onWarning(`the stream is not cut behind the snapshot: ${String(error)}`),
+      );
     return state.index;
   }
 
-  /** Gives the servers this node's snapshot, and deletes the messages before it. A failure only lets the stream grow. */
-  async #cutStream(): Promise<void> {
-    const { machine, folder, onWarning } = this.#host;
-    const stream = this.#host.stream();
-    if (stream?.canBeCut !== true || machine.logVersion < OBJECTS_FROM_VERSION) return;
+  async #share(stream: BookStream): Promise<number> {
     try {
-      await stream.cutBefore(
-        (await sendSnapshot(folder, stream.objects, stream.identity.history ?? "")) ?? 0,
-      );
+      const position = await sendSnapshot(this.#host.folder, stream.objects, stream.identity.history ?? "");
+      if (this.mayCut(stream)) await stream.cutBefore(position ?? 0);
+      this.#cutFails = false;
+      return this.#own.index;
     } catch (error) {
-      onWarning(`the stream is not cut behind the snapshot: ${String(error)}`);
+      this.#cutFails = true;
+      throw error;
     }
   }
 
   async #load({ objects, identity }: BookStream, signal: AbortSignal, next: number): Promise<number> {
     const { machine, folder, onLoaded, onWarning } = this.#host;
     for (let told = ""; ; await sleep(FETCH_PAUSE_MS, undefined, { signal })) {
-      const why = await fetchSnapshot(folder, objects, identity.history ?? "").catch(String);
-      if (why === undefined) break;
-      if (why !== told)
-        onWarning(`this node needs the snapshot on the NATS servers, and tries again: ${why}`);
-      told = why;
+      try {
+        await fetchSnapshot(folder, objects, identity.history ?? "", next);
+        break;
+      } catch (error) {
+        // Another snapshot would not help against a fault of this node's disk.
+        this.#isStranded = !("syscall" in (error as Error));
+        const why = (error as Error).message;
+        const advice = this.#isStranded ? ". A running node that has the book replaces it" : "";
+        if (why !== told)
+          onWarning(`this node needs the snapshot on the NATS servers, and tries again: ${why}${advice}`);
+        told = why;
+      }
     }
-    const state = await folder.restore((chunks) => machine.restore(chunks));
-    if (state === undefined || state.position + 1 < next)
-      throw new StreamUnusable(
-        `the stream continues at ${next}, and its snapshot ends at ${state?.position}: messages are missing`,
-      );
-    this.#index = state.index;
-    onLoaded(new Replica(machine, state));
-    return state.index;
+    this.#isStranded = false;
+    const replica = new Replica(machine, await folder.restore((chunks) => machine.restore(chunks)));
+    this.#own = this.#describe(replica);
+    this.#bytesSince = 0;
+    onLoaded(replica);
+    return replica.index;
+  }
+
+  #describe({ index, position }: Pick<Replica, "index" | "position">) {
+    return { index, position, forgotten: this.#host.machine.book.archive.forgotten };
   }
 }
 

@@ -161,7 +161,7 @@ export class BookStream {
     try {
       const manager = await jetstreamManager(connection, { checkAPI: false, timeout: ANSWER_MS_MAX });
       const { name, subject } = namesOf(clusterId);
-      const objects = new BookObjects(jetstream(connection), name, settings.replicas);
+      const objects = new BookObjects(jetstream(connection), manager, name, settings.replicas);
       const create = (): Promise<string | undefined> => tryCreateStream(manager, objects, options);
       const info = await find(connection, manager, name, create, options, signal);
       requireUsable(info, options);

@@ -1,0 +1,118 @@
+// The cut stream is worth nothing without the snapshot in the object store. Every node checks that it is there. The leader
+// also reads it, replaces it if it is lost, repeats a cut that failed, and deletes abandoned uploads.
+import { setTimeout as sleep } from "node:timers/promises";
+import { isSound, OBJECTS_FROM_VERSION, storedSnapshots } from "./shared-snapshots.ts";
+import type { SnapshotHost, SnapshotKeeper } from "./snapshot-keeper.ts";
+import type { BookStream } from "./stream.ts";
+
+const TICK_MS = 500;
+const CHECK_MS = 60_000;
+/** A missing snapshot is looked for this often. The pause after a failure begins here, and doubles. */
+const RETRY_MS = 5_000;
+/** An upload that fails for lack of room takes the last room from bets meanwhile, so it is repeated rarely. */
+const RETRY_MS_MAX = 10 * 60_000;
+const READ_MS = 3_600_000;
+const SWEEP_MS = 10 * 60_000;
+/** A node that has asked for a snapshot gets so many times the duration of its upload to download it. */
+const REST_FACTOR = 10;
+
+export interface WatchHost extends SnapshotHost {
+  readonly isReady: () => boolean;
+  /** Whether another node has found no usable snapshot in the object store. */
+  readonly isAsked: () => boolean;
+}
+
+export class StoreWatch {
+  readonly #host: WatchHost;
+  readonly #keeper: SnapshotKeeper;
+  /** All times are monotonic milliseconds. */
+  readonly #dueAt = { check: 0, read: 0, sweep: 0, answer: 0, anything: 0 };
+  /** The stored snapshot as last seen. Remembering it saves listing a bucket of many thousand files. */
+  #name: string | undefined;
+  /** The stream began with this message then. */
+  #first = 0;
+  #isMissing = false;
+  #isDamaged = false;
+  #retryMs = RETRY_MS;
+  #lastWarning = "";
+
+  constructor(host: WatchHost, keeper: SnapshotKeeper) {
+    this.#host = host;
+    this.#keeper = keeper;
+  }
+
+  /** Whether a node with an empty folder could not start. */
+  get lacksSnapshot(): boolean {
+    return this.#isMissing;
+  }
+
+  async run(stream: BookStream, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      await sleep(TICK_MS, undefined, { signal }).catch(() => undefined);
+      const { isReady, onWarning } = this.#host;
+      const began = performance.now();
+      if (signal.aborted || !isReady() || began < this.#dueAt.anything) continue;
+      try {
+        if (!(await this.#work(stream, began))) continue;
+        [this.#retryMs, this.#lastWarning] = [RETRY_MS, ""];
+      } catch (error) {
+        const warning = `cannot keep the snapshot on the NATS servers, and will try again: ${String(error)}`;
+        if (!signal.aborted && warning !== this.#lastWarning) onWarning(warning);
+        this.#lastWarning = warning;
+        this.#dueAt.anything = performance.now() + this.#retryMs;
+        this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs);
+      }
+    }
+  }
+
+  /** @returns whether anything was due */
+  async #work(stream: BookStream, now: number): Promise<boolean> {
+    const { machine, leads, isAsked, onWarning } = this.#host;
+    const usesStore = stream.isRestored || this.#keeper.mayCut(stream);
+    // The stream and older snapshots may still have the rows that `forget` has deleted.
+    const mustForget = this.#keeper.forgotten < machine.book.archive.forgotten;
+    const isWanted = usesStore && leads() && now >= this.#dueAt.answer && isAsked();
+    if (!mustForget && !isWanted && now < this.#dueAt.check) return false;
+    if (mustForget) await this.#keeper.take(false);
+    if (usesStore) {
+      const { first } = await stream.extent();
+      this.#keeper.noteCut(first);
+      const wasMissing = this.#isMissing;
+      this.#isMissing = (first > 1 || stream.isRestored) && !(await this.#findSnapshot(stream, first, now));
+      if (this.#isMissing && !wasMissing)
+        onWarning("the snapshot on the NATS servers is missing or damaged. The leader replaces it");
+      if (leads()) await this.#repair(stream, this.#isMissing || isWanted, first);
+    }
+    if (leads() && now >= this.#dueAt.sweep && machine.logVersion >= OBJECTS_FROM_VERSION) {
+      await stream.objects.sweep(stream.now());
+      this.#dueAt.sweep = now + SWEEP_MS;
+    }
+    this.#dueAt.check = now + (this.#isMissing ? RETRY_MS : CHECK_MS);
+    return true;
+  }
+
+  async #repair(stream: BookStream, needsNew: boolean, first: number): Promise<void> {
+    const began = performance.now();
+    if (needsNew) await this.#keeper.take(false);
+    const isCutDue = this.#keeper.position > first && this.#keeper.mayCut(stream);
+    if (!needsNew && !isCutDue) return;
+    await this.#keeper.share(stream);
+    this.#isMissing = this.#isDamaged = false;
+    if (needsNew) this.#dueAt.answer = began + RETRY_MS + REST_FACTOR * (performance.now() - began);
+  }
+
+  /** Whether the object store has a snapshot from which the stream continues. */
+  async #findSnapshot({ objects, identity }: BookStream, first: number, now: number): Promise<boolean> {
+    const known = this.#name;
+    if (first !== this.#first || known === undefined || !(await objects.has(known)))
+      [this.#name] = await storedSnapshots(objects, identity.history ?? "", first);
+    this.#first = first;
+    if (this.#name === undefined) return false;
+    if (this.#name !== known) this.#isDamaged = false;
+    if (this.#host.leads() && now >= this.#dueAt.read) {
+      this.#isDamaged = !(await isSound(objects, this.#name));
+      this.#dueAt.read = now + READ_MS;
+    }
+    return !this.#isDamaged;
+  }
+}

@@ -1,16 +1,19 @@
 // The log in a database of the package `level`, for programs that have one. Its keys:
 //
-//   raft/state         the owner, the hard state and the last index; every write replaces it
+//   raft/state         the owner, the hard state, the last index and the number of writes; every write replaces it
 //   raft/base          the position before the first entry
 //   raft/entry/INDEX   one entry, with the term of the entry before it
 //
 // Each value begins with the CRC-32 of its key and the rest. LevelDB skips damaged writes when it opens its own log, so
-// `open` demands that the entries form one chain from the base to the last index.
+// `open` demands that the entries form one chain from the base to the last index. If the skipped writes were the last
+// ones, the chain is whole. So a mark in the data directory counts the writes too.
 import type { Entry, EntryType, HardState, LogPart, LogPosition } from "../core/entry.ts";
 import { asBuffer } from "../encoding/bytes.ts";
 import { checksum } from "../encoding/checksum.ts";
 import { RaftError } from "../errors.ts";
 import { logIndex, type LogIndex, term, unixMillis } from "../units.ts";
+import { DurableMark } from "./durable-mark.ts";
+import type { FileSystem } from "./file-system.ts";
 import type { LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
 import { StorageDamage } from "./storage-damage.ts";
 import { TermHistory } from "./term-history.ts";
@@ -37,6 +40,18 @@ interface State {
   readonly owner: string;
   readonly hardState: HardState;
   readonly last: LogPosition;
+  readonly writes: number;
+}
+
+/** The node whose log it is. */
+interface Owner {
+  readonly clusterId: string;
+  readonly nodeId: string;
+  /** Whether the node's data directory says that it has a log. The database must agree. */
+  readonly hasBegun: boolean;
+  readonly fileSystem: FileSystem;
+  /** The data directory, which holds the mark. */
+  readonly directory: string;
 }
 
 const FORMAT = 1;
@@ -54,8 +69,10 @@ let opening: Promise<unknown> = Promise.resolve();
 
 export class LevelLog implements LogStorage {
   readonly #db: LevelDatabase;
+  readonly #node: Owner;
   readonly #owner: string;
-  readonly #hasBegun: boolean;
+  #writes = 0;
+  #mark: DurableMark | undefined;
   #hardState: HardState = { currentTerm: term(0), votedFor: null };
   #base = START;
   #terms = new TermHistory(START);
@@ -63,24 +80,18 @@ export class LevelLog implements LogStorage {
   #turn: Promise<unknown> = Promise.resolve();
   #clearing = Promise.resolve();
 
-  /** @param hasBegun whether the node's data directory says that it has a log. The database must agree */
-  constructor(
-    db: LevelDatabase,
-    {
-      clusterId,
-      nodeId,
-      hasBegun,
-    }: { readonly clusterId: string; readonly nodeId: string; readonly hasBegun: boolean },
-  ) {
+  constructor(db: LevelDatabase, node: Owner) {
     this.#db = db;
-    this.#owner = `${nodeId} of ${clusterId}`;
-    this.#hasBegun = hasBegun;
+    this.#node = node;
+    this.#owner = `${node.nodeId} of ${node.clusterId}`;
   }
 
   open(): Promise<RecoveredLog> {
     const opened = opening.then(async () => {
       const recovered = await this.load();
       await this.append([]);
+      const { fileSystem, directory } = this.#node;
+      this.#mark = await DurableMark.create(fileSystem, directory, { sequence: this.#writes, end: 0 });
       return recovered;
     });
     opening = opened.then(
@@ -92,18 +103,23 @@ export class LevelLog implements LogStorage {
 
   /** Reads and checks everything, and writes nothing. */
   async load(): Promise<RecoveredLog> {
+    const { hasBegun, fileSystem, directory } = this.#node;
     const state = await this.#json<State>(STATE);
-    if (state === undefined && this.#hasBegun) throw damage(STATE, "the log is missing");
+    if (state === undefined && hasBegun) throw damage(STATE, "the log is missing");
     if (state !== undefined && state.format !== FORMAT)
       throw damage(STATE, `version ${state.format} of the format is not known to this program`);
     if (
       state !== undefined &&
-      (state.owner !== this.#owner || (!this.#hasBegun && state.hardState.currentTerm > 0))
+      (state.owner !== this.#owner || (!hasBegun && state.hardState.currentTerm > 0))
     )
       throw new RaftError(
         "RAFT_CONFIG_INVALID",
         `the level database holds the log of another data directory (node ${state.owner}): give each store a sublevel of its own, and an empty one to a new directory`,
       );
+    this.#writes = state?.writes ?? 0;
+    const marked = (await DurableMark.read(fileSystem, directory))?.sequence ?? 0;
+    if (this.#writes < marked)
+      throw damage(STATE, `the database has only ${this.#writes} of the log's ${marked} writes`);
     this.#hardState = state?.hardState ?? this.#hardState;
     const base = (this.#base = (await this.#json<LogPosition>(BASE)) ?? START);
     const entries = await Array.fromAsync(this.#entriesAfter(base));
@@ -147,13 +163,16 @@ export class LevelLog implements LogStorage {
         owner: this.#owner,
         hardState: this.#hardState,
         last: this.#terms.last,
+        writes: ++this.#writes,
       };
       await this.#db.batch([...changes, putJson(STATE, state)], { ...ENCODINGS, sync: true });
+      this.#mark?.note({ sequence: state.writes, end: 0 });
+      this.#mark?.settle();
     });
   }
 
   settle(): void {
-    // A batch is whole or absent, so no mark has to confirm it.
+    // No later write confirms an earlier one here, so `append` writes the mark even under load.
   }
 
   async read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined> {
@@ -191,6 +210,9 @@ export class LevelLog implements LogStorage {
   async close(): Promise<void> {
     await this.#turn;
     await this.#clearing;
+    const mark = this.#mark;
+    this.#mark = undefined;
+    await mark?.close();
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {

@@ -6,17 +6,19 @@ import { Level } from "level";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { recoverLostMajority, verifyDataDir } from "../../src/index.ts";
 import { LevelLog } from "../../src/storage/level-log.ts";
-import { logIndex } from "../../src/units.ts";
+import { logIndex, nodeId, term } from "../../src/units.ts";
 import { entries } from "../storage/fixtures.ts";
 import { testLogStorage } from "../storage/log-storage-contract.ts";
+import { MemoryFileSystem } from "../storage/memory-file-system.ts";
 import { StoreCluster } from "./store-cluster.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "raft-level-"));
 const db = new Level(folder);
 let places = 0;
 const newPlace = () => db.sublevel<string, Buffer>(`log${++places}`, { valueEncoding: "buffer" });
-const logIn = (place: ReturnType<typeof newPlace>, hasBegun: boolean) =>
-  new LevelLog(place, { clusterId: "c", nodeId: "a", hasBegun });
+const disk = new MemoryFileSystem();
+const logIn = (place: ReturnType<typeof newPlace>, hasBegun: boolean, clusterId = "c") =>
+  new LevelLog(place, { clusterId, nodeId: "a", hasBegun, fileSystem: disk, directory: `/${clusterId}${place.prefix}` });
 const keyOf = (index: number) => `raft/entry/${String(index).padStart(16, "0")}`;
 
 afterAll(async () => {
@@ -57,9 +59,21 @@ test.each<[string, Spoil]>([
   await expect(logIn(place, true).open()).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
 });
 
+test("a database that has gone back by one vote is refused", async () => {
+  const place = newPlace();
+  const log = logIn(place, false);
+  await log.open();
+  await log.append([{ entries: entries(1, 4) }]);
+  const earlier = (await place.get("raft/state"))!;
+  await log.append([{ hardState: { currentTerm: term(2), votedFor: nodeId("b") }, entries: [] }]);
+  await log.close();
+  await place.put("raft/state", earlier);
+  await expect(logIn(place, true).open()).rejects.toThrow("only 2 of the log's 3 writes");
+});
+
 test("of two logs that open the same keys at once, the second is refused", async () => {
   const place = newPlace();
-  const other = new LevelLog(place, { clusterId: "d", nodeId: "a", hasBegun: false });
+  const other = logIn(place, false, "d");
   expect(await Promise.allSettled([logIn(place, false).open(), other.open()])).toMatchObject([
     { status: "fulfilled" },
     {

@@ -142,7 +142,7 @@ async function logOf(
         "RAFT_CONFIG_INVALID",
         `${directory} has its log in files: open it without the option level`,
       );
-    return new LevelLog(level, { ...identity, hasBegun: identity.begun });
+    return new LevelLog(level, { ...identity, hasBegun: identity.begun, fileSystem, directory });
   }
   if (identity.begun && !hasFiles) throw missingLog(directory);
   return new SegmentLog({ fileSystem, directory: `${directory}/log`, random, segmentBytes, soundSnapshot });

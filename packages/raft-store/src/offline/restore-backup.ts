@@ -84,7 +84,13 @@ export async function restoreBackup(
     const { index, term } = meta;
     const incarnation = randomName(random);
     const log = options.level
-      ? new LevelLog(options.level, { clusterId, nodeId: self, hasBegun: false, fileSystem, directory: dataDir })
+      ? new LevelLog(options.level, {
+          clusterId,
+          nodeId: self,
+          hasBegun: false,
+          fileSystem,
+          directory: dataDir,
+        })
       : new SegmentLog({ fileSystem, directory: `${dataDir}/log`, random });
     await log.open();
     await log.append([

@@ -68,7 +68,12 @@ export async function verifyDataDir(
   const snapshot = found.sound;
   const recovery = await guarded(async () => {
     if (level !== undefined && identity !== undefined) {
-      const inLevel = await new LevelLog(level, { ...identity, hasBegun: identity.begun, fileSystem, directory: dataDir }).load();
+      const inLevel = await new LevelLog(level, {
+        ...identity,
+        hasBegun: identity.begun,
+        fileSystem,
+        directory: dataDir,
+      }).load();
       return { log: inLevel, records: inLevel.entries.length };
     }
     const inFiles = has(LOG) ? await recoverOrSalvage(fileSystem, `${dataDir}/${LOG}`, snapshot) : undefined;

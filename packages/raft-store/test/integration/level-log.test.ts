@@ -18,7 +18,13 @@ let places = 0;
 const newPlace = () => db.sublevel<string, Buffer>(`log${++places}`, { valueEncoding: "buffer" });
 const disk = new MemoryFileSystem();
 const logIn = (place: ReturnType<typeof newPlace>, hasBegun: boolean, clusterId = "c") =>
-  new LevelLog(place, { clusterId, nodeId: "a", hasBegun, fileSystem: disk, directory: `/${clusterId}${place.prefix}` });
+  new LevelLog(place, {
+    clusterId,
+    nodeId: "a",
+    hasBegun,
+    fileSystem: disk,
+    directory: `/${clusterId}${place.prefix}`,
+  });
 const keyOf = (index: number) => `raft/entry/${String(index).padStart(16, "0")}`;
 
 afterAll(async () => {

@@ -43,6 +43,8 @@ export class ContinuousBackup {
   readonly #restsUntil = { snapshot: 0, accounts: 0, pruning: 0 };
   #customers = -1;
   readonly #failures = new Map<Job, string>();
+  /** When each failing job is tried again, and after which pause. Entries are tried every round. */
+  readonly #retries = new Map<Job, { readonly at: number; readonly pauseMs: number }>();
 
   constructor(options: ContinuousBackupOptions) {
     this.#options = options;
@@ -79,28 +81,32 @@ export class ContinuousBackup {
 
   async #repeat(job: Job, work: (shipment: Shipment) => Promise<void>): Promise<void> {
     const { signal } = this.#stopping;
-    let roundMs = ROUND_MS;
     while (!signal.aborted) {
       const began = performance.now();
-      try {
-        const shipment = await this.#currentShipment();
-        if (shipment !== undefined) await work(shipment);
-        this.#failures.delete(job);
-        roundMs = ROUND_MS;
-      } catch (error) {
-        const { message, cause } = error as Error;
-        const failure =
-          cause instanceof Error && !message.includes(cause.message)
-            ? `${message}: ${cause.message}`
-            : message;
-        if (!signal.aborted && ![...this.#failures.values()].includes(failure))
-          this.#options.onWarning(`the backup fails, and is tried again: ${failure}`);
-        this.#failures.set(job, failure);
-        if (job !== "book") roundMs = Math.min(RETRY_MS_MAX, 2 * roundMs);
-      }
-      await sleep(Math.max(0, began + roundMs - performance.now()), undefined, { signal }).catch(
+      if (began >= (this.#retries.get(job)?.at ?? 0)) await this.#attempt(job, work, began);
+      await sleep(Math.max(0, began + ROUND_MS - performance.now()), undefined, { signal }).catch(
         () => undefined,
       );
+    }
+  }
+
+  async #attempt(job: Job, work: (shipment: Shipment) => Promise<void>, began: number): Promise<void> {
+    try {
+      const shipment = await this.#currentShipment();
+      if (shipment !== undefined) await work(shipment);
+      // The place is back. Its entries may name files and customers that it lacks, so no job waits any longer.
+      if (job === "book" && this.#failures.has(job)) this.#retries.clear();
+      this.#failures.delete(job);
+      this.#retries.delete(job);
+    } catch (error) {
+      const { message, cause } = error as Error;
+      const failure =
+        cause instanceof Error && !message.includes(cause.message) ? `${message}: ${cause.message}` : message;
+      if (!this.#stopping.signal.aborted && ![...this.#failures.values()].includes(failure))
+        this.#options.onWarning(`the backup fails, and is tried again: ${failure}`);
+      this.#failures.set(job, failure);
+      const pauseMs = Math.min(RETRY_MS_MAX, 2 * (this.#retries.get(job)?.pauseMs ?? ROUND_MS));
+      if (job !== "book") this.#retries.set(job, { at: began + pauseMs, pauseMs });
     }
   }
 

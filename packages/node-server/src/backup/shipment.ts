@@ -212,7 +212,10 @@ export class Shipment {
     return true;
   }
 
-  /** An entry that moves rows into a file should not arrive before that file. It does not wait for a file that is lacking. */
+  /**
+   * An entry that moves rows into a file should not arrive before that file. But old bets must not hold up new money, so
+   * it waits for one try only, and not for a file that this node lacks.
+   */
   async #sendNewFiles(): Promise<void> {
     const fresh = this.#from.book().archive.segments.slice(this.#segmentsSeen);
     this.#segmentsSeen += fresh.length;

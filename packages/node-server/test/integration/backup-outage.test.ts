@@ -160,3 +160,30 @@ test.each([
     expect(entries.at(-1)).toMatchObject({ index: end.index, at: end.at });
   },
 );
+
+test("once entries arrive again, the other jobs do not wait out their long pause", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "Date", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [place, book] = [new MemoryPlace(), createBook()];
+  const accounts = vi.fn(async () => ReadableStream.from([Buffer.of(1)]));
+  const backup = new ContinuousBackup({
+    place,
+    log: { ...busyLog(), committedAfter: async (after: number) => [{ index: after + 10_000, at: 0 }] } as never,
+    book: () => book,
+    bookId: () => "0123456789abcdef",
+    files: undefined,
+    secrets: { keys: () => undefined, accounts } as never,
+    publicKeys: [key.publicKey],
+    keepMs: 24 * HOUR,
+    onWarning: () => undefined,
+  });
+  // This place reads nothing, so no real time is needed.
+  const put = vi.spyOn(place, "put").mockRejectedValue(new Error("the store is away"));
+  backup.start();
+  await vi.advanceTimersByTimeAsync(120_000);
+  accounts.mockClear();
+  while (accounts.mock.calls.length === 0) await vi.advanceTimersByTimeAsync(1_000);
+  put.mockResolvedValue();
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(accounts).toHaveBeenCalledTimes(2);
+});

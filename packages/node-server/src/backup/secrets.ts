@@ -39,9 +39,15 @@ export class Secrets {
         throw new Error("auth-server does not answer", { cause });
       })
       .finally(() => clearTimeout(timer));
-    if (answer.status === 200 && answer.body !== null) return answer.body;
+    // A web server in front of auth-server may answer every path with its page, which must not count as a copy.
+    const type = answer.headers.get("content-type");
+    if (answer.status === 200 && type === "application/octet-stream" && answer.body !== null) return answer.body;
     await answer.body?.cancel();
     if (answer.status === 204 || answer.status === 404) return undefined;
+    if (answer.status === 200)
+      throw new Error(
+        `${this.#accountsUrl.origin} sent ${type} instead of the accounts. This node must reach auth-server itself, not a proxy`,
+      );
     throw new Error(`auth-server answered ${answer.status}`);
   }
 }

@@ -165,6 +165,15 @@ test("accounts that cannot be stored are not fetched again every second", async 
   expect(accounts.mock.calls.length).toBeLessThan(3);
 }, 20_000);
 
+test("a web page is not taken for the accounts", async () => {
+  const secretsWith = (type: string) =>
+    new Secrets([], () => ({ clusterId: "c", receiptKey: "k" }), new URL("http://auth.example"), async () =>
+      new Response("x", { headers: { "content-type": type } }),
+    );
+  await expect(secretsWith("text/html").accounts()).rejects.toThrow("sent text/html instead of the accounts");
+  expect(await secretsWith("application/octet-stream").accounts()).toBeInstanceOf(ReadableStream);
+});
+
 test("a leader fills a place again that somebody has emptied", async () => {
   const { copy } = await newCopy();
   const { status, from } = source();

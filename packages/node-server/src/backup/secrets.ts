@@ -41,7 +41,8 @@ export class Secrets {
       .finally(() => clearTimeout(timer));
     // A web server in front of auth-server may answer every path with its page, which must not count as a copy.
     const type = answer.headers.get("content-type");
-    if (answer.status === 200 && type === "application/octet-stream" && answer.body !== null) return answer.body;
+    if (answer.status === 200 && type === "application/octet-stream" && answer.body !== null)
+      return answer.body;
     await answer.body?.cancel();
     if (answer.status === 204 || answer.status === 404) return undefined;
     if (answer.status === 200)

@@ -167,8 +167,11 @@ test("accounts that cannot be stored are not fetched again every second", async 
 
 test("a web page is not taken for the accounts", async () => {
   const secretsWith = (type: string) =>
-    new Secrets([], () => ({ clusterId: "c", receiptKey: "k" }), new URL("http://auth.example"), async () =>
-      new Response("x", { headers: { "content-type": type } }),
+    new Secrets(
+      [],
+      () => ({ clusterId: "c", receiptKey: "k" }),
+      new URL("http://auth.example"),
+      async () => new Response("x", { headers: { "content-type": type } }),
     );
   await expect(secretsWith("text/html").accounts()).rejects.toThrow("sent text/html instead of the accounts");
   expect(await secretsWith("application/octet-stream").accounts()).toBeInstanceOf(ReadableStream);

@@ -168,7 +168,10 @@ test("once entries arrive again, the other jobs do not wait out their long pause
   const accounts = vi.fn(async () => ReadableStream.from([Buffer.of(1)]));
   const backup = new ContinuousBackup({
     place,
-    log: { ...busyLog(), committedAfter: async (after: number) => [{ index: after + 10_000, at: 0 }] } as never,
+    log: {
+      ...busyLog(),
+      committedAfter: async (after: number) => [{ index: after + 10_000, at: 0 }],
+    } as never,
     book: () => book,
     bookId: () => "0123456789abcdef",
     files: undefined,

@@ -287,7 +287,10 @@ export class NatsLog implements ReplicatedLog {
           seed:
             seeded === undefined
               ? undefined
-              : { history: seeded, send: (objects) => sendRestored(this.#folder, objects, seeded) },
+              : {
+                  history: seeded,
+                  send: (objects) => sendRestored(this.#folder, objects, seeded, onWarning),
+                },
           onSign: (bytes) => this.#presence.note(bytes, performance.now()),
           onWarning,
           onConnection: () => this.#emit({ type: "changed" }),

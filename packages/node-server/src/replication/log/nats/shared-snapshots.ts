@@ -8,6 +8,7 @@ import type { BookObjects } from "./object-store.ts";
 export const ARCHIVE_PREFIX = "archive/";
 /** Each chunk waits for the servers' disks, so a restore sends several files at once. */
 const FILES_AT_ONCE = 8;
+const PROGRESS_MS = 10_000;
 /**
  * From this version of the book on, no node of release 0.1.0 reads the stream. Those know neither the object store nor
  * signs of life outside the stream.
@@ -99,7 +100,12 @@ export async function fetchSnapshot(
 }
 
 /** Sends a restored book. Its stream is made afterwards, so no node can begin with half of it. */
-export async function sendRestored(folder: DataFolder, objects: BookObjects, history: string): Promise<void> {
+export async function sendRestored(
+  folder: DataFolder,
+  objects: BookObjects,
+  history: string,
+  onProgress: (line: string) => void,
+): Promise<void> {
   const archive = join(folder.path, ARCHIVE_FOLDER);
   const stored = await objects.list(ARCHIVE_PREFIX);
   const waiting = (await new ArchiveFolder(archive).list()).filter(
@@ -110,7 +116,13 @@ export async function sendRestored(folder: DataFolder, objects: BookObjects, his
   };
   // The first file creates the bucket.
   await send(waiting.pop());
-  while (waiting.length > 0) {
+  for (let toldAt = performance.now(); waiting.length > 0; ) {
+    if (performance.now() - toldAt > PROGRESS_MS) {
+      onProgress(
+        `this node is not ready until the NATS servers have the archive: ${waiting.length} files remain`,
+      );
+      toldAt = performance.now();
+    }
     const ends = await Promise.allSettled(waiting.splice(-FILES_AT_ONCE).map(send));
     for (const end of ends) if (end.status === "rejected") throw end.reason;
   }

@@ -163,7 +163,8 @@ export class TestCluster {
     const issuer = await createTokenIssuer();
     const keys = createServer(({ url }, response) => {
       // A continuous backup needs something in place of the accounts.
-      if (url === "/internal/backup") response.setHeader("content-type", "application/octet-stream").end("none");
+      if (url === "/internal/backup")
+        response.setHeader("content-type", "application/octet-stream").end("none");
       else response.setHeader("content-type", "application/json").end(issuer.jwks);
     });
     keys.listen(0, "127.0.0.1");

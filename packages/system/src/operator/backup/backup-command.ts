@@ -142,6 +142,8 @@ async function fetchSecrets(
       if (error instanceof Refused && error.status === 404) continue;
       // The book matters most while auth-server is down.
       await rm(secretBeside(draft, part), { force: true });
+      // Nodes without a backup key promise no accounts.
+      if (part === "accounts" && secrets.length === 0) break;
       return { secrets, failure: (error as Error).message };
     }
   }

@@ -66,8 +66,7 @@ export const liveDesk = {
 
   dayResult: "Today’s result (UTC)",
   settledBets: (count: number) => counted(count, "settled bet"),
-  openStakes: "Open stakes",
-  ifScoresStay: "If the scores stay",
-  atWorst: "At the very worst",
-  singlesOnly: "The last three figures count single bets only, without multiples.",
+  openStakes: "Open stakes (singles)",
+  ifScoresStay: "If the scores stay (singles)",
+  atWorst: "At the very worst (singles)",
 } as const;

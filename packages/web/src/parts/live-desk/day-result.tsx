@@ -50,7 +50,6 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
           </dd>
         </div>
       </dl>
-      <p class="hint">{words.singlesOnly}</p>
     </section>
   );
 }

@@ -68,5 +68,5 @@ export const liveDesk = {
   settledBets: (count: number) => counted(count, "settled bet"),
   openStakes: "Open stakes (singles)",
   ifScoresStay: "If the scores stay (singles)",
-  atWorst: "At the very worst (singles)",
+  atWorst: "At worst (singles)",
 } as const;

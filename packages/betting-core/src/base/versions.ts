@@ -1,10 +1,94 @@
 // The versions of the book. A version fixes the rules of `apply`, the digest and the format of snapshots.
 
 /** The newest version of the book that this program can run. A new book of a game node opens at it. */
-export const BOOK_VERSION = 3;
+export const BOOK_VERSION = 4;
+
+/**
+ * The version that brought each rule. An older book must decide as it always did, so code asks
+ * `state.version >= SINCE.rule`, and never compares a version with a bare number.
+ */
+export const SINCE = {
+  /** Old rows can leave memory, so tables need not begin at row 1, and a bet's row has its key. */
+  archive: 2,
+  /** The book has rules, which give a game its default pricing and closing time. */
+  houseRules: 2,
+  /** A bet can be logged by the numbers of its account and outcome. */
+  numberedBets: 2,
+  /** The leaves of the history have a secret salt. */
+  saltedHistory: 2,
+  /** Views name the grade of each outcome, and a result can have deductions. */
+  grades: 2,
+  /** What customers owe is shown, and backs no risk. */
+  debts: 2,
+  /** A withdrawal is limited to the cash that the book holds, and a refusal names that amount. */
+  withdrawableMoney: 2,
+  /** A stake that was returned does not count against a customer's limit. */
+  returnedStakes: 2,
+  /** A bet can be voided after its game's result, and the margin is tested by that result. */
+  voidsAfterResult: 2,
+  /** A correction takes a preview's hash, and the audit log has its loss beyond the margin. */
+  checkedCorrections: 2,
+  /** The outcomes of a game must all differ. */
+  distinctOutcomes: 2,
+  /** A tick stops only a bounded number of games. */
+  boundedTicks: 2,
+
+  /** A command's first byte is the version that it needs. */
+  versionInFormat: 3,
+  /** The book takes multiples, and has a fund for them. */
+  multiples: 3,
+  /** Money can come and go through a cashier. */
+  payments: 3,
+  /** A member can claim an allowance. */
+  allowance: 3,
+  /** Results are summed by day, customer and match, for reports and the table. */
+  resultSums: 3,
+  /** A command can name the key of the program that sent it. */
+  programKeys: 3,
+  /** A command can carry the bound on what one admin may do alone. */
+  secondPersonBounds: 3,
+  /** Only results free a welcome gift. */
+  giftIsRiskedFirst: 3,
+  /** A waiting bet holds its stake, and an account can have only so many. */
+  waitingHoldsStake: 3,
+  /** The book remembers each customer's last refused bets. */
+  refusedBets: 3,
+  /** A bet shows how results and odds were corrected, and a preview what a correction takes back. */
+  shownCorrections: 3,
+  /** A sale in play waits out the delay, like a bet. */
+  salesCanWait: 3,
+  /** The default pricing limits the margin of a game. */
+  defaultMarginLimit: 3,
+  /** Prices take a bounded number of audit rows, and their keys last an hour. */
+  boundedPriceRows: 3,
+  /** A draw cannot have quoted odds. */
+  drawsNeedPrior: 3,
+  /** A fixture's times, suspension and live score open, close and outdate its markets. */
+  marketsFollowFixture: 3,
+  /** A reported match has begun, whatever its start says, so its start can be corrected. */
+  reportBeginsPlay: 3,
+  /** Betting in play closes by itself, some hours after the start. */
+  playHasEnd: 3,
+  /** A fixture shows its details, and its exposure by score. */
+  fixtureDetails: 3,
+  /** A fixture and its sides can get other names. */
+  renamedFixtures: 3,
+  /** A match model can price the markets of a fixture. */
+  matchModel: 3,
+  /** An import warns of rows that look wrong. */
+  importWarnings: 3,
+  /** All facts keep the half-time score that is known, not only a final result. */
+  halfTimeIsKept: 3,
+  /** The book marks the markets that it voids because a postponed match was not played. */
+  postponementLapses: 3,
+  /** A runner that is withdrawn leaves all markets of its race. */
+  nonRunnersLeaveRace: 3,
+  /** A recalled game arrives in the same parts, whichever node recalls it. */
+  recallInEqualParts: 3,
+} as const;
 
 /** The format in which a book of each version writes its snapshots. */
-export const SNAPSHOT_FORMATS: Readonly<Record<number, number>> = { 1: 9, 2: 10, 3: 11 };
+export const SNAPSHOT_FORMATS: Readonly<Record<number, number>> = { 1: 9, 2: 10, 3: 11, 4: 12 };
 
 /** The version of the book that wrote a snapshot. Formats 7 and 8 are subsets of format 9. */
 export function versionOfSnapshot(format: number): number {

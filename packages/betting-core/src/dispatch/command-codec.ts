@@ -7,7 +7,7 @@ import { KEY_MAX } from "../base/bytes/layout.ts";
 import { CodecError } from "../base/errors.ts";
 import { SYSTEM, trusted, type UserId } from "../base/units.ts";
 import type { Envelope } from "../base/values.ts";
-import { BOOK_VERSION } from "../base/versions.ts";
+import { BOOK_VERSION, SINCE } from "../base/versions.ts";
 import type { Command, CommandType } from "../commands.ts";
 import { decodeBet, encodeBet, NUMBERED_VERSION } from "../features/bets/bet-codec.ts";
 import type { NumberedBet } from "../features/bets/numbered-bet.ts";
@@ -47,7 +47,7 @@ export function encodeBody(command: Command): Uint8Array {
 
 function begin(command: Command): ByteWriter {
   const version = versionUsedBy(command);
-  scratch.format = version > 2 ? version : FIRST_FORMAT;
+  scratch.format = version >= SINCE.versionInFormat ? version : FIRST_FORMAT;
   return scratch.clear();
 }
 

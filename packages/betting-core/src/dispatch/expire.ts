@@ -5,6 +5,7 @@ import { fieldsOf } from "../base/bytes/layout.ts";
 import { type GameId, SYSTEM, trusted } from "../base/units.ts";
 import type { Envelope } from "../base/values.ts";
 
+import { SINCE } from "../base/versions.ts";
 import { suspendSilent } from "../features/feeds/suspend-silent.ts";
 import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
@@ -46,7 +47,7 @@ export const expire: Declaration<
 
   decide(state) {
     const { games, fixtures, waiting, requests, at } = state;
-    let stopsLeft = state.version === 1 ? Number.POSITIVE_INFINITY : STOPS_PER_TICK_MAX;
+    let stopsLeft = state.version < SINCE.boundedTicks ? Number.POSITIVE_INFINITY : STOPS_PER_TICK_MAX;
     let closedGames = 0;
     for (let id = games.closing.due(at); id !== 0 && stopsLeft > 0; id = games.closing.due(at)) {
       const gameId = trusted<GameId>(id);

@@ -2,6 +2,7 @@
 
 import { isPosted } from "../base/codes.ts";
 import { type GameId, SYSTEM, trusted, type UnixMillis } from "../base/units.ts";
+import { SINCE } from "../base/versions.ts";
 import { answerFromArchive } from "../dispatch/answer-from-archive.ts";
 import { archivedGamesOf } from "../dispatch/needs-archive.ts";
 import { transactionView } from "../features/accounts/account-queries.ts";
@@ -52,7 +53,7 @@ function nextSegment(state: BookState, policy: ArchivePolicy): SegmentDraft | un
   // The time is rounded to whole days, so that replicas that look at different moments make the same plan.
   const step = Math.max(1, Math.min(DAY_MS, ageMs));
   const before = trusted<UnixMillis>(Math.floor((state.at - ageMs) / step) * step);
-  const plan = state.version === 1 || before <= 0 ? undefined : planSegment(state, before, rows);
+  const plan = state.version < SINCE.archive || before <= 0 ? undefined : planSegment(state, before, rows);
   if (plan === undefined) return undefined;
   return {
     number: plan.extent.number,

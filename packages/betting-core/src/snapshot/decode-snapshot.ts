@@ -4,7 +4,7 @@ import { joined } from "../base/bytes/byte-strings.ts";
 import { ByteReader } from "../base/bytes/byte-reader.ts";
 import { CodecError } from "../base/errors.ts";
 import { type LogIndex, trusted, type UnixMillis, type UserId } from "../base/units.ts";
-import { versionOfSnapshot } from "../base/versions.ts";
+import { SINCE, versionOfSnapshot } from "../base/versions.ts";
 import type { BookOptions, DigestParts } from "../book.ts";
 import { restoreArrivingGames } from "../features/archive/arriving-game.ts";
 import { decodeDrawRow, decodeGameRow } from "../state/archive/snapshot-rows.ts";
@@ -45,7 +45,7 @@ export async function readSnapshot(
       case SECTION.header:
         header = JSON.parse(new ByteReader(payload).text(TEXT_MAX)) as SnapshotHeader;
         begin(state, header, version);
-        if (state.version === 1) ({ tables, finish: finishTables } = version9Tables(state));
+        if (state.version < SINCE.archive) ({ tables, finish: finishTables } = version9Tables(state));
         else tables = tablesOf(state);
         break;
       case SECTION.page: {
@@ -144,7 +144,7 @@ function begin(state: BookState, header: SnapshotHeader, version: number): void 
 function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Array[]): void {
   const { archive, bets, games, history, ledger, order } = state;
   const { floor, kept } = archive;
-  if (state.version > 1) {
+  if (state.version >= SINCE.archive) {
     bets.startAfter(floor.bets);
     ledger.stakes.startAfter(floor.ledger, floor.bets);
     bets.reindex(ledger);

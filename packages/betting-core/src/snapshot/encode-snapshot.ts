@@ -2,7 +2,7 @@
 
 import { ByteWriter } from "../base/bytes/byte-writer.ts";
 import { invariant } from "../base/errors.ts";
-import { SNAPSHOT_FORMATS } from "../base/versions.ts";
+import { SINCE, SNAPSHOT_FORMATS } from "../base/versions.ts";
 import type { BookSnapshot, DigestParts } from "../book.ts";
 import { encodeDrawRow, encodeGameRow, encodeNumberedRow } from "../state/archive/snapshot-rows.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -30,7 +30,7 @@ export function takeSnapshot(state: BookState): BookSnapshot {
   const header = headerOf(state);
   const parts = partsHex(state);
   const version = SNAPSHOT_FORMATS[state.version] as number;
-  const current = state.version === 1 ? version9Tables(state).tables : tablesOf(state);
+  const current = state.version < SINCE.archive ? version9Tables(state).tables : tablesOf(state);
   const tables: FrozenTable[] = current.map(({ columns, pages }) => ({
     pages,
     columns: columns.map((column) => column.freeze()),

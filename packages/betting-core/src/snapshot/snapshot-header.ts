@@ -2,6 +2,7 @@
 
 import { present } from "../base/present.ts";
 import type { Rules } from "../base/values.ts";
+import { SINCE } from "../base/versions.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { StoredSettlement } from "../state/settlements/pending-settlements.ts";
 import type { HistoryTable } from "../state/tables/history-table.ts";
@@ -50,7 +51,10 @@ export function headerOf(state: BookState): SnapshotHeader {
     ...(settlements.isEmpty ? {} : { settledUpTo: settlements.since }),
     requests: [
       // Up to format 9, the requests of bets are rows of this table too.
-      [requests.permanent.first, state.version === 1 ? requests.permanentCount : requests.permanent.next],
+      [
+        requests.permanent.first,
+        state.version < SINCE.archive ? requests.permanentCount : requests.permanent.next,
+      ],
       [requests.day.first, requests.day.next],
       [requests.hour.first, requests.hour.next],
     ],

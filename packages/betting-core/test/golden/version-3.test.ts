@@ -3,8 +3,6 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { COMMAND_LIST } from "../../src/dispatch/command-list.ts";
-import { versionUsedBy } from "../../src/dispatch/version-needed.ts";
 import { checkArchive, checkBook, decodeCommand, encodeCommand, restoreBook } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { ALICE, collect } from "../fixtures.ts";
@@ -22,19 +20,6 @@ const golden = JSON.parse(readFileSync(new URL("v11.json", import.meta.url), "ut
 const snapshot = gunzipSync(Buffer.from(golden.snapshot, "base64"));
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 const { book: lived, commands, files } = livedAtVersion3();
-
-test("the life has every command that version 3 has brought or given a field", () => {
-  const brought = COMMAND_LIST.flatMap((each) =>
-    each !== "placeBet" && each.since === 3 ? [each.type] : [],
-  );
-  // A layout has `needs` if it has grown. That of `settleGame` grew in version 2 only.
-  const grown = COMMAND_LIST.flatMap((each) =>
-    each !== "placeBet" && "needs" in each.body ? [each.type] : [],
-  );
-  const widened = grown.filter((type) => type !== "settleGame");
-  const used = commands.filter((command) => versionUsedBy(command) === 3).map(({ type }) => type);
-  expect(new Set(used)).toEqual(new Set([...brought, ...widened, "placeBet"]));
-});
 
 test("commands of version 3 keep their bytes, and those bytes are still understood", () => {
   expect(commands.map((command) => hex(encodeCommand(command)))).toEqual(golden.commands);

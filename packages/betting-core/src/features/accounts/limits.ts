@@ -5,6 +5,7 @@ import { DEPOSITS_MAX } from "../../base/money.ts";
 import type { LimitKind, RejectionOf } from "../../base/rejections.ts";
 import { type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
 import type { Limits } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { Owed } from "../../state/settlements/pending-settlements.ts";
 import { owedTo } from "../../state/settlements/unwritten-rows.ts";
@@ -119,7 +120,8 @@ function reached(
     const allowed = windows[window];
     if (allowed === undefined) continue;
     let left = allowed - promised - usage.used(account, limit, window, at, owed);
-    if (amount > left && limit === "stake" && state.version > 1) left += usage.returned(account, window);
+    if (amount > left && limit === "stake" && state.version >= SINCE.returnedStakes)
+      left += usage.returned(account, window);
     const remaining = Math.max(0, left);
     if (amount > remaining) {
       return { code: "limit_reached", limit, window, remaining: trusted<MinorUnits>(remaining) };

@@ -1,6 +1,7 @@
 // How much of a welcome gift cannot be withdrawn yet. It is summed when somebody asks, so a bet pays nothing for it. Not
 // part of snapshots or digest.
 
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { CAUSE } from "../../base/codes.ts";
 import { resultChangeOf } from "../../state/results/count-result.ts";
@@ -19,7 +20,7 @@ const GIFT = {
 /** The `reference` for the gift of an account that is opened now. */
 export function giftRuleOf({ rules, version }: BookState): number {
   if (rules?.welcome.stakeFirst !== true) return 0;
-  return version < 3 ? GIFT.stakeFirst : GIFT.riskFirst;
+  return version < SINCE.giftIsRiskedFirst ? GIFT.stakeFirst : GIFT.riskFirst;
 }
 
 /** What is locked right after a welcome's row. A gift that only results free is given as a negative amount. */

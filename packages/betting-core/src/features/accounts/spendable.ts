@@ -2,6 +2,7 @@
 
 import type { Rejection, RejectionOf } from "../../base/rejections.ts";
 import { type MinorUnits, trusted } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { balanceOrWelcome } from "./open-account.ts";
 
@@ -23,7 +24,7 @@ export function tooLittleToStake(state: BookState, account: number): RejectionOf
 }
 
 export function tooManyWaiting({ version, waiting }: BookState, account: number): Rejection | undefined {
-  return version >= 3 && waiting.ofAccount(account).size >= WAITING_MAX
+  return version >= SINCE.waitingHoldsStake && waiting.ofAccount(account).size >= WAITING_MAX
     ? { code: "too_many_waiting" }
     : undefined;
 }

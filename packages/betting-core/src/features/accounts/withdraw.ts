@@ -6,6 +6,7 @@ import { CAUSE } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type MinorUnits, trusted } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
@@ -66,7 +67,7 @@ export function withdrawableOf(state: BookState, account: number): MinorUnits {
 export function tooLittleToWithdraw(state: BookState, account: number): Rejection {
   return {
     ...tooLittleToStake(state, account),
-    ...(state.version === 1 ? {} : { withdrawable: payableTo(state, account) }),
+    ...(state.version < SINCE.withdrawableMoney ? {} : { withdrawable: payableTo(state, account) }),
   };
 }
 
@@ -75,5 +76,7 @@ function payableTo(state: BookState, account: number): MinorUnits {
   const { openingBankroll, deposits, withdrawals, chargebacks = 0 } = state.counters;
   const gone = withdrawals + chargebacks + state.payments.waitingSums.withdrawal;
   const own = withdrawableOf(state, account);
-  return state.version === 1 ? own : trusted(Math.min(own, Math.max(0, openingBankroll + deposits - gone)));
+  return state.version < SINCE.withdrawableMoney
+    ? own
+    : trusted(Math.min(own, Math.max(0, openingBankroll + deposits - gone)));
 }

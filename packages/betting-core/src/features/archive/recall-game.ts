@@ -7,6 +7,7 @@ import { toBase64 } from "../../base/hash/base64.ts";
 import { invalid } from "../../base/rejected.ts";
 import { type GameId, SYSTEM } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { RecallPart } from "../../state/archive/archive-table.ts";
 import { KEPT_WORDS, writeKept } from "../../state/archive/kept-bets.ts";
@@ -45,7 +46,7 @@ export function* recallCommands(
     }
     all += count;
     // Several nodes may recall a game at once, so all must make the same parts. Version 2 has no empty ones.
-    if (state.version >= 3) emptyParts = ArrivingGame.stepsFor(state, all);
+    if (state.version >= SINCE.recallInEqualParts) emptyParts = ArrivingGame.stepsFor(state, all);
     const content = { bets: toBase64(new Uint8Array(rows.buffer, 0, count * KEPT_WORDS * 4)) };
     yield command(content, bet === 0 && emptyParts === 0);
   } while (bet !== 0);

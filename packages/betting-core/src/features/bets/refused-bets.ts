@@ -11,6 +11,7 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
@@ -38,7 +39,7 @@ export interface RefusedBetView extends Omit<RefusedBet, "position"> {
 }
 
 export function noteRefused(state: BookState, account: number, bet: Omit<RefusedBet, "at">): void {
-  if (state.version < 3) return;
+  if (state.version < SINCE.refusedBets) return;
   const { gameId, position, stake, odds, code, legs } = bet;
   const refused = { at: state.at, gameId, position, stake, odds, code, ...present("legs", legs) };
   state.refusedBets.put(account, [refused, ...recent(state, account, state.at)].slice(0, REFUSALS_MAX));

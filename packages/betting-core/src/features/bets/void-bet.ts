@@ -8,6 +8,7 @@ import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type BetId, type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../../base/units.ts";
 import type { Envelope, Explained } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Body, Declaration } from "../../dispatch/declaration.ts";
 import { POOL_MAX } from "../../pricing/parameters.ts";
 import { isQuotable } from "../../pricing/quoted.ts";
@@ -86,7 +87,7 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
       if (code !== "margin_exceeded") return undefined;
       const game = gameOfBet(state, betId);
       // Version 1 tests the worst outcome even if the game has a result.
-      const tested = state.version === 1 ? { ...game, result: null } : game;
+      const tested = state.version < SINCE.voidsAfterResult ? { ...game, result: null } : game;
       return { code, excess: trusted(excessOfVoiding(state, { game: tested, bets: [betId], odds })) };
     },
   };

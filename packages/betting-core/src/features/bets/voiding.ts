@@ -1,6 +1,7 @@
 // Voids bets, and says beforehand what that would cost. A voided stake stops covering other bets, so a void can make
 // the game cost the house more than its margin.
 
+import { SINCE } from "../../base/versions.ts";
 import { freeMoneyOf, growMargin, limitOf, reachOf } from "../../state/payouts/margin.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
 import { countOf, countResult, decidedAtOf, matchOf } from "../../state/results/count-result.ts";
@@ -42,7 +43,8 @@ export interface Voiding {
 /** Why no bet of the game can be voided now. */
 export function closedToVoids(state: BookState, game: GameRecord): Rejection | undefined {
   const isFinal =
-    game.result !== null && (state.version === 1 || game.status === "voided" || strategyOf(game).pool);
+    game.result !== null &&
+    (state.version < SINCE.voidsAfterResult || game.status === "voided" || strategyOf(game).pool);
   return isFinal ? { code: "wrong_status", gameStatus: game.status } : undefined;
 }
 
@@ -121,7 +123,8 @@ export function voidAll(
   for (const bet of bets) {
     const account = state.ownerOf(bet);
     const replacedBy = odds === undefined ? undefined : state.bets.count + 1;
-    const original = odds === undefined || state.version < 3 ? undefined : departures.originalOf(bet);
+    const original =
+      odds === undefined || state.version < SINCE.shownCorrections ? undefined : departures.originalOf(bet);
     const rare = {
       ...present("late", late),
       ...present("replacedBy", replacedBy),

@@ -3,6 +3,7 @@
 import { PLACE_BET, RESULT } from "../../base/codes.ts";
 import { present } from "../../base/present.ts";
 import { outcomeKey, trusted, type UnixMillis, type UserId } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Book } from "../../book.ts";
 import type { BookEvent } from "../../events.ts";
 import type { Applied } from "../../outcomes.ts";
@@ -45,7 +46,7 @@ export function holdBet(
     low,
     high,
     fingerprint,
-    ...(state.version >= 3 && { held: stake }),
+    ...(state.version >= SINCE.waitingHoldsStake && { held: stake }),
     ...reserveFor(state, game, promise - stake),
     ...present("keyId", bet.keyId),
   };

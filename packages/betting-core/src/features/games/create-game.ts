@@ -12,6 +12,7 @@ import {
   type UnixMillis,
 } from "../../base/units.ts";
 import type { Category, Draw, Envelope, Pricing } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import {
   type FieldFault,
@@ -152,7 +153,7 @@ function planGame(state: BookState, command: CreateGame): NewGame | FieldFault {
   if (outcomes.length < OUTCOMES_MIN || outcomes.length > OUTCOMES_MAX) {
     return invalid("outcomes", `must be ${OUTCOMES_MIN} to ${OUTCOMES_MAX}`);
   }
-  const twice = state.version === 1 ? undefined : repeatedIn(outcomes);
+  const twice = state.version < SINCE.distinctOutcomes ? undefined : repeatedIn(outcomes);
   if (twice !== undefined) return invalid("outcomes", `must all differ, but "${twice}" is there twice`);
   const kind = kindOf(command);
   if (kind !== null && "path" in kind) return kind;
@@ -163,7 +164,7 @@ function planGame(state: BookState, command: CreateGame): NewGame | FieldFault {
   if (drawn !== undefined) return drawn;
   // A draw takes its chances from the prior, which quoted games lack. With equal chances, bets at long odds would
   // profit.
-  if (draw !== undefined && pricing.strategy === "quoted" && state.version >= 3)
+  if (draw !== undefined && pricing.strategy === "quoted" && state.version >= SINCE.drawsNeedPrior)
     return invalid("pricing.odds", "cannot go with a draw; give the chances as prior");
   if (state.games.count >= ROWS_MAX) return invalid("gameId", "the book is full");
   return { question, category, labels: [...outcomes], pricing, startsAt, closesAt, kind, fixture: 0 };

@@ -2,6 +2,7 @@
 // betting. Each command that changes a fixture stores it through here.
 
 import type { Rejection } from "../../base/rejections.ts";
+import { SINCE } from "../../base/versions.ts";
 import { decidedOutcomes } from "../../markets/decided-outcomes.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-life.ts";
@@ -31,7 +32,7 @@ export function storeFixture(
   outdates: (game: GameRecord) => boolean = () => false,
 ): void {
   const { fixtures, games, at, version } = state;
-  if (version < 3) return fixtures.put(next.id, next);
+  if (version < SINCE.marketsFollowFixture) return fixtures.put(next.id, next);
   const old = fixtures.get(next.id);
   const starts = old?.model !== undefined && !hasBegun(old, at, version) && hasBegun(next, at, version);
   const isAllStale = starts || isStaleDue(old, at);
@@ -55,7 +56,7 @@ export function followFixture(state: BookState, market: GameRecord, isOutdated =
   const { games } = state;
   const { id } = market.text;
   const fixture = state.fixtures.of(market);
-  if (state.version < 3 || fixture === undefined || market.result !== null) return;
+  if (state.version < SINCE.marketsFollowFixture || fixture === undefined || market.result !== null) return;
   const desk = market.desk as Desk;
   const decided = decidedIn(state, market);
   const isRepriced = isOutdated || decided !== (desk.decided ?? 0);
@@ -72,7 +73,7 @@ export function followFixture(state: BookState, market: GameRecord, isOutdated =
 
 /** The outcomes of a market that its fixture's score decides, as a set of bits. */
 export function decidedIn({ fixtures, version }: BookState, game: GameRecord): number {
-  const fixture = version < 3 ? undefined : fixtures.of(game);
+  const fixture = version < SINCE.marketsFollowFixture ? undefined : fixtures.of(game);
   const standing = fixture && standingOf(fixture);
   const kind = game.desk?.kind ?? undefined;
   return standing === undefined || kind === undefined

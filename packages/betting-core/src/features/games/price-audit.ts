@@ -2,6 +2,7 @@
 // must not fill the memory with them, so each game has a budget of rows that grows back with time.
 
 import type { UserId } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { type GameRecord, setDesk } from "../../state/tables/game-record.ts";
 
@@ -11,7 +12,7 @@ const ROW_MS = 3_600_000;
 
 /** Takes a row from the game's budget, if one is left. Before version 3 every price has a row. */
 export function takePriceAuditRow(state: BookState, { text, desk }: GameRecord, actor: UserId): boolean {
-  if (state.version < 3) return true;
+  if (state.version < SINCE.boundedPriceRows) return true;
   const { by = actor, spentUntil = 0 } = desk?.priceAudit ?? {};
   const until = Math.max(spentUntil, state.at) + ROW_MS;
   // A trader who steps in must not find the budget spent by the feed.

@@ -2,6 +2,7 @@ import { fieldsOf, gameId, optional, reason, time } from "../../base/bytes/layou
 import { invalid } from "../../base/rejected.ts";
 import type { GameId, UnixMillis } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { timesOf } from "../../state/tables/fixture-life.ts";
@@ -44,7 +45,7 @@ export const rescheduleGame: Declaration<RescheduleGame, GameChanged> = {
     const game = state.games.get(gameId);
     if (game === undefined) return { code: "game_not_found", gameId };
     if (game.result !== null) return { code: "wrong_status", gameStatus: game.status };
-    const fixture = state.version < 3 ? undefined : state.fixtures.of(game);
+    const fixture = state.version < SINCE.marketsFollowFixture ? undefined : state.fixtures.of(game);
     const hasTimes = (command.startsAt ?? command.closesAt) !== undefined;
     const times =
       fixture === undefined || hasTimes

@@ -4,6 +4,7 @@
 import { fieldsOf, flag, optional, publicReason, reason, word } from "../../base/bytes/layout.ts";
 import type { GameId } from "../../base/units.ts";
 import type { Envelope, Explained, Verdict } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { decisionOf, resultFacts, sameResult } from "../../state/payouts/decision.ts";
 import {
@@ -73,7 +74,8 @@ export const resettleGame: Declaration<ResettleGame, GameSettled> = {
     const reversed = paidUnder(state, game, replaced);
     giveResult(state, game, result, settlement.paid - reversed);
     explainRulings(state, [gameId], command.publicReason);
-    const excess = state.version === 1 ? 0 : lossBeyondMargin(game, settlement.bookResult);
+    const excess =
+      state.version < SINCE.checkedCorrections ? 0 : lossBeyondMargin(game, settlement.bookResult);
     state.note(type, {
       actor: command.actor,
       gameId,

@@ -5,6 +5,7 @@ import { invalid } from "../../base/rejected.ts";
 import type { Rejection, RejectionOf } from "../../base/rejections.ts";
 import { type GameId, ODDS_SCALE, SYSTEM, type UserId } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { isArbitrage } from "../../markets/arbitrage.ts";
 import { isIntegerIn } from "../../pricing/parameters.ts";
@@ -47,7 +48,8 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
     ifPriceVersion: optional(number),
     byKey: added(3, flag),
   }),
-  keyLifetime: ({ validMs }, version) => (validMs === undefined && version < 3 ? "day" : "hour"),
+  keyLifetime: ({ validMs }, version) =>
+    validMs === undefined && version < SINCE.boundedPriceRows ? "day" : "hour",
   // A feed must not fill the memory, and each bet has its odds in its own leaf.
   isLeaf: false,
   audited: true,

@@ -3,6 +3,7 @@
 
 import { present } from "../../base/present.ts";
 import { trusted } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { hasEndedFor, isSilent, isStaleDue } from "../../state/tables/fixture-life.ts";
@@ -91,7 +92,7 @@ export function replaceReason(
 
 /** From version 3 on, a market opens only if its fixture allows that. */
 export function holdOn(state: BookState, game: GameRecord): Hold | undefined {
-  const fixture = state.version < 3 ? undefined : state.fixtures.of(game);
+  const fixture = state.version < SINCE.marketsFollowFixture ? undefined : state.fixtures.of(game);
   if (fixture === undefined) return undefined;
   if (hasEndedFor(fixture, game.desk?.kind as MarketKind)) return ENDED;
   if (isAllDecided(game)) return DECIDED;
@@ -100,7 +101,7 @@ export function holdOn(state: BookState, game: GameRecord): Hold | undefined {
 
 /** Whether a market needs new prices, or its fixture a new live score. */
 export function isOutOfDate({ fixtures, version, at }: BookState, game: GameRecord): boolean {
-  const fixture = version < 3 ? undefined : fixtures.of(game);
+  const fixture = version < SINCE.marketsFollowFixture ? undefined : fixtures.of(game);
   if (fixture === undefined) return false;
   const { stale = false, validUntil } = game.desk as Desk;
   return stale || hasPassed(validUntil, at) || isSilent(fixture, at) || isStaleDue(fixture, at);

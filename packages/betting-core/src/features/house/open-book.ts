@@ -16,7 +16,7 @@ import { BANKROLL_MAX } from "../../base/money.ts";
 import { invalid } from "../../base/rejected.ts";
 import { AMOUNT_MAX, type MinorUnits, trusted } from "../../base/units.ts";
 import type { Envelope, Rules, RulesChange } from "../../base/values.ts";
-import { BOOK_VERSION } from "../../base/versions.ts";
+import { BOOK_VERSION, SINCE } from "../../base/versions.ts";
 import type { Body, Declaration } from "../../dispatch/declaration.ts";
 import { DEFAULT_RULES } from "../../pricing/default-pricing.ts";
 import { isIntegerIn } from "../../pricing/parameters.ts";
@@ -75,8 +75,8 @@ export const openBook: Declaration<OpenBook, Changed> = {
     const wrong = command.rules === undefined ? undefined : rulesFault(command.rules);
     if (wrong !== undefined) return invalid(`rules.${wrong.path}`, wrong.message);
     const { version = needsOf(body, command) } = command;
-    if (command.version !== undefined && !isIntegerIn(version, 3, BOOK_VERSION))
-      return invalid("version", `must be 3 to ${BOOK_VERSION}`);
+    if (command.version !== undefined && !isIntegerIn(version, SINCE.versionInFormat, BOOK_VERSION))
+      return invalid("version", `must be ${SINCE.versionInFormat} to ${BOOK_VERSION}`);
     const { fund = 0 } = command;
     if (fund > Math.min(command.openingBankroll, AMOUNT_MAX))
       return invalid("fund", "must not be above the bankroll");
@@ -84,7 +84,7 @@ export const openBook: Declaration<OpenBook, Changed> = {
     counters.welcomeBalance = command.welcomeBalance;
     // Rules that were set before the book was opened give way to these.
     state.rules = null;
-    if (version > 1) {
+    if (version >= SINCE.houseRules) {
       const welcome = { amount: command.welcomeBalance, stakeFirst: true };
       state.raise(version);
       adoptRules(

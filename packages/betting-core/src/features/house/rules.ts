@@ -3,7 +3,7 @@
 import { present } from "../../base/present.ts";
 import { AMOUNT_MAX, BASIS_POINTS, type MinorUnits, OUTCOMES_MIN, trusted } from "../../base/units.ts";
 import type { Rules, RulesChange } from "../../base/values.ts";
-import { BOOK_VERSION } from "../../base/versions.ts";
+import { BOOK_VERSION, SINCE } from "../../base/versions.ts";
 import { DEFAULT_MARGIN_MAX, DEFAULT_PRICING, DEFAULT_RULES } from "../../pricing/default-pricing.ts";
 import { filledPricing, withLimit } from "../../pricing/filled-pricing.ts";
 import { fault, isIntegerIn } from "../../pricing/parameters.ts";
@@ -25,7 +25,7 @@ export function rulesView(state: BookState): RulesView {
   return {
     version: state.version,
     ...rulesOf(state),
-    ...(state.version >= 3 && { multiples: multipleRulesOf(state) }),
+    ...(state.version >= SINCE.multiples && { multiples: multipleRulesOf(state) }),
   };
 }
 
@@ -36,7 +36,9 @@ export function adoptRules(state: BookState, rules: Rules): void {
 
 /** Fields come in a fixed order, because rules are hashed as JSON. */
 export function changedRules(before: Rules, change: RulesChange, version: number): Rules {
-  const pricing = change.pricing && withLimit(change.pricing, version < 3 ? undefined : DEFAULT_MARGIN_MAX);
+  const pricing =
+    change.pricing &&
+    withLimit(change.pricing, version < SINCE.defaultMarginLimit ? undefined : DEFAULT_MARGIN_MAX);
   const { allowance = before.allowance } = change;
   const { code, exponent } = change.currency ?? before.currency;
   const { amount, stakeFirst } = change.welcome ?? before.welcome;

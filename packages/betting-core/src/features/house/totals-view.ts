@@ -1,5 +1,6 @@
 // The house's money as queries show it.
 
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { type MinorUnits, trusted } from "../../base/units.ts";
 import type { TotalsView } from "../../views.ts";
@@ -15,7 +16,7 @@ export function totalsView(state: BookState): TotalsView {
     openingBankroll: trusted<MinorUnits>(counters.openingBankroll),
     deposits: trusted<MinorUnits>(counters.deposits),
     withdrawals: trusted<MinorUnits>(counters.withdrawals),
-    ...(state.version >= 3 && {
+    ...(state.version >= SINCE.payments && {
       held: trusted<MinorUnits>(state.payments.waitingSums.withdrawal),
       requested: trusted<MinorUnits>(state.payments.waitingSums.deposit),
       chargebacks: trusted<MinorUnits>(counters.chargebacks ?? 0),

@@ -15,6 +15,7 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { PageQuery } from "../../book.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
@@ -174,7 +175,8 @@ export class BookMultiples {
     const at = Math.max(time, state.at);
     const fault = slipFault(slip);
     if (fault !== undefined) return fault;
-    if (state.version < 3) return { code: "book_version", version: state.version, needs: 3 };
+    if (state.version < SINCE.multiples)
+      return { code: "book_version", version: state.version, needs: SINCE.multiples };
     const account = state.accounts.find(userId);
     const offer = new Offer(state, { ...slip, builders: this.priceBuilders(slip, at) }, at);
     const refusal = offer.refusal(account);

@@ -4,6 +4,7 @@ import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { outcomeKey, outcomePosition } from "../../base/units.ts";
 import type { Verdict } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import { type Grade, tieGrade } from "../../markets/grade.ts";
 import { readHandGrades } from "../../markets/hand-grades.ts";
 import type { AuditFacts, ResultKeys } from "../../views.ts";
@@ -79,7 +80,7 @@ export function sameResult(one: GameResult | null, other: GameResult | null): bo
 export function resultOf({ version }: BookState, game: GameRecord): ResultKeys {
   const { result } = game;
   const keys = resultKeys(result);
-  return version === 1 || result === null || result.type === "void"
+  return version < SINCE.grades || result === null || result.type === "void"
     ? keys
     : { ...keys, grades: gradesUnder(game, result) };
 }

@@ -3,6 +3,7 @@
 
 import { type MinorUnits, SYSTEM, trusted } from "../../base/units.ts";
 import type { Pricing } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../book-state.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 
@@ -11,7 +12,7 @@ import type { GameRecord } from "../tables/game-record.ts";
  * fund of multiples lacks, or what waiting bets and sales have set aside.
  */
 export function freeMoneyOf({ version, counters, accounts, multiplesFund, waiting }: BookState): MinorUnits {
-  const debts = version === 1 ? 0 : accounts.debts;
+  const debts = version < SINCE.debts ? 0 : accounts.debts;
   return trusted(counters.house - debts + Math.min(0, multiplesFund.amount) - waiting.reserved);
 }
 

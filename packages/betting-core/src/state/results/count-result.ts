@@ -1,6 +1,7 @@
 // Counts decided bets into the sums by day. A bet belongs to the day of its first result, and so do its corrections.
 
 import { BET } from "../../base/codes.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../book-state.ts";
 import type { PendingSettlement } from "../settlements/pending-settlements.ts";
 import type { OwedRow } from "../settlements/settlement.ts";
@@ -32,7 +33,7 @@ export function countResult(
   match: number,
   change: ResultSums,
 ): void {
-  if (state.version >= 3)
+  if (state.version >= SINCE.resultSums)
     state.results.add(dayOf(decidedAt), account, match, change, state.rules?.table === true);
 }
 

@@ -1,5 +1,6 @@
 // Settles all bets of a game, or of a withdrawn outcome. Readers see the result at once; ledger rows are written later.
 
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../book-state.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import type { Ruling } from "../tables/game-result.ts";
@@ -22,7 +23,10 @@ export function settleBets(
   gain: number,
 ): void {
   const bets = state.order.countOf(game.text.id);
-  if (state.version >= 3 && (bets > 0 || state.multipleGames.get(game.text.id) !== undefined))
+  if (
+    state.version >= SINCE.shownCorrections &&
+    (bets > 0 || state.multipleGames.get(game.text.id) !== undefined)
+  )
     noteRuling(state, game.text.id, before, after);
   if (bets === 0) return;
   const { index, at, ledger, counters, settlements } = state;

@@ -1,5 +1,6 @@
 // What follows from a fixture's start, live score and facts for its markets.
 
+import { SINCE } from "../../base/versions.ts";
 import type { Standing } from "../../markets/decided-outcomes.ts";
 import type { Score } from "../../markets/facts.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
@@ -18,7 +19,7 @@ export function isReported({ live, facts }: FixtureRecord): boolean {
 
 /** Whether play has begun. In a book of version 2, only the fixture's start time counts. */
 export function hasBegun(fixture: FixtureRecord, at: number, version: number): boolean {
-  return at >= fixture.startsAt || (version >= 3 && isReported(fixture));
+  return at >= fixture.startsAt || (version >= SINCE.reportBeginsPlay && isReported(fixture));
 }
 
 /** How long a bet on the fixture must wait at that time, in milliseconds. */
@@ -62,6 +63,6 @@ export function hasEndedFor(fixture: FixtureRecord, { period }: MarketKind): boo
 export function timesOf(fixture: FixtureRecord, version: number): Pick<GameText, "startsAt" | "closesAt"> {
   const { startsAt, inPlay, participants } = fixture;
   if (!inPlay) return { startsAt, closesAt: startsAt };
-  const hasEnd = version >= 3 && participants.length === 2;
+  const hasEnd = version >= SINCE.playHasEnd && participants.length === 2;
   return { startsAt, closesAt: fixture.closesAt ?? (hasEnd ? startsAt + PLAY_MS : NONE) };
 }

@@ -1,5 +1,6 @@
 // A bet as queries show it.
 
+import { SINCE } from "../../base/versions.ts";
 import { deductionOf, gradeUnder, paidByRule, statusUnder, payoutRuleOf } from "../payouts/payout-rule.ts";
 import { isWithdrawn } from "../payouts/standing.ts";
 import { payoutOf } from "../../base/money.ts";
@@ -85,7 +86,7 @@ export function betViewUnder(state: BookState, bet: number, fate: BetFate | null
   const rule = payoutRuleOf(gameOfBet(state, bet), fate, position);
   const status = BET_STATUSES[rule.status] as BetStatus;
   const payout = trusted<MinorUnits>(paidByRule(state, rule, bet));
-  if (state.version === 1 || fate.type === "cashOut")
+  if (state.version < SINCE.grades || fate.type === "cashOut")
     return withDeduction(state, { ...placed, status, payout });
   const grade = status === "void" ? status : gradeUnder(fate, position);
   return withDeduction(state, { ...placed, status, payout, grade });

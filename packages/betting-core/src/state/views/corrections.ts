@@ -1,6 +1,7 @@
 // What voids and corrected results have done to a bet, and what one would take back.
 
 import { trusted } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BetView, CorrectionView, TakenBackView } from "../../views.ts";
 import type { BookState } from "../book-state.ts";
 import {
@@ -16,7 +17,8 @@ import type { Decision } from "../tables/game-result.ts";
 
 /** Adds a bet's corrections to its view. @param upTo the log index of the last entry that counts */
 export function withCorrections(state: BookState, view: BetView, upTo = Number.POSITIVE_INFINITY): BetView {
-  if (state.version < 3 || view.status === "open" || view.status === "cashedOut") return view;
+  if (state.version < SINCE.shownCorrections || view.status === "open" || view.status === "cashedOut")
+    return view;
   const { id: bet, stake } = view;
   const game = state.games.get(view.gameId) as GameRecord;
   const position = state.bets.outcome.get(bet);
@@ -52,7 +54,7 @@ export function takenBackBy(
   changes: readonly { game: GameRecord; decision?: Decision }[],
 ): TakenBackView {
   const corrected = changes.filter(({ game, decision }) => game.result !== null && decision !== undefined);
-  if (state.version < 3 || corrected.length === 0) return {};
+  if (state.version < SINCE.shownCorrections || corrected.length === 0) return {};
   const owners = new Set<number>();
   let takenBack = 0;
   for (const { game, decision = null } of corrected) {

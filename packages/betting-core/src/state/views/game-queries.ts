@@ -11,6 +11,7 @@ import {
   type UnixMillis,
 } from "../../base/units.ts";
 import type { Verdict } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { GamesQuery } from "../../book.ts";
 import { wordSearch } from "../../markets/word-search.ts";
 import { isUnsafe } from "../../pricing/sure-win.ts";
@@ -143,7 +144,7 @@ export function previewResult(
   if ("code" in decision) return decision;
   if (isCorrection === (game.result === null)) return { code: "wrong_status", gameStatus: game.status };
   return {
-    ...(state.version === 1 ? {} : { grades: gradesUnder(game, decision) }),
+    ...(state.version < SINCE.grades ? {} : { grades: gradesUnder(game, decision) }),
     accounts: state.owners.count(state, game, decision, Number.POSITIVE_INFINITY) ?? 0,
     ...settlementOf(state, game, decision),
     ...takenBackBy(state, [{ game, decision }]),

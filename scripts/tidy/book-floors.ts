@@ -45,6 +45,7 @@ const FLOORS = [
   "queries",
   "snapshot",
   ".",
+  "internal",
 ];
 
 /** The state has a field for each feature's table, so it alone may import from above. */

@@ -21,6 +21,7 @@ const exactly =
 const library = (one: Import) => one.target === undefined && !sibling(one) && !builtIn(one);
 
 const platform = exactly("@quorumbook/raft-store/platform");
+const book = exactly("@quorumbook/betting-core", "@quorumbook/betting-core/internal");
 
 const raft = "packages/raft-store/src";
 const boundaries: readonly Boundary[] = [
@@ -59,7 +60,8 @@ const boundaries: readonly Boundary[] = [
     may: (one) =>
       inside("packages/node-server/src")(one) ||
       platform(one) ||
-      exactly("@quorumbook/raft-store", "@quorumbook/betting-core", "@quorumbook/server-kit")(one) ||
+      book(one) ||
+      exactly("@quorumbook/raft-store", "@quorumbook/server-kit")(one) ||
       builtIn(one) ||
       library(one),
     says: "replication joins raft-store and betting-core, by their public entries",
@@ -69,7 +71,8 @@ const boundaries: readonly Boundary[] = [
     may: (one) =>
       inside("packages/node-server/src")(one) ||
       platform(one) ||
-      exactly("@quorumbook/betting-core", "@quorumbook/server-kit")(one) ||
+      book(one) ||
+      exactly("@quorumbook/server-kit")(one) ||
       builtIn(one) ||
       library(one),
     says: "only src/replication knows raft-store; everything else speaks to the ReplicatedLog port",
@@ -94,9 +97,9 @@ const boundaries: readonly Boundary[] = [
     may: (one) =>
       inside("packages/system/src")(one) ||
       platform(one) ||
+      book(one) ||
       exactly(
         "@quorumbook/raft-store",
-        "@quorumbook/betting-core",
         "@quorumbook/auth-server",
         "@quorumbook/client",
         "@quorumbook/server-kit",
@@ -128,7 +131,8 @@ const boundaries: readonly Boundary[] = [
     folder: "packages/sources/src",
     may: (one) =>
       inside("packages/sources/src")(one) ||
-      exactly("@quorumbook/betting-core", "@quorumbook/client", "@quorumbook/server-kit/text")(one) ||
+      book(one) ||
+      exactly("@quorumbook/client", "@quorumbook/server-kit/text")(one) ||
       library(one),
     says: "sources reach a book through the client alone, and run in a browser too",
   },
@@ -136,7 +140,8 @@ const boundaries: readonly Boundary[] = [
     folder: "packages/web/src",
     may: (one) =>
       inside("packages/web/src")(one) ||
-      exactly("@quorumbook/betting-core", "@quorumbook/client", "@quorumbook/sources")(one) ||
+      book(one) ||
+      exactly("@quorumbook/client", "@quorumbook/sources")(one) ||
       library(one),
     says: "the web app shares betting-core with the servers, and the client with everybody; it runs in a browser",
   },

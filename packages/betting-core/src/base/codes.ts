@@ -1,5 +1,6 @@
 // Small numbers that stand for words in columns and on disk. Append only: a number is never given another meaning.
 
+import { type Layout, oneOf } from "./bytes/layout.ts";
 import type { BetStatus, TransactionCause } from "../views.ts";
 import type { RejectionCode } from "./rejections.ts";
 import type { AcceptPolicy } from "./values.ts";
@@ -80,6 +81,8 @@ export const BET: Readonly<Record<BetStatus, number>> = numbered(BET_STATUSES);
 export const PLACE_BET = 5;
 
 export const POLICIES: readonly AcceptPolicy[] = ["exact", "better", "any"];
+
+export const acceptPolicy: Layout<AcceptPolicy> = oneOf(POLICIES, { exact: 1, better: 1, any: 1 });
 
 /** Says whether a customer who saw these odds, or this price, takes the current ones. */
 export function isAccepted(policy: AcceptPolicy, seen: number, current: number): boolean {

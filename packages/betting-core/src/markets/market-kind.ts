@@ -1,5 +1,7 @@
 // The types of market, and the lines and periods that each takes.
 
+import { type Layout, oneOf } from "../base/bytes/layout.ts";
+
 /** All types of market. Commands store a type by its position: append, never reorder. */
 export const MARKET_TYPES = [
   "1x2",
@@ -23,6 +25,20 @@ export type Period = (typeof PERIODS)[number];
 
 /** What a market asks about its fixture. */
 export type MarketType = (typeof MARKET_TYPES)[number];
+
+export const marketTypeLayout: Layout<MarketType> = oneOf(MARKET_TYPES, {
+  "1x2": 2,
+  doubleChance: 2,
+  drawNoBet: 2,
+  total: 2,
+  handicap: 2,
+  europeanHandicap: 2,
+  bothScore: 2,
+  correctScore: 2,
+  halfFull: 2,
+  outright: 2,
+  winner: 3,
+});
 
 /** What tells the markets of one fixture apart. */
 export interface MarketKind {

@@ -22,7 +22,9 @@ export const STRATEGIES: readonly PricingStrategyName[] = [
 ];
 
 export const pricingLayout: Layout<Partial<Pricing>> = fieldsOf({
-  strategy: optional(oneOf(STRATEGIES)),
+  strategy: optional(
+    oneOf(STRATEGIES, { "ratio/pre": 1, "ratio/post": 1, cpmm: 1, lmsr: 1, tote: 1, quoted: 2 }),
+  ),
   virtualStake: optional(money),
   commissionBp: optional(number),
   margin: optional(money),

@@ -1,7 +1,7 @@
 // Layouts of bytes, each described once for both writing and reading.
 //
 // Released bytes never change. A later version of the book may still give a released layout more: a field by `added`, a
-// word by the second argument of `oneOf`. Only a command that uses them is written in that version's format, and only a
+// word by its version in `oneOf`. Only a command that uses them is written in that version's format, and only a
 // book of that version takes it.
 
 import type { GameId, MinorUnits, UnixMillis, UserId } from "../units.ts";
@@ -49,18 +49,18 @@ export function text<Value extends string>(lengthMax: number, lengthMin = 0): La
 }
 
 /**
- * One byte: the place of the value in a list that only ever grows.
+ * One byte: the place of the word in a list that only ever grows.
  *
- * @param later the values that a later version has appended
+ * @param since for each word, the first version of the book that knows it. An older node could not read its byte.
  */
-export function oneOf<const Value>(
-  values: readonly Value[],
-  later?: { readonly since: number; readonly values: readonly NoInfer<Value>[] },
-): Layout<Value> {
+export function oneOf<const Word extends string>(
+  words: readonly Word[],
+  since: Readonly<Record<NoInfer<Word>, number>>,
+): Layout<Word> {
   return {
-    write: (to, value) => void to.byte(values.indexOf(value)),
-    read: (from) => values[from.choice(values.length)] as Value,
-    ...(later && { needs: (value) => (later.values.includes(value) ? later.since : 1) }),
+    write: (to, value) => void to.byte(words.indexOf(value)),
+    read: (from) => words[from.choice(words.length)] as Word,
+    needs: (value) => since[value] ?? 1,
   };
 }
 
@@ -125,7 +125,10 @@ export function needsOf<Value>(layout: Layout<Value>, value: Value): number {
   return layout.needs?.(value) ?? 1;
 }
 
-export const flag: Layout<boolean> = oneOf([false, true]);
+export const flag: Layout<boolean> = {
+  write: (to, value) => void to.byte([false, true].indexOf(value)),
+  read: (from) => from.choice(2) === 1,
+};
 export const reason: Layout<string> = text(REASON_MAX);
 export const number: Layout<number> = whole();
 export const money: Layout<MinorUnits> = whole();

@@ -2,8 +2,8 @@
 // O(outcomes²).
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
-import { added, fieldsOf, money, oneOf, whole } from "../../base/bytes/layout.ts";
-import { BET_STATUSES, CAUSE, isAccepted, POLICIES } from "../../base/codes.ts";
+import { added, fieldsOf, money, whole } from "../../base/bytes/layout.ts";
+import { BET_STATUSES, CAUSE, isAccepted, acceptPolicy } from "../../base/codes.ts";
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type BetId, type MinorUnits, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
@@ -50,7 +50,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
   type: "cashOut",
   since: 1,
   actor: "customer",
-  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES), gainMax: added(3, money) }),
+  body: fieldsOf({ betId: someBet, price: whole(1), accept: acceptPolicy, gainMax: added(3, money) }),
   request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "permanent",
   isLeaf: true,

@@ -1,8 +1,8 @@
 // Sells a bet, also in play. There the sale waits as a bet does, and a tick then sells at the price of that moment.
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
-import { added, fieldsOf, money, oneOf, whole } from "../../base/bytes/layout.ts";
-import { POLICIES } from "../../base/codes.ts";
+import { added, fieldsOf, money, whole } from "../../base/bytes/layout.ts";
+import { acceptPolicy } from "../../base/codes.ts";
 import { present } from "../../base/present.ts";
 import { type GameId, trusted } from "../../base/units.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
@@ -27,7 +27,7 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
   type: "requestCashOut",
   since: 3,
   actor: "customer",
-  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES), gainMax: added(3, money) }),
+  body: fieldsOf({ betId: someBet, price: whole(1), accept: acceptPolicy, gainMax: added(3, money) }),
   request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "permanent",
   isLeaf: true,

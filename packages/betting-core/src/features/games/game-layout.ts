@@ -18,7 +18,7 @@ import {
 import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE, OUTCOMES_MAX, trusted } from "../../base/units.ts";
 import type { Draw, Pricing, PricingStrategyName } from "../../base/values.ts";
 import type { Body } from "../../dispatch/declaration.ts";
-import { MARKET_TYPES } from "../../markets/market-kind.ts";
+import { marketTypeLayout } from "../../markets/market-kind.ts";
 import { pricingLayout, STRATEGIES } from "../../pricing/pricing-layout.ts";
 import type { CreateGame } from "./create-game.ts";
 
@@ -67,7 +67,7 @@ const drawOrNone: Layout<Draw | undefined> = {
 export const gameLayout: Layout<Game> = twoParts<Game, Omit<Game, "marketType" | "line">, SecondPart>(
   fieldsOf({
     question: text(LABEL_MAX, 1),
-    category: oneOf(["real", "virtual"]),
+    category: oneOf(["real", "virtual"], { real: 1, virtual: 1 }),
     outcomes: listOf(text(LABEL_MAX, 1), OUTCOMES_MAX),
     startsAt: wholeOrNone(),
     closesAt: wholeOrNone(),
@@ -76,7 +76,7 @@ export const gameLayout: Layout<Game> = twoParts<Game, Omit<Game, "marketType" |
   }),
   // The second part repeats the pricing as it was asked, because the first part cannot say which fields were left out.
   fieldsOf({
-    marketType: optional(oneOf(MARKET_TYPES, { since: 3, values: ["winner"] })),
+    marketType: optional(marketTypeLayout),
     line: optional(signed),
     pricing: pricingLayout,
   }),

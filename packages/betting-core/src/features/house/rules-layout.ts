@@ -39,6 +39,6 @@ export const LAST_RULES = {
   ),
   verifiedOnly: added(3, flag),
   table: added(3, flag),
-  payments: added(3, oneOf(["self", "cashier", "none"])),
+  payments: added(3, oneOf(["self", "cashier", "none"], { self: 3, cashier: 3, none: 3 })),
   allowance: added(3, allowanceOrNull),
 };

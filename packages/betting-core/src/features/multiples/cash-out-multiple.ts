@@ -1,7 +1,7 @@
 // Sells an open multiple back to the fund.
 
-import { fieldsOf, money, number, oneOf } from "../../base/bytes/layout.ts";
-import { isAccepted, POLICIES } from "../../base/codes.ts";
+import { fieldsOf, money, number } from "../../base/bytes/layout.ts";
+import { isAccepted, acceptPolicy } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
@@ -30,7 +30,7 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
   type: "cashOutMultiple",
   since: 3,
   actor: "customer",
-  body: fieldsOf({ multipleId: number, price: money, accept: oneOf(POLICIES) }),
+  body: fieldsOf({ multipleId: number, price: money, accept: acceptPolicy }),
   keyLifetime: "day",
   isLeaf: true,
   audited: false,

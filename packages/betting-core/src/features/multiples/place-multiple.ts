@@ -1,7 +1,7 @@
 // Places a multiple. Its tests run in the order that the manual gives.
 
-import { fieldsOf, gameId, listOf, money, number, oneOf, optional } from "../../base/bytes/layout.ts";
-import { POLICIES } from "../../base/codes.ts";
+import { fieldsOf, gameId, listOf, money, number, optional } from "../../base/bytes/layout.ts";
+import { acceptPolicy } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type MinorUnits, trusted } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
@@ -44,7 +44,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
   body: fieldsOf({
     stake: money,
     folds: optional(listOf(number)),
-    accept: oneOf(POLICIES),
+    accept: acceptPolicy,
     legs: listOf(LEG),
     builders: optional(
       listOf(

@@ -88,7 +88,7 @@ export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
   actor: "any",
   body: fieldsOf({
     userId,
-    kind: oneOf(PAYMENT_KINDS),
+    kind: oneOf(PAYMENT_KINDS, { deposit: 3, withdrawal: 3, chargeback: 3 }),
     amount: someAmount,
     reference: word,
     reason: optional(label),

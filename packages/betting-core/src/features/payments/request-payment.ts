@@ -25,7 +25,10 @@ export const requestPayment: Declaration<RequestPayment, PaymentBooked, false> =
   type: "requestPayment",
   since: 3,
   actor: "customer",
-  body: fieldsOf({ kind: oneOf(["deposit", "withdrawal"]), amount: someAmount }),
+  body: fieldsOf({
+    kind: oneOf(["deposit", "withdrawal"], { deposit: 3, withdrawal: 3 }),
+    amount: someAmount,
+  }),
   // A deposit that is requested again after a day moves no money by itself.
   keyLifetime: ({ kind }) => (kind === "withdrawal" ? "permanent" : "day"),
   isLeaf: true,

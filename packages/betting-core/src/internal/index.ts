@@ -1,0 +1,4 @@
+// What only Quorumbook's own packages need of the book: re-exports only. The package `quorumbook` does not publish this
+// entry, so a name here may change in any release. Each name in `../index.ts` is a promise to users.
+
+export { placesOf } from "../markets/market-kind.ts";

@@ -5,10 +5,10 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { programs } from "@quorumbook/system";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
-import { sourceFlags, until } from "@quorumbook/system/command";
+import { until } from "@quorumbook/system/command";
 import { freePort } from "@quorumbook/test-support";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { holdToShare, whyNoCoreShares } from "./lib/core-share.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
@@ -173,7 +173,7 @@ class EntryPoint {
     const folder = mkdtempSync(join(tmpdir(), "quorumbook-bench-"));
     const port = await freePort();
     writeFileSync(join(folder, "nodes"), listOf(nodes));
-    const child = spawn(process.execPath, [...sourceFlags, programs.gateway], {
+    const child = spawn(process.execPath, [builtProgram("gateway")], {
       env: {
         PATH: process.env["PATH"],
         QUORUMBOOK_GATEWAY_PORT: String(port),

@@ -1,11 +1,12 @@
 // Builds dist/ for the package `quorumbook`: bundled programs and libraries, and the web app. npm runs this before it
 // packs this folder or installs it from a git address.
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { build as buildWeb } from "vite";
+import { bundlePrograms, shared } from "./bundle-programs.mjs";
 import { thirdPartyLicenses } from "./third-party-licenses.mjs";
 import { withSlashes } from "../packages/raft-store/src/platform/paths.mjs";
 
@@ -16,45 +17,14 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, "dist");
 const inRoot = (path) => join(root, path);
 
-const shared = {
-  // With "import" or "default" named here too, require() would be given ES modules.
-  resolve: { conditionNames: ["@quorumbook/source"] },
-  experimental: { attachDebugInfo: "none" },
-  // Both are optional.
-  external: ["uWebSockets.js", "msgpackr-extract"],
-};
-
 /** Editors take the documentation from dist/types. In the bundles it would be a tenth of the package. */
 const comments = { legal: true, annotation: true, jsdoc: false };
-
-/** Files that product code names by `productFile`. */
-const programs = {
-  main: "packages/system/src/main.ts",
-  gateway: "packages/system/src/gateway/main.ts",
-  nginx: "packages/system/src/nginx/main.ts",
-  "exit-with-parent": "packages/system/src/launcher/exit-with-parent.ts",
-  // bin/quorumbook.mjs imports this on Node 20.
-  platform: "packages/raft-store/src/platform/index.ts",
-  auth: "packages/auth-server/src/main.ts",
-  node: "packages/node-server/src/main.ts",
-};
 
 /** Each in one file: a browser must not be given what only a server needs. */
 const libraries = { "betting-core": "browser", client: "browser", "raft-store": "node" };
 
 rmSync(dist, { recursive: true, force: true });
-const built = await build({
-  ...shared,
-  input: Object.fromEntries(Object.entries(programs).map(([name, path]) => [name, inRoot(path)])),
-  platform: "node",
-  // argon2 looks for its native module in `prebuilds` beside itself.
-  transform: { define: { __dirname: "import.meta.dirname" } },
-  // Nobody bundles the programs again, and third-party-licenses.txt has their licences.
-  output: { dir: dist, comments: false, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
-});
-cpSync(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
-cpSync(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));
-cpSync(inRoot("examples/season/premier-league-2023-24-prior.csv"), join(dist, "demo-season.csv"));
+const built = await bundlePrograms(dist);
 const web = await buildWeb({
   configFile: inRoot("packages/web/vite.config.ts"),
   logLevel: "warn",

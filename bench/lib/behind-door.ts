@@ -1,12 +1,9 @@
 // Three nodes behind the entry point, each a process, as the default install runs them.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { fileURLToPath } from "node:url";
-import { sourceFlags } from "@quorumbook/system/command";
 import { freePorts } from "@quorumbook/test-support";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { TestCluster } from "../../packages/node-server/test/integration/support/cluster.ts";
-
-const GATEWAY = fileURLToPath(new URL("../../packages/system/src/gateway/main.ts", import.meta.url));
 
 export interface BehindDoor {
   readonly cluster: TestCluster;
@@ -21,7 +18,7 @@ export async function withDoor<Result>(work: (system: BehindDoor) => Promise<Res
     QUORUMBOOK_GATEWAY_NODES: cluster.nodes.map(({ httpPort }) => `127.0.0.1:${httpPort}`).join(),
     QUORUMBOOK_GATEWAY_AUTH: `127.0.0.1:${port}`,
   };
-  const gateway = spawn(process.execPath, [...sourceFlags, GATEWAY], {
+  const gateway = spawn(process.execPath, [builtProgram("gateway")], {
     env,
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
-import { childFlags, commandFile } from "@quorumbook/system";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { VirtualDevice } from "../../packages/auth-server/test/virtual-device.ts";
 import { Collected, runProgram } from "../../packages/system/test/operator/support/run-program.ts";
 import { startSystem } from "../trials/system/trial-system.ts";
@@ -164,11 +164,9 @@ it("one approval settles the whole day, and no other file", async () => {
 
 it("a node joins, and only the server takes an admin out", async () => {
   const env = { ...process.env, ...envOf("server") };
-  const { stderr } = await promisify(execFile)(
-    process.execPath,
-    [...childFlags, commandFile, "cluster", "join"],
-    { env },
-  );
+  const { stderr } = await promisify(execFile)(process.execPath, [builtProgram("main"), "cluster", "join"], {
+    env,
+  });
   expect(stderr).toContain("node4");
   expect(String((await attempt("ann", "customer erase bob --yes")).error)).toContain("forbidden");
   await run("server", "disable bob");

@@ -6,7 +6,6 @@ export { ManagedProcess } from "./launcher/managed-process.ts";
 export { leaderOf, type NodeStatus, readNodeStatuses } from "./launcher/node-status.ts";
 export { allPorts, HOST, portIsFree, portsFrom } from "./launcher/ports.ts";
 export { isSystemError } from "./launcher/process-identity.ts";
-export { commandFile, childFlags, programs } from "./launcher/programs.ts";
 export { readDataDir } from "./launcher/settings.ts";
 export type { NodeReport } from "./launcher/supervisor.ts";
 export { findNats, requireNats } from "./nats/find-nats.ts";

@@ -111,7 +111,7 @@ describe("a system without a configured admin", () => {
   };
 
   beforeAll(async () => {
-    system = await System.startFresh({ QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_NODES: "1" });
+    system = await System.startFresh({ QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_NODES: "1" }, "npm start");
   });
 
   afterAll(() => system?.dispose());

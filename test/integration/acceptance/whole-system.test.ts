@@ -51,7 +51,7 @@ multiplesSuite(world);
 faultsSuite(world);
 balancedBookSuite(world);
 
-it("stops on SIGTERM to npm with exit code 0 and no process left", async () => {
+it("stops on SIGTERM with exit code 0 and no process left", async () => {
   expect(system.processes().length).toBeGreaterThan(5);
   const { exitCode, leftBehind } = await system.stop({ signal: "SIGTERM", toGroup: false });
   expect({ exitCode, leftBehind }).toEqual({ exitCode: 0, leftBehind: [] });

@@ -1,11 +1,11 @@
 // The whole system under the simulated rules of macOS and Windows.
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { commandFile } from "@quorumbook/system";
 import { projectRoot } from "@quorumbook/system/command";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { Bettor } from "../../trials/crowd/bettor.ts";
 import { House } from "../../trials/crowd/house.ts";
 import { registerPeople } from "../../trials/crowd/register-people.ts";
@@ -28,6 +28,7 @@ function simulating(system: string, more: NodeJS.ProcessEnv = {}): NodeJS.Proces
     NODE_COMPILE_CACHE:
       process.env["NODE_COMPILE_CACHE"] ?? join(projectRoot, "node_modules/.cache/compiled"),
     SIMULATED_SYSTEM: system,
+    SIMULATED_BUNDLE: join(dirname(builtProgram("main")), "platform.js"),
     SIMULATED_TRACE: join(folder, "trace"),
     ...more,
   };
@@ -90,7 +91,7 @@ it("on Windows, the system takes bets, backs up, grows and stops in order", asyn
     const file = join(folder, "new", "book.backup");
     const backup = await node(
       env,
-      commandFile,
+      builtProgram("main"),
       "backup",
       file,
       "--url",
@@ -133,7 +134,7 @@ it.each([
     QUORUMBOOK_JWKS_URL: "http://127.0.0.1:23903/jwks.json",
     QUORUMBOOK_CLOCK_WAIT: "0",
   });
-  const ended = await node(env, commandFile, program);
+  const ended = await node(env, builtProgram("main"), program);
   expect([ended.code, ended.stdout + ended.stderr]).toEqual([code, expect.stringMatching(reason)]);
 });
 
@@ -141,7 +142,7 @@ it.each([
   [["start", "--nginx"], "--nginx needs signals"],
   [["service"], "only Linux has"],
 ])("on Windows, %j is refused with the reason", async (words, reason) => {
-  expect((await node(simulating("win32"), commandFile, ...words)).stderr).toContain(reason);
+  expect((await node(simulating("win32"), builtProgram("main"), ...words)).stderr).toContain(reason);
 });
 
 it("on Windows, a backup goes to a network drive, whose folders cannot be flushed", async () => {

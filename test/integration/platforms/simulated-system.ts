@@ -8,7 +8,7 @@ import { basename, resolve } from "node:path";
 
 type Call = (...args: never[]) => unknown;
 
-const { SIMULATED_SYSTEM, SIMULATED_DISK, SIMULATED_TRACE = "/dev/null" } = process.env;
+const { SIMULATED_SYSTEM, SIMULATED_BUNDLE, SIMULATED_DISK, SIMULATED_TRACE = "/dev/null" } = process.env;
 const { O_RDONLY, O_RDWR, O_DSYNC } = fs.constants;
 const trace = fs.openSync(SIMULATED_TRACE, "a");
 const note = (line: string) => fs.writeSync(trace, `${line}\n`);
@@ -26,7 +26,8 @@ syncBuiltinESMExports();
 // Only the platform module is deceived, because libraries would load native code of the other system.
 const real = process.platform;
 Object.defineProperty(process, "platform", { value: SIMULATED_SYSTEM });
-await import("@quorumbook/raft-store/platform");
+// The programs have the bundled module, and the scripts of some tests have its source.
+await import(process.argv[1]?.endsWith(".js") ? String(SIMULATED_BUNDLE) : "@quorumbook/raft-store/platform");
 Object.defineProperty(process, "platform", { value: real });
 
 /** Replaces a method. The replacement gets the original, and then the arguments. */

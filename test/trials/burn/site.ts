@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
-import { childFlags, commandFile } from "@quorumbook/system";
-import { CommandError, sourceFlags, until } from "@quorumbook/system/command";
+import { CommandError, until } from "@quorumbook/system/command";
 import { startS3 } from "@quorumbook/test-support";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 
 export const PASSWORD = "a password for the trial";
 export const KEY_FILE = "backup.key";
@@ -57,14 +57,14 @@ export class Site {
 
   /** Runs a command that ends, and returns its JSON. */
   async run(...words: readonly string[]): Promise<Record<string, string>> {
-    const args = [...sourceFlags, commandFile, ...words, "--json"];
+    const args = [builtProgram("main"), ...words, "--json"];
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: this.home, env: this.#env });
     return JSON.parse(stdout) as Record<string, string>;
   }
 
   /** Runs a command that starts the system, and returns its output once that is ready. */
   async serve(...words: readonly string[]): Promise<string> {
-    const child = spawn(process.execPath, [...childFlags, commandFile, ...words], {
+    const child = spawn(process.execPath, [exitWithParent(), builtProgram("main"), ...words], {
       cwd: this.home,
       env: this.#env,
     });

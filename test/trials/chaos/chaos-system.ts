@@ -3,15 +3,14 @@ import { join } from "node:path";
 import { randomBytes } from "node:crypto";
 import {
   type AdminCredentials,
-  childFlags,
   createAdmin,
   leaderOf,
   ManagedProcess,
   type NodeStatus,
-  programs,
   readNodeStatuses,
 } from "@quorumbook/system";
-import { CommandError, sourceFlags, until } from "@quorumbook/system/command";
+import { CommandError, until } from "@quorumbook/system/command";
+import { builtProgram, exitWithParent, type ProgramName } from "@quorumbook/test-support/programs";
 import { Session } from "../crowd/session.ts";
 import { runProgram } from "../system/run-program.ts";
 import type { BettingSystem } from "../system/trial-system.ts";
@@ -63,15 +62,26 @@ export class ChaosSystem implements BettingSystem {
       QUORUMBOOK_AUTH_DATA: folder("auth"),
       ...(database && { DATABASE_URL: database.url }),
     };
-    const run = (name: string, program: string, env: Readonly<Record<string, string>>, readyUrl: string) =>
+    const run = (
+      name: string,
+      program: ProgramName,
+      env: Readonly<Record<string, string>>,
+      readyUrl: string,
+    ) =>
       new ManagedProcess(
-        { name, args: [...childFlags, program], env, logFile: join(site.folder, `${name}.log`), readyUrl },
+        {
+          name,
+          args: [exitWithParent(), builtProgram(program)],
+          env,
+          logFile: join(site.folder, `${name}.log`),
+          readyUrl,
+        },
         { changed: () => undefined, said: site.say },
       );
-    this.#auth = run("auth", programs.auth, this.#authEnv, `http://${middle}:${AUTH_PORT}/readyz`);
+    this.#auth = run("auth", "auth", this.#authEnv, `http://${middle}:${AUTH_PORT}/readyz`);
     this.#entryPoint = run(
       "gateway",
-      nginx ? programs.nginx : programs.gateway,
+      nginx ? "nginx" : "gateway",
       {
         ...settings,
         QUORUMBOOK_HOST: middle,
@@ -130,7 +140,7 @@ export class ChaosSystem implements BettingSystem {
   }
 
   createAdmin(username: string): Promise<AdminCredentials> {
-    return createAdmin({ args: [...sourceFlags, programs.auth], env: this.#authEnv }, username);
+    return createAdmin({ args: [builtProgram("auth")], env: this.#authEnv }, username);
   }
 
   /** @throws CommandError if no leader is elected in time */

@@ -2,7 +2,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, mkdirSync, openSync, rmSync, statfsSync, writeFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { childFlags, isSystemError, ManagedProcess, type NodeReport, programs } from "@quorumbook/system";
+import { isSystemError, ManagedProcess, type NodeReport } from "@quorumbook/system";
+import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import { runProgram } from "../system/run-program.ts";
 import { findFaketime, makeDisk, type Capability, WriteThrottle } from "./capabilities.ts";
 
@@ -62,7 +63,7 @@ export class Machine {
     this.node = new ManagedProcess(
       {
         name: this.nodeId,
-        args: [...childFlags, programs.node],
+        args: [exitWithParent(), builtProgram("node")],
         through: this.#through(),
         env: {
           ...env,

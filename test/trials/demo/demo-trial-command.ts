@@ -3,9 +3,10 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type DemoState, QuorumbookClient } from "@quorumbook/client";
-import { childFlags, commandFile, HOST } from "@quorumbook/system";
+import { HOST } from "@quorumbook/system";
 import { CommandError, exitCodes, readOptions, until, wholeNumber } from "@quorumbook/system/command";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import { checkBook, noFindings } from "../crowd/checks.ts";
 
 const HELP = `Starts the demonstration, and kills its leader again and again while the crowd bets.
@@ -40,7 +41,7 @@ export async function demoTrialCommand(
   const port = env["PORT"] ?? String(await findFreeEntryPort(NODES));
   const password = randomBytes(12).toString("base64url");
   const began = performance.now();
-  const child = spawn(process.execPath, [...childFlags, commandFile, "demo"], {
+  const child = spawn(process.execPath, [exitWithParent(), builtProgram("main"), "demo"], {
     env: { ...env, PORT: port, QUORUMBOOK_ADMIN: `admin:${password}` },
   });
   let output = "";

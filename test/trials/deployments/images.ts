@@ -2,7 +2,7 @@
 import { chownSync, readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
-import { projectRoot, sourceFlags } from "@quorumbook/system/command";
+import { projectRoot } from "@quorumbook/system/command";
 import { assignments } from "../system/systemd-unit.ts";
 import type { Container, Environment, Mount, Site } from "./site.ts";
 
@@ -12,27 +12,19 @@ export const NODE_UID = 1000;
 export const deployPath = (path: string): string => join(projectRoot, "deploy", path);
 export const deployText = (path: string): string => readFileSync(deployPath(path), "utf8");
 
-/** A target of the Dockerfile, with its `ENV` and `CMD`. It runs the sources in the place of the built package. */
+/** A target of the Dockerfile, with its `ENV` and `CMD`. */
 export function ownImage(target: string, env: Environment, mounts: readonly Mount[]): Container {
   const stages = deployText("docker/Dockerfile")
     .replaceAll("\\\n", " ")
-    .replace("dist/web", "packages/web/dist")
     .split(/^FROM /m);
   const stage = stages.find((text) => text.includes(`AS ${target}\n`)) ?? "";
   const words = JSON.parse(/^CMD (.+)$/m.exec(stage)?.[1] ?? "[]") as string[];
   return {
-    command: fromSources(words),
+    command: words,
     uid: stage.startsWith("runtime ") ? NODE_UID : 0,
     env: { ...assignments(/^ENV (.+)$/m.exec(stage)?.[1]?.split(/ +/) ?? []), ...env },
     mounts,
   };
-}
-
-/** A command of the built package, as the checkout runs it. */
-export function fromSources(words: readonly string[]): string[] {
-  return words.flatMap((word) =>
-    word === "bin/quorumbook.mjs" ? [...sourceFlags, "packages/system/src/main.ts"] : word,
-  );
 }
 
 /** Nginx's images and packages fill in the templates, and bring a `default.conf` with a welcome page. */

@@ -2,9 +2,10 @@
 // that bubblewrap builds. It must run inside the enclosure, so that nothing of it stays on the machine.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { projectRoot } from "@quorumbook/system/command";
+import { builtPackage } from "@quorumbook/test-support/programs";
 import { runProgram } from "../system/run-program.ts";
 
 export type Environment = Readonly<Record<string, string>>;
@@ -24,9 +25,7 @@ export interface Container {
 }
 
 const SYSTEM_FOLDERS = ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives"];
-const RELEASE_PARTS = ["package.json", "packages", "node_modules", "deploy"];
-/** Node writes its compile cache at exit, but these containers are killed. */
-const FLUSH_CACHE = "setInterval(()=>process.getBuiltinModule('module').flushCompileCache(),2000).unref()";
+const PAGE = join(projectRoot, "packages/web/dist");
 const ip = (words: string) => runProgram("ip", ...words.split(" "));
 
 export class Site {
@@ -34,6 +33,7 @@ export class Site {
   readonly hub: string;
   readonly #name: string;
   readonly #folder: string;
+  readonly #release = builtPackage();
   readonly #hosts = new Map<string, string>();
   readonly #running = new Map<string, ChildProcess>();
   readonly #plugged = new Set<string>();
@@ -52,7 +52,6 @@ export class Site {
     site.write("etc/passwd", "root:x:0:0::/:/bin/sh\nnobody:x:65534:65534::/:/bin/sh\n");
     site.write("etc/group", "root:x:0:\nnogroup:x:65534:\n");
     site.name("localhost", "127.0.0.1");
-    chmodSync(site.folder("../compiled"), 0o1777);
     return site;
   }
 
@@ -113,23 +112,23 @@ export class Site {
 
   #sandbox({ command, uid, env, mounts }: Container): string[] {
     const all: Mount[] = [
-      ...RELEASE_PARTS.map((part) => ({
-        from: join(projectRoot, part),
+      ...["package.json", "bin", "dist", "deploy"].map((part) => ({
+        from: join(this.#release, part),
         to: `/opt/quorumbook/${part}`,
         readOnly: true,
       })),
+      // `dist/web` is a link to it.
+      { from: PAGE, to: PAGE, readOnly: true },
+      { from: process.execPath, to: "/opt/node/node", readOnly: true },
       ...["hosts", "passwd", "group"].map((file) => ({
         from: join(this.#folder, "etc", file),
         to: `/etc/${file}`,
         readOnly: true,
       })),
-      { from: this.folder("../compiled"), to: "/compiled" },
       ...mounts,
     ];
     const variables = {
-      PATH: "/opt/quorumbook/node_modules/.bin:/usr/bin:/usr/sbin",
-      NODE_COMPILE_CACHE: "/compiled",
-      NODE_OPTIONS: `--import=data:text/javascript,${FLUSH_CACHE}`,
+      PATH: "/opt/node:/usr/bin:/usr/sbin",
       ...env,
     };
     return [

@@ -8,7 +8,7 @@ import { docCommands } from "../lifecycle/doc-commands.ts";
 import { runProgram } from "../system/run-program.ts";
 import { SystemdUnit } from "../system/systemd-unit.ts";
 import { expectClientsApart, expectRaftTls, expectToBet } from "./checks.ts";
-import { deployPath, deployText, fromSources, nginxImage, selfSigned } from "./images.ts";
+import { deployPath, deployText, nginxImage, selfSigned } from "./images.ts";
 import type { Container, Mount, Site } from "./site.ts";
 
 const ENTRY = "10.0.0.10";
@@ -57,7 +57,7 @@ function containerOf(site: Site, name: string, settings: Mount): Container {
   chownSync(from, uid, uid);
   chmodSync(from, word("StateDirectoryMode"));
   return {
-    command: fromSources(unit.words("ExecStart")),
+    command: unit.words("ExecStart"),
     uid,
     env: unit.environment(site.folder(".")),
     mounts: [

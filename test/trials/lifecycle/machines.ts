@@ -4,20 +4,14 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync 
 import { createServer, type Server } from "node:http";
 import { type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { delimiter, join, relative } from "node:path";
+import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
-import {
-  type AdminCredentials,
-  childFlags,
-  commandFile,
-  ManagedProcess,
-  programs,
-  readNodeStatuses,
-} from "@quorumbook/system";
+import { type AdminCredentials, ManagedProcess, readNodeStatuses } from "@quorumbook/system";
 import { CommandError, projectRoot, sourceFlags, until } from "@quorumbook/system/command";
+import { builtPackage, builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import type { AuditedNodes } from "../crowd/audit.ts";
 import { SystemdUnit } from "../system/systemd-unit.ts";
-import { makeEarlierRelease } from "./earlier-release.ts";
+import { earlierRelease } from "./earlier-release.ts";
 
 /** The page's ports and addresses: auth-server on 10.0.0.9, the entry point on 10.0.0.10, node N on 10.0.0.N. */
 const AUTH = { host: 9, port: 8081 } as const;
@@ -27,8 +21,6 @@ const RAFT_PORT = 7000;
 /** The nodes configured at the entry point. It skips those that are down. */
 const NODES = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 
-/** From the folder of a release. */
-const NODE_PROGRAM = relative(projectRoot, programs.node);
 /** How long a program may take to find out that it is too old, in ms. */
 const EXIT_MS = 30_000;
 
@@ -49,8 +41,8 @@ export class Machines {
     this.#say = say;
     this.entry = `http://${this.address(ENTRY.host)}:${ENTRY.port}`;
     for (const name of ["lib", "backups", "logs", "bin", "opt"]) mkdirSync(join(this.folder, name));
-    makeEarlierRelease(join(this.folder, "opt/quorumbook-1"));
-    symlinkSync(projectRoot, join(this.folder, "opt/quorumbook-2"));
+    symlinkSync(earlierRelease(), join(this.folder, "opt/quorumbook-1"));
+    symlinkSync(builtPackage(), join(this.folder, "opt/quorumbook-2"));
     this.install("quorumbook-1");
     this.#systemctl = createServer((request, response) => {
       text(request)
@@ -184,7 +176,7 @@ export class Machines {
     if (known !== undefined) return known;
     const made = this.#process(
       name.replace("quorumbook-", "").replace("@", "-"),
-      name === AUTH_UNIT ? programs.auth : join(this.folder, "opt/quorumbook", NODE_PROGRAM),
+      name === AUTH_UNIT ? builtProgram("auth") : join(this.folder, "opt/quorumbook/dist/node.js"),
       this.#environment(name),
     );
     this.#processes.set(name, made);
@@ -195,7 +187,7 @@ export class Machines {
     return new ManagedProcess(
       {
         name,
-        args: [...childFlags, program],
+        args: [exitWithParent(), program],
         env: { PATH: process.env["PATH"] ?? "", ...env },
         logFile: join(this.folder, "logs", `${name}.log`),
         readyUrl: `${this.entry}/api/cluster`,
@@ -205,7 +197,7 @@ export class Machines {
   }
 
   #startGateway(): void {
-    this.#gateway = this.#process("gateway", programs.gateway, {
+    this.#gateway = this.#process("gateway", builtProgram("gateway"), {
       QUORUMBOOK_HOST: this.address(ENTRY.host),
       QUORUMBOOK_GATEWAY_PORT: String(ENTRY.port),
       QUORUMBOOK_GATEWAY_AUTH: `${this.address(AUTH.host)}:${AUTH.port}`,
@@ -222,7 +214,7 @@ export class Machines {
   #writeShims(): void {
     const node = `exec ${process.execPath} ${sourceFlags.join(" ")}`;
     const shims = {
-      quorumbook: `${node} ${commandFile} "$@"`,
+      quorumbook: `exec ${process.execPath} ${builtProgram("main")} "$@"`,
       systemctl: `${node} ${join(projectRoot, "test/trials/lifecycle/systemctl.ts")} "$@"`,
       // There is one user here.
       chown: "true",

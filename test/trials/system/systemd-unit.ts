@@ -12,8 +12,7 @@ export class SystemdUnit {
    */
   constructor(name: string, translate = (text: string) => text) {
     const file = join(projectRoot, "deploy/systemd", `${name.replace(/@.*/, "@")}.service`);
-    // The trials run a checkout, which has the page in another folder than the package.
-    const text = readFileSync(file, "utf8").replace("dist/web", "packages/web/dist");
+    const text = readFileSync(file, "utf8");
     this.#text = translate(text.replaceAll("%i", name.split("@")[1] ?? ""));
   }
 

@@ -5,8 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
   type AdminCredentials,
-  childFlags,
-  commandFile,
   ControlClient,
   HOST,
   portsFrom,
@@ -16,6 +14,7 @@ import {
 } from "@quorumbook/system";
 import { CommandError, projectRoot, until } from "@quorumbook/system/command";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import type { AuditedNodes } from "../crowd/audit.ts";
 
 /** The longest wait for a temporary system to start. */
@@ -93,7 +92,7 @@ export async function startSystem(
   const onNats = options.includes("--nats");
   const port = await findFreeEntryPort(NODES, onNats ? NATS_SERVERS : 0);
   say(`starting a system of its own on port ${port}, with its data in ${dataDir}`);
-  const child = spawn(process.execPath, [...childFlags, commandFile, "start", ...options], {
+  const child = spawn(process.execPath, [exitWithParent(), builtProgram("main"), "start", ...options], {
     cwd: projectRoot,
     env: {
       ...env,

@@ -9,13 +9,13 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { chromium, type Page } from "playwright-core";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { mailServer } from "../mail-server.ts";
 import { openIdProvider } from "../open-id-provider.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../../..");
-const COMMAND = ["--conditions=@quorumbook/source", join(ROOT, "packages/system/src/main.ts")];
 const PROGRAMS = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/google-chrome"];
 const PASSWORD = "a fine long password";
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -71,7 +71,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
     QUORUMBOOK_OIDC_LABEL: "Office",
   };
   const quorumbook = (...words: string[]) => {
-    const child = spawn(process.execPath, [...COMMAND, ...words], { cwd, env });
+    const child = spawn(process.execPath, [builtProgram("main"), ...words], { cwd, env });
     let output = "";
     for (const stream of [child.stdout, child.stderr])
       stream.on("data", (chunk: Buffer) => (output += chunk.toString()));

@@ -5,10 +5,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { onTestFinished } from "vitest";
-
-const MAIN = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -19,7 +17,7 @@ export async function dataFolder(): Promise<string> {
 }
 
 function start(args: readonly string[], env: Environment): ChildProcess {
-  const child = spawn(process.execPath, ["--conditions=@quorumbook/source", MAIN, ...args], {
+  const child = spawn(process.execPath, [builtProgram("auth"), ...args], {
     env: { PATH: process.env.PATH, NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE, ...env },
     stdio: ["pipe", "pipe", "pipe"],
   });

@@ -4,10 +4,9 @@ import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { describe, expect, it, onTestFinished } from "vitest";
 
-const MAIN = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
 const SETTINGS = {
   QUORUMBOOK_NODE_ID: "node1",
   QUORUMBOOK_HTTP_PORT: "0",
@@ -18,7 +17,7 @@ const SETTINGS = {
 };
 
 function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
-  return spawnSync(process.execPath, ["--conditions=@quorumbook/source", MAIN, ...args], {
+  return spawnSync(process.execPath, [builtProgram("node"), ...args], {
     env: { PATH: process.env["PATH"], ...env },
     encoding: "utf8",
     timeout: 30_000,
@@ -51,7 +50,7 @@ describe("the process", () => {
       QUORUMBOOK_NODE_DATA: folder,
       QUORUMBOOK_CLOCK_WAIT: "999999999",
     };
-    const node = spawn(process.execPath, ["--conditions=@quorumbook/source", MAIN], { env });
+    const node = spawn(process.execPath, [builtProgram("node")], { env });
     onTestFinished(() => {
       node.kill("SIGKILL");
       rmSync(folder, { recursive: true });

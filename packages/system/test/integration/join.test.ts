@@ -4,13 +4,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { type ChildProcess, spawn } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { commandFile } from "../../src/launcher/programs.ts";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ControlClient } from "../../src/launcher/control-client.ts";
 import { readNodeStatuses } from "../../src/launcher/node-status.ts";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { httpJson } from "../../src/lib/http-json.ts";
-import { sourceFlags } from "../../src/lib/program-files.ts";
 import { until } from "../../src/lib/until.ts";
 
 const { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS } = process.env;
@@ -21,7 +20,7 @@ let port: number;
 let system: ChildProcess;
 
 async function start(): Promise<ControlClient> {
-  system = spawn(process.execPath, [...sourceFlags, commandFile, "start"], {
+  system = spawn(process.execPath, [builtProgram("main"), "start"], {
     env: {
       PATH,
       QUORUMBOOK_ARCHIVE_TEST_ROWS,

@@ -4,7 +4,6 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, wri
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { commandFile } from "../../src/launcher/programs.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ControlClient } from "../../src/launcher/control-client.ts";
 import { type NodeStatus, readNodeStatuses } from "../../src/launcher/node-status.ts";
@@ -16,6 +15,7 @@ import {
 } from "../../src/launcher/process-identity.ts";
 import { readRunningSystem } from "../../src/launcher/running-system.ts";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { builtProgram } from "@quorumbook/test-support/programs";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { sourceFlags } from "../../src/lib/program-files.ts";
 import { until } from "../../src/lib/until.ts";
@@ -99,7 +99,7 @@ async function stop(system: Run, ...signals: NodeJS.Signals[]) {
 }
 
 async function command(...args: string[]): Promise<{ code: number | null; output: string }> {
-  const result = run(commandFile, ["cluster", ...args]);
+  const result = run(builtProgram("main"), ["cluster", ...args]);
   const { code } = await result.exit;
   return { code, output: result.output };
 }

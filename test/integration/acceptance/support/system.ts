@@ -1,4 +1,4 @@
-// The whole system as a user starts it: `npm start` as a child, on free ports, with a data folder of its own.
+// The whole system as a user starts it: `quorumbook start` as a child, on free ports, with a data folder of its own.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
@@ -7,6 +7,7 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { waitFor } from "./wait-for.ts";
 import { freePorts } from "@quorumbook/test-support";
+import { builtProgram } from "@quorumbook/test-support/programs";
 
 /** Runs the suites on NATS, without those that are about Raft's members. */
 export const ON_NATS = process.env["QUORUMBOOK_ACCEPTANCE_NATS"] === "1";
@@ -20,6 +21,9 @@ const START_MS = 110_000;
 const STOP_MS = 20_000;
 /** Ports of one system lie within the entry port + 29. */
 const PORTS_OF_A_SYSTEM = 30;
+
+/** `npm start` runs the checkout's source, which takes five times as long to load as the package's programs. */
+export type Starter = "quorumbook start" | "npm start";
 
 /** A row of `cluster status --json`. */
 export interface NodeStatus {
@@ -40,10 +44,17 @@ export class System {
   readonly origin: string;
   readonly #env: NodeJS.ProcessEnv;
   readonly #dataDir: string;
-  #npm: ChildProcess | undefined;
+  readonly #starter: Starter;
+  #child: ChildProcess | undefined;
   #output = "";
 
-  private constructor(port: number, dataDir: string, settings: Readonly<Record<string, string>>) {
+  private constructor(
+    port: number,
+    dataDir: string,
+    settings: Readonly<Record<string, string>>,
+    starter: Starter,
+  ) {
+    this.#starter = starter;
     this.port = port;
     this.origin = `http://127.0.0.1:${port}`;
     this.#dataDir = dataDir;
@@ -51,10 +62,13 @@ export class System {
   }
 
   /** Starts one with empty data. */
-  static async startFresh(settings: Readonly<Record<string, string>>): Promise<System> {
-    await requireCurrentInstall();
+  static async startFresh(
+    settings: Readonly<Record<string, string>>,
+    starter: Starter = "quorumbook start",
+  ): Promise<System> {
+    if (starter === "npm start") await requireCurrentInstall();
     const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-acceptance-"));
-    const system = new System((await freePorts(PORTS_OF_A_SYSTEM))[0] as number, dataDir, settings);
+    const system = new System((await freePorts(PORTS_OF_A_SYSTEM))[0] as number, dataDir, settings, starter);
     try {
       await system.start("--fresh");
       if (process.env["QUORUMBOOK_ARCHIVE_TEST_ROWS"]) shareOneArchive(dataDir);
@@ -65,67 +79,72 @@ export class System {
     }
   }
 
-  /** `npm start`; resolves once it has said that the system is ready. */
+  /** Resolves once the starter has said that the system is ready. */
   async start(...options: readonly string[]): Promise<void> {
     this.#output = "";
+    const [program, ...words] =
+      this.#starter === "npm start"
+        ? (["npm", "start", "--"] as const)
+        : ([process.execPath, builtProgram("main"), "start"] as const);
     // A process group of its own, so that a signal to the group does not reach the tests.
-    const npm = spawn("npm", ["start", "--", ...options, ...(ON_NATS ? ["--nats"] : [])], {
+    const child = spawn(program, [...words, ...options, ...(ON_NATS ? ["--nats"] : [])], {
       cwd: projectRoot,
       env: this.#env,
       stdio: ["ignore", "pipe", "pipe"],
       detached: true,
     });
-    this.#npm = npm;
-    for (const stream of [npm.stdout, npm.stderr]) {
+    this.#child = child;
+    for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding("utf8").on("data", (text: string) => {
         this.#output += text;
       });
     }
     await waitFor(
-      "npm start says that the system is ready",
+      `${this.#starter} says that the system is ready`,
       () => {
-        if (npm.exitCode !== null) throw new Error(`npm start ended with ${npm.exitCode}:\n${this.#output}`);
+        if (child.exitCode !== null)
+          throw new Error(`${this.#starter} ended with ${child.exitCode}:\n${this.#output}`);
         return this.#output.includes(`127.0.0.1:${this.port}/`);
       },
       START_MS,
     );
   }
 
-  /** Everything that `npm start` has printed so far. */
+  /** Everything that the starter has printed so far. */
   get output(): string {
     return this.#output;
   }
 
-  /** The process of `npm start` and everything below it. */
+  /** The starter's process and everything below it. */
   processes(): readonly number[] {
-    return this.#npm?.pid === undefined ? [] : withDescendants(this.#npm.pid);
+    return this.#child?.pid === undefined ? [] : withDescendants(this.#child.pid);
   }
 
   /**
-   * Ends the system with signals and resolves once npm has gone.
+   * Ends the system with signals and resolves once the starter has gone.
    *
    * @param signals each with whether it goes to the whole process group, as Ctrl-C in a terminal does
-   * @returns npm's exit code, and those of its processes that outlived it
+   * @returns its exit code, and those of its processes that outlived it
    */
   async stop(
     ...signals: readonly { readonly signal: NodeJS.Signals; readonly toGroup: boolean }[]
   ): Promise<{ readonly exitCode: number | null; readonly leftBehind: readonly number[] }> {
-    const npm = this.#npm;
-    if (npm?.pid === undefined) throw new Error("the system does not run");
+    const child = this.#child;
+    if (child?.pid === undefined) throw new Error("the system does not run");
     const family = this.processes();
-    const ended = once(npm, "close", { signal: AbortSignal.timeout(STOP_MS) });
+    const ended = once(child, "close", { signal: AbortSignal.timeout(STOP_MS) });
     for (const { signal, toGroup } of signals) {
-      if (npm.exitCode === null) process.kill(toGroup ? -npm.pid : npm.pid, signal);
+      if (child.exitCode === null) process.kill(toGroup ? -child.pid : child.pid, signal);
     }
     await ended;
-    this.#npm = undefined;
-    return { exitCode: npm.exitCode, leftBehind: family.filter(isRunning) };
+    this.#child = undefined;
+    return { exitCode: child.exitCode, leftBehind: family.filter(isRunning) };
   }
 
   /** Stops all processes and removes the data. */
   async dispose(): Promise<void> {
     const family = this.processes();
-    if (this.#npm !== undefined && this.#npm.exitCode === null) {
+    if (this.#child !== undefined && this.#child.exitCode === null) {
       await this.stop({ signal: "SIGTERM", toGroup: false }).catch((error: unknown) => {
         for (const pid of family.filter(isRunning)) process.kill(pid, "SIGKILL");
         throw error;
@@ -134,12 +153,16 @@ export class System {
     rmSync(this.#dataDir, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  /** Runs `npm run -s cluster -- …` and returns its standard output. */
+  /** Runs `quorumbook cluster …` and returns its standard output. */
   async cluster(...args: readonly string[]): Promise<string> {
-    const { stdout } = await promisify(execFile)("npm", ["run", "-s", "cluster", "--", ...args], {
-      cwd: projectRoot,
-      env: this.#env,
-    });
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      [builtProgram("main"), "cluster", ...args],
+      {
+        cwd: projectRoot,
+        env: this.#env,
+      },
+    );
     return stdout;
   }
 

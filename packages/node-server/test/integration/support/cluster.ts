@@ -7,12 +7,12 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { ClusterAnswer } from "../../../src/features/cluster/schemas.ts";
 import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
 import { freePorts } from "@quorumbook/test-support";
+import { builtProgram } from "@quorumbook/test-support/programs";
 
-export const PRESENT_PROGRAM = fileURLToPath(new URL("../../../src/main.ts", import.meta.url));
+export const PRESENT_PROGRAM = builtProgram("node");
 const END_WITH_PARENT = new URL("end-with-parent.ts", import.meta.url).href;
 
 export interface Reply {
@@ -52,7 +52,7 @@ export class NodeProcess {
     const wrong = `const now = Date.now; Date.now = () => now() + ${this.clockOffMs};`;
     const preload = ["--import", END_WITH_PARENT];
     if (this.clockOffMs !== 0) preload.push("--import", `data:text/javascript,${encodeURIComponent(wrong)}`);
-    const child = spawn(process.execPath, [...preload, "--conditions=@quorumbook/source", this.program], {
+    const child = spawn(process.execPath, [...preload, this.program], {
       env: { PATH: process.env["PATH"], NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...this.#env },
       stdio: ["pipe", "pipe", "pipe"],
     });

@@ -1,10 +1,9 @@
 import { spawn, type StdioOptions } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
-import { commandFile } from "../../../src/launcher/programs.ts";
-import { sourceFlags } from "../../../src/lib/program-files.ts";
+import { builtProgram } from "@quorumbook/test-support/programs";
 
-export const COMMAND_LINE = [process.execPath, ...sourceFlags, commandFile] as const;
+export const COMMAND_LINE = [process.execPath, builtProgram("main")] as const;
 
 export interface Ended {
   readonly code: number | null;

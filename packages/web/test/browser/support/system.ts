@@ -7,6 +7,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
+import { builtProgram } from "@quorumbook/test-support/programs";
 
 export interface System {
   /** Address of the entry point. */
@@ -20,7 +21,6 @@ export interface System {
 }
 
 const ROOT = resolve(import.meta.dirname, "../../../../..");
-const NODE_ARGUMENTS = ["--conditions=@quorumbook/source"];
 /** The highest port that a system uses, counted from its entry point's. */
 const PORTS_USED = 29;
 const START_WITHIN_MS = 90_000;
@@ -63,7 +63,7 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
     QUORUMBOOK_ACCESS_TTL: "15",
   };
   const command = demo === "open" ? ["demo"] : ["start", "--fresh", ...(demo ? ["--demo"] : [])];
-  const child = spawn(process.execPath, [...NODE_ARGUMENTS, "packages/system/src/main.ts", ...command], {
+  const child = spawn(process.execPath, [builtProgram("main"), ...command], {
     cwd: ROOT,
     env,
     stdio: ["ignore", "pipe", "pipe"],
@@ -89,7 +89,7 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
 function commandsOf(env: NodeJS.ProcessEnv, password: string): Pick<System, "cluster" | "createAdmin"> {
   const quorumbook = async (words: readonly string[], more = {}): Promise<void> => {
     const options = { cwd: ROOT, env: { ...env, ...more } };
-    await run(process.execPath, [...NODE_ARGUMENTS, "packages/system/src/main.ts", ...words], options);
+    await run(process.execPath, [builtProgram("main"), ...words], options);
   };
   const accounts = {
     QUORUMBOOK_AUTH_DATA: join(env["QUORUMBOOK_DATA"] ?? "data", "auth"),

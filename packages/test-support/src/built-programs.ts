@@ -1,0 +1,101 @@
+// Tests and trials start the bundled programs, which are what users install. They also load five times as fast.
+import { execFileSync } from "node:child_process";
+import { createHash, randomUUID } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { projectRoot } from "@quorumbook/system/command";
+
+/** `main` is the command `quorumbook`. */
+export type ProgramName = "main" | "node" | "auth" | "gateway" | "nginx";
+
+/** Replaces the first match of a regular expression in a source file, for one build. */
+export interface SourceChange {
+  /** From the root of the checkout. */
+  readonly file: string;
+  readonly pattern: string;
+  readonly replacement: string;
+}
+
+const BUILDS = join(projectRoot, "node_modules/.cache/built");
+/** A build that no process has asked for in this time is removed. The longest trials take hours. */
+const KEPT_MS = 24 * 3_600_000;
+/** What a build is made of, besides the sources of the packages. */
+const OTHER_INPUTS = [
+  "package.json",
+  "package-lock.json",
+  "bin/quorumbook.mjs",
+  "scripts/build-for-tests.mjs",
+  "scripts/bundle-programs.mjs",
+  "deploy/nginx/quorumbook.conf.template",
+  "examples/season/premier-league-2023-24-prior.csv",
+];
+const NOT_BUNDLED = new Set(["web", "test-support"]);
+
+let present: string | undefined;
+
+/** The file of a program, which `process.execPath` runs without flags. The first call builds it if the source has changed. */
+export function builtProgram(name: ProgramName): string {
+  present ??= builtPackage();
+  return join(present, "dist", `${name}.js`);
+}
+
+/** The flag with which Node ends a program when its standard input closes, as it does when the parent dies. */
+export function exitWithParent(): string {
+  return `--import=${new URL("exit-with-parent.js", pathToFileURL(builtProgram("main"))).href}`;
+}
+
+/**
+ * The folder of a package with the present source: `bin`, `deploy`, and the programs and the page in `dist`.
+ * A build is named by the hash of its input and never changes, so runs side by side cannot disturb each other.
+ */
+export function builtPackage(changes: readonly SourceChange[] = []): string {
+  const wanted = JSON.stringify(changes);
+  const folder = join(BUILDS, hashOfInputs(wanted));
+  if (existsSync(folder)) utimesSync(folder, new Date(), new Date());
+  else build(folder, wanted);
+  return folder;
+}
+
+function hashOfInputs(changes: string): string {
+  const hash = createHash("sha256").update(`${projectRoot}\0${changes}`);
+  for (const path of [...OTHER_INPUTS.map((file) => join(projectRoot, file)), ...sourceFiles()])
+    hash.update(`\0${path}\0`).update(readFileSync(path));
+  return hash.digest("hex").slice(0, 16);
+}
+
+function sourceFiles(): string[] {
+  const packages = join(projectRoot, "packages");
+  return readdirSync(packages)
+    .filter((name) => !NOT_BUNDLED.has(name) && existsSync(join(packages, name, "package.json")))
+    .flatMap((name) => [
+      join(packages, name, "package.json"),
+      ...readdirSync(join(packages, name, "src"), { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile())
+        .map((entry) => join(entry.parentPath, entry.name)),
+    ])
+    .toSorted();
+}
+
+function build(folder: string, changes: string): void {
+  const draft = join(BUILDS, `draft-${randomUUID()}`);
+  try {
+    execFileSync(process.execPath, [join(projectRoot, "scripts/build-for-tests.mjs"), draft, changes], {
+      stdio: "pipe",
+    });
+    renameSync(draft, folder);
+  } catch (error) {
+    // Another run may have finished the same build first.
+    if (!existsSync(folder)) throw error;
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
+  }
+  removeUnused();
+}
+
+function removeUnused(): void {
+  for (const name of readdirSync(BUILDS)) {
+    const usedAt = statSync(join(BUILDS, name), { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+    if (Date.now() - usedAt > KEPT_MS) rmSync(join(BUILDS, name), { recursive: true, force: true });
+  }
+}

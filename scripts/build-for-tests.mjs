@@ -1,0 +1,24 @@
+// `node scripts/build-for-tests.mjs FOLDER CHANGES`: lays the package out in a folder, without libraries and types.
+// `builtPackage` of test-support runs this, and describes the changes, which come as JSON.
+import { cpSync, readFileSync, symlinkSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { bundlePrograms } from "./bundle-programs.mjs";
+
+const root = dirname(import.meta.dirname);
+const [folder, changes] = process.argv.slice(2);
+
+const changed = new Map();
+for (const { file, pattern, replacement } of JSON.parse(changes)) {
+  const path = join(root, file);
+  const before = changed.get(path) ?? readFileSync(path, "utf8");
+  const after = before.replace(new RegExp(pattern), replacement);
+  if (after === before) throw new Error(`${file} has no ${pattern} to change`);
+  changed.set(path, after);
+}
+const changeSources = { name: "change-sources", load: (path) => changed.get(path) };
+
+await bundlePrograms(join(folder, "dist"), changed.size === 0 ? [] : [changeSources]);
+for (const part of ["package.json", "bin"]) cpSync(join(root, part), join(folder, part), { recursive: true });
+symlinkSync(join(root, "deploy"), join(folder, "deploy"));
+// scripts/bootstrap.mjs keeps the page current.
+symlinkSync(join(root, "packages/web/dist"), join(folder, "dist/web"));

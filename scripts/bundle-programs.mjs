@@ -1,0 +1,47 @@
+// Bundles the programs of the package `quorumbook`, for the package itself and for the tests that start them.
+import { cpSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { build } from "rolldown";
+
+const root = dirname(dirname(fileURLToPath(import.meta.url)));
+const inRoot = (path) => join(root, path);
+
+/** The options that programs and libraries share. */
+export const shared = {
+  // With "import" or "default" named here too, require() would be given ES modules.
+  resolve: { conditionNames: ["@quorumbook/source"] },
+  experimental: { attachDebugInfo: "none" },
+  // Both are optional.
+  external: ["uWebSockets.js", "msgpackr-extract"],
+};
+
+/** Files that product code names by `productFile`. */
+const programs = {
+  main: "packages/system/src/main.ts",
+  gateway: "packages/system/src/gateway/main.ts",
+  nginx: "packages/system/src/nginx/main.ts",
+  "exit-with-parent": "packages/system/src/launcher/exit-with-parent.ts",
+  // bin/quorumbook.mjs imports this on Node 20.
+  platform: "packages/raft-store/src/platform/index.ts",
+  auth: "packages/auth-server/src/main.ts",
+  node: "packages/node-server/src/main.ts",
+};
+
+/** Writes the programs, and the files that they read, into the folder `dist`. Returns rolldown's output. */
+export async function bundlePrograms(dist, plugins = []) {
+  const built = await build({
+    ...shared,
+    input: Object.fromEntries(Object.entries(programs).map(([name, path]) => [name, inRoot(path)])),
+    platform: "node",
+    plugins,
+    // argon2 looks for its native module in `prebuilds` beside itself.
+    transform: { define: { __dirname: "import.meta.dirname" } },
+    // Nobody bundles the programs again, and third-party-licenses.txt has their licences.
+    output: { dir: dist, comments: false, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+  });
+  cpSync(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
+  cpSync(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));
+  cpSync(inRoot("examples/season/premier-league-2023-24-prior.csv"), join(dist, "demo-season.csv"));
+  return built;
+}

@@ -1,0 +1,19 @@
+// The other tests start the bundled programs. This one starts each program from source, as a fresh clone does.
+import { expect, it, onTestFinished } from "vitest";
+import { betOn, place, World } from "../integration/acceptance/support/people.ts";
+import { ADMIN, System } from "../integration/acceptance/support/system.ts";
+
+it("npm start serves the page, takes a bet, and ends all its processes on SIGTERM", async () => {
+  const settings = { QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`, QUORUMBOOK_NODES: "1" };
+  const system = await System.startFresh(settings, "npm start");
+  onTestFinished(() => system.dispose());
+
+  expect(await (await fetch(system.origin)).text()).toContain('<script type="module"');
+  const world = await World.of(system);
+  const bet = await place(await world.bettor(), betOn(await world.game(), "opt1", 100));
+  expect(bet).toMatchObject({ bet: { stake: 100 } });
+
+  // These are npm, the supervisor, the entry point, auth-server and the node.
+  expect(system.processes().length).toBeGreaterThanOrEqual(5);
+  expect(await system.stop({ signal: "SIGTERM", toGroup: false })).toEqual({ exitCode: 0, leftBehind: [] });
+});

@@ -2,6 +2,7 @@
 
 import type { Score } from "./facts.ts";
 import { lineOf, type MarketKind, QUARTERS } from "./market-kind.ts";
+import { MARKETS } from "./market-types.ts";
 
 /** What is known of a match that is not over. */
 export interface Standing {
@@ -19,20 +20,9 @@ export function decidedOutcomes(kind: MarketKind, standing: Standing, outcomes: 
   return decided;
 }
 
-function isDecidedAt(
-  kind: MarketKind,
-  { score: [home, away], halfTime }: Standing,
-  position: number,
-): boolean {
+function isDecidedAt(kind: MarketKind, standing: Standing, position: number): boolean {
   // A live score counts games, and says nothing of sets.
   if (kind.period === "sets") return false;
-  if (kind.period === "firstHalf" && halfTime !== undefined) return true;
-  if (kind.type === "total") return (home + away) * QUARTERS >= lineOf(kind);
-  if (kind.type === "bothScore") return home > 0 && away > 0;
-  if (kind.type === "halfFull")
-    return halfTime !== undefined && Math.floor(position / 3) !== 1 - Math.sign(halfTime[0] - halfTime[1]);
-  if (kind.type !== "correctScore") return false;
-  const side = lineOf(kind) / QUARTERS + 1;
-  if (Math.max(home, away) >= side) return true;
-  return position < side * side && (Math.floor(position / side) < home || position % side < away);
+  if (kind.period === "firstHalf" && standing.halfTime !== undefined) return true;
+  return MARKETS[kind.type].isDecided(standing, lineOf(kind) / QUARTERS, position);
 }

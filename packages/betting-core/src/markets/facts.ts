@@ -1,8 +1,9 @@
 // What happened in a fixture, and whether that is enough to grade its markets.
 
 import type { UnixMillis } from "../base/units.ts";
-import { type FieldFault, type MarketKind, type Period, placesOf } from "./market-kind.ts";
+import { type FieldFault, isGradedByOrder, type MarketKind, type Period, placesOf } from "./market-kind.ts";
 import type { Sport } from "./sport.ts";
+import { MARKETS } from "./market-types.ts";
 
 /** Goals of the home side and of the away side. */
 export type Score = readonly [number, number];
@@ -205,7 +206,7 @@ function missingFault(facts: Facts, { markets, sport }: GradedFixture): FieldFau
       const half = market.period === "firstHalf" ? "first-half " : "";
       return fault(missing, `The ${half}market ${market.type} needs ${missing}.`);
     }
-    if (market.type === "outright" && finishers !== undefined && finishers < placesOf(market)) {
+    if (isGradedByOrder(market) && finishers !== undefined && finishers < placesOf(market)) {
       return fault(
         "order",
         `Name at least ${placesOf(market)} of the participants, not ${finishers}. If fewer finished, settle that market by hand first.`,
@@ -218,9 +219,10 @@ function missingFault(facts: Facts, { markets, sport }: GradedFixture): FieldFau
 const FIELD_OF_PERIOD: Record<Period, Field> = { firstHalf: "halfTime", withOvertime: "score", sets: "sets" };
 
 function fieldsNeeded({ type, period }: MarketKind, facts: Facts, sport: Sport): readonly Field[] {
-  if (type === "outright") return facts.winner === undefined ? ["order"] : [];
-  if (type === "halfFull") return ["score", "halfTime"];
-  if (type !== "winner") return [period === undefined ? "score" : FIELD_OF_PERIOD[period]];
+  const { gradedBy } = MARKETS[type];
+  if (gradedBy === "order") return facts.winner === undefined ? ["order"] : [];
+  if (gradedBy === "bothScores") return ["score", "halfTime"];
+  if (gradedBy === "score") return [period === undefined ? "score" : FIELD_OF_PERIOD[period]];
   // A cup match always has a winner. In tennis, the loser may have won more games.
   const last = sport === "tennis" ? facts.sets : lastScore(facts);
   return last === undefined || (sport === "football" && last[0] === last[1]) ? ["winner"] : [];

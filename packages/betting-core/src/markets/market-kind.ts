@@ -1,44 +1,13 @@
-// The types of market, and the lines and periods that each takes.
+// The kind of a market: its type, line and period.
 
-import { type Layout, oneOf } from "../base/bytes/layout.ts";
-
-/** All types of market. Commands store a type by its position: append, never reorder. */
-export const MARKET_TYPES = [
-  "1x2",
-  "doubleChance",
-  "drawNoBet",
-  "total",
-  "handicap",
-  "europeanHandicap",
-  "bothScore",
-  "correctScore",
-  "halfFull",
-  "outright",
-  "winner",
-] as const;
+import type { Lines } from "./market-declaration.ts";
+import { MARKET_TYPES, MARKETS, marketNamed, type MarketType } from "./market-types.ts";
 
 /** The scores that can grade a market in place of that of regular time. Commands store a period by its position. */
 export const PERIODS = ["firstHalf", "withOvertime", "sets"] as const;
 
 /** Which score grades a market. */
 export type Period = (typeof PERIODS)[number];
-
-/** What a market asks about its fixture. */
-export type MarketType = (typeof MARKET_TYPES)[number];
-
-export const marketTypeLayout: Layout<MarketType> = oneOf(MARKET_TYPES, {
-  "1x2": 2,
-  doubleChance: 2,
-  drawNoBet: 2,
-  total: 2,
-  handicap: 2,
-  europeanHandicap: 2,
-  bothScore: 2,
-  correctScore: 2,
-  halfFull: 2,
-  outright: 2,
-  winner: 3,
-});
 
 /** What tells the markets of one fixture apart. */
 export interface MarketKind {
@@ -58,15 +27,18 @@ export interface FieldFault {
 /** Quarters in one goal or one place. */
 export const QUARTERS = 4;
 
-const DEFAULT_LINES: Partial<Record<MarketType, number>> = { correctScore: 3 * QUARTERS, outright: QUARTERS };
+function usualLine(type: MarketType): number | undefined {
+  const lines = marketNamed(type)?.lines;
+  return typeof lines === "object" && lines.usual !== undefined ? lines.usual * QUARTERS : undefined;
+}
 
 /** The line in quarters, with the default of the type; 0 for types without a line. */
 export function lineOf(kind: MarketKind): number {
-  return kind.line ?? DEFAULT_LINES[kind.type] ?? 0;
+  return kind.line ?? usualLine(kind.type) ?? 0;
 }
 
 /** The kind as the book stores it: with its default line and without other fields. */
-export function normalKind({ type, period, line = DEFAULT_LINES[type] }: MarketKind): MarketKind {
+export function normalKind({ type, period, line = usualLine(type) }: MarketKind): MarketKind {
   // Adding 0 turns -0 into 0, as the codec does.
   return { type, ...(line !== undefined && { line: line + 0 }), ...(period !== undefined && { period }) };
 }
@@ -77,8 +49,18 @@ export function isSameKind(one: MarketKind, other: MarketKind): boolean {
 
 /** How many outcomes win. */
 export function placesOf(kind: MarketKind): number {
-  if (kind.type === "outright") return lineOf(kind) / QUARTERS;
-  return kind.type === "doubleChance" ? 2 : 1;
+  return marketNamed(kind.type)?.winners(lineOf(kind) / QUARTERS) ?? 1;
+}
+
+/** Whether the order of finish grades the market. A game without a kind is such a field of runners too. */
+export function isGradedByOrder(kind: MarketKind | null | undefined): boolean {
+  return kind === null || kind === undefined || marketNamed(kind.type)?.gradedBy === "order";
+}
+
+/** Whether the market asks who won in the end. In a match, a market on the order of finish asks just that. */
+export function asksWhoWon({ type }: MarketKind): boolean {
+  const gradedBy = marketNamed(type)?.gradedBy;
+  return gradedBy === "winner" || gradedBy === "order";
 }
 
 /** Whether bets can be half won or half lost. */
@@ -88,7 +70,7 @@ export function hasQuarterLine(kind: MarketKind): boolean {
 
 /** The assumed chance that stakes go back, in basis points. A quarter line returns only half of a stake. */
 export function defaultPushBp(kind: MarketKind): number {
-  if (kind.type !== "drawNoBet" && kind.type !== "total" && kind.type !== "handicap") return 0;
+  if (marketNamed(kind.type)?.canPush !== true) return 0;
   if (hasQuarterLine(kind)) return 1250;
   return lineOf(kind) % QUARTERS === 0 ? 2500 : 0;
 }
@@ -98,26 +80,27 @@ export function kindFault(kind: MarketKind, participants: number): FieldFault | 
   const { type } = kind;
   if (!MARKET_TYPES.includes(type))
     return { path: "type", message: `Must be one of ${MARKET_TYPES.join(", ")}.` };
-  if (type !== "outright" && participants !== 2) {
+  const { gradedBy, lines } = MARKETS[type];
+  if (gradedBy !== "order" && participants !== 2) {
     return { path: "type", message: `The type ${type} needs exactly 2 participants, not ${participants}.` };
   }
-  if (kind.period !== undefined && (type === "halfFull" || type === "outright" || type === "winner")) {
+  if (kind.period !== undefined && gradedBy !== "score") {
     return { path: "period", message: `The type ${type} takes no period.` };
   }
-  const rule = brokenLineRule(normalKind(kind), participants);
+  const rule = brokenLineRule(lines, normalKind(kind).line, participants);
   return rule === undefined ? undefined : { path: "line", message: `The type ${type} ${rule}.` };
 }
 
-function brokenLineRule({ type, line }: MarketKind, participants: number): string | undefined {
+function brokenLineRule(
+  lines: Lines | "none",
+  line: number | undefined,
+  participants: number,
+): string | undefined {
+  if (lines === "none") return line === undefined ? undefined : "takes no line";
+  const { least, step, atZero } = lines;
+  if (line === 0 && atZero !== undefined) return `cannot have the line 0: use ${atZero}`;
+  const most = lines.most(participants);
   const value = (line ?? Number.NaN) / QUARTERS;
-  const within = (least: number, most: number, step: number): string | undefined => {
-    if (value >= least && value <= most && value % step === 0) return undefined;
-    return `needs a line from ${least} to ${most} in steps of ${step}${line === undefined ? "" : `, not ${value}`}`;
-  };
-  if (type === "total") return within(0.25, 999.75, 0.25);
-  if (type === "handicap") return within(-99.75, 99.75, 0.25);
-  if (type === "europeanHandicap") return line === 0 ? "cannot have the line 0: use 1x2" : within(-99, 99, 1);
-  if (type === "correctScore") return within(1, 4, 1);
-  if (type === "outright") return within(1, participants - 1, 1);
-  return line === undefined ? undefined : "takes no line";
+  if (value >= least && value <= most && value % step === 0) return undefined;
+  return `needs a line from ${least} to ${most} in steps of ${step}${line === undefined ? "" : `, not ${value}`}`;
 }

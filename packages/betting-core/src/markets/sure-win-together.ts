@@ -10,8 +10,10 @@ import type { Standing } from "./decided-outcomes.ts";
 import { type Facts, isAbove, type Score } from "./facts.ts";
 import { gradeMarket } from "./grade-market.ts";
 import { paidFor } from "./grade.ts";
-import { lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
+import { asksWhoWon, lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
 import type { Sport } from "./sport.ts";
+import type { Lines } from "./market-declaration.ts";
+import { MARKETS } from "./market-types.ts";
 
 /** A market with its odds in ten-thousandths; 0 is not offered. */
 export interface Offer {
@@ -37,9 +39,8 @@ export function allowsSureWin(
   standing: Standing = { score: [0, 0] },
   sport: Sport = "football",
 ): boolean {
-  const isOnWinner = ({ kind }: Offer): boolean => kind.type === "outright" || kind.type === "winner";
-  const graded = offers.filter((offer) => !isOnWinner(offer));
-  const onWinner = offers.filter(isOnWinner);
+  const graded = offers.filter(({ kind }) => !asksWhoWon(kind));
+  const onWinner = offers.filter(({ kind }) => asksWhoWon(kind));
   if (onWinner.some(({ odds }) => odds.length > 2)) return winsAtEveryOrder(onWinner);
   const bySets = onWinner.map(({ odds }): Offer => ({ kind: { type: "winner" }, odds }));
   const byScore = sport === "tennis" ? [] : bySets;
@@ -80,7 +81,9 @@ function winsAtEveryEnding(offers: readonly Offer[], standing: Standing): boolea
 
 /** One ending for each way in which the markets can be graded. */
 function endingsOf(offers: readonly Offer[], { score: floor, halfTime: known }: Standing): Facts[] {
-  const ofHalf = offers.filter(({ kind }) => kind.period !== undefined || kind.type === "halfFull");
+  const ofHalf = offers.filter(
+    ({ kind }) => kind.period !== undefined || MARKETS[kind.type].gradedBy === "bothScores",
+  );
   const ofMatch = offers.filter(({ kind }) => kind.period === undefined);
   const finals = scoresWithGrades(ofMatch, scoresNear(offers, floor));
   const halves = scoresWithGrades(
@@ -95,7 +98,7 @@ function endingsOf(offers: readonly Offer[], { score: floor, halfTime: known }: 
         endings.set(key, { state: "final", score, halfTime });
     }
   }
-  const hasWinner = offers.some(({ kind }) => kind.type === "winner");
+  const hasWinner = offers.some(({ kind }) => asksWhoWon(kind));
   return [...endings.values()].flatMap((ending) =>
     hasWinner && ending.score?.[0] === ending.score?.[1]
       ? [
@@ -121,12 +124,15 @@ function scoresNear(offers: readonly Offer[], floor: Score): Score[] {
   const scores = Array.from({ length: GOALS_TRIED * GOALS_TRIED }, (_, at): Score => {
     return [floor[0] + Math.floor(at / GOALS_TRIED), floor[1] + (at % GOALS_TRIED)];
   });
-  const linesOf = (...types: string[]): number[] =>
-    offers.filter(({ kind }) => types.includes(kind.type)).map(({ kind }) => lineOf(kind) / QUARTERS);
+  const linesOf = (counts: Lines["counts"]): number[] =>
+    offers.flatMap(({ kind }) => {
+      const { lines } = MARKETS[kind.type];
+      return lines !== "none" && lines.counts === counts ? lineOf(kind) / QUARTERS : [];
+    });
   const around = (lines: readonly number[]): Set<number> =>
     new Set(lines.flatMap((line) => [-1, 0, 1, 2].map((step) => Math.floor(line) + step)));
-  const leads = [0, ...linesOf("handicap", "europeanHandicap").map((line) => -line)];
-  const totals = linesOf("total");
+  const leads = [0, ...linesOf("headStart").map((line) => -line)];
+  const totals = linesOf("goals");
   const many = Math.max(...totals, ...leads.map(Math.abs)) + 2 * (floor[0] + floor[1] + GOALS_TRIED);
   for (const total of around([...totals, many])) {
     for (const lead of [...around(leads), total - 2 * floor[1], 2 * floor[0] - total]) {

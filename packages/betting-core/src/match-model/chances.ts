@@ -2,7 +2,7 @@
 
 import { gradeMarket } from "../markets/grade-market.ts";
 import type { Grade } from "../markets/grade.ts";
-import { type MarketKind, placesOf } from "../markets/market-kind.ts";
+import { asksWhoWon, type MarketKind, placesOf } from "../markets/market-kind.ts";
 import { outcomeNames } from "../markets/market-names.ts";
 import {
   bothScores,
@@ -13,6 +13,7 @@ import {
   type MatchModel,
   type MatchMoment,
 } from "./scores.ts";
+import { MARKETS } from "../markets/market-types.ts";
 
 /** An outcome of a market. */
 export interface ModelPick {
@@ -23,12 +24,11 @@ export interface ModelPick {
 
 /** Extra time lasts a third of a match. */
 const EXTRA_TIME = 1 / 3;
-const GOES_THROUGH: readonly string[] = ["outright", "winner"];
 const PERIODS: readonly (string | undefined)[] = [undefined, "firstHalf"];
 
 /** Says whether the model prices this market of a match with two sides. */
 export function isModelled(kind: MarketKind): boolean {
-  if (GOES_THROUGH.includes(kind.type)) return kind.period === undefined && placesOf(kind) === 1;
+  if (asksWhoWon(kind)) return kind.period === undefined && placesOf(kind) === 1;
   return PERIODS.includes(kind.period);
 }
 
@@ -48,9 +48,9 @@ export function chancesAt(model: MatchModel, now: MatchMoment): (kind: MarketKin
   let both: Ending[] | undefined;
   return (kind) => {
     if (!isModelled(kind)) return outcomesOf(kind).map(() => 0);
-    if (GOES_THROUGH.includes(kind.type)) return goesThrough(model, finals);
+    if (asksWhoWon(kind)) return goesThrough(model, finals);
     if (kind.period !== undefined) return chancesOver((halves ??= halfTimeScores(finals, now)), kind);
-    return chancesOver(kind.type === "halfFull" ? (both ??= bothScores(finals, now)) : finals, kind);
+    return chancesOver(needsBothScores(kind) ? (both ??= bothScores(finals, now)) : finals, kind);
   };
 }
 
@@ -60,11 +60,11 @@ export function jointChance(
   picks: readonly ModelPick[],
   now: MatchMoment = KICK_OFF,
 ): number {
-  if (picks.some(({ kind }) => !isModelled(kind) || GOES_THROUGH.includes(kind.type))) return 0;
+  if (picks.some(({ kind }) => !isModelled(kind) || asksWhoWon(kind))) return 0;
   const ofHalf = picks.filter(({ kind }) => kind.period !== undefined);
   const others = picks.filter(({ kind }) => kind.period === undefined);
   let endings = finalScores(model, now);
-  if (ofHalf.length > 0 || others.some(({ kind }) => kind.type === "halfFull")) {
+  if (ofHalf.length > 0 || others.some(({ kind }) => needsBothScores(kind))) {
     const counts = halfTimeScores(endings, now).map((half) => allWin(ofHalf, half));
     endings = bothScores(endings, now, counts);
   }
@@ -102,6 +102,10 @@ function goesThrough({ home, away, closeness }: MatchModel, finals: readonly End
   const regular = chancesOver(finals, { type: "1x2" });
   const extra = chancesOver(extraTime, { type: "1x2" });
   return [0, 2].map((side) => regular[side]! + regular[1]! * (extra[side]! + extra[1]! / 2));
+}
+
+function needsBothScores({ type }: MarketKind): boolean {
+  return MARKETS[type].gradedBy === "bothScores";
 }
 
 function allWin(picks: readonly ModelPick[], ending: Ending): boolean {

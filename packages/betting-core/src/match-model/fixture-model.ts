@@ -5,6 +5,7 @@ import { type FieldFault, type MarketKind, QUARTERS } from "../markets/market-ki
 import { chancesAt } from "./chances.ts";
 import { type ModelSource, type PricedMarket, sourceFault } from "./model-source.ts";
 import { KICK_OFF, type MatchModel } from "./scores.ts";
+import { MARKETS } from "../markets/market-types.ts";
 
 /** The model that a trader asks for. It has either `from` or `expectedGoals`. */
 export interface ModelRequest {
@@ -28,7 +29,6 @@ const PAUSE_MS_MAX = 600_000;
  * overround at least.
  */
 const GOALS_UNKNOWN_BP = 1_500;
-const BY_GOALS: readonly string[] = ["total", "bothScore", "correctScore"];
 
 /** Returns the model with its defaults and in a fixed order of fields, or why it is refused. It may still have no fit. */
 export function fixtureModel(asked: ModelRequest): FixtureModel | FieldFault {
@@ -58,7 +58,7 @@ function sourceOf({ from, expectedGoals }: ModelRequest): ModelSource | undefine
 /** Returns the overround of one market, in basis points. */
 export function overroundOf(model: FixtureModel, { type }: MarketKind, isInPlay: boolean): number {
   const overroundBp = isInPlay ? model.inPlayOverroundBp : model.overroundBp;
-  const isGuessed = "from" in model && model.from.length === 1 && BY_GOALS.includes(type);
+  const isGuessed = "from" in model && model.from.length === 1 && MARKETS[type].followsGoals;
   return isGuessed ? Math.max(overroundBp, GOALS_UNKNOWN_BP) : overroundBp;
 }
 

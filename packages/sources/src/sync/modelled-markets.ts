@@ -1,4 +1,5 @@
 // Matches that the book prices with its match model.
+import { marketNamed } from "@quorumbook/betting-core/internal";
 import {
   fitMatch,
   type ModelSource,
@@ -104,7 +105,7 @@ export function openingOdds(model: Model & { readonly overroundBp: number }): (n
 export function fullTimeMarkets(model: Model): { type: string; line?: number }[] {
   const fit = fitMatch(sourceOf(model));
   return (fit === undefined ? [] : standardMarkets(fit))
-    .filter(({ type, period }) => period === undefined && type !== "halfFull")
+    .filter(({ type, period }) => period === undefined && marketNamed(type)?.gradedBy !== "bothScores")
     .map(({ type, line }) => ({ type, ...(line !== undefined && { line: line / QUARTERS }) }));
 }
 

@@ -1,4 +1,5 @@
 // A source's prices as the book takes them, and the test that catches prices which were misread.
+import { marketNamed } from "@quorumbook/betting-core/internal";
 import type { Market } from "../match.ts";
 
 const ODDS_UNITS = 10_000;
@@ -18,7 +19,7 @@ export function roundedOdds(odds: Market["odds"], tick: number): (number | null)
 /** Why no bookmaker would offer these prices; undefined if one might. */
 export function implausible({ type, line, odds }: Market): { code: string; text: string } | undefined {
   if (odds.length < 2 || odds.some((price) => price === null)) return undefined;
-  const places = type === "doubleChance" ? 2 : type === "outright" ? (line ?? 1) : 1;
+  const places = marketNamed(type)?.winners(line ?? 1) ?? 1;
   const sum = odds.reduce<number>((total, price) => total + 1 / (price ?? 1), 0) / places;
   const chances = `the chances of ${marketInWords({ type, line, odds })} sum to ${Math.round(sum * 1000) / 10} %`;
   if (sum < CHANCES_MIN - 1e-9) return { code: "sure_win", text: `${chances}: a sure win for bettors` };

@@ -1,4 +1,5 @@
 // Outcomes that the live score has decided. Nothing is paid before the result, because a goal can be taken back.
+import { marketNamed } from "@quorumbook/betting-core/internal";
 import { gradeMarket, QUARTERS } from "@quorumbook/betting-core";
 import type { Game } from "@quorumbook/client";
 import type { Live } from "./play.ts";
@@ -14,10 +15,10 @@ export function standingsOf(
   { type, line, period, outcomes }: Pick<Game, "type" | "line" | "period" | "outcomes">,
   live: Pick<Live, "score" | "halfTime"> | undefined,
 ): Standing[] {
-  const dependsOnFinish = type !== "total" && type !== "bothScore" && type !== "correctScore";
+  const market = marketNamed(type);
+  const canBeDecided = market?.followsGoals || (market?.gradedBy === "bothScores" && live?.halfTime);
   const isKnown = period === undefined || period === "firstHalf";
-  if (!live || !type || !isKnown || (dependsOnFinish && !(type === "halfFull" && live.halfTime)))
-    return outcomes.map(() => "open");
+  if (!live || !type || !isKnown || !canBeDecided) return outcomes.map(() => "open");
   const kind = { type, ...(line !== undefined && { line: line * QUARTERS }), ...(period && { period }) };
   const [home = 0, away = 0] = live.score;
   const graded = FURTHER_GOALS.flatMap((more) =>

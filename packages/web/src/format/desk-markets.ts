@@ -1,4 +1,5 @@
 // Markets as traders see them.
+import { marketNamed } from "@quorumbook/betting-core/internal";
 import type { Game } from "@quorumbook/client";
 import { desk } from "../strings/desk.ts";
 
@@ -28,8 +29,10 @@ export function marketTitle({
 }
 
 export function lineText({ type, line }: Pick<Game, "type" | "line">): string {
-  if (line === undefined || type === "outright" || type === "correctScore") return "";
-  return type !== "total" && line > 0 ? `+${line}` : String(line);
+  const lines = marketNamed(type)?.lines;
+  if (line === undefined || typeof lines !== "object") return "";
+  if (lines.counts === "headStart") return line > 0 ? `+${line}` : String(line);
+  return lines.counts === "goals" ? String(line) : "";
 }
 
 /** What the grades make of the outcomes that do not simply lose: "Over 2.25 (half lost), Under 2.25 (half won)". */

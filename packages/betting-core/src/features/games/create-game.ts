@@ -18,10 +18,10 @@ import {
   type FieldFault,
   kindFault,
   type MarketKind,
-  type MarketType,
   normalKind,
   placesOf,
 } from "../../markets/market-kind.ts";
+import type { MarketType } from "../../markets/market-types.ts";
 import { strategyNamed } from "../../pricing/strategies.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { quote } from "../../state/odds-history/quote.ts";

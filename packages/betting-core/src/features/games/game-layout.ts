@@ -18,7 +18,7 @@ import {
 import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE, OUTCOMES_MAX, trusted } from "../../base/units.ts";
 import type { Draw, Pricing, PricingStrategyName } from "../../base/values.ts";
 import type { Body } from "../../dispatch/declaration.ts";
-import { marketTypeLayout } from "../../markets/market-kind.ts";
+import { marketTypeLayout } from "../../markets/kind-layout.ts";
 import { pricingLayout, STRATEGIES } from "../../pricing/pricing-layout.ts";
 import type { CreateGame } from "./create-game.ts";
 

@@ -30,6 +30,7 @@ import {
 import { oddsChanged } from "./odds-changed.ts";
 import { overridden } from "./overridden.ts";
 import { stopGame } from "./stops.ts";
+import { isGradedByOrder } from "../../markets/market-kind.ts";
 
 /** What an admin says about a withdrawal. */
 export interface WithdrawalRequest extends Explained {
@@ -60,9 +61,7 @@ export const deductionLayout: Layout<number | "rule4"> = {
 
 /** Whether a withdrawal would leave nothing to bet on. Of markets, only an outright can go on without a participant. */
 export function hasTooFew(game: GameRecord): boolean {
-  return (
-    (game.desk?.kind?.type ?? "outright") !== "outright" || positionsLeft(game).length <= placesIn(game) + 1
-  );
+  return !isGradedByOrder(game.desk?.kind) || positionsLeft(game).length <= placesIn(game) + 1;
 }
 
 export function takesDeductions({ text }: GameRecord): boolean {

@@ -1,6 +1,6 @@
 // Decides which legs may be combined. The odds of legs are multiplied, so their results must not depend on each other.
 
-import { lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
+import { isGradedByOrder, lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
 import { sportOf } from "../../markets/sport.ts";
 import { fold } from "../../markets/word-search.ts";
 import { isModelled } from "../../match-model/chances.ts";
@@ -8,6 +8,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
+import { MARKETS } from "../../markets/market-types.ts";
 
 export interface LegGames {
   readonly picks: readonly GameRecord[];
@@ -16,14 +17,6 @@ export interface LegGames {
 
 /** Two fixtures with the same participants that start this close together are one match, imported twice. */
 const SAME_MATCH_MS = 24 * 3_600_000;
-const ALWAYS_DECIDED: readonly string[] = [
-  "1x2",
-  "doubleChance",
-  "europeanHandicap",
-  "bothScore",
-  "correctScore",
-  "halfFull",
-];
 
 /** Says in a sentence why the leg cannot follow the earlier ones, which have passed this test. */
 export function whyNotCombinable(
@@ -70,7 +63,7 @@ export function kindOf({ desk }: GameRecord): MarketKind {
 
 /** Says whether exactly one outcome wins, and none can be withdrawn. Only such a market has anchors and cash-outs. */
 export function hasOneWinner(game: GameRecord): boolean {
-  return !isOutright(game) && kindOf(game).type !== "doubleChance";
+  return !isOutright(game) && placesOf(kindOf(game)) === 1;
 }
 
 function whyNoBuilder(games: readonly GameRecord[], fixture: FixtureRecord, at: number): string | undefined {
@@ -85,13 +78,13 @@ function whyNoBuilder(games: readonly GameRecord[], fixture: FixtureRecord, at: 
 
 function winsOrLoses(kind: MarketKind): boolean {
   if (!isModelled(kind)) return false;
-  if (kind.type === "total" || kind.type === "handicap")
-    return Math.abs(lineOf(kind) % QUARTERS) === QUARTERS / 2;
-  return ALWAYS_DECIDED.includes(kind.type);
+  const { inBuilders } = MARKETS[kind.type];
+  if (inBuilders === "atHalfLines") return Math.abs(lineOf(kind) % QUARTERS) === QUARTERS / 2;
+  return inBuilders === "always";
 }
 
 function isOutright(game: GameRecord): boolean {
-  return kindOf(game).type === "outright";
+  return isGradedByOrder(kindOf(game));
 }
 
 /**

@@ -1,4 +1,5 @@
 // Prices that one person may not set. The functions return the reason, or undefined for prices that are sane.
+import { marketNamed } from "@quorumbook/betting-core/internal";
 import { type Book, gameId, type GameView, ODDS_SCALE, type UnixMillis } from "@quorumbook/betting-core";
 import { isRaised } from "./limits.ts";
 
@@ -16,7 +17,7 @@ export function openingRisk(market: {
   readonly pricing?: { readonly odds?: Prices };
 }): string | undefined {
   const { type, line = 1, pricing } = market;
-  const places = type === "outright" ? line : type === "doubleChance" ? 2 : 1;
+  const places = marketNamed(type)?.winners(line) ?? 1;
   return pricing?.odds && isSureWin(pricing.odds, places) ? "The prices allow a sure win." : undefined;
 }
 

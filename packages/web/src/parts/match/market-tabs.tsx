@@ -1,4 +1,5 @@
-import type { Fixture, MarketType } from "@quorumbook/client";
+import { MARKETS, type MarketTab } from "@quorumbook/betting-core/internal";
+import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { games } from "../../client.ts";
 import { marketName } from "../../format/market-names.ts";
@@ -7,22 +8,12 @@ import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { Market } from "./market.tsx";
 
-type Tab = keyof typeof strings.markets.tabs;
+type Tab = MarketTab | "firstHalf";
 
-/** The types of each tab, as one card or as two. Every type must be in a tab of the whole match. */
-const TABS: Record<Tab, readonly (readonly MarketType[])[]> = {
-  main: [
-    ["1x2", "winner", "outright", "total"],
-    ["doubleChance", "correctScore"],
-  ],
-  goals: [["total"], ["bothScore"]],
-  scores: [["correctScore"], ["halfFull"]],
-  handicap: [["handicap"], ["europeanHandicap", "drawNoBet"]],
-  firstHalf: [
-    ["1x2", "doubleChance", "drawNoBet", "total", "bothScore"],
-    ["handicap", "europeanHandicap", "correctScore"],
-  ],
-};
+const TABS = Object.keys({ main: 0, goals: 0, scores: 0, handicap: 0, firstHalf: 0 } satisfies Record<
+  Tab,
+  0
+>) as Tab[];
 
 /** All markets of a match. The lines of one type stand together, lowest first. */
 export function MarketTabs({ fixture }: { fixture: Fixture }) {
@@ -30,9 +21,9 @@ export function MarketTabs({ fixture }: { fixture: Fixture }) {
   const markets = fixture.gameIds
     .flatMap((id) => games.find(id)?.peek() ?? [])
     .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
-  const tabs = (Object.keys(TABS) as Tab[])
-    .map((name) => ({ name, cards: cardsOf(name, markets) }))
-    .filter(({ cards }) => cards.length > 0);
+  const tabs = TABS.map((name) => ({ name, cards: cardsOf(name, markets) })).filter(
+    ({ cards }) => cards.length > 0,
+  );
   const shown = tabs.find(({ name }) => name === chosen) ?? tabs[0];
   return (
     <>
@@ -66,7 +57,12 @@ export function MarketTabs({ fixture }: { fixture: Fixture }) {
 
 function cardsOf(tab: Tab, markets: readonly LiveGame[]): LiveGame[][] {
   const ofPeriod = markets.filter(({ period }) => (period === "firstHalf") === (tab === "firstHalf"));
-  return TABS[tab]
-    .map((types) => types.flatMap((type) => ofPeriod.filter((game) => game.type === type)))
-    .filter((card) => card.length > 0);
+  const cards: LiveGame[][] = [[], []];
+  for (const [type, { shown }] of Object.entries(MARKETS)) {
+    const own = shown.tab === tab ? shown.card : undefined;
+    const card =
+      tab === "firstHalf" ? (shown.inFirstHalf ?? shown.card) : (own ?? (tab === "main" && shown.inMain));
+    if (card) cards[card - 1]?.push(...ofPeriod.filter((game) => game.type === type));
+  }
+  return cards.filter((card) => card.length > 0);
 }

@@ -1,5 +1,5 @@
 // MariaDB for auth-server, reached by a name, and the faults of both.
-import { installMariadb } from "../../../packages/auth-server/test/integration/mariadb.ts";
+import { installSqlServer } from "../../../packages/auth-server/test/integration/sql-server.ts";
 import { startNameServer } from "./name-server.ts";
 
 export type Heal = () => Promise<void>;
@@ -15,7 +15,7 @@ const SLOW_MS = 6_000;
 
 export async function openAccountsDatabase(folder: string): Promise<AccountsDatabase> {
   const names = await startNameServer(folder);
-  const mariadb = await installMariadb();
+  const mariadb = await installSqlServer();
   await mariadb.start("--skip-name-resolve");
   const url = await mariadb.newDatabase();
   const root = await mariadb.connect(url);

@@ -27,6 +27,7 @@ const QUERY_TIMEOUT_MS = 4_000;
 /** A migration of a large table takes minutes, and a second server waits for its lock. */
 const MIGRATION = /^(?:(?:create|alter|drop) |select get_lock)/;
 const MIGRATION_TIMEOUT_MS = 3_600_000;
+const PARAMETERS: ReadonlySet<string> = new Set(["tls", "tls-ca", "server-key"]);
 
 /**
  * Opens a pool for `mysql://user:password@host:port/database`. Connects at the first query.
@@ -34,6 +35,9 @@ const MIGRATION_TIMEOUT_MS = 3_600_000;
  * `?tls=required` or `?tls=off` sets encryption. It is required by default, unless the server is on this machine.
  * `?tls-ca=FILE` names the authority, and asks for encryption on this machine too, where a tunnel may begin. A server
  * given by IP address needs it.
+ *
+ * Without TLS, MySQL wants the password encrypted to its RSA key. The key is fetched from the server, unless
+ * `?server-key=FILE` names it.
  *
  * @throws ConfigError if the URL's parameters make no sense
  */
@@ -86,14 +90,25 @@ function poolOptions(url: URL): PoolOptions {
     queueLimit: WAITING_MAX,
     connectTimeout: CONNECT_TIMEOUT_MS,
     enableKeepAlive: true,
-    ...(tls !== undefined && { ssl: tls }),
+    ...(tls === undefined ? serverKeyOptions(url) : { ssl: tls }),
   };
+}
+
+/** Whoever can forge a fetched key can also take over the connection, which has no TLS. A named key keeps the password from him. */
+function serverKeyOptions(url: URL): PoolOptions {
+  const file = url.searchParams.get("server-key");
+  return file === null
+    ? { allowPublicKeyRetrieval: true }
+    : { serverPublicKey: readPemFile("DATABASE_URL", file) };
 }
 
 function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
   for (const name of url.searchParams.keys()) {
-    if (name !== "tls" && name !== "tls-ca")
-      throw new ConfigError("DATABASE_URL", `has the unknown parameter "${name}". Use tls or tls-ca`);
+    if (!PARAMETERS.has(name))
+      throw new ConfigError(
+        "DATABASE_URL",
+        `has the unknown parameter "${name}". Use tls, tls-ca or server-key`,
+      );
   }
   const file = url.searchParams.get("tls-ca");
   const tlsMode =

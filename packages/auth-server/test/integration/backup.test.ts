@@ -11,7 +11,7 @@ import { restoreAccounts } from "../../src/backup/restore-accounts.ts";
 import { openDatabase } from "../../src/storage/open-database.ts";
 import { addKey, keyFolderOf, readKeys } from "../../src/tokens/key-store.ts";
 import { wallClock } from "../../src/units.ts";
-import { installMariadb, isInstalled } from "./mariadb.ts";
+import { installSqlServer, isInstalled } from "./sql-server.ts";
 
 const root = await mkdtemp(join(tmpdir(), "quorumbook-accounts-"));
 afterAll(() => rm(root, { recursive: true, force: true }));
@@ -98,7 +98,7 @@ async function rowsOf(store: Store, table: string): Promise<object[]> {
 test.skipIf(!isInstalled)(
   "accounts move from SQLite to MySQL and back with every row, but without logins",
   async () => {
-    const mariadb = await installMariadb();
+    const mariadb = await installSqlServer();
     onTestFinished(() => mariadb.remove());
     await mariadb.start();
     const [first, second, third] = [

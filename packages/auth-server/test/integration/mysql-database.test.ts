@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { sql } from "kysely";
@@ -20,21 +21,21 @@ import { refreshTokenRepositoryContract } from "../contract/refresh-token-reposi
 import { secondFactorRepositoryContract } from "../contract/second-factor-repository-contract.ts";
 import { sessionRepositoryContract } from "../contract/session-repository-contract.ts";
 import { userRepositoryContract } from "../contract/user-repository-contract.ts";
-import { HOW_TO_INSTALL, installMariadb, isInstalled, type Mariadb } from "./mariadb.ts";
+import { HOW_TO_INSTALL, installSqlServer, isInstalled, PRODUCTS, type SqlServer } from "./sql-server.ts";
 import { dataFolder, serve } from "./process.ts";
 
 const PASSWORD = "a-long-enough-secret";
 
-describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: ${HOW_TO_INSTALL})`, () => {
-  let mariadb: Mariadb;
+describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`, (product) => {
+  let sqlServer: SqlServer;
   beforeAll(async () => {
-    mariadb = await installMariadb();
-    await mariadb.start();
+    sqlServer = await installSqlServer(product);
+    await sqlServer.start();
   });
-  afterAll(() => mariadb.remove());
+  afterAll(() => sqlServer.remove());
 
   async function openWithoutTables() {
-    const database = openMysqlDatabase(new URL(await mariadb.newDatabase()));
+    const database = openMysqlDatabase(new URL(await sqlServer.newDatabase()));
     onTestFinished(() => database.close());
     return database;
   }
@@ -43,7 +44,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
   const migrated: string[] = [];
 
   async function openEmpty() {
-    const url = migrated.pop() ?? (await mariadb.newDatabase());
+    const url = migrated.pop() ?? (await sqlServer.newDatabase());
     const database = openMysqlDatabase(new URL(url));
     onTestFinished(async () => {
       const tables = (await database.queries.introspection.getTables()).map(({ name }) => name);
@@ -75,8 +76,24 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
   migrationContract(openWithoutTables);
   keyRepositoryContract(openWithoutTables);
 
+  if (product === "MySQL")
+    it("signs in without TLS after MySQL has emptied its cache, by a fetched key or by the named one alone", async () => {
+      const signIn = async (parameters: string) => {
+        const database = openMysqlDatabase(new URL((await sqlServer.newDatabase()) + parameters));
+        onTestFinished(() => database.close());
+        return (await sql<{ one: number }>`select 1 as one`.execute(database.queries)).rows;
+      };
+      expect(await signIn("")).toEqual([{ one: 1 }]);
+      expect(await signIn("?tls=off")).toEqual([{ one: 1 }]);
+      expect(await signIn(`?server-key=${sqlServer.serverKeyFile}`)).toEqual([{ one: 1 }]);
+      const otherKey = join(await dataFolder(), "other.pem");
+      const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+      await writeFile(otherKey, publicKey.export({ type: "spki", format: "pem" }));
+      await expect(signIn(`?server-key=${otherKey}`)).rejects.toThrow("Access denied");
+    });
+
   it("migrates once when two servers start together", async () => {
-    const url = new URL(await mariadb.newDatabase());
+    const url = new URL(await sqlServer.newDatabase());
     const databases = [openMysqlDatabase(url), openMysqlDatabase(url)];
     await Promise.all(databases.map(migrate));
     const [first] = databases;
@@ -109,8 +126,8 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
 
   it("uses TLS on request, and checks the name in the certificate", async () => {
     const [authority, stranger] = [new Authority(), new Authority()];
-    await mariadb.useCertificate(authority.issue("localhost"));
-    const plain = new URL(await mariadb.newDatabase());
+    await sqlServer.useCertificate(authority.issue("localhost"));
+    const plain = new URL(await sqlServer.newDatabase());
     const at = (host: string, parameters: string) => {
       const url = new URL(`${plain.href}?${parameters}`);
       url.hostname = host;
@@ -129,7 +146,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
         await database.close();
       }
     };
-    const trusting = `tls=required&tls-ca=${mariadb.authorityFile}`;
+    const trusting = `tls=required&tls-ca=${sqlServer.authorityFile}`;
     expect(await ask(plain)).toBe("");
     expect(await ask(at("localhost", trusting))).toMatch(/^TLSv1\.[23]$/);
     expect(await ask(at("127.0.0.1", trusting))).toMatch(/^TLSv1\.[23]$/);
@@ -143,7 +160,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     await writeFile(strangerFile, stranger.certificate);
     expect(await ask(at("localhost", `tls=required&tls-ca=${strangerFile}`))).toBe("STORE_UNAVAILABLE");
     // The right authority, and another name.
-    await mariadb.useCertificate(authority.issue("other.example"));
+    await sqlServer.useCertificate(authority.issue("other.example"));
     const misnamed = openMysqlDatabase(at("localhost", trusting));
     await expect(migrate(misnamed)).rejects.toThrow(/other\.example.*Use a host name of that certificate/);
     await misnamed.close();
@@ -151,8 +168,8 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
 
   it("runs a server over TLS", async () => {
     const authority = new Authority();
-    await mariadb.useCertificate(authority.issue("localhost"));
-    const url = new URL(`${await mariadb.newDatabase()}?tls=required&tls-ca=${mariadb.authorityFile}`);
+    await sqlServer.useCertificate(authority.issue("localhost"));
+    const url = new URL(`${await sqlServer.newDatabase()}?tls=required&tls-ca=${sqlServer.authorityFile}`);
     url.hostname = "localhost";
     const server = await serve({ QUORUMBOOK_AUTH_DATA: await dataFolder(), DATABASE_URL: url.href });
     const credentials = { username: "alice", password: PASSWORD };
@@ -166,7 +183,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     async (signal) => {
       const server = await serve({
         QUORUMBOOK_AUTH_DATA: await dataFolder(),
-        DATABASE_URL: await mariadb.newDatabase(),
+        DATABASE_URL: await sqlServer.newDatabase(),
         QUORUMBOOK_RATE_LIMIT: "0",
       });
       const register = (username: string) =>
@@ -185,12 +202,12 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
         }
       });
       await vi.waitUntil(() => acknowledged.length > 20, { timeout: 60_000 });
-      await mariadb.stop(signal);
+      await sqlServer.stop(signal);
       await vi.waitUntil(() => statuses.filter((status) => status === 503).length > 20, { timeout: 60_000 });
       const away = await server.get("/readyz");
       expect([away.status, ((await away.json()) as { code: string }).code]).toEqual([503, "overloaded"]);
       expect((await server.get("/healthz")).status).toBe(200);
-      await mariadb.start();
+      await sqlServer.start();
       const marker = statuses.length;
       await vi.waitUntil(() => statuses.slice(marker).includes(201), { timeout: 60_000 });
       over.abort();
@@ -208,12 +225,12 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
   it("times out on a hung database, and recovers when it resumes", async () => {
     const server = await serve({
       QUORUMBOOK_AUTH_DATA: await dataFolder(),
-      DATABASE_URL: await mariadb.newDatabase(),
+      DATABASE_URL: await sqlServer.newDatabase(),
     });
     expect((await server.get("/readyz")).status).toBe(200);
-    mariadb.pause();
+    sqlServer.pause();
     expect((await server.get("/readyz")).status).toBe(503);
-    mariadb.resume();
+    sqlServer.resume();
     await vi.waitUntil(async () => (await server.get("/readyz")).status === 200, {
       timeout: 30_000,
       interval: 50,
@@ -233,7 +250,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
   });
 
   it("says what to do about a certificate that it does not trust", async () => {
-    const url = new URL(`${await mariadb.newDatabase()}?tls=required`);
+    const url = new URL(`${await sqlServer.newDatabase()}?tls=required`);
     url.hostname = "localhost";
     const database = openMysqlDatabase(url);
     onTestFinished(() => database.close());
@@ -241,17 +258,17 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
   });
 
   it("refuses to start on a database that would refuse every write", async () => {
-    const config = { dataDir: await dataFolder(), databaseUrl: new URL(await mariadb.newDatabase()) };
-    await mariadb.stop("SIGTERM");
-    await mariadb.start("--log-bin", "--binlog-format=STATEMENT");
+    const config = { dataDir: await dataFolder(), databaseUrl: new URL(await sqlServer.newDatabase()) };
+    await sqlServer.stop("SIGTERM");
+    await sqlServer.start("--log-bin", "--binlog-format=STATEMENT");
     await expect(openDatabase(config)).rejects.toThrow(/binlog_format=STATEMENT. Set it to ROW/);
   });
 
   it("waits at start for a database that is still starting", async () => {
-    const url = await mariadb.newDatabase();
-    await mariadb.stop("SIGTERM");
+    const url = await sqlServer.newDatabase();
+    await sqlServer.stop("SIGTERM");
     const starting = serve({ QUORUMBOOK_AUTH_DATA: await dataFolder(), DATABASE_URL: url });
-    await mariadb.start();
+    await sqlServer.start();
     expect((await (await starting).get("/readyz")).status).toBe(200);
   });
 });
@@ -262,6 +279,7 @@ describe("DATABASE_URL", () => {
     ["mysql://u:p@db.example/x?ssl=1", /unknown parameter "ssl"/],
     ["mysql://u:p@db.example/x?tls-ca=/nowhere", /nowhere cannot be read/],
     ["mysql://u:p@127.0.0.1/x?tls-ca=/nowhere", /nowhere cannot be read/],
+    ["mysql://u:p@127.0.0.1/x?server-key=/nowhere", /nowhere cannot be read/],
     ["mysql://u:p@192.0.2.1/x", /Use a host name/],
     ["mysql://u:p@[2001:db8::1]/x?tls=required", /Use a host name/],
   ])("%s is refused", (url, reason) => {

@@ -1,9 +1,9 @@
-// A MariaDB server of the test's own: an empty folder, a free port, gone afterwards.
+// A MariaDB or MySQL server of the test's own: an empty folder, a free port, gone afterwards.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { chmod, chown, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir, userInfo } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
@@ -20,12 +20,15 @@ function find(program: string): string | undefined {
 const SERVER = find("mariadbd");
 const INSTALLER = find("mariadb-install-db");
 export const isInstalled = SERVER !== undefined && INSTALLER !== undefined;
+/** Debian's `mysqld` is MariaDB, so this variable names the program of MySQL 8 or newer. */
+const MYSQLD = process.env["MYSQLD"];
+export const PRODUCTS = MYSQLD ? (["MariaDB", "MySQL"] as const) : (["MariaDB"] as const);
 export const HOW_TO_INSTALL = "apt-get install mariadb-server";
 
 type Pem = string | Buffer;
 
-export interface Mariadb {
-  /** A new, empty database; its URL as DATABASE_URL takes it. */
+export interface SqlServer {
+  /** A new, empty database; its URL as DATABASE_URL takes it. MySQL has then forgotten every password of its cache. */
   newDatabase(): Promise<string>;
   start(...options: string[]): Promise<void>;
   stop(signal: "SIGTERM" | "SIGKILL"): Promise<void>;
@@ -36,28 +39,21 @@ export interface Mariadb {
   useCertificate(credentials: { readonly key: Pem; readonly cert: Pem; readonly ca: Pem }): Promise<void>;
   /** The file with the authority of the certificate in use. */
   readonly authorityFile: string;
+  /** The RSA key that MySQL has made for itself. */
+  readonly serverKeyFile: string;
   remove(): Promise<void>;
 }
 
-export async function installMariadb(): Promise<Mariadb> {
-  if (SERVER === undefined || INSTALLER === undefined) throw new Error(HOW_TO_INSTALL);
-  const program = SERVER;
-  const folder = await mkdtemp(join(tmpdir(), "quorumbook-mariadb-"));
+export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB"): Promise<SqlServer> {
+  const isMysql = product === "MySQL";
+  const [program, installer] = isMysql ? [MYSQLD, MYSQLD] : [SERVER, INSTALLER];
+  if (program === undefined || installer === undefined) throw new Error(HOW_TO_INSTALL);
+  const folder = await mkdtemp(join(tmpdir(), "quorumbook-sql-"));
   const data = join(folder, "data");
-  const isRoot = process.getuid?.() === 0;
-  // It refuses to run as root, so a test that does hands the folder to the user that the package made.
-  const user = isRoot ? ["--user=mysql"] : [];
-  if (isRoot) {
-    await chmod(folder, 0o755);
-    const { stdout } = await run("id", ["-u", "mysql"]);
-    await chown(folder, Number(stdout), 0);
-  }
-  await run(INSTALLER, [
-    "--no-defaults",
-    `--datadir=${data}`,
-    "--auth-root-authentication-method=normal",
-    ...user,
-  ]);
+  // Both run as root only if they are told to.
+  const user = `--user=${userInfo().username}`;
+  const noPassword = isMysql ? "--initialize-insecure" : "--auth-root-authentication-method=normal";
+  await run(installer, ["--no-defaults", `--datadir=${data}`, noPassword, user]);
   const tls = { key: join(folder, "key.pem"), cert: join(folder, "cert.pem"), ca: join(folder, "ca.pem") };
   const port = await freePort();
   const root = `mysql://root@127.0.0.1:${port}`;
@@ -90,13 +86,14 @@ export async function installMariadb(): Promise<Mariadb> {
       ...(existsSync(tls.cert)
         ? [`--ssl-key=${tls.key}`, `--ssl-cert=${tls.cert}`, `--ssl-ca=${tls.ca}`]
         : []),
-      ...user,
+      ...(isMysql ? ["--mysqlx=OFF", "--performance-schema=OFF", "--skip-log-bin"] : []),
+      user,
       ...options,
     ];
-    child = spawn(program, args, { stdio: "ignore" });
+    child = spawn(program as string, args, { stdio: "ignore" });
     const deadline = performance.now() + 60_000;
     while (!(await isUp())) {
-      if (performance.now() > deadline) throw new Error("MariaDB did not start within a minute");
+      if (performance.now() > deadline) throw new Error(`${product} did not start within a minute`);
       await sleep(100);
     }
   }
@@ -108,13 +105,20 @@ export async function installMariadb(): Promise<Mariadb> {
       const name = `auth${(databases += 1)}`;
       const connection = await createConnection(`${root}/mysql`);
       await connection.query(`create database ${name}`);
+      if (isMysql) {
+        // An empty password needs no key, so these tests sign in as an operator's auth-server does.
+        await connection.query("create user if not exists book identified by 'a-password'");
+        await connection.query(`grant all on ${name}.* to book`);
+        await connection.query("flush privileges");
+      }
       await connection.end();
-      return `${root}/${name}`;
+      return `${isMysql ? root.replace("root", "book:a-password") : root}/${name}`;
     },
-    connect: (url) => createConnection(url),
+    connect: (uri) => createConnection({ uri, allowPublicKeyRetrieval: true }),
     pause: () => void child?.kill("SIGSTOP"),
     resume: () => void child?.kill("SIGCONT"),
     authorityFile: tls.ca,
+    serverKeyFile: join(data, "public_key.pem"),
     async useCertificate(credentials) {
       for (const part of ["key", "cert", "ca"] as const) await writeFile(tls[part], credentials[part]);
       await stop("SIGTERM");

@@ -48,6 +48,8 @@ export {
   waitForClock,
 } from "./wait-for-clock.ts";
 export { BACKUP_KEY, createBackupKey, decrypt, encrypt, isPrivateKey, readBackupKeys } from "./backup-key.ts";
+export { bodyOf } from "./body-of.ts";
+export { checkEncrypted } from "./check-encrypted.ts";
 export { BATCHED_HEADERS, type BatchedAnswer, type BatchedBet, BET_BATCH } from "./bet-batch.ts";
 export {
   FieldErrors,

@@ -1,5 +1,5 @@
 // The parts of a backup that can forge tokens, approvals and receipts. They exist only encrypted to the operator's key.
-import { encrypt } from "@quorumbook/server-kit";
+import { bodyOf, encrypt } from "@quorumbook/server-kit";
 import type { BookKeys } from "./book-copy.ts";
 
 const ANSWER_MS = 10_000;
@@ -41,9 +41,9 @@ export class Secrets {
       .finally(() => clearTimeout(timer));
     // A web server in front of auth-server may answer every path with its page, which must not count as a copy.
     const type = answer.headers.get("content-type");
-    if (answer.status === 200 && type === "application/octet-stream" && answer.body !== null)
-      return answer.body;
-    await answer.body?.cancel();
+    const body = bodyOf(answer);
+    if (answer.status === 200 && type === "application/octet-stream" && body !== undefined) return body;
+    await body?.cancel();
     if (answer.status === 204 || answer.status === 404) return undefined;
     if (answer.status === 200)
       throw new Error(

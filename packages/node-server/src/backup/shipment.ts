@@ -1,7 +1,7 @@
 // The work of one leadership on a continuous backup. It starts from what the place has, so leaders need no hand-over.
 import { setTimeout as sleep } from "node:timers/promises";
 import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core";
-import { encrypt } from "@quorumbook/server-kit";
+import { checkEncrypted, encrypt } from "@quorumbook/server-kit";
 import type { NodeFiles } from "../archive/node-files.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import {
@@ -177,7 +177,7 @@ export class Shipment {
     const data = await this.#from.secrets.accounts();
     if (data === undefined) throw new Error("auth-server has no QUORUMBOOK_BACKUP_KEY");
     try {
-      await this.copy.place.put(this.copy.accountsName(at), data);
+      await this.copy.place.put(this.copy.accountsName(at), checkEncrypted(data, "the accounts"));
     } finally {
       await data.cancel().catch(() => undefined);
     }

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, open, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -175,6 +175,24 @@ test("a web page is not taken for the accounts", async () => {
     );
   await expect(secretsWith("text/html").accounts()).rejects.toThrow("sent text/html instead of the accounts");
   expect(await secretsWith("application/octet-stream").accounts()).toBeInstanceOf(ReadableStream);
+});
+
+test("an empty answer is not stored as the accounts", async () => {
+  const { copy } = await newCopy();
+  const { from } = source();
+  vi.spyOn(from.secrets, "accounts").mockResolvedValue(ReadableStream.from([]));
+  await expect((await Shipment.begin(copy, from)).sendAccounts()).rejects.toThrow("came as 0 bytes");
+  expect(await copy.accounts()).toEqual([]);
+});
+
+test("a folder that loses a write keeps no object", async () => {
+  const { copy, folder } = await newCopy();
+  const file = await open(folder);
+  await file.close();
+  const append = vi.spyOn(Object.getPrototypeOf(file), "appendFile").mockResolvedValue(undefined);
+  onTestFinished(() => append.mockRestore());
+  await expect(copy.place.put(copy.keysName, bytes())).rejects.toThrow("has stored 0 of 1 bytes");
+  expect(await copy.place.get(copy.keysName)).toBeUndefined();
 });
 
 test("a leader fills a place again that somebody has emptied", async () => {

@@ -71,21 +71,27 @@ export class FolderPlace implements Place {
     }
   }
 
-  async #fill(file: FileHandle, data: AsyncIterable<Uint8Array>): Promise<void> {
-    let unsynced = 0;
+  /** @returns the number of bytes */
+  async #fill(file: FileHandle, data: AsyncIterable<Uint8Array>): Promise<number> {
+    let [bytes, unsynced] = [0, 0];
     for await (const chunk of data) {
+      bytes += chunk.length;
       await this.#inTurn(() => file.appendFile(chunk));
       if ((unsynced += chunk.length) < SYNC_EVERY_BYTES) continue;
       unsynced = 0;
       await this.#inTurn(() => file.datasync());
     }
+    return bytes;
   }
 
   async #write(path: string, data: AsyncIterable<Uint8Array>): Promise<void> {
     const file = await this.#inTurn(() => open(path, "wx", 0o600));
     try {
-      await this.#fill(file, data);
+      const bytes = await this.#fill(file, data);
       await this.#inTurn(() => file.sync());
+      // A network folder can accept a write, and lose it.
+      const { size } = await this.#inTurn(() => file.stat());
+      if (size !== bytes) throw new Error(`${this.#root} has stored ${size} of ${bytes} bytes`);
     } finally {
       await this.#inTurn(() => file.close());
     }

@@ -7,6 +7,8 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { createBackupKey, encrypt } from "@quorumbook/server-kit";
 import type { ClusterAnswer } from "../../../src/features/cluster/schemas.ts";
 import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
 import { freePorts } from "@quorumbook/test-support";
@@ -161,10 +163,11 @@ export class TestCluster {
     program = PRESENT_PROGRAM,
   ): Promise<TestCluster> {
     const issuer = await createTokenIssuer();
+    const accounts = await buffer(encrypt([Buffer.from("none")], [(await createBackupKey()).publicKey]));
     const keys = createServer(({ url }, response) => {
       // A continuous backup needs something in place of the accounts.
       if (url === "/internal/backup")
-        response.setHeader("content-type", "application/octet-stream").end("none");
+        response.setHeader("content-type", "application/octet-stream").end(accounts);
       else response.setHeader("content-type", "application/json").end(issuer.jwks);
     });
     keys.listen(0, "127.0.0.1");

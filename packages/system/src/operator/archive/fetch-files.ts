@@ -34,7 +34,7 @@ export function fromCluster(api: Connection, index: number, patience: Patience):
         });
       if (response === undefined) return `no node that answers has segment ${segment.number} of the archive`;
       const data = response.body;
-      if (data === null) throw new CommandError("the file is empty");
+      if (data === undefined) throw new CommandError("the file is empty");
       try {
         await target.receive(segment, data);
         return undefined;

@@ -4,6 +4,7 @@ import { rm } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { type Command, Option } from "commander";
 import { verifyDataDir } from "@quorumbook/raft-store";
+import { checkEncrypted } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { type CopiedArchive, copyArchive, fromFolder } from "../archive/copy-archive.ts";
@@ -134,8 +135,11 @@ async function fetchSecrets(
     try {
       const { body: data } = await api.download(`/api/cluster/backup/${part}`, 0);
       // Servers without a backup key send nothing.
-      if (data === null) continue;
-      await pipeline(data, createWriteStream(secretBeside(draft, part), { mode: 0o600, flush: true }));
+      if (data === undefined) continue;
+      await pipeline(
+        checkEncrypted(data, `the ${part}`),
+        createWriteStream(secretBeside(draft, part), { mode: 0o600, flush: true }),
+      );
       secrets.push(secretBeside(file, part));
     } catch (error) {
       // A node of an older release has no such route.

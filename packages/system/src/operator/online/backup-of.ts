@@ -19,7 +19,7 @@ export interface OpenBackup {
 /** Opens a snapshot that includes the entry `minIndex`. */
 export async function openBackup(api: Connection, minIndex: number): Promise<OpenBackup> {
   const { headers, body } = await api.download("/api/cluster/backup", minIndex);
-  if (body === null) throw new CommandError("the backup is empty");
+  if (body === undefined) throw new CommandError("the backup is empty");
   return { index: Number(headers.get("book-index")), data: body };
 }
 

@@ -11,6 +11,7 @@ import {
   PasswordSession,
   readProblem,
 } from "@quorumbook/client";
+import { bodyOf } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import type { Credentials } from "./credentials.ts";
@@ -21,6 +22,11 @@ import { failureOf, TIMED_OUT } from "./refused.ts";
 const ANSWER_MS = 15_000;
 
 type Request<Value> = (commands: Commands, http: HttpClient) => Promise<Answer<Value>>;
+
+interface Download {
+  readonly headers: Headers;
+  readonly body: ReadableStream<Uint8Array> | undefined;
+}
 
 export class Connection {
   readonly url: URL;
@@ -107,13 +113,13 @@ export class Connection {
    * @param minIndex the entry that the answering node must have applied
    * @param signal without one, the download has no time limit
    */
-  async download(path: string, minIndex: number, signal: AbortSignal | null = null): Promise<Response> {
+  async download(path: string, minIndex: number, signal: AbortSignal | null = null): Promise<Download> {
     const headers = { authorization: `Bearer ${await this.signIn()}`, "book-min-index": String(minIndex) };
     const response = await this.fetch(path, { headers, signal }).catch((cause: unknown) => {
       throw failureOf(networkProblem(cause));
     });
     if (!response.ok) throw failureOf(await readProblem(response));
-    return response;
+    return { headers: response.headers, body: bodyOf(response) };
   }
 
   async fetch(path: string, init: RequestInit, url: URL = this.url): Promise<Response> {

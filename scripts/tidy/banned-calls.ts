@@ -72,6 +72,14 @@ const unportable: readonly Ban[] = [
   ),
 ];
 
+/** Whatever deals with the book's version. The log on NATS has the version as a field of its own. */
+const VERSIONED = /^packages\/(?:betting-core|node-server|web|system|sources)\/src\/(?!replication\/log\/)/;
+const bareVersion = ban(
+  "comparing a version with a bare number",
+  /(?<!\w)version\s*(?:[<>]=?|[!=]==)\s*[1-9]/g,
+  "name the rule in SINCE, in betting-core's base/versions.ts",
+);
+
 /** Banned in the whole project. */
 const anywhere: readonly Ban[] = [
   ban(
@@ -107,6 +115,7 @@ export const bannedCalls: Rule = {
     canary("packages/raft-store/src/sim/a.ts", "setTimeout(run, 1);"),
     canary("packages/raft-store/src/driver/a.ts", "setImmediate(run);"),
     canary("packages/raft-store/src/driver/a.ts", "process.nextTick(run);"),
+    canary("packages/betting-core/src/a.ts", "if (state.version >= 3) go();"),
     canary("packages/system/src/a.ts", "const x = process.platform;"),
     canary("bin/a.mjs", "process.kill(pid, signal);"),
     canary("packages/node-server/src/a.ts", "await folder.sync();"),
@@ -133,6 +142,7 @@ function faultsOf(file: ProjectFile): Fault[] {
   if (PURE.test(file.path) && !SIMULATOR.test(file.path)) bans.push(unordered);
   if (file.path.startsWith("packages/betting-core/src/")) bans.push(...inexact);
   if (PORTABLE.test(file.path)) bans.push(...unportable);
+  if (VERSIONED.test(file.path)) bans.push(bareVersion);
   if (isTest(file.path)) bans.push(...inTests);
   return bans.flatMap(({ what, pattern, instead }) =>
     [...file.code.matchAll(pattern)].map(({ index }) => ({

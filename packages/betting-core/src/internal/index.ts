@@ -1,5 +1,6 @@
 // What only Quorumbook's own packages need of the book: re-exports only. The package `quorumbook` does not publish this
 // entry, so a name here may change in any release. Each name in `../index.ts` is a promise to users.
 
+export { SINCE } from "../base/versions.ts";
 export type { MarketTab } from "../markets/market-declaration.ts";
 export { marketNamed, MARKETS } from "../markets/market-types.ts";

@@ -1,6 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 
 import { betId, gameId, type MinorUnits, minorUnits } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer } from "../../http/paging.ts";
@@ -21,7 +22,7 @@ export function betRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
   /** A sale pays without a result, so no second admin sees it. This bounds what false prices can take that way. */
   const saleBound = (): { readonly gainMax?: MinorUnits } =>
-    services.secondPerson.isRequiredFor("bankroll") && machine.version >= 3
+    services.secondPerson.isRequiredFor("bankroll") && machine.version >= SINCE.secondPersonBounds
       ? { gainMax: minorUnits(services.saleGainMax ?? defaultLimit(machine.book)) }
       : {};
   serve(app, services, BET_ROUTES, {

@@ -7,6 +7,7 @@ import {
   type Pricing,
   type RulesView,
 } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { Asker } from "../../services.ts";
@@ -21,7 +22,7 @@ import { wireLine, wirePricing } from "./wire-pricing.ts";
  */
 export function gameCommand(request: GameRequest, asker: Asker, version: number): CommandOf<"createGame"> {
   const { question, category, outcomes, startsAt, type, line, draw } = request;
-  const { closesAt = version === 1 ? undefined : startsAt } = request;
+  const { closesAt = version < SINCE.houseRules ? undefined : startsAt } = request;
   checkOutcomes(outcomes);
   checkPricing(request);
   const pricing = wirePricing(request.pricing ?? {}, "/pricing");
@@ -33,7 +34,7 @@ export function gameCommand(request: GameRequest, asker: Asker, version: number)
     outcomes,
     ...(startsAt !== undefined && { startsAt: wireTime(startsAt, "/startsAt") }),
     ...(typeof closesAt === "string" && { closesAt: wireTime(closesAt, "/closesAt") }),
-    pricing: version === 1 ? { ...DEFAULT_PRICING, ...pricing } : pricing,
+    pricing: version < SINCE.houseRules ? { ...DEFAULT_PRICING, ...pricing } : pricing,
     ...(type !== undefined && { marketType: type }),
     ...(line !== undefined && { line: wireLine(line, "/line") }),
     ...(draw !== undefined && { draw: { ...draw, revealBy: wireTime(draw.revealBy, "/draw/revealBy") } }),
@@ -49,7 +50,7 @@ export function otherSpellings(
   request: GameRequest,
   rules: RulesView,
 ): CommandOf<"createGame">[] {
-  if (rules.version === 1 || command.pricing.odds !== undefined) return [];
+  if (rules.version < SINCE.houseRules || command.pricing.odds !== undefined) return [];
   const own = Object.entries(command.pricing).filter(
     ([name, value]) => value !== rules.pricing[name as keyof Pricing],
   );

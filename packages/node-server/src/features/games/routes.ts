@@ -1,6 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 
 import { type AcceptedOutcome, gameId, logIndex } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { priceToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { unchanged } from "../../contract/unchanged.ts";
@@ -147,7 +148,7 @@ export function gameRoutes(app: App, services: Services): void {
       if (exposure === undefined || game === undefined) throw gameNotFound(id);
       const arbitrage = arbitrageAnswer(game);
       const { margin, worstCase, outcomes, warnings } = exposure;
-      const loads = machine.book.version >= 3 && machine.book.multiples.loads(id);
+      const loads = machine.book.version >= SINCE.multiples && machine.book.multiples.loads(id);
       return {
         margin,
         ...(game.pricing.marginMax !== undefined && { marginMax: game.pricing.marginMax }),

@@ -1,5 +1,6 @@
 // Reads the house's money for an answer.
 
+import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Services } from "../../services.ts";
 
 export function bookNow({ machine, gateway }: Services) {
@@ -7,7 +8,7 @@ export function bookNow({ machine, gateway }: Services) {
   const { house, escrow, balances, openingBankroll, deposits, withdrawals } = totals;
   const { exposure, openGames, debts, customerFunds } = totals;
   const money = { house, escrow, balances, openingBankroll, deposits, withdrawals };
-  const multiples = machine.book.version >= 3 && { multiples: machine.book.multiples.totals() };
+  const multiples = machine.book.version >= SINCE.multiples && { multiples: machine.book.multiples.totals() };
   const { held, requested = 0, chargebacks = 0 } = totals;
   const payments = held !== undefined && { held, requested, chargebacks };
   return {

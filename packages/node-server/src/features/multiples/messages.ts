@@ -1,5 +1,6 @@
 // The socket's messages about a customer's multiples.
 import type { Book, MultipleEvent, UserId } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { messageText } from "../../contract/server-messages.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { rejectionProblem } from "../../http/rejection-problem.ts";
@@ -29,7 +30,7 @@ export function multipleText(index: number, event: MultipleEvent, book: Book): s
 
 /** Returns the lists of multiples for a personal snapshot. They can take megabytes. */
 export function multiplesSnapshot(book: Book, userId: UserId): Record<string, readonly object[]> {
-  if (book.version < 3) return {};
+  if (book.version < SINCE.multiples) return {};
   const waiting = book.multiples
     .waiting(userId)
     .map(({ key, decideAt }) => ({ requestId: key, decideAt: timeToWire(decideAt) }));

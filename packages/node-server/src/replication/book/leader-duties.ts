@@ -9,6 +9,7 @@ import {
   SYSTEM,
   unixMillis,
 } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { BOOK_VERSIONS } from "./book-versions.ts";
 import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
 
@@ -99,7 +100,7 @@ async function tick({ log, book, logVersion, bankroll, fund = 0, rules, onDelay 
 
 /** The book cannot draw random numbers, so the leader supplies the secret that keeps proofs private. */
 function needsSalt({ version, history }: Book): boolean {
-  return version >= 2 && history.saltedFrom === undefined;
+  return version >= SINCE.saltedHistory && history.saltedFrom === undefined;
 }
 
 /**

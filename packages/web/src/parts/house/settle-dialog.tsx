@@ -1,3 +1,4 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
 import type { SettlePreview, Verdict } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, games, notices, rules } from "../../client.ts";
@@ -51,7 +52,7 @@ export function SettleDialog({
     const { previewHash } = preview;
     // A book at version 1 takes no hash with a correction.
     const options = {
-      ...(rules.peek()?.version !== 1 && { previewHash }),
+      ...((rules.peek()?.version ?? Infinity) >= SINCE.checkedCorrections && { previewHash }),
       ...(action === "unvoid" && { voided: true }),
     };
     const answer = await (isFirst

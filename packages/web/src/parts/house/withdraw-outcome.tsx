@@ -1,3 +1,4 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, notices, offer, rules } from "../../client.ts";
@@ -46,7 +47,7 @@ function WithdrawDialog({
 }) {
   const { id, fixtureId, strategy = "ratio/pre" } = game;
   const isQuoted = strategy === "quoted";
-  const canDeduct = rules.value?.version !== 1 && /^(quoted|ratio)/.test(strategy);
+  const canDeduct = (rules.value?.version ?? Infinity) >= SINCE.grades && /^(quoted|ratio)/.test(strategy);
   const [asked, setAsked] = useState({ outcome: "", chosen: isQuoted && canDeduct ? "rule4" : "0%" });
   const runners = Object.fromEntries(running(game).map(({ key, label }) => [key, label]));
   const deduction: number | "rule4" = asked.chosen === "rule4" ? "rule4" : Number.parseInt(asked.chosen, 10);

@@ -10,7 +10,7 @@ import { bodyOf } from "../src/index.ts";
 
 test("a body can be read after its response was collected as garbage", async () => {
   const server = createServer((_, response) => response.end("the accounts")).listen(0, "127.0.0.1");
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   await once(server, "listening");
   let isCollected = false;
   const registry = new FinalizationRegistry(() => (isCollected = true));

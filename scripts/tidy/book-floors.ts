@@ -38,6 +38,7 @@ const FLOORS = [
   "features/fixtures",
   "features/market-limits",
   "features/multiples",
+  "features/positions",
   "features/feeds",
   "features/archive",
   // What joins all features. The files at the top come last.

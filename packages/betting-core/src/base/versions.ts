@@ -85,6 +85,9 @@ export const SINCE = {
   nonRunnersLeaveRace: 3,
   /** A recalled game arrives in the same parts, whichever node recalls it. */
   recallInEqualParts: 3,
+
+  /** Voids by time, the hashes of previews, the archive and `forget` reach legs, waiting requests and sales too. */
+  positions: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

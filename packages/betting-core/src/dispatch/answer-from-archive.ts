@@ -13,6 +13,7 @@ import { planFacts } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
 import { answerAboutOldPayment, isPaymentCommand } from "../features/payments/archived-payments.ts";
+import { planFor } from "../features/positions/void-bets.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import { findBetByKey } from "../state/archive/find-bet-by-key.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
@@ -61,6 +62,10 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
     return mayResettle(state, command) ? undefined : decidedUnchanged(state, command);
   if (command.type === "voidBet" || command.type === "voidBets")
     return mayVoid(state, command) ? undefined : decidedUnchanged(state, command);
+  if (command.type === "voidFixtureBets") {
+    const plan = planFor(state, command);
+    return "code" in plan || plan.games.length === 0 ? decidedUnchanged(state, command) : undefined;
+  }
   if (command.type === "putFixture") {
     const outcome = previewFixtures(state, at)(command);
     return outcome.status === "rejected" || outcome.result === "same" ? outcome : undefined;

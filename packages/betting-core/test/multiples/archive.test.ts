@@ -7,8 +7,8 @@ import { ALICE, collect, DAY } from "../fixtures.ts";
 import { finish, fundedDesk, MARKETS, multiple, numberedMatch, orderOf, place } from "./multiples-desk.ts";
 
 /** Multiple 1 waits for match 3, which is a year away. Multiples 2 to 41 have won on matches 1 and 2. */
-function agedDesk(): ArchivingDesk {
-  const desk = fundedDesk(2, new ArchivingDesk());
+function agedDesk(version?: number): ArchivingDesk {
+  const desk = fundedDesk(2, new ArchivingDesk({}, version));
   desk.policy = { rows: 2 };
   desk.accept("putFixture", numberedMatch(3, MARKETS, { startsAt: KICK_OFF + 365 * DAY }));
   place(desk, 1_000, [
@@ -43,8 +43,8 @@ test("final multiples leave memory, and are still read, listed and proved", asyn
   expect(restored.multiples.totals()).toEqual(multiples.totals());
 });
 
-test("a season's multiple keeps no old match in memory, and that pick keeps its grade through a correction", () => {
-  const desk = agedDesk();
+test("in a book of version 3, a pick whose game was archived keeps its grade through a correction", () => {
+  const desk = agedDesk(3);
   expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(true);
   expect(
     desk.answer(

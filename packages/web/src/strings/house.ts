@@ -131,6 +131,7 @@ export const house = {
       setPrices: "Set prices",
       rescheduleGame: "Changed the times",
       voidBets: "Voided late bets",
+      voidFixtureBets: "Voided late bets of a match",
       setTerms: "Set a customer's terms",
       setRules: "Changed the rules",
       fundMultiples: "Moved money of the fund of multiples",

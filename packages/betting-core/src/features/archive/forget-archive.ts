@@ -5,9 +5,12 @@ import { countWhile } from "../../base/numbers/count-while.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { UnixMillis } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
+import { HEAD, isChangeable } from "../multiples/multiple-row.ts";
 
 /** A mistyped year must not delete recent records. */
 const AGE_MS_MIN = 365 * DAY_MS;
@@ -38,9 +41,10 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
     // A game in memory needs the files of its kept bets once it is archived itself, so those segments must stay.
     let oldestKept = Number.POSITIVE_INFINITY;
     for (const game of archive.kept.games()) oldestKept = Math.min(oldestKept, order.firstOf(game));
+    const keptFrom = state.version >= SINCE.positions ? oldestMultipleAt(state) : before;
     const count = countWhile(archive.segments.length, (place) => {
       const { at, bets } = archive.segment(place + 1);
-      return at < before && bets < oldestKept;
+      return at < Math.min(before, keptFrom) && bets < oldestKept;
     });
     if (count <= archive.forgotten) return 0;
     const after = { segments: count, until: archive.segment(count).at };
@@ -52,3 +56,9 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
 
   answer: changedOrNot,
 };
+
+/** A multiple that is not final keeps its receipt, its ledger rows and its games. All are in segments from this time on. */
+function oldestMultipleAt({ multiples, at }: BookState): number {
+  for (const [, row] of multiples.entries()) if (isChangeable(row, at)) return row.numbers[HEAD.placedAt]!;
+  return at;
+}

@@ -166,7 +166,7 @@ function dropGames(state: BookState, ids: readonly number[]): void {
   for (const id of ids) {
     for (const table of [archive.kept, departures, large, order]) table.drop(id);
     archive.recalled.delete(id);
-    state.multiplesIndex.dropGame(id);
+    state.multipleGames.remove(id);
   }
   state.games.drop(ids);
 }

@@ -78,7 +78,7 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
 export function decideWaitingSale(state: BookState, record: WaitingSale): void {
   const { gameId, betId, key } = record;
   const actor = state.accounts.nameOf(record.account);
-  const hedge = stoppedSince(state, gameId, record.index) ?? acceptedOffer(state, { ...record, actor }, true);
+  const hedge = stoppedSince(state, gameId, record) ?? acceptedOffer(state, { ...record, actor }, true);
   recordDecision(state, record, "code" in hedge ? hedge : sell(state, betId, hedge), PERMANENT);
   if ("code" in hedge)
     state.events.push({

@@ -18,7 +18,7 @@ import { type BetTaken, decideBet } from "./decide-bet.ts";
 import { commandOf, type NumberedBet, numberedOf } from "./numbered-bet.ts";
 import { AcceptedBet, placeBet } from "./place-bet.ts";
 import { noteRefused } from "./refused-bets.ts";
-import { recordDecision, stoppedSince } from "./waiting-requests.ts";
+import { arrivalOf, recordDecision, stoppedSince } from "./waiting-requests.ts";
 
 /** How long a bet on the game must wait at that time, in milliseconds. */
 export function delayOf({ fixtures, version }: BookState, game: GameRecord, at: number): number {
@@ -41,6 +41,7 @@ export function holdBet(
   const record = {
     index,
     decideAt,
+    ...arrivalOf(state),
     ...numbers,
     key,
     low,
@@ -73,7 +74,7 @@ export function decideWaitingBet(state: BookState, record: WaitingBet): void {
   const { account, gameId, key, low, high, fingerprint } = record;
   const command = commandOf(state, record);
   const taken =
-    stoppedSince(state, gameId, record.index) ??
+    stoppedSince(state, gameId, record) ??
     decideBet(state, numberedOf(state, command), state.at, record.held !== undefined);
   if ("code" in taken) {
     recordDecision(state, record, taken, HOUR);

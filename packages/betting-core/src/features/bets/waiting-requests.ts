@@ -4,17 +4,31 @@ import { PLACE_BET, RESULT } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { trusted } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { HOUR, type Lifetime } from "../../state/requests/requests-table.ts";
-import type { Desk, GameRecord } from "../../state/tables/game-record.ts";
-import type { Waiting } from "../../state/tables/waiting-table.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { hasStopped, type Waiting } from "../../state/tables/waiting-table.ts";
 import { statusAt } from "../games/stops.ts";
 
 /** The fields that every record has, for a declared command that begins to wait in the current entry. */
 export function waitingFrom(state: BookState, { key }: Envelope, account: number, delayMs: number): Waiting {
   const { index, at, requests } = state;
   const { low, high, fingerprint } = key === undefined ? { low: 0, high: 0, fingerprint: 0 } : requests;
-  return { index, decideAt: trusted(at + delayMs), account, key, low, high, fingerprint };
+  return {
+    index,
+    decideAt: trusted(at + delayMs),
+    ...arrivalOf(state),
+    account,
+    key,
+    low,
+    high,
+    fingerprint,
+  };
+}
+
+export function arrivalOf({ version, at }: BookState): Pick<Waiting, "at"> {
+  return version >= SINCE.positions ? { at } : {};
 }
 
 /** Replaces the record that says "waiting". @param decided a refusal, or the reference of an accepted command */
@@ -33,8 +47,9 @@ export function recordDecision(
 }
 
 /** The refusal of a request whose game was stopped while it waited, even if the game is open again. */
-export function stoppedSince(state: BookState, gameId: number, index: number): Rejection | undefined {
+export function stoppedSince(state: BookState, gameId: number, record: Waiting): Rejection | undefined {
   const game = state.games.get(gameId) as GameRecord;
-  const wasStopped = (game.desk as Desk).stoppedIndex > index;
-  return wasStopped ? { code: "betting_closed", gameStatus: statusAt(state, game, state.at) } : undefined;
+  return hasStopped(game, record)
+    ? { code: "betting_closed", gameStatus: statusAt(state, game, state.at) }
+    : undefined;
 }

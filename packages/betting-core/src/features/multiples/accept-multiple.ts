@@ -7,7 +7,7 @@ import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { appendCommandLeaf, historySize } from "../../state/history/tree.ts";
 import { countLoads } from "./cap.ts";
 import type { Claim, MultipleRecord } from "./multiple-record.ts";
-import { rowOf } from "./multiple-row.ts";
+import { storeMultiple } from "./store-multiple.ts";
 
 /** @returns the id of the new multiple */
 export function acceptMultiple(
@@ -42,11 +42,9 @@ export function acceptMultiple(
     keyId: keyId ?? null,
   };
   const userId = state.accounts.nameOf(account);
-  const record = rowOf(multiple);
-  multiples.put(id, record);
+  const record = storeMultiple(state, id, undefined, multiple);
   newestMultiples.put(account, { id });
   countLoads(state, multiple, 1);
-  state.multiplesIndex.add(id, multiple);
   state.multiplesFund.add({ staked: cost });
   appendCommandLeaf(state, encodeMultipleLeaf(id, userId, multiple));
   state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });

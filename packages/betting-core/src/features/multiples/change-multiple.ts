@@ -5,7 +5,7 @@ import type { BalanceCause } from "../../events.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { ALL_MULTIPLES, countResult } from "../../state/results/count-result.ts";
 import type { MultipleRecord } from "./multiple-record.ts";
-import { rowOf } from "./multiple-row.ts";
+import { storeMultiple } from "./store-multiple.ts";
 
 export interface Change extends Pick<MultipleRecord, "parts" | "status" | "payout"> {
   readonly isVoidedByHand?: true;
@@ -39,9 +39,7 @@ export function changeMultiple(state: BookState, id: number, before: MultipleRec
         ? before.corrections
         : [...before.corrections, { at, amount: gain, reason: correction.reason }].slice(-CORRECTIONS_MAX),
   };
-  const record = rowOf(after);
-  state.multiples.put(id, record);
-  if (opens !== 0) state.multiplesIndex.countOpen(id, after, opens > 0 ? 1 : -1);
+  const record = storeMultiple(state, id, before, after);
   if (status === "void" || before.status === "void") {
     state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? cost : 0);
   }

@@ -24,12 +24,14 @@ export function checkMultiples(state: BookState): void {
 }
 
 function checkIndex(state: BookState): void {
-  const sumsOf = ({ reserves, count, queue, openByAccount }: MultiplesIndex): unknown => ({
+  const sumsOf = ({ reserves, count, cost, queue, openByAccount, byGame }: MultiplesIndex): unknown => ({
     reserved: reserves.total,
     byGame: sorted(reserves.byGame, ({ greatest, ifVoid }) => [greatest, ifVoid]),
     byAccount: sorted(reserves.byAccount, (sum) => sum),
     open: sorted(openByAccount, (ids) => [...ids].sort((one, other) => one - other)),
+    legs: sorted(byGame, ({ held, sold, mark }) => [held, sold.size, mark.hex()]),
     count,
+    cost,
     queue,
   });
   equal(sumsOf(state.multiplesIndex), sumsOf(new MultiplesIndex(state).fill()), "sums of multiples");

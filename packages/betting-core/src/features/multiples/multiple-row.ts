@@ -6,7 +6,7 @@
 
 import { BET, BET_STATUSES } from "../../base/codes.ts";
 import { type Grade, partOf } from "../../markets/grade.ts";
-import type { MultipleCorrection, MultipleRecord } from "./multiple-record.ts";
+import { FINAL_AFTER_MS, type MultipleCorrection, type MultipleRecord } from "./multiple-record.ts";
 import type { GradedPick, Leg } from "./payout.ts";
 
 /** A multiple as the book stores it. It is plain data, and never changed in place. */
@@ -42,6 +42,8 @@ const NONE = -1;
 
 /** A grade's code is its place here. That of a part n/m is n × 64 + m. */
 const GRADES: readonly (Grade | undefined)[] = [undefined, "won", "lost", "void", "halfWon", "halfLost"];
+/** This is the code of a pick whose leg an admin has voided. */
+const VOIDED = GRADES.length;
 const PART = 64;
 /** A pick's state has 5 bits for its position, then 7 for its deduction, and then the code of its grade. */
 const DEDUCTION_AT = 5;
@@ -75,12 +77,28 @@ export function rowOf(multiple: MultipleRecord): MultipleRow {
   for (const part of parts) {
     for (const { odds, picks } of part) {
       all.push(odds, picks.length);
-      for (const pick of picks) all.push(pick.game, stateOf(pick));
+      for (const pick of picks) all.push(pick.game, packedPick(pick));
     }
   }
   // A list that has grown keeps spare room, and its copy does not.
   const numbers = all.slice();
   return corrections.length === 0 ? { numbers } : { numbers, corrections };
+}
+
+/** Whether the multiple is neither final nor voided by an admin. This unpacks no row: a caller may pass over a season's. */
+export function isChangeable({ numbers }: MultipleRow, at: number): boolean {
+  if (numbers[HEAD.isVoidedByHand] === 1) return false;
+  return numbers[HEAD.status] === BET.open || at < numbers[HEAD.changedAt]! + FINAL_AFTER_MS;
+}
+
+/** Whether the row stores its pick in that game as voided by an admin. This unpacks no row either. */
+export function isVoidedIn({ numbers }: MultipleRow, game: number): boolean {
+  let at = HEAD_LENGTH + numbers[HEAD_LENGTH]! + 3;
+  while (at < numbers.length) {
+    const end = at + 2 + 2 * numbers[at + 1]!;
+    for (at += 2; at < end; at += 2) if (numbers[at] === game) return numbers[at + 1]! >> GRADE_AT === VOIDED;
+  }
+  return false;
 }
 
 const NO_CORRECTIONS: readonly MultipleCorrection[] = [];
@@ -125,8 +143,8 @@ export function recordOf({ numbers, corrections = NO_CORRECTIONS }: MultipleRow)
   };
 }
 
-function stateOf({ position, grade, deduction }: GradedPick): number {
-  let code = GRADES.indexOf(grade);
+export function packedPick({ position, grade, deduction, isVoided }: GradedPick): number {
+  let code = isVoided === true ? VOIDED : GRADES.indexOf(grade);
   if (code < 0) {
     const [shares, tied] = partOf(grade!)!;
     code = shares * PART + tied;
@@ -136,6 +154,8 @@ function stateOf({ position, grade, deduction }: GradedPick): number {
 
 function pickOf(game: number, state: number): GradedPick {
   const code = state >> GRADE_AT;
+  if (code === VOIDED)
+    return { game: game >>> 0, position: state & 31, grade: "void", deduction: 0, isVoided: true };
   return {
     // This makes it a small integer again, which needs no memory of its own.
     game: game >>> 0,

@@ -1,13 +1,19 @@
 // Lists and sums that follow from the stored multiples. No snapshot holds them: a restore makes them again.
 
+import { BET } from "../../base/codes.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import { Hasher } from "../../base/hash/hasher.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
+import { TAG } from "../../base/tags.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
+import { packedPick } from "./multiple-row.ts";
 import { Reserves } from "./reserves.ts";
 
-/** A game that multiples have picked has this row, until it is archived. */
+/** A game that multiples have picked has this row, until it is archived. A correction after that makes it again. */
 export interface MultipleGameRecord {
-  /** Each outcome has its load here, by position. */
+  /** Each outcome has its load here, by position. The list is empty once the game has been in the archive. */
   readonly loads: readonly number[];
   /** This is null unless the game's multiples wait for a visit. */
   readonly queued: {
@@ -15,16 +21,32 @@ export interface MultipleGameRecord {
     readonly ticket: number;
     /** This is the id of the last multiple that was visited, or 0. */
     readonly after: number;
+    /** The fund reserves this much more until the visit is over, for voided legs that it has not reached yet. */
+    readonly reserved?: number;
   } | null;
 }
 
+/** The multiples with a pick in one game. The list lasts as long as one of them is in memory, even if the game is not. */
+export class GameLegs {
+  /** The ids ascend. Some of these multiples may have left memory. */
+  readonly ids: number[] = [];
+  /** This many of them are in memory. */
+  held = 0;
+  /** These of them are sold. */
+  readonly sold = new Set<number>();
+  /** This sum changes whenever one of them comes, goes, or gets other grades or another payout. */
+  readonly mark = new DigestSum();
+}
+
+const hasher = new Hasher();
+
 export class MultiplesIndex {
   readonly reserves = new Reserves();
-  /** This has the ids of each account's open multiples. `count` is their number in all. */
+  /** This has the ids of each account's open multiples. `count` is their number in all, and `cost` what they cost. */
   readonly openByAccount = new Map<number, Set<number>>();
   count = 0;
-  /** Each game has the ids of its multiples here, ascending. Some of those may have left memory. */
-  readonly byGame = new Map<number, number[]>();
+  cost = 0;
+  readonly byGame = new Map<number, GameLegs>();
   /** The multiples of these games wait for a visit, in this order. */
   readonly queue: number[] = [];
 
@@ -42,49 +64,84 @@ export class MultiplesIndex {
       if (record.type === "placeMultiple") this.reserves.count(record.claim, 1);
     const queued = [...multipleGames.entries()].filter(([, row]) => row.queued !== null);
     queued.sort(([, one], [, other]) => one.queued!.ticket - other.queued!.ticket);
-    for (const [game] of queued) this.queue.push(game);
+    for (const [game, row] of queued) {
+      this.queue.push(game);
+      this.reserves.total += row.queued!.reserved ?? 0;
+    }
     return this;
   }
 
   /** Adds a multiple, which must be the newest one. */
   add(id: number, multiple: MultipleRecord): void {
     for (const { game } of picksOf(multiple)) {
-      const list = this.byGame.get(game);
-      if (list !== undefined) list.push(id);
-      else if (this.#state.multipleGames.get(game) !== undefined) this.byGame.set(game, [id]);
+      const legs = this.byGame.get(game) ?? new GameLegs();
+      if (legs.held++ === 0) this.byGame.set(game, legs);
+      legs.ids.push(id);
     }
-    if (multiple.status === "open") this.countOpen(id, multiple, 1);
+    this.#count(id, multiple, 1);
   }
 
-  /** Counts a multiple as open, or with a sign of −1 as ended. */
-  countOpen(id: number, multiple: MultipleRecord, sign: 1 | -1): void {
-    const { account } = multiple;
-    const open = this.openByAccount.get(account) ?? new Set();
-    if (sign === 1) this.openByAccount.set(account, open.add(id));
-    else if (open.delete(id) && open.size === 0) this.openByAccount.delete(account);
-    this.count += sign;
-    this.reserves.count(multiple, sign);
+  change(id: number, before: MultipleRecord, after: MultipleRecord): void {
+    this.#count(id, before, -1);
+    this.#count(id, after, 1);
   }
 
-  /** Queues a game whose grades have changed, in constant time. If it is queued already, its list starts again. */
-  enqueue(game: number): void {
+  /** Takes out a multiple that leaves memory. */
+  remove(id: number, multiple: MultipleRecord): void {
+    this.#count(id, multiple, -1);
+    for (const { game } of picksOf(multiple))
+      if (--this.byGame.get(game)!.held === 0) this.byGame.delete(game);
+  }
+
+  /**
+   * Queues a game whose grades have changed, in constant time. If it is queued already, its list starts again.
+   *
+   * @param reserve what the fund is to reserve more until the visit is over
+   */
+  enqueue(game: number, reserve = 0): void {
     const { multipleGames } = this.#state;
-    const row = multipleGames.get(game);
-    if (row === undefined) return;
-    const ticket = row.queued?.ticket ?? (multipleGames.get(this.queue.at(-1) ?? 0)?.queued?.ticket ?? 0) + 1;
-    if (row.queued === null) this.queue.push(game);
-    multipleGames.put(game, { loads: row.loads, queued: { ticket, after: 0 } });
+    if (!this.follows(game)) return;
+    const { loads, queued } = multipleGames.get(game) ?? { loads: [], queued: null };
+    const ticket = queued?.ticket ?? (multipleGames.get(this.queue.at(-1) ?? 0)?.queued?.ticket ?? 0) + 1;
+    const reserved = (queued?.reserved ?? 0) + reserve;
+    if (queued === null) this.queue.push(game);
+    this.reserves.total += reserve;
+    multipleGames.put(game, { loads, queued: { ticket, after: 0, ...(reserved > 0 && { reserved }) } });
+  }
+
+  /** Whether a new result of the game reaches multiples. In an older book it does not once the game was archived. */
+  follows(game: number): boolean {
+    const { multipleGames, version } = this.#state;
+    return multipleGames.get(game) !== undefined || (version >= SINCE.positions && this.byGame.has(game));
   }
 
   /** Returns the game's list, and the place in it of the first multiple after this one. */
   listAfter(game: number, id: number): readonly [readonly number[], number] {
-    const list = this.byGame.get(game) ?? [];
+    const list = this.byGame.get(game)?.ids ?? [];
     return [list, countWhile(list.length, (place) => list[place]! <= id)];
   }
 
-  /** Forgets a game that is being archived. Its picks keep their stored grades. */
-  dropGame(game: number): void {
-    this.#state.multipleGames.remove(game);
-    this.byGame.delete(game);
+  /** Counts a multiple into the sums, or takes it out with a sign of −1. */
+  #count(id: number, multiple: MultipleRecord, sign: 1 | -1): void {
+    const { account, status, payout, cost } = multiple;
+    const picks = picksOf(multiple);
+    hasher.start(TAG.preview).integer(id).word(BET[status]).integer(payout);
+    for (const pick of picks) hasher.word(packedPick(pick));
+    hasher.finish();
+    for (const { game } of picks) {
+      const { mark, sold } = this.byGame.get(game)!;
+      if (sign === 1) mark.add(hasher);
+      else mark.remove(hasher);
+      if (status !== "cashedOut") continue;
+      if (sign === 1) sold.add(id);
+      else sold.delete(id);
+    }
+    if (status !== "open") return;
+    const open = this.openByAccount.get(account) ?? new Set();
+    if (sign === 1) this.openByAccount.set(account, open.add(id));
+    else if (open.delete(id) && open.size === 0) this.openByAccount.delete(account);
+    this.count += sign;
+    this.cost += sign * cost;
+    this.reserves.count(multiple, sign);
   }
 }

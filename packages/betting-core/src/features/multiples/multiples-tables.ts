@@ -29,6 +29,7 @@ export class MultiplesTable extends ArchivedTable<MultipleRow> {
       createdAt: ({ numbers }) => numbers[HEAD.placedAt]!,
       endedAt: ({ numbers }) => (numbers[HEAD.status] === BET.open ? undefined : numbers[HEAD.changedAt]),
       finalAfterMs: FINAL_AFTER_MS,
+      onLeave: ({ multiplesIndex }, id, row) => multiplesIndex.remove(id, recordOf(row)),
       hash(to, { numbers, corrections }) {
         for (let at = 0; at < numbers.length; at++) scratch[at] = numbers[at]!;
         const { low, high } = rowHasher.row(0, 0, words, 0, 2 * numbers.length);

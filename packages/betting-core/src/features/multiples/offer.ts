@@ -10,6 +10,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { exclusionOf } from "../accounts/limits.ts";
 import { notVerified } from "../accounts/not-verified.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
+import { hasStopped, type Waiting } from "../../state/tables/waiting-table.ts";
 import { statusAt } from "../games/stops.ts";
 import { type LegGames, whyNotCombinable } from "./combinable.ts";
 import { type Leg, openPick } from "./payout.ts";
@@ -58,13 +59,15 @@ export class Offer {
     );
   }
 
-  /** @param since a log index; a game that stopped after it counts as closed */
-  stop(since = Number.POSITIVE_INFINITY): Rejection | undefined {
+  /** @param waited a request that has waited; a game that stopped meanwhile counts as closed */
+  stop(waited?: Waiting): Rejection | undefined {
     return this.#first((leg) => {
       // An archived game has a result, and `apply` reads no file to tell which.
       if (this.#games[leg] === undefined) return { code: "betting_closed", gameStatus: "closed", leg };
       const stopped = this.#allOf(leg).find(
-        (game) => statusAt(this.#state, game, this.#at) !== "open" || game.desk!.stoppedIndex > since,
+        (game) =>
+          statusAt(this.#state, game, this.#at) !== "open" ||
+          (waited !== undefined && hasStopped(game, waited)),
       );
       return stopped && { code: "betting_closed", gameStatus: statusAt(this.#state, stopped, this.#at), leg };
     });

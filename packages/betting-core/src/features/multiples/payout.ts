@@ -14,6 +14,8 @@ export interface GradedPick {
   readonly grade: Grade | undefined;
   /** Late withdrawals took this percentage off the winnings. */
   readonly deduction: number;
+  /** An admin has voided the leg, so the grade is `void` whatever the game says. */
+  readonly isVoided?: true;
 }
 
 export function openPick(game: number, position: number): GradedPick {

@@ -7,6 +7,7 @@
 //    its multiples pay at most the greatest sum of an outcome. With a void they pay at most the void sum. With halves
 //    they pay at most the mean of one outcome's sum and the void sum.
 // 3. `total` adds the greatest sum of each game, and the potential payouts of multiples without an anchor.
+//    It adds the `ifVoid` of those whose anchor an admin has voided.
 
 import type { Anchor, Claim } from "./multiple-record.ts";
 import type { GradedPick } from "./payout.ts";
@@ -38,7 +39,12 @@ export class Reserves {
       this.total += sign * potentialPayout;
       return;
     }
-    const { game, position } = anchorPick(claim, anchor);
+    const { game, position, isVoided } = anchorPick(claim, anchor);
+    // A voided leg is void whichever outcome wins, so it anchors nothing.
+    if (isVoided === true) {
+      this.total += sign * anchor.ifVoid;
+      return;
+    }
     const sums = this.byGame.get(game) ?? { outcomes: [], ifVoid: 0, greatest: 0 };
     while (sums.outcomes.length <= position) sums.outcomes.push(0);
     sums.outcomes[position]! += sign * potentialPayout;

@@ -6,9 +6,11 @@ import type { BookState } from "../../state/book-state.ts";
 import { isWithdrawn } from "../../state/payouts/standing.ts";
 import { type Change, changeMultiple } from "./change-multiple.ts";
 import { gradedParts } from "./grade-picks.ts";
-import { FINAL_AFTER_MS, type MultipleRecord, picksOf } from "./multiple-record.ts";
-import { HEAD, type MultipleRow, recordOf, rowOf } from "./multiple-row.ts";
+import { type MultipleRecord, picksOf } from "./multiple-record.ts";
+import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.ts";
 import { standingOf } from "./payout.ts";
+import { storeMultiple } from "./store-multiple.ts";
+import { spanOver } from "./voided-spans.ts";
 
 /** A tick that reaches either limit takes about 10 ms. */
 const VISITS_PER_TICK = 1_024;
@@ -35,12 +37,13 @@ export function visitMultiples(state: BookState): void {
       const multiple = recordOf(row);
       picksLeft -= picksOf(multiple).length;
       if (--visitsLeft < 0 || picksLeft < 0) break;
-      paid += visit(state, id, multiple);
+      paid += visitMultiple(state, id, multiple);
       after = id;
     }
     const isDone = place === list.length;
-    multipleGames.put(game, { loads, queued: isDone ? null : { ticket: queued!.ticket, after } });
+    multipleGames.put(game, { loads, queued: isDone ? null : { ...queued!, after } });
     if (!isDone) break;
+    multiplesIndex.reserves.total -= queued!.reserved ?? 0;
     done++;
   }
   queue.splice(0, done);
@@ -48,18 +51,13 @@ export function visitMultiples(state: BookState): void {
   state.emitBook();
 }
 
-/**
- * A multiple follows results unless it is sold, voided by an admin, or final. This unpacks no row, because one tick may
- * skip a whole season's.
- */
-export function followsResults({ numbers }: MultipleRow, at: number): boolean {
-  const status = numbers[HEAD.status];
-  if (status === BET.cashedOut || numbers[HEAD.isVoidedByHand] === 1) return false;
-  return status === BET.open || at < numbers[HEAD.changedAt]! + FINAL_AFTER_MS;
+/** A multiple follows results unless it is sold, voided by an admin, or final. */
+export function followsResults(row: MultipleRow, at: number): boolean {
+  return row.numbers[HEAD.status] !== BET.cashedOut && isChangeable(row, at);
 }
 
-/** @returns what the owner gains */
-function visit(state: BookState, id: number, multiple: MultipleRecord): number {
+/** Gives a multiple its present grades. The caller takes the result out of the fund. @returns what the owner gains */
+export function visitMultiple(state: BookState, id: number, multiple: MultipleRecord): number {
   const parts = gradedParts(state, multiple);
   if (parts === multiple.parts) return 0;
   const { status, payout } = standingOf({ stake: multiple.stake, folds: multiple.folds, parts });
@@ -71,22 +69,25 @@ function visit(state: BookState, id: number, multiple: MultipleRecord): number {
       correction: correctionOf(state, multiple, parts, status),
     });
   }
-  state.multiples.put(id, rowOf({ ...multiple, parts }));
+  storeMultiple(state, id, multiple, { ...multiple, parts });
   return 0;
 }
 
-/** Every change after the first end is a correction. So is a void that comes from a voided game or a non-runner. */
+/** Every change after the first end is a correction. So is a void that comes from a voided leg or game, or a non-runner. */
 function correctionOf(
-  { games }: BookState,
+  state: BookState,
   before: MultipleRecord,
   parts: MultipleRecord["parts"],
   status: string,
 ): Change["correction"] {
   if (before.endedAt === null && status !== "void") return undefined;
   const stored = picksOf(before);
-  const causes = picksOf({ parts })
-    .filter((pick, at) => pick !== stored[at])
-    .map(({ game, position }) => ({ game: games.get(game)!, position }));
+  const changed = picksOf({ parts }).filter((pick, at) => pick !== stored[at]);
+  for (const { game } of changed) {
+    const span = spanOver(state, game, before.placedAt, before.index);
+    if (span !== undefined) return { reason: span.reason };
+  }
+  const causes = changed.map(({ game, position }) => ({ game: state.games.get(game)!, position }));
   const wasVoided = causes.some(
     ({ game, position }) => game.result?.type === "void" || isWithdrawn(game, position),
   );

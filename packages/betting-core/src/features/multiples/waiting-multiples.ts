@@ -52,7 +52,7 @@ export function decideWaitingMultiple(state: BookState, record: WaitingMultiple)
   const { account, stake, folds, anchor } = claim;
   countClaim(state, claim, -1);
   const offer = new Offer(state, slip, state.at);
-  const refusal = offer.stop(record.index) ?? offer.notOffered() ?? offer.changedOdds(slip);
+  const refusal = offer.stop(record) ?? offer.notOffered() ?? offer.changedOdds(slip);
   if (refusal !== undefined) return refuse(state, record, refusal);
   // Only a correction or a chargeback can have taken the cost that was held.
   if (state.balanceOf(account) < claim.cost) return refuse(state, record, tooLittleToStake(state, account));

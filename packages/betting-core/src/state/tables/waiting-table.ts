@@ -9,13 +9,17 @@ import type { NumberedBet } from "../../features/bets/numbered-bet.ts";
 import type { WaitingMultiple } from "../../features/multiples/waiting-multiples.ts";
 import type { RequestHash } from "../requests/hash-request.ts";
 import { Deadlines } from "./deadlines.ts";
-import { NONE } from "./game-record.ts";
+import { type Desk, type GameRecord, NONE } from "./game-record.ts";
 
 /** What every waiting request has. */
 export interface Waiting extends RequestHash {
   /** The log index of the entry with the request. It is also the record's id. */
   readonly index: number;
   readonly decideAt: UnixMillis;
+  /** From version 4 on, this is the time of its arrival. */
+  readonly at?: UnixMillis;
+  /** An admin has voided what this game took while the request waited, so it will be refused. */
+  readonly voidedIn?: number;
   readonly account: number;
   readonly key: string | undefined;
   /** The money that nothing else can spend meanwhile. Bets that arrived before version 3 hold none. */
@@ -45,6 +49,11 @@ export type WaitingRecord = WaitingBet | WaitingSale | WaitingMultiple;
 export function gamesOfWaiting(record: WaitingRecord): number[] {
   if (record.type !== "placeMultiple") return [record.gameId];
   return record.claim.parts.flat().flatMap(({ picks }) => picks.map(({ game }) => game));
+}
+
+/** Whether the game was stopped, or the request was voided in it, while the request waited. */
+export function hasStopped({ text, desk }: GameRecord, { index, voidedIn }: Waiting): boolean {
+  return (desk as Desk).stoppedIndex > index || voidedIn === text.id;
 }
 
 const NO_RECORDS: ReadonlySet<WaitingRecord> = new Set();
@@ -96,6 +105,18 @@ export class WaitingTable {
     this.#byAccount.set(record.account, own);
     this.#reserved += record.reserved ?? 0;
     this.digest.add(this.#hash(record));
+  }
+
+  /** Marks a record, which keeps its place in all lists. */
+  markVoided(record: WaitingRecord, game: number): void {
+    const marked = { ...record, voidedIn: game };
+    const own = this.#byAccount.get(record.account)!.records;
+    const others = [...own];
+    own.clear();
+    for (const each of others) own.add(each === record ? marked : each);
+    this.#records.set(record.index, marked);
+    this.digest.remove(this.#hash(record));
+    this.digest.add(this.#hash(marked));
   }
 
   /** Removes the oldest records whose time has come, one at a time. So none can spend what a later one has set aside. */

@@ -103,7 +103,8 @@ export function betRoutes(app: App, services: Services): void {
       if (query.dryRun === "true") {
         const preview = await services.archiveAccess.read(() => machine.book.previewVoidBets(span));
         if ("code" in preview) throw refused(preview);
-        return { ...preview, voided: preview.betIds.length, betIds: [...preview.betIds] };
+        const { betIds, refunded, excess } = preview;
+        return { refunded, excess, voided: betIds.length, betIds: [...betIds] };
       }
       const { voided, refunded } = await submit("voidBets", {
         ...span,

@@ -1,0 +1,138 @@
+// One list of everything that is at stake on a game: singles, legs of multiples, waiting requests and sales.
+// Whatever protects the house or a customer reads this list, so that it cannot forget a way to stake.
+
+import { countWhile } from "../../base/numbers/count-while.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { stands } from "../../state/payouts/standing.ts";
+import { decidedAtOf } from "../../state/results/count-result.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { gamesOfWaiting, type WaitingRecord } from "../../state/tables/waiting-table.ts";
+import { HEAD, isChangeable, isVoidedIn, type MultipleRow } from "../multiples/multiple-row.ts";
+import { spanOver } from "../multiples/voided-spans.ts";
+
+/** Log times with `from` ≤ time < `until`. Without `until`, the span has no end. */
+export interface Span {
+  readonly from: number;
+  readonly until?: number | undefined;
+}
+
+export const ALL_TIME: Span = { from: 0 };
+
+/** `at` is the time of the acceptance, of the sale, or of a waiting request's arrival. */
+export type Position = { readonly game: number; readonly at: number } & (
+  | { readonly kind: "single"; readonly bet: number }
+  | { readonly kind: "sale"; readonly bet: number }
+  | { readonly kind: "leg"; readonly multiple: number; readonly row: MultipleRow }
+  | { readonly kind: "multipleSale"; readonly multiple: number; readonly row: MultipleRow }
+  | { readonly kind: "waiting"; readonly record: WaitingRecord }
+);
+
+export type PositionOf<Kind extends Position["kind"]> = Extract<Position, { readonly kind: Kind }>;
+
+/**
+ * Lists the positions of these games in a span of time, by game and kind. What is void or final is no position. A sold
+ * bet is two: the bet at its own time, and the sale. A multiple is listed for each of the games that it has picked.
+ */
+export function* positionsOf(
+  state: BookState,
+  games: readonly GameRecord[],
+  span: Span = ALL_TIME,
+): Generator<Position> {
+  for (const game of games) {
+    yield* singlesOf(state, game, span);
+    yield* salesOf(state, game, span);
+    yield* legsOf(state, game.text.id, span);
+  }
+  yield* waitingOf(state, new Set(games.map(({ text }) => text.id)), span);
+}
+
+function* singlesOf(state: BookState, game: GameRecord, { from, until }: Span): Generator<Position> {
+  const { bets, departures, order } = state;
+  const { id } = game.text;
+  const placedBefore = (time: number): number =>
+    countWhile(order.countOf(id), (place) => bets.at.get(order.betAt(id, place + 1)) < time);
+  const last = placedBefore(until ?? Number.POSITIVE_INFINITY);
+  for (let place = placedBefore(from) + 1; place <= last; place++) {
+    const made = order.betAt(id, place);
+    // A corrected bet counts at the time when its owner made it.
+    if (departures.originalOf(made) !== made) continue;
+    const bet = departures.successorOf(made);
+    if (stands(state, game, bet) || isSold(state, bet))
+      yield { kind: "single", game: id, at: bets.at.get(made), bet };
+  }
+}
+
+export function isSold({ departures }: BookState, bet: number): boolean {
+  return departures.has(bet) && departures.of(bet).cashOut !== undefined;
+}
+
+function* salesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {
+  const { departures, multiples, multiplesIndex } = state;
+  const { id } = game.text;
+  const left = departures.ofGame(id);
+  const first = countWhile(left.length, (place) => left[place]!.at < span.from);
+  for (let place = first; place < left.length && isIn(span, left[place]!.at); place++) {
+    const { bet, at, index } = left[place]!;
+    if (isSold(state, bet) && departures.of(bet).index === index) yield { kind: "sale", game: id, at, bet };
+  }
+  // A multiple that was sold after the game's result had nothing at stake on that game any more.
+  const decidedAt = decidedAtOf(game) ?? Number.POSITIVE_INFINITY;
+  // A restore fills the set in another order, so it is sorted.
+  for (const multiple of Uint32Array.from(multiplesIndex.byGame.get(id)?.sold ?? []).toSorted()) {
+    const row = multiples.inMemory(multiple)!;
+    const at = row.numbers[HEAD.changedAt]!;
+    if (isIn(span, at) && at <= decidedAt && isLeg(state, id, row))
+      yield { kind: "multipleSale", game: id, at, multiple, row };
+  }
+}
+
+/** Lists only the legs, oldest first. It unpacks no row, so that one entry can count those of a large game. */
+export function* legsOf(state: BookState, game: number, span: Span = ALL_TIME): Generator<PositionOf<"leg">> {
+  const { multiples, multiplesIndex } = state;
+  const ids = multiplesIndex.byGame.get(game)?.ids ?? [];
+  // A multiple that has left memory has no time, so the next one in memory stands in for it.
+  const timeFrom = (start: number): number => {
+    for (let place = start; place < ids.length; place++) {
+      const row = multiples.inMemory(ids[place]!);
+      if (row !== undefined) return row.numbers[HEAD.placedAt]!;
+    }
+    return Number.POSITIVE_INFINITY;
+  };
+  for (
+    let place = countWhile(ids.length, (each) => timeFrom(each) < span.from);
+    place < ids.length;
+    place++
+  ) {
+    const multiple = ids[place]!;
+    const row = multiples.inMemory(multiple);
+    if (row === undefined) continue;
+    const at = row.numbers[HEAD.placedAt]!;
+    if (!isIn(span, at)) return;
+    if (isLeg(state, game, row)) yield { kind: "leg", game, at, multiple, row };
+  }
+}
+
+function isLeg(state: BookState, game: number, row: MultipleRow): boolean {
+  const { numbers } = row;
+  return (
+    isChangeable(row, state.at) &&
+    // A builder's leg may have been voided in another of its games, and a span may not have reached the row yet.
+    !isVoidedIn(row, game) &&
+    spanOver(state, game, numbers[HEAD.placedAt]!, numbers[HEAD.index]!) === undefined
+  );
+}
+
+/** A request is in the span if it waits during any part of it. */
+function* waitingOf({ waiting }: BookState, games: ReadonlySet<number>, span: Span): Generator<Position> {
+  for (const record of waiting.all()) {
+    const game = gamesOfWaiting(record).find((id) => games.has(id));
+    if (game === undefined || record.voidedIn !== undefined) continue;
+    // An older book did not note when a request arrived, so it may have been at any time before its decision.
+    if (record.decideAt >= span.from && (record.at ?? 0) < (span.until ?? Number.POSITIVE_INFINITY))
+      yield { kind: "waiting", game, at: record.at ?? record.decideAt, record };
+  }
+}
+
+function isIn({ from, until }: Span, at: number): boolean {
+  return at >= from && (until === undefined || at < until);
+}

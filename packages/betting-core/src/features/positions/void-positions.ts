@@ -1,0 +1,97 @@
+// Voids all positions of some games in a span of time, such as those after a goal.
+
+import { invariant } from "../../base/errors.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { trusted } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { numberOf } from "../../state/views/house-movement.ts";
+import type { AuditFacts } from "../../views.ts";
+import { voidAll } from "../bets/voiding.ts";
+import { visitMultiple } from "../multiples/visit-multiples.ts";
+import {
+  excessOfFund,
+  excessOfPlan,
+  type GameVoids,
+  hasSingles,
+  needsSpan,
+  type VoidsPlan,
+} from "./plan-voids.ts";
+
+/** What the audit log is to keep of the voids. */
+export interface VoidsAudit {
+  readonly before: AuditFacts;
+  readonly after: AuditFacts;
+}
+
+/**
+ * Carries out a plan of the current entry, all of it or nothing. A single is refunded, a leg counts as void, and a
+ * waiting request is refused when its time has come.
+ *
+ * @param force proceeds even if a game or the fund may then lose more than it should
+ */
+export function voidPositions(
+  state: BookState,
+  plan: VoidsPlan,
+  {
+    force,
+    publicReason,
+  }: { readonly force?: boolean | undefined; readonly publicReason?: string | undefined },
+): VoidsAudit | Rejection {
+  const excess = excessOfPlan(state, plan);
+  if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
+  const fundExceededBy = excessOfFund(state, plan);
+  const { before, after } = voidSingles(state, plan.games.filter(hasSingles), publicReason);
+  for (const voids of plan.games) noteSpan(state, plan, voids, publicReason);
+  if (plan.multiples.length > 0) {
+    let paid = 0;
+    for (const { id } of plan.multiples) paid += visitMultiple(state, id, state.multiples.held(id)!);
+    state.multiplesFund.add({ paid });
+    state.emitBook();
+  }
+  const { voided, ...others } = countsOf(plan);
+  const more = Object.entries({ ...others, fundExceededBy }).filter(([, count]) => count > 0);
+  return { before, after: { voided, ...after, ...Object.fromEntries(more) } };
+}
+
+export function countsOf({ games }: VoidsPlan): Record<"voided" | "legs" | "waiting" | "sales", number> {
+  const sum = (count: (voids: GameVoids) => number): number =>
+    games.reduce((all, each) => all + count(each), 0);
+  return {
+    voided: sum(({ bets }) => bets.length),
+    legs: sum(({ legs }) => legs),
+    waiting: sum(({ waiting }) => waiting.length),
+    sales: sum(({ sales }) => sales),
+  };
+}
+
+/** Adds up the audit's facts of all games. */
+function voidSingles(
+  state: BookState,
+  games: readonly GameVoids[],
+  publicReason: string | undefined,
+): VoidsAudit {
+  let before: AuditFacts = {};
+  const after: Record<string, number> = { refunded: 0 };
+  // A margin that grows has its own row in the audit log. So open games come first, and `house` covers only the others.
+  const isDecided = ({ game }: GameVoids): number => Number(game.result !== null);
+  for (const voids of games.toSorted((one, other) => isDecided(one) - isDecided(other))) {
+    const audit = voidAll(state, { ...voids, publicReason }, true);
+    invariant(!("code" in audit), "a forced void is never refused");
+    before = { ...audit.before, ...before };
+    for (const name of Object.keys(audit.after))
+      after[name] = numberOf(audit.after, name) + (name === "house" ? 0 : (after[name] ?? 0));
+  }
+  return { before, after };
+}
+
+function noteSpan(state: BookState, { span }: VoidsPlan, voids: GameVoids, reason: string | undefined): void {
+  if (!needsSpan(voids)) return;
+  const { index, multiplesIndex, voidedSpans } = state;
+  const { game, legs, waiting, sales, later, reserve } = voids;
+  const { id } = game.text;
+  const { from, until = null } = span;
+  const noted = { from, until, index, reason: reason ?? null, legs, waiting: waiting.length, sales };
+  voidedSpans.put(id, [...(voidedSpans.get(id) ?? []), noted]);
+  for (const record of waiting) state.waiting.markVoided(record, id);
+  if (later > 0) multiplesIndex.enqueue(id, reserve);
+}

@@ -1,0 +1,124 @@
+// A book with an archive pays what one without it pays.
+
+import { expect, test } from "vitest";
+import { checkArchive, checkBook, restoreBook } from "../../src/index.ts";
+import { stateOf } from "../../src/state/state-of.ts";
+import { ArchivingDesk } from "../archive/archiving-desk.ts";
+import { type Desk, KICK_OFF, reason } from "../contract/desk.ts";
+import { ALICE, DAY, START } from "../fixtures.ts";
+import { finish, fundedDesk, MARKETS, multiple, numberedMatch, payAll } from "../multiples/multiples-desk.ts";
+import { double, gradesOf, previewVoids, raise, standing } from "./positions-desk.ts";
+
+const SEASON_END = KICK_OFF + 900 * DAY;
+
+/** Match 1 has ended 1–0 and is 35 days old. Alice's double still waits for match 2. */
+function agedDesk({ archives = true, version = 4 } = {}): ArchivingDesk {
+  const desk = fundedDesk(1, new ArchivingDesk({}, version));
+  desk.policy = { rows: archives ? 2 : 16_384 };
+  desk.accept("putFixture", numberedMatch(2, MARKETS, { startsAt: SEASON_END }));
+  deposits(desk);
+  desk.now += DAY / 48;
+  double(desk);
+  finish(desk, 1, 1, 0);
+  deposits(desk);
+  desk.age(35);
+  expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(archives);
+  return desk;
+}
+
+function deposits(desk: Desk): void {
+  for (let count = 0; count < 8; count++) desk.accept("deposit", { actor: "bob", amount: 1 });
+}
+
+function endSeason(desk: ArchivingDesk): string {
+  desk.now = SEASON_END;
+  finish(desk, 2, 1, 0);
+  checkBook(desk.book);
+  checkArchive(desk.book);
+  return standing(desk, 1);
+}
+
+const CHANGES = [
+  ["nothing", "won 4000", () => undefined],
+  ["a correction", "lost 0", (desk: Desk) => finish(desk, 1, 0, 1)],
+  ["a void by time", "won 2000", (desk: Desk) => desk.accept("voidBets", { gameId: 1, from: START, reason })],
+  [
+    "a void of the match by time",
+    "won 2000",
+    (desk: Desk) => desk.accept("voidFixtureBets", { fixtureId: 1, from: START, reason }),
+  ],
+] as const;
+
+test.each(CHANGES)("after %s at 35 days, a season's double has %s in both books", (_name, paid, change) => {
+  for (const archives of [true, false]) {
+    const desk = agedDesk({ archives });
+    change(desk);
+    desk.age(35);
+    expect(endSeason(desk)).toBe(paid);
+  }
+});
+
+test("a voided leg stays void when its game leaves again and comes back for a correction", () => {
+  const desk = agedDesk();
+  desk.accept("voidBets", { gameId: 1, from: START, reason });
+  desk.age(35);
+  expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(true);
+  finish(desk, 1, 0, 1);
+  expect(endSeason(desk)).toBe("won 2000");
+});
+
+test("a void that finds nothing leaves the match in the archive", () => {
+  const desk = agedDesk();
+  expect(previewVoids(desk, { fixtureId: 1, from: START }).legs).toBe(1);
+  expect(desk.accept("voidFixtureBets", { fixtureId: 1, from: desk.now, reason }).changed).toBe(false);
+  expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(true);
+});
+
+test("a restored replica follows the late correction too", async () => {
+  const desk = agedDesk();
+  const copy = await restoreBook(desk.book.snapshot().encode(), { archive: desk.files });
+  desk.onEntry = (sent) => void copy.apply(sent, { index: desk.book.index, at: desk.book.at });
+  finish(desk, 1, 0, 1);
+  expect(copy.multiples.get(1)?.status).toBe("lost");
+  expect(copy.digest()).toBe(desk.book.digest());
+});
+
+test("a game that was archived at version 3 reaches its legs once the book is raised", () => {
+  const desk = agedDesk({ version: 3 });
+  const { book } = desk;
+  raise(desk);
+  desk.record({ state: "final", score: [0, 1] }, { reason, publicReason: "The sides were swapped" });
+  payAll(desk);
+  expect(gradesOf(desk, 1)).toEqual(["lost", undefined]);
+  checkBook(book);
+});
+
+test("`forget` keeps the receipt, the stake's row and the names of a multiple until it is final", () => {
+  const desk = agedDesk();
+  const { archive, history, multiples } = desk.book;
+  const forget = (): boolean =>
+    desk.accept("forgetArchive", { before: desk.now - 365 * DAY, reason }).changed;
+  desk.age(800);
+  const { size } = history;
+  const receipt = multiples.receipt(1, size, "");
+  expect(forget()).toBe(true);
+  const kept = archive.forgotten;
+  expect(multiples.receipt(1, size, "")).toEqual(receipt);
+  expect(desk.book.transactions(ALICE).items).toContainEqual(expect.objectContaining({ multipleId: 1 }));
+  expect(multiple(desk, 1).legs[0]?.picks[0]?.label).toBe("Home 1");
+  endSeason(desk);
+  expect(forget()).toBe(false);
+  desk.now += 30 * DAY;
+  expect(forget()).toBe(true);
+  expect(archive.forgotten).toBeGreaterThan(kept);
+});
+
+test("`forget` does not wait for a multiple in a book of version 3", () => {
+  const [older, newer] = [3, 4].map((version) => {
+    const desk = agedDesk({ version });
+    desk.age(800);
+    desk.accept("forgetArchive", { before: desk.now - 365 * DAY, reason });
+    return desk.book.archive.forgotten;
+  });
+  expect(older).toBeGreaterThan(newer!);
+});

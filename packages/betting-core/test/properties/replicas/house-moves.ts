@@ -1,0 +1,111 @@
+// Results by hand, corrections, rules and the house's money.
+
+import type { GameView, Verdict } from "../../../src/index.ts";
+import { type Fields, reason } from "../../contract/desk.ts";
+import { DAY } from "../../fixtures.ts";
+import { someBet, someMultiple } from "./customer-moves.ts";
+import type { Moves, Scene } from "./scene.ts";
+
+/** These can cost the house more than its margins, so a clean life has none. */
+export const CORRECTIONS: Moves = {
+  resettleGame: [
+    1.5,
+    (scene) => {
+      const game = scene.game(scene.dice.pick(["settled", "settled", "voided"]));
+      return { gameId: game.id, ...verdict(scene, game), voided: game.status === "voided", reason };
+    },
+  ],
+  voidBet: [
+    1.5,
+    (scene) => ({
+      betId: someBet(scene).id,
+      ...scene.why(),
+      ...scene.dice.sometimes(40, { odds: scene.odds() }),
+    }),
+  ],
+  writeOff: [1, (scene) => ({ userId: scene.customer(), reason })],
+};
+
+export const HOUSE_MOVES: Moves = {
+  settleGame: [
+    1,
+    (scene) => {
+      const game = scene.game("closed");
+      return { gameId: game.id, ...verdict(scene, game) };
+    },
+  ],
+  voidGame: [0.4, (scene) => ({ gameId: scene.game().id, reason })],
+  voidBets: [
+    0.7,
+    (scene) => ({
+      gameId: scene.game().id,
+      from: scene.now - scene.dice.pick([5_000, DAY, 90 * DAY]),
+      ...scene.why(),
+    }),
+  ],
+  voidMultiple: [0.8, (scene) => ({ multipleId: someMultiple(scene).id, ...scene.why() })],
+  withdrawOutcome: [
+    0.7,
+    (scene) => {
+      const game = scene.game("open");
+      const deduction = scene.dice.pick(["rule4", 0, 5, 45]);
+      return { gameId: game.id, outcome: scene.outcome(game), deduction, ...scene.why() };
+    },
+  ],
+  fundMultiples: [
+    0.7,
+    ({ book, dice }) => {
+      const free: number = book.multiples.totals().free;
+      return { amount: dice.pick([-free, -free - 1, 5_000, 2_000_000, 2_000_000, 2_000_000]) || 1, reason };
+    },
+  ],
+  addBankroll: [0.2, ({ dice }) => ({ amount: dice.between(1, 1e9), reason })],
+  setMarginMax: [
+    0.4,
+    (scene) => ({ gameId: scene.game("open").id, marginMax: scene.dice.pick([5_000, 1_000_000]), reason }),
+  ],
+  setTerms: [
+    0.4,
+    (scene) => ({
+      userId: scene.customer(),
+      ...scene.dice.pick([{}, {}, { stakeMax: 900 }, { shareBp: 5_000 }]),
+      ...scene.since(3, 70, { verified: true }),
+      reason,
+    }),
+  ],
+  setRules: [1.2, (scene) => ({ ...rules(scene), reason })],
+};
+
+function verdict(scene: Scene, game: GameView): Verdict {
+  const { dice } = scene;
+  const first = dice.below(game.outcomes.length);
+  const graded = (own: string, others: string): Verdict => ({
+    grades: game.outcomes.map(({ withdrawn }, at) => (withdrawn ? "void" : at === first ? own : others)),
+  });
+  const winners = [...new Set([scene.outcome(game), scene.outcome(game), scene.outcome(game)])];
+  const winner = { winner: scene.outcome(game) };
+  return dice.pick([
+    winner,
+    winner,
+    { push: true },
+    { winners },
+    graded("halfWon", "halfLost"),
+    graded("2/3", "lost"),
+  ]);
+}
+
+function rules({ book, dice }: Scene): Omit<Fields<"setRules">, "reason"> {
+  if (book.version < 3) return { stakeMin: dice.between(1, 5) };
+  return dice.pick([
+    { stakeMin: dice.between(1, 5) },
+    { welcome: { amount: dice.between(1, 9_000), stakeFirst: dice.percent(50) } },
+    { payments: "cashier" },
+    { payments: "cashier" },
+    { payments: "self" },
+    { payments: "self" },
+    { payments: "none", allowance: { amount: 5_000_000, everyDays: 1 } },
+    { table: dice.percent(50) },
+    { verifiedOnly: dice.percent(10) },
+    { multiples: { payoutMax: dice.pick([1e6, 1e11]), loadFactor: dice.pick([1, 1_000]) } },
+  ]);
+}

@@ -1,0 +1,177 @@
+// One random life of a replicated book: all commands, repeats, ticks, the model's prices, the archive and restores.
+
+import { deepStrictEqual, equal, ok } from "node:assert/strict";
+import { COMMAND_TYPES } from "../../../src/dispatch/declared.ts";
+import { type Book, BOOK_VERSION, type Command, type CommandType, unixMillis } from "../../../src/index.ts";
+import { answerOf, command, reason } from "../../contract/desk.ts";
+import { DAY, HOUR } from "../../fixtures.ts";
+import { randomCommand } from "../../support/random-command.ts";
+import { audit, glanceAt } from "./audit.ts";
+import { CUSTOMER_MOVES } from "./customer-moves.ts";
+import { Dice } from "./dice.ts";
+import { CORRECTIONS, HOUSE_MOVES } from "./house-moves.ts";
+import { MATCH_MOVES } from "./match-moves.ts";
+import { ReplicaSet, unlessForgotten } from "./replica-set.ts";
+import { CUSTOMERS, type Moves, Scene } from "./scene.ts";
+
+const TICK = command("expire", { actor: "system" });
+const BY_HAND = new Set(["settleGame", "resettleGame", "voidGame"]);
+
+export class Life {
+  readonly replicas: ReplicaSet;
+  readonly #dice: Dice;
+  readonly #scene: Scene;
+  readonly #moves: [number, () => Command][];
+  readonly #met: Set<string>;
+  readonly #restoreShare: number;
+  readonly #forgets: boolean;
+  readonly #sent: Command[] = [];
+  readonly #byHand = new Set<number>();
+  /** The parts of a recall arrive between other commands. */
+  #recall: Command[] = [];
+
+  /** @param met gets each command that was accepted, and each rare situation */
+  constructor(seed: number, met: Set<string>) {
+    this.#dice = new Dice(seed);
+    this.#met = met;
+    this.replicas = new ReplicaSet(
+      [BOOK_VERSION, 3, BOOK_VERSION, 2][seed % 4]!,
+      [undefined, 0, 1][seed % 3],
+    );
+    this.#scene = new Scene(this.replicas, this.#dice, seed % 5 === 2);
+    this.#restoreShare = seed % 11 === 10 ? 100 : 1.5;
+    this.#forgets = seed % 7 === 3;
+    const moves: Moves = {
+      ...CUSTOMER_MOVES,
+      ...MATCH_MOVES,
+      ...HOUSE_MOVES,
+      ...(!this.#scene.isClean && CORRECTIONS),
+    };
+    this.#moves = Object.entries(moves).map(([type, [weight, fields]]) => [
+      weight,
+      () => command(type as CommandType, fields(this.#scene)),
+    ]);
+    this.replicas.onEntry = (sent, applied) => {
+      if (answerOf(applied) !== "accepted" || applied.replayed) return;
+      met.add(sent.type);
+      if (BY_HAND.has(sent.type) && "gameId" in sent) this.#byHand.add(sent.gameId);
+    };
+  }
+
+  async live(steps: number): Promise<void> {
+    const { replicas } = this;
+    const dice = this.#dice;
+    this.#open();
+    for (let step = 1; step <= steps; step++) {
+      const leap = dice.pick([
+        HOUR,
+        HOUR,
+        DAY,
+        6 * DAY,
+        15 * DAY,
+        31 * DAY,
+        this.#forgets ? 400 * DAY : 31 * DAY,
+      ]);
+      replicas.now += dice.percent(1.5) ? leap : dice.pick([0, 0, 0, 1, 50, 900]);
+      if (replicas.version < BOOK_VERSION && step > steps / 4 && dice.percent(2)) this.#raise();
+      this.#lead();
+      this.#archive();
+      replicas.send(this.#nextCommand());
+      if (this.#scene.isClean) this.#checkFund();
+      if (dice.percent(this.#restoreShare * (this.#isBusy() ? 3 : 1))) await this.#restore();
+      if (dice.percent(0.2)) await audit(replicas, this.#byHand, dice, this.#met);
+    }
+    while (replicas.leader.tickDue(unixMillis(replicas.now))) replicas.log(TICK);
+    await audit(replicas, this.#byHand, dice, this.#met);
+  }
+
+  #open(): void {
+    const { replicas } = this;
+    const { version } = replicas;
+    const money = { openingBankroll: 100_000_000, welcomeBalance: 10_000, refuseUnsafePricing: false };
+    replicas.log(
+      command("openBook", { actor: "system", ...money, rules: {}, ...(version > 2 && { version }) }),
+    );
+    replicas.log(command("saltHistory", { actor: "system", secret: "5a".repeat(32) }));
+    replicas.log(command("fundMultiples", { amount: 2_000_000, reason }));
+    for (const actor of CUSTOMERS)
+      replicas.log(command("deposit", { actor, amount: actor === "dora" ? 1 : 1e6 }));
+  }
+
+  #raise(): void {
+    const { replicas } = this;
+    if (replicas.leader.archive.segments.length > 0) this.#met.add("a raise with an archive");
+    replicas.version = this.#dice.between(replicas.version + 1, BOOK_VERSION);
+    replicas.log(command("fundMultiples", { amount: 1_000_000, reason }));
+  }
+
+  /** Does what the leader does by itself, though not always at once. */
+  #lead(): void {
+    const { replicas } = this;
+    const now = unixMillis(replicas.now);
+    equal(replicas.restored.tickDue(now), replicas.leader.tickDue(now));
+    if (this.#dice.percent(30) && replicas.leader.tickDue(now)) replicas.log(TICK);
+    if (!this.#dice.percent(10)) return;
+    const due = (book: Book) => book.modelPrices(now).toSorted((one, other) => one.gameId - other.gameId);
+    const prices = due(replicas.leader);
+    deepStrictEqual(due(replicas.restored), prices);
+    // Some prices are overtaken on their way.
+    for (const each of prices) {
+      if (this.#dice.percent(3)) this.#sent.push(each);
+      else replicas.log(each);
+    }
+  }
+
+  #archive(): void {
+    const { replicas } = this;
+    const { leader, files } = replicas;
+    const dice = this.#dice;
+    for (let left = dice.percent(10) ? dice.between(1, 8) : 0; left > 0; left--) {
+      const draft = leader.archive.next({ rows: 32 });
+      if (draft === undefined) break;
+      const hash = files.write(draft);
+      if (dice.percent(25)) equal(files.write(replicas.restored.archive.next({ rows: 32 })!), hash);
+      replicas.log(draft.stored({ hash, node: "a", voters: ["a"] }));
+    }
+    if (this.#recall.length > 0) replicas.log(this.#recall.shift()!);
+    else if (dice.percent(1) && replicas.version === BOOK_VERSION)
+      this.#recall =
+        unlessForgotten(() => replicas.recallOf(dice.between(1, leader.totals().games + 1))) ?? [];
+    if (this.#forgets && dice.percent(0.5))
+      replicas.log(command("forgetArchive", { before: replicas.now - 366 * DAY, reason }));
+  }
+
+  /** A move, a repeat of an earlier command, or one that is invented from a layout, with edge values. */
+  #nextCommand(): Command {
+    const dice = this.#dice;
+    if (this.#sent.length > 0 && dice.percent(8))
+      return dice.pick(this.#sent.slice(dice.pick([0, -15, -15])));
+    const type = dice.pick(COMMAND_TYPES);
+    const mayInvent = !this.#scene.isClean && type !== "forgetArchive" && dice.percent(8);
+    const invented = mayInvent ? randomCommand(dice, this.replicas.leader, type) : undefined;
+    const key = dice.sometimes(80, { key: `key-${this.replicas.leader.index}` });
+    this.#sent.push(invented ?? { ...dice.weighted(this.#moves)(), ...key });
+    return this.#sent.at(-1)!;
+  }
+
+  #checkFund(): void {
+    const { fund, reserved, pending } = this.replicas.leader.multiples.totals();
+    ok(fund >= (pending > 0 ? 0 : reserved), `the fund has ${fund}, and reserves ${reserved}`);
+  }
+
+  #isBusy(): boolean {
+    const { leader } = this.replicas;
+    const waits = (user: never) =>
+      leader.waitingBets(user).length + leader.multiples.waiting(user).length > 0;
+    return (
+      this.#recall.length > 0 || leader.multiples.totals().pending > 0 || (CUSTOMERS as never[]).some(waits)
+    );
+  }
+
+  async #restore(): Promise<void> {
+    const { replicas } = this;
+    if (this.#isBusy()) this.#met.add("a restore while something waits");
+    await replicas.restore();
+    deepStrictEqual(glanceAt(replicas.restored, replicas.now), glanceAt(replicas.leader, replicas.now));
+  }
+}

@@ -1,0 +1,195 @@
+// Fixtures, prices, live scores and results.
+
+import type { FixtureView, MarketKind } from "../../../src/index.ts";
+import { outcomeNames } from "../../../src/markets/market-names.ts";
+import { type Fields, type Market, reason } from "../../contract/desk.ts";
+import { DAY, HOUR } from "../../fixtures.ts";
+import type { Moves, Scene } from "./scene.ts";
+
+const RUNNERS = 6;
+
+export const MATCH_MOVES: Moves = {
+  putFixture: [6, fixture],
+  changeFixture: [
+    1.5,
+    (scene) => ({
+      fixtureId: scene.fixture().id,
+      to: scene.dice.pick(["suspended", "open", "open"]),
+      ...scene.since(3, 50, { keepPrices: true }),
+      ...scene.since(3, 20, { byFeed: true }),
+    }),
+  ],
+  setLive: [5, live],
+  setModel: [
+    0.6,
+    (scene) => ({ fixtureId: scene.fixture().id, ...scene.dice.sometimes(80, { model: model(scene) }) }),
+  ],
+  setControl: [0.3, (scene) => ({ fixtureId: scene.fixture().id, by: scene.dice.pick(["hand", "feed"]) })],
+  renameFixture: [
+    0.3,
+    (scene) => ({ fixtureId: scene.fixture().id, name: `Match ${scene.book.index}`, reason }),
+  ],
+  reportFeed: [
+    0.4,
+    ({ dice }) => ({
+      name: dice.pick(["one", "two"]),
+      report: { waiting: [] },
+      ...dice.sometimes(70, { validMs: dice.pick([5_000, DAY]) }),
+    }),
+  ],
+  withdrawRunner: [
+    1.2,
+    (scene) => ({
+      fixtureId: 3 * Math.max(1, Math.floor(scene.fixture().id / 3)),
+      participant: scene.dice.between(1, RUNNERS),
+      deduction: scene.dice.pick(["rule4", "rule4", 0, 5, 45, 90]),
+      ...scene.why(),
+    }),
+  ],
+  recordFacts: [
+    5,
+    (scene) => {
+      const played = scene.fixture(scene.dice.pick([0, 3, 5]));
+      return {
+        fixtureId: played.id,
+        facts: factsOf(scene, played),
+        // A correction needs a reason.
+        ...scene.dice.sometimes(scene.isClean ? 0 : 80, { reason }),
+      };
+    },
+  ],
+  createGame: [
+    0.4,
+    (scene) => {
+      const outcomes = ["Red", "Green", "Blue", "Black"].slice(scene.dice.below(3));
+      return { question: "Which?", category: "real", outcomes, pricing: pricing(scene, outcomes.length, 50) };
+    },
+  ],
+  setPrices: [
+    3,
+    (scene) => {
+      const { id, outcomes } = scene.game(scene.dice.pick(["open", "suspended"]));
+      return {
+        gameId: id,
+        odds: outcomes.map(({ withdrawn }) => (withdrawn ? 0 : scene.odds(outcomes.length))),
+        ...scene.dice.sometimes(30, { validMs: scene.dice.pick([1_000, 60_000, DAY]) }),
+      };
+    },
+  ],
+  releasePrices: [0.5, (scene) => ({ gameId: scene.game().id })],
+  suspendGame: [0.5, (scene) => ({ gameId: scene.game("open").id })],
+  resumeGame: [
+    2,
+    (scene) => ({ gameId: scene.game("suspended").id, ...scene.since(3, 70, { keepPrices: true }) }),
+  ],
+  closeGame: [0.8, (scene) => ({ gameId: scene.game().id })],
+  rescheduleGame: [
+    0.6,
+    (scene) => ({ gameId: scene.game().id, reason, ...scene.dice.sometimes(50, { closesAt: scene.time() }) }),
+  ],
+};
+
+/** Every third fixture is a race. Sides come again, so that some legs cannot be combined. */
+function fixture(scene: Scene): Fields<"putFixture"> {
+  const { dice } = scene;
+  const number = dice.percent(70) ? scene.fixtures + 1 : scene.recent(scene.fixtures, 4);
+  const sides = number % 3 === 0 ? RUNNERS : 2;
+  const participants = Array.from({ length: sides }, (_, at) => `${"ABCDEF"[at]}ton ${number % 25}`);
+  const isModelled = sides === 2 && scene.book.version >= 3 && dice.percent(45);
+  const markets = kindsOf(scene, sides).map((kind): Market => {
+    const isUsual = kind.type === "1x2" || (kind.type === "total" && kind.line === 10);
+    if (isModelled && dice.percent(85)) return { ...kind, pricing: {} };
+    if (isUsual)
+      return { ...kind, pricing: { odds: kind.line ? [19_000, 19_500] : [19_500, 36_000, 41_000] } };
+    const hasOneWinner = kind.type !== "doubleChance" && !(kind.type === "outright" && kind.line !== 4);
+    return {
+      ...kind,
+      pricing: pricing(scene, outcomeNames(kind, participants).length, hasOneWinner ? 88 : 100),
+    };
+  });
+  return {
+    ref: `match-${number}`,
+    competition: "League",
+    name: `Match ${number}`,
+    participants,
+    startsAt: dice.percent(15) ? scene.now : scene.time(),
+    inPlay: dice.percent(70),
+    delayMs: dice.pick([0, 0, 1, 2_000, 30_000]),
+    markets,
+    ...(isModelled && { model: model(scene) }),
+    ...scene.since(3, 30, { updatePrices: true }),
+    ...scene.since(3, 20, {
+      feed: { name: dice.pick(["one", "two"]), updatedAt: scene.now - dice.pick([0, HOUR]) },
+    }),
+  };
+}
+
+function kindsOf({ book, dice }: Scene, sides: number): MarketKind[] {
+  if (sides > 2) return [4, 8, 12].slice(0, dice.between(1, 3)).map((line) => ({ type: "outright", line }));
+  const others: MarketKind[] = [
+    { type: "doubleChance" },
+    { type: "drawNoBet" },
+    { type: "bothScore" },
+    { type: "halfFull" },
+    { type: "correctScore", line: 8 },
+    { type: "europeanHandicap", line: 4 },
+    { type: "handicap", line: dice.between(-6, 6) },
+    { type: "total", line: dice.between(1, 9), period: "firstHalf" },
+    { type: "1x2", period: "firstHalf" },
+    ...(book.version >= 3 ? [{ type: "winner" } as const] : []),
+  ];
+  return [{ type: "1x2" }, { type: "total", line: 10 }, ...others.filter(() => dice.percent(22))];
+}
+
+function pricing(scene: Scene, outcomes: number, quotedShare: number): Market["pricing"] {
+  const { dice } = scene;
+  const margin = dice.sometimes(30, { margin: dice.pick([5_000, 1_000_000]) });
+  const each = <Item>(make: (at: number) => Item) => Array.from({ length: outcomes }, (_, at) => make(at));
+  if (dice.percent(quotedShare)) return { ...margin, odds: each(() => scene.odds(outcomes)) };
+  const strategy = dice.pick(["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"]);
+  return { ...margin, strategy, prior: each((at) => Math.floor((10_000 + at) / outcomes)) };
+}
+
+function model({ dice }: Scene): NonNullable<Fields<"setModel">["model"]> {
+  return { expectedGoals: [dice.pick([0.6, 1.7]), dice.pick([1.1, 2.4])], pauseMs: dice.pick([0, 1_000]) };
+}
+
+function live(scene: Scene): Fields<"setLive"> {
+  const { dice } = scene;
+  const { id, live: before } = scene.fixture();
+  const phase = dice.pick([
+    "firstHalf",
+    "halfTime",
+    "secondHalf",
+    before?.phase ?? "firstHalf",
+    before?.phase ?? "ended",
+  ]);
+  const score = before && dice.percent(60) ? before.score : ([dice.below(3), dice.below(2)] as const);
+  return {
+    fixtureId: id,
+    live: {
+      phase,
+      minute: phase === "firstHalf" ? dice.below(48) : dice.between(45, 95),
+      score,
+      ...(/halfTime|secondHalf/.test(phase) && { halfTime: before?.halfTime ?? score }),
+      ...dice.sometimes(30, { validMs: dice.pick([1_000, 60_000, DAY]) }),
+    },
+  };
+}
+
+function factsOf(scene: Scene, played: FixtureView): Fields<"recordFacts">["facts"] {
+  const { dice } = scene;
+  if (dice.percent(10)) return { state: "postponed" };
+  if (played.participants.length > 2) {
+    if (dice.percent(15)) return { state: "abandoned" };
+    const out = new Set(played.withdrawn?.map(({ participant }) => participant));
+    const running = played.participants.map((_, at) => at + 1).filter((number) => !out.has(number));
+    return { state: "final", order: [...Map.groupBy(running, () => dice.below(8)).values()] };
+  }
+  const halfTime = played.live?.halfTime ?? ([dice.below(2), dice.below(2)] as const);
+  const score = [halfTime[0] + dice.below(3), halfTime[1] + dice.below(3)] as const;
+  if (dice.percent(12)) return { state: "halfTime", halfTime };
+  if (dice.percent(12)) return { state: "abandoned", score, ...dice.sometimes(50, { halfTime }) };
+  const winner = score[0] === score[1] ? dice.between(1, 2) : score[0] > score[1] ? 1 : 2;
+  return { state: "final", score, halfTime, ...scene.since(3, 100, { winner }) };
+}

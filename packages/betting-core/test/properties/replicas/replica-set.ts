@@ -1,0 +1,114 @@
+// Four replicas that get the same log as bytes, and must agree after every entry.
+
+import { deepStrictEqual, equal, notEqual } from "node:assert/strict";
+import {
+  type Applied,
+  ArchiveError,
+  type Book,
+  type Command,
+  createBook,
+  decodeLogged,
+  encodeCommand,
+  type Entry,
+  restoreBook,
+  subjectsOf,
+} from "../../../src/index.ts";
+import { MemoryFiles } from "../../archive/memory-files.ts";
+import { answerOf } from "../../contract/desk.ts";
+import { paced, START, whole } from "../../fixtures.ts";
+
+const ARCHIVE_COMMANDS = new Set(["storeSegment", "recallGame", "forgetArchive"]);
+
+export class ReplicaSet {
+  readonly files = new MemoryFiles();
+  /** It has the archive's files, and answers questions between the entries. */
+  readonly leader: Book;
+  /** It has no files and is never asked anything. So `apply` throws if it reads a file, and no query warms a cache. */
+  readonly #blind: Book;
+  /** A snapshot of the blind replica replaces it now and then. */
+  restored: Book;
+  /** It skips the archive's commands, and must still pay the same. It leaves once that cannot hold. */
+  unarchived: Book | undefined;
+  now = START;
+  version: number;
+  /** The last command that was sent, for the report of a failure. */
+  last: Command | undefined;
+  onEntry: (command: Command, applied: Applied) => void = () => undefined;
+  readonly #tune: (book: Book) => Book;
+
+  /** @param pace with it, small games take the paths of large ones, and an entry writes so many rows of settlements */
+  constructor(version: number, pace?: number) {
+    this.version = version;
+    this.#tune = (book) => (pace === undefined ? book : paced(book, pace, 3));
+    this.leader = this.#tune(createBook(undefined, { archive: this.files }));
+    this.#blind = this.#tune(createBook());
+    this.restored = this.#tune(createBook(undefined, { archive: this.files }));
+    this.unarchived = this.#tune(createBook());
+  }
+
+  /** Sends a command as a node does: it answers from the archive, or recalls the games and sends it again. */
+  send(command: Command): void {
+    if (answerOf(this.log(command)) !== "archived") return;
+    unlessForgotten(() => {
+      const { archive } = this.leader;
+      if (archive.answer(command) !== undefined) return;
+      for (const id of subjectsOf(command).flatMap((subject) => archive.gamesAtRest(subject)))
+        for (const part of this.recallOf(id)) this.log(part);
+      notEqual(answerOf(this.log(command)), "archived");
+    });
+  }
+
+  recallOf(gameId: number): Command[] {
+    return [...this.leader.archive.recall(gameId as never)].filter((part) => part !== undefined);
+  }
+
+  /** Appends one entry. */
+  log(command: Command): Applied {
+    this.last = command;
+    const bytes = encodeCommand(command.type === "placeBet" ? this.leader.numbered(command) : command);
+    const entry = { index: this.leader.index + 1, at: this.now, version: this.version } as Entry;
+    const applied = applyOn(this.leader, bytes, entry);
+    for (const replica of [this.#blind, this.restored]) {
+      deepStrictEqual(applyOn(replica, bytes, entry), applied);
+      if (replica.digest() !== this.leader.digest())
+        deepStrictEqual(replica.digestParts(), this.leader.digestParts());
+    }
+    this.#applyWithoutArchive(command, bytes, entry, applied);
+    this.onEntry(command, applied);
+    return applied;
+  }
+
+  async restore(): Promise<void> {
+    this.restored = this.#tune(await restoreBook(this.#blind.snapshot().encode(), { archive: this.files }));
+    equal(this.restored.digest(), this.leader.digest());
+  }
+
+  #applyWithoutArchive(command: Command, bytes: Uint8Array, entry: Entry, applied: Applied): void {
+    const answer = answerOf(applied);
+    const hasForgotten = command.type === "forgetArchive" && this.leader.archive.forgotten > 0;
+    // Before version 4, the leg of a multiple keeps its grade once its game has been in the archive.
+    const mayDiffer = command.type === "recallGame" && this.version < 4;
+    if (hasForgotten || mayDiffer) this.unarchived = undefined;
+    if (this.unarchived === undefined || answer === "archived" || ARCHIVE_COMMANDS.has(command.type)) return;
+    const { outcome } = applyOn(this.unarchived, bytes, entry);
+    // What has left memory may get another refusal, and a tick may have other work.
+    if (answer === "accepted" || answer === "waiting" || outcome.status !== "rejected") {
+      if (command.type !== "expire") deepStrictEqual(outcome, applied.outcome);
+    }
+  }
+}
+
+function applyOn(book: Book, bytes: Uint8Array, entry: Entry): Applied {
+  const told: Applied[] = [];
+  book.applyAll([decodeLogged(bytes)], entry, (applied) => told.push(whole(applied)));
+  return told[0]!;
+}
+
+export function unlessForgotten<Result>(read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ArchiveError && error.code === "ARCHIVE_FORGOTTEN") return undefined;
+    throw error;
+  }
+}

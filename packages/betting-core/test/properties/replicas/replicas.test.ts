@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { COMMAND_TYPES } from "../../../src/dispatch/declared.ts";
+import { budget, PATIENCE_MS } from "../../support/budget.ts";
+import { Life } from "./life.ts";
+
+const LIVES = budget(14, 3_000, 2);
+/** `QUORUMBOOK_SEED=7` plays that life alone. */
+const ONLY = Number(process.env["QUORUMBOOK_SEED"] ?? 0);
+/** A draw needs a commitment, and has lives of its own. */
+const NOT_PLAYED = new Set(["revealSeed"]);
+const SITUATIONS = [
+  "a market graded by its facts",
+  "a multiple won",
+  "a multiple won after a correction",
+  "a raise with an archive",
+  "a restore while something waits",
+];
+
+test("replicas that archive, are raised and are restored at any entry agree, and pay by the facts", {
+  timeout: PATIENCE_MS,
+}, async () => {
+  const met = new Set<string>();
+  for (let seed = ONLY || 1; seed <= (ONLY || LIVES); seed++) {
+    const life = new Life(seed, met);
+    await life.live(700).catch((cause: unknown) => {
+      const { leader, last } = life.replicas;
+      throw new Error(`Seed ${seed} failed at entry ${leader.index}: ${JSON.stringify(last)}`, { cause });
+    });
+  }
+  // A life in which nearly all is refused would show nothing. So a new command needs a move.
+  const missed = [...COMMAND_TYPES, ...SITUATIONS].filter((each) => !met.has(each) && !NOT_PLAYED.has(each));
+  expect(missed.length, missed.join()).toBeLessThanOrEqual(LIVES > 2 && !ONLY ? 0 : met.size / 3);
+});

@@ -123,7 +123,7 @@ export interface PaymentChanged {
   readonly payment: PaymentView;
 }
 
-/** Why a balance has changed. */
+/** Why a balance has changed. This is an open list: a release may add to it. */
 export type BalanceCause =
   "welcome" | "deposit" | "withdrawal" | "stake" | "settlement" | "refund" | "adjustment";
 
@@ -147,7 +147,7 @@ export interface BookChanged {
   readonly debts?: MinorUnits;
 }
 
-/** Every event of the book. */
+/** Every event of the book. This is an open list: a release may add to it. */
 export type BookEvent =
   | GameCreated
   | OddsChanged
@@ -165,5 +165,5 @@ export type BookEvent =
   | BalanceChanged
   | BookChanged;
 
-/** The names of the events. */
+/** The names of the events. This is an open list: a release may add to it. */
 export type BookEventType = BookEvent["type"];

@@ -46,7 +46,7 @@ export interface GameStatusChanged extends GameMoved {
   readonly reason?: string;
 }
 
-/** Games, to everyone. */
+/** Games, to everyone. This is an open list: a release may add to it. */
 export type PublicMessage =
   | OddsChanged
   | GameStatusChanged
@@ -114,7 +114,7 @@ export interface MultipleChanged extends Logged {
   readonly multiple: Multiple;
 }
 
-/** Own bets and money. */
+/** Own bets and money. This is an open list: a release may add to it. */
 export type PersonalMessage =
   | BetConfirmed
   | BetWaiting
@@ -126,7 +126,7 @@ export type PersonalMessage =
   | (Logged & Omit<Balance, "userId"> & { readonly type: "balanceChanged"; readonly cause: string })
   | PersonalSnapshot;
 
-/** State of the moment: pushed when it changes, never replayed. */
+/** State of the moment: pushed when it changes, never replayed. This is an open list: a release may add to it. */
 export type StateMessage =
   | ({ readonly type: "bookChanged" } & Pick<Book, "index" | "house" | "escrow" | "exposure" | "debts">)
   | ({ readonly type: "clusterChanged" } & Omit<Cluster, "nodeId">)
@@ -177,4 +177,5 @@ export type ConnectionMessage =
       readonly requestId?: string;
     };
 
+/** This is an open list: a release may add to it. */
 export type ServerMessage = PublicMessage | PersonalMessage | StateMessage | ConnectionMessage;

@@ -53,6 +53,7 @@ export { checkEncrypted } from "./check-encrypted.ts";
 export { BATCHED_HEADERS, type BatchedAnswer, type BatchedBet, BET_BATCH } from "./bet-batch.ts";
 export {
   FieldErrors,
+  OPEN_LIST,
   problemContent,
   type ProblemFacts,
   problemSchemas,

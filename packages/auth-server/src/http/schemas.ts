@@ -1,4 +1,5 @@
 // The shapes of requests and answers: one source for validation, types and OpenAPI.
+import { OPEN_LIST } from "@quorumbook/server-kit";
 import { type Static, type TSchema, Type } from "typebox";
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "../passwords/password-policy.ts";
 import { ROLES, USERNAME_PATTERN, type User } from "../users/user.ts";
@@ -9,7 +10,7 @@ export const closed = { additionalProperties: false } as const;
 /** The `security` of a route that needs an access token. */
 export const security = [{ accessToken: [] }];
 
-const RoleSchema = Type.Enum(ROLES);
+const RoleSchema = Type.Enum(ROLES, { description: OPEN_LIST });
 
 export const newPassword = {
   minLength: PASSWORD_LENGTH_MIN,

@@ -1,4 +1,5 @@
 // GET, POST and DELETE /api/auth/keys: admins manage the keys of programs, and customers those of their own account.
+import { OPEN_LIST } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
 import { type Static, Type } from "typebox";
 import { byCaller, callerOf } from "../http/authenticate.ts";
@@ -26,7 +27,7 @@ const OWN_KEYS_MAX = 10;
 const KeyBody = Type.Object(
   {
     name: Label,
-    scope: Type.Enum(SCOPES),
+    scope: Type.Enum(SCOPES, { description: OPEN_LIST }),
     expiresAt: Type.Optional(DateTime),
     userId: Type.Optional(Id),
     currentPassword: Type.Optional(Type.String({ maxLength: 1024, description: "a customer must send it" })),
@@ -37,7 +38,7 @@ const KeyBody = Type.Object(
 const KeyAnswer = Type.Object({
   id: Type.String(),
   name: Type.String(),
-  scope: Type.Enum(SCOPES),
+  scope: Type.Enum(SCOPES, { description: OPEN_LIST }),
   userId: Type.String(),
   username: Type.String(),
   createdAt: DateTime,

@@ -13,7 +13,7 @@ export type LimitKind = "deposit" | "stake" | "loss";
 /** Over which time a limit counts. */
 export type LimitWindow = "day" | "week" | "month";
 
-/** Why a command was refused, by precedence. */
+/** Why a command was refused, by precedence. This is an open list: a release may add to it. */
 export type Rejection = Reason & {
   /** If a multiple is refused, this is its first leg that fails, counted from 0. */
   readonly leg?: number;
@@ -121,9 +121,9 @@ type Reason =
   /** A well-formed command that no state of the book could accept; `path` names the field. */
   | { readonly code: "invalid_request"; readonly path: string; readonly message: string };
 
-/** The codes of the refusals. */
+/** The codes of the refusals. This is an open list: a release may add to it. */
 export type RejectionCode = Rejection["code"];
-/** The refusal of that code. */
+/** The refusal of that code, from the open list of refusals. */
 export type RejectionOf<Code extends RejectionCode> = Extract<Rejection, { readonly code: Code }>;
 
 /** In which order the tests of a bet are made; `idempotency_conflict` comes before all. */

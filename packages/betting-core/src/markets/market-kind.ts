@@ -6,7 +6,7 @@ import { MARKET_TYPES, MARKETS, marketNamed, type MarketType } from "./market-ty
 /** The scores that can grade a market in place of that of regular time. Commands store a period by its position. */
 export const PERIODS = ["firstHalf", "withOvertime", "sets"] as const;
 
-/** Which score grades a market. */
+/** Which score grades a market. This is an open list: a release may add to it. */
 export type Period = (typeof PERIODS)[number];
 
 /** What tells the markets of one fixture apart. */

@@ -19,7 +19,7 @@ export const MARKET_TYPES = [
   "winner",
 ] as const;
 
-/** What a market asks about its fixture. */
+/** What a market asks about its fixture. This is an open list: a release may add to it. */
 export type MarketType = (typeof MARKET_TYPES)[number];
 
 const one = (): number => 1;

@@ -11,7 +11,7 @@ export const SPORTS = [
   "other",
 ] as const;
 
-/** The sport of a fixture. */
+/** The sport of a fixture. This is an open list: a release may add to it. */
 export type Sport = (typeof SPORTS)[number];
 
 /** Without a named sport, a fixture of two sides is a football match. */

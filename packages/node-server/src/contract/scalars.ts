@@ -5,6 +5,9 @@ import { Type } from "typebox";
 const AMOUNT_MAX = 100_000_000_000;
 const SAFE = Number.MAX_SAFE_INTEGER;
 
+/** The description of a list that a release may lengthen. */
+export const OPEN_LIST = "This is an open list: a release may add to it";
+
 export const Amount = Type.Integer({
   minimum: 1,
   maximum: AMOUNT_MAX,
@@ -67,32 +70,30 @@ export const PreviewHash = Type.String({
   description: "the previewHash of a preview",
 });
 
-export const MarketType = Type.Enum([
-  "1x2",
-  "doubleChance",
-  "drawNoBet",
-  "total",
-  "handicap",
-  "europeanHandicap",
-  "bothScore",
-  "correctScore",
-  "halfFull",
-  "outright",
-  "winner",
-]);
+export const MarketType = Type.Enum(
+  [
+    "1x2",
+    "doubleChance",
+    "drawNoBet",
+    "total",
+    "handicap",
+    "europeanHandicap",
+    "bothScore",
+    "correctScore",
+    "halfFull",
+    "outright",
+    "winner",
+  ],
+  { description: OPEN_LIST },
+);
 export const Line = Type.Number({ description: "Goals, a head start, or the number of places paid" });
 export const Period = Type.Enum(["firstHalf", "withOvertime", "sets"], {
-  description: "The score that counts; absent for regular time",
+  description: `The score that counts; absent for regular time. ${OPEN_LIST}`,
 });
-export const Sport = Type.Enum([
-  "football",
-  "basketball",
-  "americanFootball",
-  "iceHockey",
-  "tennis",
-  "racing",
-  "other",
-]);
+export const Sport = Type.Enum(
+  ["football", "basketball", "americanFootball", "iceHockey", "tennis", "racing", "other"],
+  { description: OPEN_LIST },
+);
 export const Phase = Type.Enum(["firstHalf", "halfTime", "secondHalf", "ended", "playing", "break"]);
 export const PricedBy = Type.Enum(["model", "hand"], {
   description: "Of a market whose fixture has a model",

@@ -37,6 +37,9 @@ export function schemasOfRefusalsAndMessages(): Readonly<Record<string, unknown>
     ...problemSchemas(PROBLEMS, PROBLEM_FACTS),
     ...Object.fromEntries(messages),
     ClientMessage: { description: "What a client sends over the WebSocket at /ws", oneOf: sent },
-    ServerMessage: { description: "What a node sends over the WebSocket at /ws", oneOf: SERVER_MESSAGES },
+    ServerMessage: {
+      description: `What a node sends over the WebSocket at /ws. ${scalars.OPEN_LIST}`,
+      oneOf: SERVER_MESSAGES,
+    },
   };
 }

@@ -6,6 +6,9 @@ import { pascalCase, schemaRef } from "./with-names.ts";
 /** The fields that a refusal has besides those of RFC 9457, by its code. */
 export type ProblemFacts<Code extends string> = Readonly<Partial<Record<Code, TProperties>>>;
 
+/** The description of a list that a release may lengthen. */
+export const OPEN_LIST = "This is an open list: a release may add to it";
+
 /** The `errors` of `invalid_request`. */
 export const FieldErrors = Type.Array(
   Type.Object({
@@ -37,7 +40,10 @@ export function problemSchemas<Code extends string>(
 export function problemContent(codes: readonly string[]): object {
   const mapping = Object.fromEntries(codes.map((code) => [code, schemaRef(nameOf(code)).$ref]));
   const oneOf = codes.map((code) => schemaRef(nameOf(code)));
-  const schema = oneOf.length === 1 ? oneOf[0] : { oneOf, discriminator: { propertyName: "code", mapping } };
+  const schema =
+    oneOf.length === 1
+      ? oneOf[0]
+      : { description: OPEN_LIST, oneOf, discriminator: { propertyName: "code", mapping } };
   return { "application/problem+json": { schema } };
 }
 

@@ -31,5 +31,5 @@ export interface MultipleRefused {
   readonly rejection: Rejection;
 }
 
-/** Every event about multiples. */
+/** Every event about multiples. This is an open list: a release may add to it. */
 export type MultipleEvent = MultipleChanged | MultipleWaiting | MultipleRefused;

@@ -10,6 +10,7 @@ import {
   Count,
   Id,
   Index,
+  OPEN_LIST,
   pageOf,
   Time,
   UserId,
@@ -53,7 +54,9 @@ export const TransactionsPage = pageOf(
     seq: Count,
     index: Index,
     at: Time,
-    cause: Type.Enum(["welcome", "deposit", "withdrawal", "stake", "payout", "refund", "adjustment"]),
+    cause: Type.Enum(["welcome", "deposit", "withdrawal", "stake", "payout", "refund", "adjustment"], {
+      description: OPEN_LIST,
+    }),
     amount: Balance,
     balance: Balance,
     gameId: Type.Optional(Id),

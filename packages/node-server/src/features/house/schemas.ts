@@ -9,6 +9,7 @@ import {
   Count,
   Id,
   Index,
+  OPEN_LIST,
   pageOf,
   Strategy,
   Text,
@@ -98,7 +99,9 @@ export const StatementPage = pageOf(
   closed({
     index: Index,
     at: Time,
-    cause: Type.Enum(["bankroll", "welcome", "margin", "result", "adjustment", "multiples"]),
+    cause: Type.Enum(["bankroll", "welcome", "margin", "result", "adjustment", "multiples"], {
+      description: OPEN_LIST,
+    }),
     amount: Balance,
     house: Balance,
     gameId: Type.Optional(Id),

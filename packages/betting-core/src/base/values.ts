@@ -70,6 +70,8 @@ export interface Rules {
   readonly verifiedOnly?: boolean;
   /** Customers may read each other's results. The book then keeps its sums by day for good. */
   readonly table?: boolean;
+  /** A sale's gain can be staked at once, but withdrawn only when its games have results, or after 24 hours. */
+  readonly holdSaleGains?: boolean;
 }
 
 /** The limits and the margin of multiples. */

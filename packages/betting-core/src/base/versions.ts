@@ -88,6 +88,8 @@ export const SINCE = {
 
   /** Voids by time, the hashes of previews, the archive and `forget` reach legs, waiting requests and sales too. */
   positions: 4,
+  /** The gift is a purse of its own, so it locks no deposit. The gains of sales can be held. */
+  purses: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

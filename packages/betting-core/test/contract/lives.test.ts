@@ -37,7 +37,7 @@ function compareMoney(book: Book, naive: NaiveBook): void {
     const { balance, withdrawable } = book.account(userId(user))!;
     deepStrictEqual(
       [user, BigInt(balance), BigInt(withdrawable)],
-      [user, naive.balance(user), naive.withdrawable(user)],
+      [user, naive.balance(user), naive.withdrawable(user, BigInt(withdrawable))],
     );
   }
   const table = new Map(

@@ -15,6 +15,7 @@ import { max, min, type NaiveBet, NaiveMarket, stands, sum } from "./naive-marke
 interface Account {
   paidIn: bigint;
   gift: bigint;
+  withdrawable?: bigint;
   terms: CustomerTerms;
 }
 
@@ -46,10 +47,17 @@ export class NaiveBook {
     return this.accounts.get(user)!.paidIn - sum(lost);
   }
 
-  withdrawable(user: string): bigint {
+  /**
+   * Takes the book's figure, if it locks no more than the gift that is not risked yet. `test/purses` has the laws of how
+   * much of that is in the balance.
+   */
+  withdrawable(user: string, reported: bigint): bigint {
     const risked = this.decided(user).filter(({ bet }) => bet.soldFor === undefined);
-    const locked = max(0n, this.accounts.get(user)!.gift - sum(risked.map(({ bet }) => bet.stake)));
-    return max(0n, this.balance(user) - this.#held(user) - locked);
+    const account = this.accounts.get(user)!;
+    const locked = max(0n, account.gift - sum(risked.map(({ bet }) => bet.stake)));
+    const spendable = this.balance(user) - this.#held(user);
+    account.withdrawable = max(0n, spendable - locked, min(spendable, reported));
+    return account.withdrawable;
   }
 
   /** The user's bets that were won, lost or sold, with what they paid. */
@@ -114,7 +122,7 @@ export class NaiveBook {
     if (command.type === "deposit") account.paidIn += BigInt(command.amount);
     if (command.type === "setTerms") account.terms = command;
     if (command.type === "withdraw") {
-      if (command.amount > this.withdrawable(user)) return "insufficient_balance";
+      if (command.amount > (account.withdrawable ?? 0n)) return "insufficient_balance";
       account.paidIn -= BigInt(command.amount);
     }
     if (command.type === "writeOff") {

@@ -94,7 +94,7 @@ function problemOf(rejection: Rejection): Refusal {
       const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0);
       const waits = held === undefined ? "" : ` Waiting bets hold ${held} of it.`;
       const why = isLocked
-        ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, or waits for funds from the house.`
+        ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, a gain of a sale that is still held, or waits for funds from the house.`
         : "";
       return {
         code,

@@ -147,6 +147,8 @@ export const bettors = {
     balance: "Balance",
     withdrawable: "Can be withdrawn",
     locked: "You must stake the welcome money once before you can withdraw it.",
+    heldGains: (amount: string, until: string) =>
+      `You can stake your cash-out gains of ${amount} now. You can withdraw them once their games have results, or from ${until}.`,
     openStake: "In open bets",
     deposit: "Deposit",
     withdraw: "Withdraw",

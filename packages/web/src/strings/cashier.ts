@@ -58,6 +58,7 @@ export const cashier = {
       none: "Nobody (play money)",
     },
     verifiedOnly: "Only verified customers bet and pay",
+    holdSaleGains: "Gains of cash-outs are withdrawn only after the result, or after 24 hours",
     table: "Members see a table with names and results",
     allowance: "Allowance",
     allowanceHint: "With play money, members can fill their balance up to this. Leave it empty for none.",

@@ -10,6 +10,7 @@ export const customers = {
   since: (time: string) => `Since ${time}`,
   noAccount: "The book has no account for this user. It opens one at the user's first visit.",
   withdrawable: "Can withdraw",
+  heldGains: "Held gains of cash-outs",
   openStake: "In open bets",
   writeOff: "Write off the debt",
   writeOffAmount: (debt: string) => `Write off ${debt}`,

@@ -325,6 +325,8 @@ export const de: typeof strings = {
     balance: "Guthaben",
     withdrawable: "Auszahlbar",
     locked: "Das Startguthaben müssen Sie einmal setzen, bevor Sie es abheben können.",
+    heldGains: (amount, until) =>
+      `Ihre Cash-out-Gewinne von ${amount} können Sie sofort setzen. Auszahlbar sind sie, sobald ihre Spiele ein Ergebnis haben, spätestens ab ${until}.`,
     openStake: "In offenen Wetten",
     deposit: "Einzahlen",
     withdraw: "Abheben",

@@ -319,6 +319,8 @@ export const es: typeof strings = {
     balance: "Saldo",
     withdrawable: "Retirable",
     locked: "Debes apostar una vez el bono de bienvenida antes de retirarlo.",
+    heldGains: (amount, until) =>
+      `Ya puedes apostar tus ganancias de ${amount} por cobros anticipados. Podrás retirarlas cuando sus partidos tengan resultado o, a más tardar: ${until}.`,
     openStake: "En apuestas abiertas",
     deposit: "Ingresar",
     withdraw: "Retirar",

@@ -319,6 +319,8 @@ export const it: typeof strings = {
     balance: "Saldo",
     withdrawable: "Prelevabile",
     locked: "Devi giocare una volta il bonus di benvenuto prima di prelevarlo.",
+    heldGains: (amount, until) =>
+      `Puoi già giocare i guadagni di ${amount} del cash out. Potrai prelevarli quando le loro partite avranno un risultato o, al più tardi: ${until}.`,
     openStake: "In scommesse aperte",
     deposit: "Deposita",
     withdraw: "Preleva",

@@ -2,6 +2,7 @@ import type { Balance } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { account, commands, rules, session } from "../client.ts";
 import { formatMoney } from "../format/money.ts";
+import { formatTime } from "../format/time.ts";
 import { BreakForm } from "../parts/account/break-form.tsx";
 import { LimitsForm } from "../parts/account/limits-form.tsx";
 import { Security } from "../parts/account/security.tsx";
@@ -62,6 +63,7 @@ function Figures() {
   const names = canWithdraw
     ? (["balance", "withdrawable", "openStake"] as const)
     : (["balance", "openStake"] as const);
+  const held = read?.heldGains;
   const figures = { ...money, withdrawable: read?.withdrawable ?? read?.balance };
   return (
     <>
@@ -75,8 +77,15 @@ function Figures() {
           </div>
         ))}
       </dl>
-      {canWithdraw && read?.withdrawable !== undefined && read.withdrawable < read.balance && (
-        <p class="quiet">{strings.account.locked}</p>
+      {canWithdraw &&
+        read?.withdrawable !== undefined &&
+        read.withdrawable + (held?.amount ?? 0) < read.balance && (
+          <p class="quiet">{strings.account.locked}</p>
+        )}
+      {canWithdraw && held && (
+        <p class="quiet" data-testid="held-gains">
+          {strings.account.heldGains(formatMoney(held.amount), formatTime(held.until))}
+        </p>
       )}
     </>
   );

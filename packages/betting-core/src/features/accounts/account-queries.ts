@@ -19,19 +19,23 @@ import type { ComingRow } from "../../state/settlements/coming-rows.ts";
 import { accountNow } from "../../state/settlements/unwritten-rows.ts";
 import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
 import type { AccountView, Page, TransactionView } from "../../views.ts";
+import { heldGainsOf } from "./held-gains.ts";
 import { welcomeOf } from "./open-account.ts";
+import { splitOf } from "./purses.ts";
 import { Statement } from "./statement.ts";
-import { withdrawableOf } from "./withdraw.ts";
 
-export function accountView(state: BookState, userId: UserId): AccountView | undefined {
+export function accountView(state: BookState, userId: UserId, at: number): AccountView | undefined {
   const row = state.accounts.find(userId);
   if (row === 0) return undefined;
   const { balance, openStake, seq } = accountNow(state, row);
   const welcome = welcomeOf(state, row);
+  const { own, held } = splitOf(state, row, at);
+  const until = heldGainsOf(state, row, at).at(-1)?.until ?? at;
   return {
     userId,
     balance: trusted<MinorUnits>(balance),
-    withdrawable: withdrawableOf(state, row),
+    withdrawable: trusted<MinorUnits>(Math.max(0, own)),
+    ...(held > 0 && { heldGains: { amount: trusted<MinorUnits>(held), until: trusted<UnixMillis>(until) } }),
     openStake: trusted<MinorUnits>(openStake),
     seq: trusted<Sequence>(seq),
     openedAt: trusted<UnixMillis>(welcome.at),

@@ -12,6 +12,7 @@ import { booked, type Booked } from "../../state/views/answers.ts";
 import { depositLimitReached, exclusionOf } from "./limits.ts";
 import { notVerified } from "./not-verified.ts";
 import { accountOf } from "./open-account.ts";
+import { postPayment } from "./purses.ts";
 import { tooLittleToWithdraw } from "./withdraw.ts";
 
 export interface Deposit extends Envelope {
@@ -37,7 +38,7 @@ export const deposit: Declaration<Deposit, Booked, false> = {
     const refusal = depositRefusal(state, existing, amount);
     if (refusal !== undefined) return refusal;
     const account = accountOf(state, command.actor);
-    const seq = state.post(account, CAUSE.deposit, 0, amount, 0);
+    const seq = postPayment(state, account, CAUSE.deposit, 0, amount);
     state.counters.deposits += amount;
     state.emitBalance(account, "deposit");
     if (existing === 0) state.emitBook();

@@ -5,9 +5,10 @@ import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { CAUSE } from "../../base/codes.ts";
 import { resultChangeOf } from "../../state/results/count-result.ts";
+import type { ResultSums } from "../../state/results/results-table.ts";
 import { ownBetsOn } from "../../state/settlements/own-bets.ts";
 import { owedRows } from "../../state/settlements/settlement.ts";
-import { settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
+import { accountNow, settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
 
 /** The `reference` of a welcome's ledger row says what frees its gift. With 0 the gift is free. */
 const GIFT = {
@@ -39,15 +40,34 @@ interface Known {
   readonly locked: number;
 }
 
+/** What an account's bets have done to its gift. */
+export interface GiftStanding {
+  /** So much of the gift is not freed yet. If that is 0, the other fields mean nothing. */
+  readonly unrisked: number;
+  /** The open stakes that have not freed any of it. */
+  readonly openStake: number;
+  /** What sales have gained or lost, together with the payouts of all won bets. The sums do not tell these apart. */
+  readonly soldResult: number;
+}
+
 export class LockedGifts {
   /** The cached answer of each account. */
   readonly #known = new Map<number, Known>();
+
+  standingOf(state: BookState, account: number): GiftStanding {
+    const oldest = oldestKnown(state, account);
+    const gift = oldest.locked < 0 ? 0 - oldest.locked : this.lockedOf(state, account);
+    // A gift of version 2 is freed by placing singles. It knows no multiples, so only they need the sums.
+    if (gift === 0 || (oldest.locked > 0 && state.newestMultiples.get(account) === undefined))
+      return { unrisked: gift, openStake: 0, soldResult: 0 };
+    return { ...afterResults(state, account, gift), openStake: accountNow(state, account).openStake };
+  }
 
   /** Amortized O(1). */
   lockedOf(state: BookState, account: number): number {
     const { accounts, ledger, bets, departures } = state;
     const oldest = oldestKnown(state, account);
-    if (oldest.locked < 0) return unrisked(state, account, 0 - oldest.locked);
+    if (oldest.locked < 0) return afterResults(state, account, 0 - oldest.locked).unrisked;
     const cached = this.#known.get(account);
     const known = cached !== undefined && cached.row > oldest.row ? cached : oldest;
     const newest = accounts.lastPosting.get(account);
@@ -73,14 +93,17 @@ function oldestKnown(state: BookState, account: number): Known {
   return { row, locked: lockedAtWelcome(state, row) };
 }
 
-/** The gift less the stakes of the account's bets that were won or lost, also by a settlement that is still pending. */
-function unrisked(state: BookState, account: number, gift: number): number {
+/** Takes the stakes of won and lost bets off the gift, also those of a settlement that is still pending. */
+function afterResults(state: BookState, account: number, gift: number): Omit<GiftStanding, "openStake"> {
   const { accounts, order, results } = state;
   let locked = gift;
-  for (const day of results.days()) {
-    const sums = results.ofAccount(day, account);
-    if (sums !== undefined) locked -= sums.staked - sums.sold;
-  }
+  let soldResult = 0;
+  const count = (sums: ResultSums | undefined): void => {
+    if (sums === undefined) return;
+    locked -= sums.staked - sums.sold;
+    soldResult += sums.result + sums.staked - sums.sold;
+  };
+  for (const day of results.days()) count(results.ofAccount(day, account));
   const pending = settlementsAffecting(state, account);
   const corrections = pending.filter(({ before }) => before !== null);
   for (const settlement of [...corrections, ...pending.filter(({ before }) => before === null)]) {
@@ -88,10 +111,9 @@ function unrisked(state: BookState, account: number, gift: number): number {
     const from = order.betAt(game, done + 1);
     for (const bet of ownBetsOn(state, account, game, from, accounts.lastPosting.get(account))) {
       // A first result only frees more, and all corrections are counted by now.
-      if (locked <= 0 && before === null) return 0;
-      locked -=
-        resultChangeOf(state, settlement, bet, owedRows(state, settlement, effects, bet, 0))?.staked ?? 0;
+      if (locked <= 0 && before === null) return { unrisked: 0, soldResult };
+      count(resultChangeOf(state, settlement, bet, owedRows(state, settlement, effects, bet, 0)));
     }
   }
-  return Math.max(0, locked);
+  return { unrisked: Math.max(0, locked), soldResult };
 }

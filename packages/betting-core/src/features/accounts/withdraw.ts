@@ -12,6 +12,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { notVerified } from "./not-verified.ts";
 import { accountOf } from "./open-account.ts";
+import { postPayment, splitOf } from "./purses.ts";
 import { spendableOf, tooLittleToStake } from "./spendable.ts";
 
 export interface Withdraw extends Envelope {
@@ -37,7 +38,7 @@ export const withdraw: Declaration<Withdraw, Booked, false> = {
     const refusal = withdrawalRefusal(state, existing, amount);
     if (refusal !== undefined) return refusal;
     const account = accountOf(state, command.actor);
-    const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
+    const seq = postPayment(state, account, CAUSE.withdrawal, 0, -amount);
     state.counters.withdrawals += amount;
     state.emitBalance(account, "withdrawal");
     if (existing === 0) state.emitBook();
@@ -58,10 +59,9 @@ export function withdrawalRefusal(state: BookState, account: number, amount: num
 }
 
 /** @param account 0 for the one that the current command would open */
-export function withdrawableOf(state: BookState, account: number): MinorUnits {
-  if (account === 0 && state.rules?.welcome.stakeFirst === true) return trusted(0);
-  const locked = account === 0 ? 0 : state.gifts.lockedOf(state, account);
-  return trusted(Math.max(0, spendableOf(state, account) - locked));
+function withdrawableOf(state: BookState, account: number): MinorUnits {
+  if (account !== 0) return trusted(Math.max(0, splitOf(state, account, state.at).own));
+  return trusted(state.rules?.welcome.stakeFirst === true ? 0 : spendableOf(state, account));
 }
 
 export function tooLittleToWithdraw(state: BookState, account: number): Rejection {

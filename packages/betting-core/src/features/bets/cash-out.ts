@@ -19,6 +19,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { betView, fateOf } from "../../state/views/bet-view.ts";
 import type { BetStatus } from "../../views.ts";
+import { noteSale } from "../accounts/purses.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import { statusAt } from "../games/stops.ts";
 import { type Hedge, hedgeOf } from "./hedge.ts";
@@ -99,6 +100,14 @@ export function sell(state: BookState, betId: BetId, { price, stakes }: Hedge): 
     staked: stake,
     bets: 1,
     sold: stake,
+  });
+  noteSale(state, {
+    account,
+    position: { bet: betId, game: id },
+    stake,
+    games: [id],
+    before: null,
+    after: price,
   });
   state.events.push(oddsChanged(state, game), {
     type: "betSettled",

@@ -11,6 +11,7 @@ import {
   optional,
 } from "../../base/bytes/layout.ts";
 import type { Allowance, MultipleRules, Rules } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import { pricingLayout } from "../../pricing/pricing-layout.ts";
 
 /** The rules that version 2 wrote first. */
@@ -41,4 +42,5 @@ export const LAST_RULES = {
   table: added(3, flag),
   payments: added(3, oneOf(["self", "cashier", "none"], { self: 3, cashier: 3, none: 3 })),
   allowance: added(3, allowanceOrNull),
+  holdSaleGains: added(SINCE.purses, flag),
 };

@@ -53,6 +53,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("table", change.table ?? before.table),
     ...present("payments", change.payments ?? before.payments),
     ...(allowance && { allowance: { amount: allowance.amount, everyDays: allowance.everyDays } }),
+    ...present("holdSaleGains", change.holdSaleGains ?? before.holdSaleGains),
   };
 }
 

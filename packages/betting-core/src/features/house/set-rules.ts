@@ -57,5 +57,6 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("payments", payments),
     ...present("allowance", allowance && JSON.stringify(allowance)),
     ...present("table", table?.toString()),
+    ...present("holdSaleGains", rules.holdSaleGains?.toString()),
   };
 }

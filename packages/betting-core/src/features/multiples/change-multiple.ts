@@ -4,7 +4,8 @@ import { CAUSE } from "../../base/codes.ts";
 import type { BalanceCause } from "../../events.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { ALL_MULTIPLES, countResult } from "../../state/results/count-result.ts";
-import type { MultipleRecord } from "./multiple-record.ts";
+import { noteSale } from "../accounts/purses.ts";
+import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";
 
 export interface Change extends Pick<MultipleRecord, "parts" | "status" | "payout"> {
@@ -44,6 +45,11 @@ export function changeMultiple(state: BookState, id: number, before: MultipleRec
     state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? cost : 0);
   }
   countChange(state, before, after);
+  if (before.status === "cashedOut" || status === "cashedOut") {
+    const games = [...new Set(picksOf(after).map(({ game }) => game))];
+    const prices = { before: salePriceOf(before), after: salePriceOf(after) };
+    noteSale(state, { account, position: { multiple: id }, stake: cost, games, ...prices });
+  }
   state.events.push({
     type: "multipleSettled",
     userId: state.accounts.nameOf(account),
@@ -52,6 +58,10 @@ export function changeMultiple(state: BookState, id: number, before: MultipleRec
   });
   state.emitBalance(account, cause);
   return gain;
+}
+
+function salePriceOf({ status, payout }: MultipleRecord): number | null {
+  return status === "cashedOut" ? payout : null;
 }
 
 function ledgerCauseOf(cause: BalanceCause, opens: number): number {

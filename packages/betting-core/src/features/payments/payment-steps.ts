@@ -13,6 +13,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { accountNow } from "../../state/settlements/unwritten-rows.ts";
 import type { AuditAction } from "../../views.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
+import { postPayment } from "../accounts/purses.ts";
 import { paymentView } from "./payment-view.ts";
 import { lastStepOf, type PaymentKind, type PaymentRecord, type PaymentStep } from "./payments-table.ts";
 
@@ -38,7 +39,7 @@ export function takeStep(state: BookState, id: number, before: PaymentRecord, st
   const { account, kind } = before;
   const gain = moveMoney(state, before, step);
   if (gain !== 0) {
-    state.post(account, CAUSE[kind], id, gain, 0);
+    postPayment(state, account, CAUSE[kind], id, gain);
     state.emitBalance(account, kind === "withdrawal" ? kind : "deposit");
   }
   // A chargeback can make a debt, and a deposit can end one.

@@ -3,6 +3,7 @@
 import type { Book, UserId } from "@quorumbook/betting-core";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
+import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { moveMoney } from "../payments/move-money.ts";
@@ -14,7 +15,7 @@ import type { LimitsAnswer } from "./schemas.ts";
 export function accountRoutes(app: App, services: Services): void {
   const { machine } = services;
   serve(app, services, ACCOUNT_ROUTES, {
-    "GET /api/balance": (_request, { actor }) => balanceAnswer(machine.book, actor),
+    "GET /api/balance": (_request, { actor }) => balanceAnswer(machine.book, actor, logTime(services)),
     "POST /api/deposits": ({ body }, call) => moveMoney(services, call, "deposit", body.amount),
     "POST /api/withdrawals": ({ body }, call) => moveMoney(services, call, "withdrawal", body.amount),
     "GET /api/transactions": ({ query }, { actor }) =>

@@ -40,10 +40,12 @@ export const limitFields = {
 export const LimitsBody = closed(limitFields);
 export type LimitsRequest = Type.Static<typeof LimitsBody>;
 
+export const HeldGains = closed({ amount: Count, until: Time });
 export const BalanceAnswer = closed({
   userId: UserId,
   balance: Balance,
   withdrawable: Type.Optional(Count),
+  heldGains: Type.Optional(HeldGains),
   openStake: Count,
   seq: Count,
 });

@@ -41,7 +41,9 @@ const OLD_PRICES = "Old prices would return to a market whose limit is above the
 
 export const RISKS: RisksByRoute = {
   "PUT /api/admin/rules": ({ body }) => ({
-    payments: ("payments" in body || "allowance" in body) && "The rules of payments change.",
+    payments:
+      ("payments" in body || "allowance" in body || "holdSaleGains" in body) &&
+      "The rules of payments change.",
     bankroll: "The rules change.",
   }),
   "PUT /api/admin/users/:id/terms"({ params, body }, { book }) {

@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { Consistency, paging } from "../../contract/requests.ts";
 import { Balance, BetStatus, closed, Count, pageOf, Time, UserId } from "../../contract/scalars.ts";
-import { CustomerTermsAnswer, LimitsAnswer } from "../accounts/schemas.ts";
+import { CustomerTermsAnswer, HeldGains, LimitsAnswer } from "../accounts/schemas.ts";
 import { betDetailFields } from "../bets/schemas.ts";
 
 export const UserParams = closed({ id: UserId });
@@ -19,6 +19,7 @@ export const CustomerAnswer = closed({
   userId: UserId,
   balance: Balance,
   withdrawable: Count,
+  heldGains: Type.Optional(HeldGains),
   openStake: Count,
   seq: Count,
   openedAt: Time,

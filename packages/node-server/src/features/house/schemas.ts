@@ -33,6 +33,9 @@ export const openingRuleFields = {
   ),
   verifiedOnly: Type.Optional(Type.Boolean()),
   table: Type.Optional(Type.Boolean()),
+  holdSaleGains: Type.Optional(
+    Type.Boolean({ description: "A sale's gain is withdrawn only after its results, or after 24 hours" }),
+  ),
 };
 
 const ruleFields = {

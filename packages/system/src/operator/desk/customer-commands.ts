@@ -97,11 +97,15 @@ async function show({ desk, output }: Context, name: string): Promise<void> {
     Object.entries(limit)
       .map(([window, most]) => `${desk.money(most)} a ${window}`)
       .join(", ") || "none";
+  const { heldGains } = customer;
   const rows = [
     ["id", id],
     ["opened", customer.openedAt],
     ["balance", desk.money(customer.balance)],
     ["withdrawable", desk.money(customer.withdrawable)],
+    ...(heldGains
+      ? [["held gains", `${desk.money(heldGains.amount)}, at most until ${heldGains.until}`]]
+      : []),
     ["open stakes", desk.money(customer.openStake)],
     ...(["deposit", "stake", "loss"] as const).map((kind) => [`${kind} limit`, windows(limits[kind])]),
     ["break until", limits.excludedUntil ?? "none"],

@@ -93,6 +93,7 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
           figures={[
             [columns.balance, formatMoney(balance)],
             [words.withdrawable, formatMoney(customer.withdrawable)],
+            [words.heldGains, formatMoney(customer.heldGains?.amount ?? 0)],
             [words.openStake, formatMoney(customer.openStake)],
           ]}
         />

@@ -12,12 +12,14 @@ import { Panel } from "../staff/panel.tsx";
 
 const words = cashier.rules;
 const DAYS_MAX = 365;
+const HOLDS_SINCE = 4;
 
 /** Who moves money, and what a club has: the table and the allowance. */
 export function PaymentRules() {
   const rules = knownRules.value;
   if (!rules) return null;
-  const { payments = "self", verifiedOnly = false, table = false, allowance } = rules;
+  const { payments = "self", verifiedOnly = false, table = false, holdSaleGains = false, allowance } = rules;
+  const canHold = rules.version >= HOLDS_SINCE;
   return (
     <Panel
       title={words.title}
@@ -31,6 +33,7 @@ export function PaymentRules() {
         >
           <Choice name="payments" label={words.payments} choices={words.modes} initial={payments} />
           <Checkbox name="verifiedOnly" label={words.verifiedOnly} initial={verifiedOnly} />
+          {canHold && <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />}
           <Checkbox name="table" label={words.table} initial={table} />
           <Field
             name="allowance"
@@ -53,6 +56,7 @@ export function PaymentRules() {
         facts={[
           [words.payments, words.modes[payments]],
           [words.verifiedOnly, verifiedOnly ? words.yes : words.no],
+          [words.holdSaleGains, holdSaleGains ? words.yes : words.no],
           [words.table, table ? words.yes : words.no],
           [
             words.allowance,
@@ -73,8 +77,10 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
   const payments = formText(form, "payments") as keyof typeof words.modes;
   const allowance = amount === null ? null : { amount, everyDays };
   const table = form.has("table");
-  // These two may need a second admin, so they are sent only when they change.
+  const holdSaleGains = form.has("holdSaleGains");
+  // These may need a second admin, so they are sent only when they change.
   const guarded = {
+    ...(holdSaleGains !== (before.holdSaleGains ?? false) && { holdSaleGains }),
     ...(payments !== (before.payments ?? "self") && { payments }),
     ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),
   };

@@ -1,0 +1,59 @@
+// How much of a balance is the welcome gift. A stake takes the gift first, so the gift that is left follows from sums that
+// the book has anyway:
+//
+//   the gift − stakes that were won or lost − its part of the open stakes + its result of sales
+//
+// A void lowers the open stakes, and so returns the gift by itself. Only the stakes that took a customer's own money are
+// listed. So neither a bet from the gift nor a result has any work to do for it.
+
+import { mulDiv } from "../../base/numbers/mul-div.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { isOpenBet } from "./is-open.ts";
+import { isSame, type OwnStake, type Purses, type Staked } from "./purses-table.ts";
+
+/** Further open stakes count as the gift's. That frees the gift's part of the balance sooner, and never more of it. */
+export const OWN_STAKES_MAX = 32;
+
+export interface GiftPurse {
+  /** So much must still be staked, and won or lost. No more than this is ever locked. */
+  readonly unrisked: number;
+  /** What the next stakes take from the gift. It may be below 0, or above `unrisked`. */
+  readonly left: number;
+  readonly result: number;
+}
+
+const FREED: GiftPurse = { unrisked: 0, left: 0, result: 0 };
+
+/** @param soldNow what a sale has just added to the sums of results, and not yet to the purses */
+export function giftPurseOf(state: BookState, account: number, soldNow = 0): GiftPurse {
+  const { unrisked, openStake, soldResult } = state.gifts.standingOf(state, account);
+  if (unrisked === 0) return FREED;
+  const purses = state.purses.get(account);
+  // Sales from before the book was raised have left no row.
+  const result = purses?.giftResult ?? Math.min(0, soldResult - soldNow);
+  let ownOpen = 0;
+  for (const { of, amount } of purses?.ownStakes ?? []) if (isOpenBet(state, of)) ownOpen += amount;
+  return { unrisked, left: unrisked - Math.max(0, openStake - ownOpen) + result, result };
+}
+
+/** How much of the balance is locked. @param change what is about to enter the purse, or to leave it */
+export function lockedIn({ unrisked, left }: GiftPurse, change = 0): number {
+  return Math.max(0, Math.min(unrisked, left + change));
+}
+
+/** Returns the gift's share of what a sale has gained or lost. */
+export function giftShareOf({ ownStakes }: Purses, sold: Staked, stake: number, price: number): number {
+  const ofGift = stake - (ownStakes.find(({ of }) => isSame(of, sold))?.amount ?? 0);
+  return mulDiv(price, ofGift, stake) - ofGift;
+}
+
+/** Returns undefined if the list is full. A stake that has ended stays while there is room, because its sale may be undone. */
+export function withOwnStake(
+  state: BookState,
+  stakes: readonly OwnStake[],
+  added: OwnStake,
+): OwnStake[] | undefined {
+  if (stakes.length < OWN_STAKES_MAX) return [...stakes, added];
+  const ended = stakes.findIndex(({ of }) => !isOpenBet(state, of));
+  return ended < 0 ? undefined : [...stakes.toSpliced(ended, 1), added];
+}

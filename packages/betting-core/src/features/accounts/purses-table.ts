@@ -1,0 +1,42 @@
+// What the book must remember to tell a customer's own money from his gift and from the gains of his sales. Most accounts
+// have no row: see purses.ts.
+
+import type { TableDeclaration } from "../../state/tables/record-table.ts";
+
+export const PURSES: TableDeclaration = { tag: 60, section: 40, digestPart: "accounts" };
+
+/** Names a single bet or a multiple. */
+export type Staked = { readonly bet: number; readonly game: number } | { readonly multiple: number };
+
+/** This much of a stake was the customer's own money, because his gift did not cover it. */
+export interface OwnStake {
+  readonly of: Staked;
+  readonly amount: number;
+}
+
+/** The gain of a sale. It is held until all `games` have results, and at most until `until`. */
+export interface HeldGain {
+  readonly of: Staked;
+  readonly amount: number;
+  /** Null if only time ends the hold. */
+  readonly games: readonly number[] | null;
+  readonly until: number;
+}
+
+export interface Purses {
+  /** What the gift has gained by sales, or below 0 what it has lost. */
+  readonly giftResult: number;
+  readonly ownStakes: readonly OwnStake[];
+  /** A stake that leaves at least this balance took none of the customer's own money. */
+  readonly ownBelow: number;
+  /** Oldest first. */
+  readonly heldGains: readonly HeldGain[];
+  /** No held gain reaches this much of the balance. It was withdrawable after the last payment or sale. */
+  readonly free: number;
+}
+
+export function isSame(one: Staked, other: Staked): boolean {
+  return "bet" in one
+    ? "bet" in other && one.bet === other.bet
+    : "multiple" in other && one.multiple === other.multiple;
+}

@@ -1,0 +1,126 @@
+// A balance has three purses: the welcome gift (gift-purse.ts), the held gains of sales (held-gains.ts), and the customer's
+// own money. A stake empties them in that order, and only the last one can be withdrawn. Every payment, stake and sale is
+// reported here. An account has a row only while it has a gift to stake or a gain that is held.
+
+import { SINCE } from "../../base/versions.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { giftPurseOf, giftShareOf, lockedIn, withOwnStake } from "./gift-purse.ts";
+import { heldGainsOf, HOLD_MS, sumOf, withHold, withoutGain } from "./held-gains.ts";
+import type { HeldGain, Purses, Staked } from "./purses-table.ts";
+
+/** The three add up to the balance, less the stakes of waiting bets. Only `own` can be below 0. */
+export interface Split {
+  readonly gift: number;
+  readonly held: number;
+  readonly own: number;
+}
+
+/** A sale that was made, undone, or priced again. */
+export interface SaleChange {
+  readonly account: number;
+  readonly position: Staked;
+  readonly stake: number;
+  readonly games: readonly number[];
+  /** The price before and after the change. Null while the bet is not sold. */
+  readonly before: number | null;
+  readonly after: number | null;
+}
+
+const EMPTY: Purses = { giftResult: 0, ownStakes: [], ownBelow: 0, heldGains: [], free: 0 };
+
+export function splitOf(state: BookState, account: number, at: number): Split {
+  const waiting = state.waiting.heldBy(account);
+  const gift =
+    state.version >= SINCE.purses
+      ? lockedIn(giftPurseOf(state, account), 0 - waiting)
+      : state.gifts.lockedOf(state, account);
+  const cash = state.balanceOf(account) - waiting - gift;
+  const own = ownOf(cash, state.purses.get(account) ?? EMPTY, heldGainsOf(state, account, at));
+  return { gift, held: cash - own, own };
+}
+
+/** Writes the ledger row of a deposit, withdrawal or chargeback. @returns the row */
+export function postPayment(
+  state: BookState,
+  account: number,
+  cause: number,
+  payment: number,
+  amount: number,
+): number {
+  const row = state.post(account, cause, payment, amount, 0);
+  if (state.version < SINCE.purses) return row;
+  const purses = state.purses.get(account) ?? EMPTY;
+  const gift = giftPurseOf(state, account);
+  const before = state.balanceOf(account) - amount;
+  // A correction or a chargeback may have taken the gift. The deposit does not fill it up again.
+  const locked = Math.min(lockedIn(gift), Math.max(0, before));
+  const heldGains = heldGainsOf(state, account, state.at);
+  store(state, account, gift.unrisked, {
+    giftResult: gift.result - Math.max(0, gift.left - locked),
+    ownStakes: purses.ownStakes,
+    ownBelow: before - locked + amount,
+    heldGains,
+    free: ownOf(before - locked, purses, heldGains) + amount,
+  });
+  return row;
+}
+
+/** Whether `noteStake` needs to hear of a stake. It is all that most bets pay for the purses. */
+export function mayTakeOwnMoney(state: BookState, account: number, stake: number): boolean {
+  const purses = state.purses.get(account);
+  return purses !== undefined && state.balanceOf(account) - stake < purses.ownBelow;
+}
+
+/** Call it before the stake leaves the balance, if `mayTakeOwnMoney` says so. */
+export function noteStake(state: BookState, account: number, of: Staked, stake: number): void {
+  const purses = state.purses.get(account) as Purses;
+  const { unrisked, left } = giftPurseOf(state, account);
+  const amount = stake - Math.max(0, left);
+  if (amount <= 0) return;
+  const ownStakes = withOwnStake(state, purses.ownStakes, { of, amount });
+  const heldGains = heldGainsOf(state, account, state.at);
+  store(state, account, unrisked, { ...purses, heldGains, ...(ownStakes ? { ownStakes } : { ownBelow: 0 }) });
+}
+
+/** Call it once the money of the change is posted, and counted in the sums of results. */
+export function noteSale(state: BookState, change: SaleChange): void {
+  if (state.version < SINCE.purses) return;
+  const { account, position, stake, games } = change;
+  const [before, after] = [change.before ?? stake, change.after ?? stake];
+  const purses = state.purses.get(account) ?? EMPTY;
+  const gift = giftPurseOf(state, account, after - before);
+  const share = giftShareOf(purses, position, stake, after) - giftShareOf(purses, position, stake, before);
+  const locked = lockedIn(gift, share);
+  const cash = state.balanceOf(account) - locked;
+  const gain = Math.max(stake, after) - Math.max(stake, before);
+  const earlier = heldGainsOf(state, account, state.at);
+  const isHeld = gain > 0 && state.rules?.holdSaleGains === true;
+  const hold = { of: position, amount: gain, games, until: state.at + HOLD_MS };
+  // What the gift has taken of the gain is not in `cash`.
+  const cashGain = gain - (locked - lockedIn(gift));
+  store(state, account, gift.unrisked, {
+    giftResult: gift.result + share,
+    ownStakes: purses.ownStakes,
+    ownBelow: Math.max(purses.ownBelow, cash),
+    heldGains: isHeld ? withHold(earlier, hold) : withoutGain(earlier, position, Math.max(0, 0 - gain)),
+    free: isHeld ? ownOf(cash - cashGain, purses, earlier) : purses.free,
+  });
+}
+
+/**
+ * A hold is not used up by a stake: whatever that stake brings back is held again. But it never reaches the money that
+ * was free before.
+ *
+ * @param cash the balance without the gift
+ */
+function ownOf(cash: number, { free }: Purses, holds: readonly HeldGain[]): number {
+  return Math.min(cash, Math.max(free, cash - sumOf(holds)));
+}
+
+/** Keeps only what can still matter. The fields have a fixed order, because rows are hashed as JSON. */
+function store({ purses }: BookState, account: number, unrisked: number, next: Purses): void {
+  const { heldGains } = next;
+  if (unrisked === 0 && heldGains.length === 0) return purses.remove(account);
+  const { giftResult, ownStakes, ownBelow } = unrisked === 0 ? EMPTY : next;
+  purses.put(account, { giftResult, ownStakes, ownBelow, heldGains, free: Math.max(0, next.free) });
+}

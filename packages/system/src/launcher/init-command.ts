@@ -10,6 +10,7 @@ import { typedCommand } from "../lib/typed-command.ts";
 import { writeFileAtomically } from "./data-folder.ts";
 import { DOMAIN_FORM, parseDomain } from "./domain.ts";
 import { ENV_FILE, envLine } from "./env-file.ts";
+import { type Habit, RECOMMENDED } from "./recommended.ts";
 import { readDataDir } from "./settings.ts";
 
 const HELP = `Asks five questions, and writes ${ENV_FILE} in this folder. ${typedCommand("start")} reads it.
@@ -22,6 +23,7 @@ Usage: ${typedCommand("init [OPTIONS]")}
   --currency CODE  such as EUR, GBP or JPY (EUR)
   --domain NAME    serve HTTPS at this name, such as bets.example; none: this machine only (none)
   --feeds LIST     where matches come from, such as openfootball:en.1 (a club's default); none: your own files
+  --recommended    turn on what is recommended for that kind; a terminal that asks does so by itself
   --yes            take the default for each question that has no option
   --force          replace an existing ${ENV_FILE}
 `;
@@ -98,7 +100,7 @@ export async function initCommand(
   const options = readOptions(
     argv,
     QUESTIONS.map(({ flag }) => flag),
-    ["yes", "force"],
+    ["recommended", "yes", "force"],
   );
   if (options.has("help")) {
     terminal.output.write(HELP);
@@ -108,9 +110,18 @@ export async function initCommand(
     throw new CommandError(`${file} exists already. Edit it, or replace it with --force`);
   }
   const answers = await ask(options, terminal);
+  const habits = RECOMMENDED.filter(({ kinds }) => kinds.some((kind) => kind === answers.kind));
+  // A script must get the file that it always got.
+  const isTaken = options.has("recommended") || (terminal.input.isTTY === true && willAsk(options));
   // It may get passwords later, so only its owner reads it.
-  writeFileAtomically(file, fileOf(answers));
+  writeFileAtomically(file, fileOf(answers, isTaken ? habits : []));
   terminal.output.write(`Wrote ${file}. Start the book with: ${typedCommand("start")}\n`);
+  if (habits.length > 0) {
+    const heading = isTaken
+      ? "These recommended settings are on:"
+      : "With --recommended, these would be on too:";
+    terminal.output.write([heading, ...habits.map(({ does }) => `  ${does}`), ""].join("\n"));
+  }
   const dataDir = readDataDir(env);
   if (existsSync(join(dataDir, "quorumbook.json"))) {
     terminal.output.write(
@@ -120,6 +131,10 @@ export async function initCommand(
   if (answers.kind === "operator")
     terminal.output.write("Real money needs a licence. Read docs/for-an-operator.md first.\n");
   return exitCodes.ok;
+}
+
+function willAsk(options: ReadonlyMap<string, string>): boolean {
+  return !options.has("yes") && QUESTIONS.some(({ flag }) => !options.has(flag));
 }
 
 async function ask(options: ReadonlyMap<string, string>, { input, output }: Terminal): Promise<Answers> {
@@ -133,8 +148,7 @@ async function ask(options: ReadonlyMap<string, string>, { input, output }: Term
     answers[question.flag] = answer;
   }
   const open = QUESTIONS.filter(({ flag }) => answers[flag] === undefined);
-  const reader =
-    options.has("yes") || open.length === 0 ? undefined : createInterface({ input, terminal: false });
+  const reader = willAsk(options) ? createInterface({ input, terminal: false }) : undefined;
   const lines = reader?.[Symbol.asyncIterator]();
   try {
     for (const question of open) {
@@ -155,7 +169,7 @@ async function ask(options: ReadonlyMap<string, string>, { input, output }: Term
   return answers as Answers;
 }
 
-function fileOf({ name, kind, currency: code, domain, feeds }: Answers): string {
+function fileOf({ name, kind, currency: code, domain, feeds }: Answers, habits: readonly Habit[]): string {
   const exponent =
     new Intl.NumberFormat("en", { style: "currency", currency: code }).resolvedOptions()
       .maximumFractionDigits ?? 2;
@@ -164,6 +178,7 @@ function fileOf({ name, kind, currency: code, domain, feeds }: Answers): string 
     kind === "club"
       ? { payments: "none", table: true, welcome: { amount }, allowance: { amount, everyDays: 7 } }
       : { payments: "cashier", welcome: { amount: 0 } };
+  const recommended = Object.fromEntries(habits.flatMap((habit) => Object.entries(habit.rules ?? {})));
   const doors =
     kind === "club"
       ? ["QUORUMBOOK_REGISTRATION=invited", "QUORUMBOOK_SHOW_NAMES=1"]
@@ -174,10 +189,11 @@ function fileOf({ name, kind, currency: code, domain, feeds }: Answers): string 
     ...(domain === "" ? [] : [envLine("QUORUMBOOK_DOMAIN", domain)]),
     ...(feeds === "" ? [] : [envLine("QUORUMBOOK_FEEDS", feeds)]),
     ...doors,
+    ...habits.flatMap(({ variables = {} }) => Object.entries(variables).map((line) => envLine(...line))),
     "",
     "# Only a new book takes these. Afterwards an admin changes them on the page.",
     `QUORUMBOOK_FUND=${FUND}`,
-    envLine("QUORUMBOOK_RULES", JSON.stringify({ currency: { code, exponent }, ...rules })),
+    envLine("QUORUMBOOK_RULES", JSON.stringify({ currency: { code, exponent }, ...rules, ...recommended })),
     "",
   ].join("\n");
 }

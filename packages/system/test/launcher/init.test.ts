@@ -50,6 +50,31 @@ describe("quorumbook init", () => {
     });
   });
 
+  const ALL = "--name A --currency EUR --domain none --feeds none";
+  it.each([
+    ["--kind operator --yes", false, false],
+    ["--kind operator", false, false],
+    ["--kind operator --yes", true, false],
+    [`--kind operator ${ALL}`, true, false],
+    ["--kind operator", true, true],
+    ["--kind operator --yes --recommended", false, true],
+  ])("with %s and a terminal: %s, the recommended settings are on: %s", async (words, isTTY, isOn) => {
+    const [file, output] = [newFile(), new PassThrough()];
+    const input = Object.assign(Readable.from(["\n\n\n\n"]), { isTTY });
+    await initCommand(words.split(" "), {}, { input, output }, file);
+    expect(JSON.parse(loaded(file)["QUORUMBOOK_RULES"]!)).toEqual({
+      currency: { code: "EUR", exponent: 2 },
+      payments: "cashier",
+      welcome: { amount: 0 },
+      ...(isOn && { holdSaleGains: true }),
+    });
+    expect(String(output.read())).toMatch(isOn ? /are on:\n.*24 hours/ : /With --recommended.*\n.*24 hours/);
+  });
+
+  it("holds no gains in a club, whose money cannot be withdrawn", async () => {
+    expect((await init(["--yes", "--recommended"])).rules).not.toHaveProperty("holdSaleGains");
+  });
+
   it("names a wrong answer, and replaces a file only if it is told to", async () => {
     await expect(init(["--currency", "euros"])).rejects.toThrow(/--currency must be three letters/);
     await expect(init([], "Name\nbank\n")).rejects.toThrow(/club or operator, not "bank"/);

@@ -90,6 +90,10 @@ export const SINCE = {
   positions: 4,
   /** The gift is a purse of its own, so it locks no deposit. The gains of sales can be held. */
   purses: 4,
+  /** The model's prices end with the half, by its added time. A report of the same minute does not set the clock back. */
+  phasesEnd: 4,
+  /** A goal has the minute and the time that somebody gave it, or none. */
+  goalTimes: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

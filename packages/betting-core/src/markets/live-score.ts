@@ -1,5 +1,6 @@
 // The state of a match in play, as a feed or a trader reports it.
 
+import type { UnixMillis } from "../base/units.ts";
 import { isAbove, type Score, scoreFault } from "./facts.ts";
 import type { FieldFault } from "./market-kind.ts";
 
@@ -18,24 +19,44 @@ export interface LiveScore {
   readonly halfTime?: Score;
   /** Without another live score in that time, prices go out of date. */
   readonly validMs?: number;
+  /** The minutes that were announced as added to this half. */
+  readonly added?: number;
+  /** When goals fell. The entries of a side stand for its latest goals, oldest first. */
+  readonly goalTimes?: readonly GoalTime[];
 }
 
-/** A goal that stands. `side` is 1 for the home side and 2 for the away side. */
+/** A goal that stands and has a minute. `side` is 1 for the home side and 2 for the away side. */
 export interface Goal {
   readonly side: number;
   readonly minute: number;
 }
 
+/** What is known of the time of a goal. */
+export interface GoalTime {
+  /** It is 1 for the home side and 2 for the away side. */
+  readonly side: number;
+  readonly minute?: number;
+  /** When the goal really fell. */
+  readonly fellAt?: UnixMillis;
+}
+
+/** A goal that stands, with or without a time. */
+export interface ReportedGoal extends GoalTime {
+  /** When the book learnt of it and suspended the markets. Bets between `fellAt` and this time are late. */
+  readonly reportedAt?: UnixMillis;
+}
+
 const MINUTE_MAX = 999;
-/**
- * Only this many goals are listed. Basketball has hundreds of points, and every change sends the fixture to all
- * viewers.
- */
-const GOALS_MAX = 100;
+const ADDED_MINUTES_MAX = 30;
 
 /** Why a match cannot stand like this. */
-export function liveFault({ phase, minute, score, halfTime }: LiveScore): FieldFault | undefined {
-  const wrong = scoreFault("score", score) ?? scoreFault("halfTime", halfTime);
+export function liveFault(live: LiveScore): FieldFault | undefined {
+  const { phase, minute, score, halfTime } = live;
+  const wrong =
+    scoreFault("score", score) ??
+    scoreFault("halfTime", halfTime) ??
+    addedFault(live) ??
+    goalTimesFault(live);
   if (wrong !== undefined) return wrong;
   if (minute > MINUTE_MAX) return { path: "minute", message: `Must be at most ${MINUTE_MAX}.` };
   const fault = (message: string): FieldFault => ({ path: "halfTime", message });
@@ -49,16 +70,24 @@ export function liveFault({ phase, minute, score, halfTime }: LiveScore): FieldF
     : undefined;
 }
 
-/** The goals after a new live score. A lower score takes back the last goals of that side. */
-export function goalsAfter(goals: readonly Goal[], before: Score, { score, minute }: LiveScore): Goal[] {
-  const after = [...goals];
-  for (const side of [1, 2]) {
-    const gained = (score[side - 1] as number) - (before[side - 1] as number);
-    for (let left = gained; left > 0; left--) after.push({ side, minute });
-    for (let left = -gained; left > 0; left--) {
-      const last = after.findLastIndex((goal) => goal.side === side);
-      if (last >= 0) after.splice(last, 1);
-    }
+function addedFault({ phase, added }: LiveScore): FieldFault | undefined {
+  if (added === undefined) return undefined;
+  if (phase !== "firstHalf" && phase !== "secondHalf")
+    return { path: "added", message: `The phase ${phase} has no added time.` };
+  return added > ADDED_MINUTES_MAX
+    ? { path: "added", message: `Must be at most ${ADDED_MINUTES_MAX} minutes.` }
+    : undefined;
+}
+
+function goalTimesFault({ score, goalTimes = [] }: LiveScore): FieldFault | undefined {
+  const left = [...score];
+  for (const [place, { side, minute = 0 }] of goalTimes.entries()) {
+    const fault = (field: string, message: string) => ({ path: `goalTimes.${place}.${field}`, message });
+    const goals = left[side - 1];
+    if (goals === undefined) return fault("side", "Must be 1 for the home side or 2 for the away side.");
+    if (goals === 0) return fault("side", `Side ${side} has fewer goals at ${score.join("-")} than times.`);
+    if (minute > MINUTE_MAX) return fault("minute", `Must be at most ${MINUTE_MAX}.`);
+    left[side - 1] = goals - 1;
   }
-  return after.slice(-GOALS_MAX);
+  return undefined;
 }

@@ -63,6 +63,11 @@ export function asksWhoWon({ type }: MarketKind): boolean {
   return gradedBy === "winner" || gradedBy === "order";
 }
 
+/** Whether the half-time score grades the market, alone or with the final score. */
+export function needsHalfTime({ type, period }: MarketKind): boolean {
+  return period === "firstHalf" || marketNamed(type)?.gradedBy === "bothScores";
+}
+
 /** Whether bets can be half won or half lost. */
 export function hasQuarterLine(kind: MarketKind): boolean {
   return lineOf(kind) % 2 !== 0;

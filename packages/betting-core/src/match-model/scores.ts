@@ -19,6 +19,8 @@ export interface MatchMoment {
   readonly score: Score;
   /** This is set once the first half is over. */
   readonly halfTime?: Score;
+  /** The minutes that were announced as added to this half. Without them, it has 3 or 6. */
+  readonly added?: number;
 }
 
 /** A way in which the match can end. It is also the facts that grade a market. */
@@ -35,6 +37,8 @@ export const KICK_OFF: MatchMoment = { minute: 0, score: [0, 0] };
 const SIDE = 16;
 const FIRST_HALF_SHARE = 0.45;
 const SECOND_HALF_SHARE = 0.55;
+/** A goal stays possible until the whistle, so an announced time never counts as less than this. */
+const LAST_MOMENT_MINUTES = 0.1;
 
 /** Returns the final scores, in the order of the goals to come: 0–0, 0–1, … 15–15. */
 export function finalScores(model: MatchModel, now: MatchMoment): Ending[] {
@@ -110,10 +114,14 @@ export function bothScores(
 }
 
 /** Returns the shares of a match's goals that are still to come in each half. Stoppage time counts as 3 and 6 minutes. */
-function sharesToCome({ minute, halfTime }: MatchMoment): { first: number; second: number } {
+function sharesToCome({ minute, halfTime, added }: MatchMoment): { first: number; second: number } {
+  const minutesLeft = (regular: number, usual: number): number =>
+    added === undefined
+      ? Math.max(1, regular + usual - minute)
+      : Math.max(LAST_MOMENT_MINUTES, regular + added - minute);
   return halfTime === undefined
-    ? { first: (FIRST_HALF_SHARE * Math.max(1, 48 - minute)) / 48, second: SECOND_HALF_SHARE }
-    : { first: 0, second: (SECOND_HALF_SHARE * Math.max(1, 96 - minute)) / 51 };
+    ? { first: (FIRST_HALF_SHARE * minutesLeft(45, 3)) / 48, second: SECOND_HALF_SHARE }
+    : { first: 0, second: (SECOND_HALF_SHARE * minutesLeft(90, 6)) / 51 };
 }
 
 function poissonWeights(rate: number): number[] {

@@ -49,7 +49,7 @@ describe("a live score", () => {
       match([market("total", [1.9, 1.9], 2), market("correctScore", [9, 9, 9, 9, 1.5], 1)], { inPlay: true }),
     );
     desk.place(1, 1, 1000);
-    desk.accept("setLive", firstHalf([1, 0]));
+    desk.accept("setLive", firstHalf([1, 0], { goalTimes: [{ side: 1, minute: 10 }] }));
     desk.accept("setPrices", { gameId: 2, odds: prices(9, 9, 9, 9, 1.5) });
     expect(oddsOf(desk, 2)).toEqual([null, null, 9, 9, 1.5]);
     expect(desk.answer("placeBet", desk.slip(2, 1, 100))).toBe("outcome_not_offered");
@@ -258,13 +258,13 @@ describe("the model", () => {
     expect([desk.statement(), desk.bet(losing).status]).toEqual([["stake -1000"], "open"]);
   });
 
-  it("stops if the leader stalls, and if a half runs 15 minutes over", () => {
+  it("stops if the leader stalls, and goes on when it is back", () => {
     const desk = modelled();
-    desk.accept("setLive", firstHalf([0, 0], { minute: 59 }));
+    desk.accept("setLive", firstHalf([0, 0]));
     expect(lead(desk)).toBe(20);
     desk.now += 15_000;
     expect(desk.answer("placeBet", desk.slip(1, 1, 100))).toBe("betting_closed");
-    expect([lead(desk, 44_999), lead(desk, 5000)]).toEqual([20, 0]);
+    expect(lead(desk)).toBe(20);
   });
 
   it("loses a market to a trader, also to the leader's prices on their way, until it is given back", () => {

@@ -72,6 +72,20 @@ it("one row opens twenty markets, and one press a goal prices them again", async
   expect((await day.bet("ann", result)).status).toBe(202);
 });
 
+it("a live score carries the added time and the time of a goal", async () => {
+  const { path } = await day.open({ model: { expectedGoals: [1.7, 1.1] } });
+  const live = { phase: "secondHalf", minute: 90, score: [0, 1], halfTime: [0, 0], added: 4 };
+  const goal = { side: 2, minute: 89, fellAt: day.time(-12_000) };
+  const { body } = await day.admin("PUT", `${path}/live`, { ...live, goalTimes: [goal] });
+  expect(body).toMatchObject({
+    live: { ...live, endsAt: day.time(4 * 60_000) },
+    goals: [{ side: 2, minute: 89 }],
+    allGoals: [{ ...goal, reportedAt: day.time() }],
+  });
+  const unreal = { ...live, goalTimes: [{ side: 2, fellAt: "2027-02-30T10:00:00Z" }] };
+  expect((await day.admin("PUT", `${path}/live`, unreal)).text).toContain("/goalTimes/0/fellAt");
+});
+
 it("null takes a live score back and ends a model, but a missing body does neither", async () => {
   const { path } = await day.open({ model: { expectedGoals: [1.7, 1.1] } });
   await day.admin("PUT", `${path}/live`, { phase: "playing", score: [1, 0] });

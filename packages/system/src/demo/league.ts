@@ -2,9 +2,9 @@
 // each round it runs a race and a drawn game.
 import { createHash, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Answer, Facts, NewFixture, QuorumbookClient } from "@quorumbook/client";
-import { ask, BookError, listFixtures, type Live } from "@quorumbook/sources";
-import { drawGoals, liveAt, MATCH_MS } from "./play-match.ts";
+import type { Answer, Facts, NewFixture, NewLiveScore, QuorumbookClient } from "@quorumbook/client";
+import { ask, BookError, listFixtures } from "@quorumbook/sources";
+import { drawGoals, liveAt, MATCH_MS, minuteOf } from "./play-match.ts";
 import { drawRace } from "./race.ts";
 import { expectedGoalsOf, MATCHES_A_ROUND, type Pairing, ROUND_MS } from "./season.ts";
 
@@ -115,11 +115,16 @@ export class League {
     if (elapsed() < 0) shown();
     await this.#until(match.kickOffMs);
     const goals = drawGoals(expectedGoals, Math.random);
-    // The book learns the minute of a goal from the live score that first has it.
-    for (const { atMs } of goals.filter((goal) => goal.atMs < elapsed()))
-      await this.#sendLive(id, liveAt(goals, atMs));
-    for (let sent: Live | undefined; sent?.phase !== "ended"; await this.#pause(LOOK_EVERY_MS)) {
-      const live = liveAt(goals, elapsed());
+    for (let sent: NewLiveScore | undefined; sent?.phase !== "ended"; await this.#pause(LOOK_EVERY_MS)) {
+      const now = elapsed();
+      const goalTimes = goals
+        .filter(({ atMs }) => atMs <= now)
+        .map((goal) => ({
+          side: goal.side + 1,
+          minute: minuteOf(goal),
+          fellAt: this.#timeOf(match.kickOffMs + goal.atMs),
+        }));
+      const live = { ...liveAt(goals, now), goalTimes };
       if (JSON.stringify(live) === JSON.stringify(sent)) continue;
       await this.#sendLive(id, live);
       sent = live;
@@ -177,7 +182,7 @@ export class League {
   }
 
   /** It is sent once, without a key: the next minute replaces it, whatever became of this one. */
-  async #sendLive(id: number, live: Live): Promise<void> {
+  async #sendLive(id: number, live: NewLiveScore): Promise<void> {
     const body = { ...live, validMs: LIVE_VALID_MS };
     await this.#options.feed.http.request("PUT", `/api/fixtures/${id}/live`, { body });
   }

@@ -1,6 +1,7 @@
 // One simulated match. Its goals are drawn from the same model that prices it, so the house keeps its edge.
 import { fitMatch } from "@quorumbook/betting-core";
-import type { Live, Score } from "@quorumbook/sources";
+import type { NewLiveScore } from "@quorumbook/client";
+import type { Score } from "@quorumbook/sources";
 
 /** A minute of play. With stoppage time and the break, a match takes about six real minutes. */
 const MINUTE_MS = 3_500;
@@ -41,8 +42,16 @@ export function drawGoals(expectedGoals: Score, random: () => number): Goal[] {
   return goals.toSorted((a, b) => a.atMs - b.atMs);
 }
 
-/** The live score so long after the kick-off. */
-export function liveAt(goals: readonly Goal[], elapsedMs: number): Live {
+/** The minute of play in which a goal falls. */
+export function minuteOf({ atMs }: Goal): number {
+  const isFirst = atMs <= SECOND_HALF_AT_MS;
+  return (
+    (isFirst ? 0 : SECOND_HALF.from) + Math.floor((atMs - (isFirst ? 0 : SECOND_HALF_AT_MS)) / MINUTE_MS)
+  );
+}
+
+/** The live score so long after the kick-off. The added time is announced in the last regular minute of each half. */
+export function liveAt(goals: readonly Goal[], elapsedMs: number): NewLiveScore {
   const scoreAt = (ms: number): Score => {
     const scored = goals.filter(({ atMs }) => atMs <= ms);
     const away = scored.filter(({ side }) => side === 1).length;
@@ -50,16 +59,15 @@ export function liveAt(goals: readonly Goal[], elapsedMs: number): Live {
   };
   const score = scoreAt(elapsedMs);
   const minute = Math.floor(elapsedMs / MINUTE_MS);
-  if (minute < FIRST_HALF.minutes) return { phase: "firstHalf", minute, score };
+  const board = (now: number, regular: number, end: number) => now >= regular - 1 && { added: end - regular };
+  if (minute < FIRST_HALF.minutes)
+    return { phase: "firstHalf", minute, score, ...board(minute, 45, FIRST_HALF.minutes) };
   const halfTime = scoreAt(SECOND_HALF_AT_MS);
   if (elapsedMs < SECOND_HALF_AT_MS) return { phase: "halfTime", minute: SECOND_HALF.from, score, halfTime };
-  const played = Math.min(SECOND_HALF.minutes, Math.floor((elapsedMs - SECOND_HALF_AT_MS) / MINUTE_MS));
-  return {
-    phase: elapsedMs < MATCH_MS ? "secondHalf" : "ended",
-    minute: SECOND_HALF.from + played,
-    score,
-    halfTime,
-  };
+  const end = SECOND_HALF.from + SECOND_HALF.minutes;
+  if (elapsedMs >= MATCH_MS) return { phase: "ended", minute: end, score, halfTime };
+  const now = SECOND_HALF.from + Math.floor((elapsedMs - SECOND_HALF_AT_MS) / MINUTE_MS);
+  return { phase: "secondHalf", minute: now, score, halfTime, ...board(now, 90, end) };
 }
 
 /** One of the choices, each as likely as its weight says. */

@@ -30,7 +30,7 @@ test("matches end as often in each way as the model's prices say", () => {
   const counts = [0, 0, 0];
   for (let match = 0; match < matches; match++) {
     const { phase, score } = liveAt(drawGoals(expectedGoals, random), MATCH_MS);
-    if (phase === "ended") counts[1 - Math.sign(score[0] - score[1])]! += 1;
+    if (phase === "ended") counts[1 - Math.sign(score[0]! - score[1]!)]! += 1;
   }
   for (const [outcome, chance] of fairChances(fitMatch({ expectedGoals })!, { type: "1x2" }).entries()) {
     expect(Math.abs(counts[outcome]! / matches - chance)).toBeLessThan(0.025);

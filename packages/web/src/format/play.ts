@@ -9,6 +9,7 @@ export type Stage = "live" | "later" | "over" | "off";
 export const FULL_TIME = 90;
 const HALF_TIME = 45;
 const MINUTE_MS = 60_000;
+const REGULAR_END: Partial<Record<Live["phase"], number>> = { firstHalf: HALF_TIME, secondHalf: FULL_TIME };
 
 export function stageOf({ state, live, startsAt }: Fixture, now: number): Stage {
   if (state === "abandoned" || state === "postponed") return "off";
@@ -38,9 +39,14 @@ export function minuteOf({ phase, minute, at }: Live, now: number): number {
   return minute + Math.max(0, Math.floor((now - Date.parse(at)) / MINUTE_MS));
 }
 
+/** Whether a half is in its last regular minute or beyond, so that its added time may be known. */
+export function isNearEnd(live: Live, now: number): boolean {
+  return minuteOf(live, now) >= (REGULAR_END[live.phase] ?? Number.POSITIVE_INFINITY) - 1;
+}
+
 /** `67′`, or `45+′` in added time. */
 export function minuteText(live: Live, now: number): string {
   const minute = minuteOf(live, now);
-  const end = { firstHalf: HALF_TIME, secondHalf: FULL_TIME }[live.phase as string] ?? minute;
+  const end = REGULAR_END[live.phase] ?? minute;
   return minute > end ? `${end}+′` : `${minute}′`;
 }

@@ -36,6 +36,11 @@ export class MatchRunner {
     return this.setLive(fixture, live.phase === "break" ? { ...live, phase: "playing" } : live);
   }
 
+  /** Passes on the added time that the board shows. */
+  addTime(fixture: Fixture, added: number): Changed {
+    return this.setLive(fixture, { ...this.#liveNow(fixture), added });
+  }
+
   async setLive(fixture: Fixture, live: NewLiveScore | null): Changed {
     const taken = fixture.control === "hand" ? undefined : await this.#control(fixture, "hand");
     if (taken?.ok === false) return taken;
@@ -71,8 +76,9 @@ export class MatchRunner {
 
   #liveNow({ live, facts, sport = "football" }: Fixture): NewLiveScore {
     if (live) {
-      const { phase, score, halfTime } = live;
-      return { phase, minute: minuteOf(live, this.#ports.now()), score, ...(halfTime && { halfTime }) };
+      const { phase, score, halfTime, added } = live;
+      const minute = minuteOf(live, this.#ports.now());
+      return { phase, minute, score, ...(halfTime && { halfTime }), ...(added !== undefined && { added }) };
     }
     if (facts?.halfTime)
       return { phase: "halfTime", minute: 45, score: facts.halfTime, halfTime: facts.halfTime };

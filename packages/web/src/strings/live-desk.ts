@@ -50,6 +50,12 @@ export const liveDesk = {
   score: "Score",
   minute: "Minute",
   badScore: "Enter a score such as 2-1, home side first.",
+  addTime: "Give the added time",
+  added: (minutes: number, isOver: boolean) => (isOver ? `+${minutes}: time is up` : `+${minutes} added`),
+  addedMinutes: "Added minutes",
+  addedHint: "The model takes bets until this time ends. Without it, it stops when regular time is up.",
+  badAdded: (most: number) => `Enter the minutes on the board, 0 to ${most}.`,
+  breakOver: "The break is over",
   badMinute: "Enter the minute as a whole number.",
 
   limitHint: "The most that the house may lose on one market",

@@ -28,6 +28,13 @@ test("a goal takes the match from its feed, and has the minute of the press and 
   ]);
 });
 
+test("the added time goes along with each later goal", async () => {
+  const [, announced] = await sentBy((runner) => runner.addTime(FED, 0));
+  expect(announced).toEqual(["live", expect.objectContaining({ minute: 63, added: 0 })]);
+  const [, goal] = await sentBy((runner) => runner.goal({ ...FED, live: { ...FED.live!, added: 4 } }, 0, 1));
+  expect(goal).toEqual(["live", expect.objectContaining({ score: [2, 0], added: 4 })]);
+});
+
 test("no score is sent if the match could not be taken over", async () => {
   expect(await sentBy((runner) => runner.goal(FED, 1, 1), false)).toHaveLength(1);
 });

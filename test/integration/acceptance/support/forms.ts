@@ -213,6 +213,7 @@ export const fixture = object(
     closesAt: time,
     live: anyObject,
     goals: list(anyObject),
+    allGoals: list(anyObject),
     replacedFacts: list(object({ at: time, facts: anyObject })),
     control: oneOf("hand"),
     suspension: anyObject,

@@ -9,6 +9,7 @@ import { hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-lif
 import { amended, type FixtureRecord, isOver } from "../../state/tables/fixtures-table.ts";
 import { type Desk, type GameRecord, NONE, setDesk, STOP } from "../../state/tables/game-record.ts";
 import { oddsChanged } from "./odds-changed.ts";
+import { validAtMost } from "./price-ends.ts";
 import { hasPassed, holdOn, reopenGame, stopGame } from "./stops.ts";
 
 /** A command that a feed may send. */
@@ -61,6 +62,8 @@ export function followFixture(state: BookState, market: GameRecord, isOutdated =
   const decided = decidedIn(state, market);
   const isRepriced = isOutdated || decided !== (desk.decided ?? 0);
   if (isRepriced) games.amend(id, (game) => setDesk(game, { decided, ...(isOutdated && outdated(desk)) }));
+  const validUntil = validAtMost(state, market, desk.validUntil);
+  if (validUntil !== desk.validUntil) games.amend(id, (game) => setDesk(game, { validUntil }));
   followStatus(state, fixture, games.get(id) as GameRecord);
   if (isRepriced)
     state.events.push(
@@ -82,10 +85,12 @@ export function decidedIn({ fixtures, version }: BookState, game: GameRecord): n
 }
 
 /** Declares the prices of a market current again. If the model prices the market, it still replaces them later. */
-export function keepPrices(state: BookState, { text, desk }: GameRecord): GameRecord {
-  const isExpired = hasPassed((desk as Desk).validUntil, state.at);
-  const game = state.games.change(text.id, (record) =>
-    setDesk(record, { stale: false, ...(isExpired && { validUntil: NONE }) }),
+export function keepPrices(state: BookState, market: GameRecord): GameRecord {
+  const { validUntil: before, byModel } = market.desk as Desk;
+  const validUntil = validAtMost(state, market, hasPassed(before, state.at) ? NONE : before);
+  const awaitsModel = byModel === true && state.version >= SINCE.phasesEnd;
+  const game = state.games.change(market.text.id, (record) =>
+    setDesk(record, { stale: false, validUntil, ...(awaitsModel && { awaitsModel }) }),
   );
   state.events.push(oddsChanged(state, game));
   return game;

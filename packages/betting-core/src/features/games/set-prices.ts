@@ -20,6 +20,7 @@ import type { AuditFacts } from "../../views.ts";
 import { catchUp, decidedIn, followFixture, type FromFeed, takenOver } from "./follow-fixture.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { takePriceAuditRow } from "./price-audit.ts";
+import { validAtMost } from "./price-ends.ts";
 import { reopenGame } from "./stops.ts";
 
 const VALID_MS_MIN = 1_000;
@@ -88,8 +89,9 @@ export function applyPrices(
   const before = game.text.virtual;
   const changed = odds.some((each, position) => each !== before[position]);
   const priceVersion = desk.priceVersion + (changed ? 1 : 0);
-  const validUntil = validMs === undefined ? NONE : state.at + validMs;
   const marks = marksAfter(state, game, actor);
+  const askedUntil = validMs === undefined ? NONE : state.at + validMs;
+  const validUntil = validAtMost(state, game, askedUntil, marks.byModel === true);
   // The game opens first, so that the event of the new odds has their caps.
   if (game.status !== "open") {
     reopenGame(

@@ -3,7 +3,7 @@
 import { countWhile } from "../../base/numbers/count-while.ts";
 import type { GameId, UnixMillis } from "../../base/units.ts";
 import type { Facts, ReplacedFacts } from "../../markets/facts.ts";
-import type { Goal, LiveScore } from "../../markets/live-score.ts";
+import type { LiveScore, ReportedGoal } from "../../markets/live-score.ts";
 import type { Sport } from "../../markets/sport.ts";
 import type { FixtureModel } from "../../match-model/fixture-model.ts";
 import type { FixtureState } from "../../views.ts";
@@ -35,7 +35,7 @@ export interface FixtureRecord {
   /** When its markets in play close. */
   readonly closesAt?: UnixMillis;
   readonly live?: LiveRecord;
-  readonly goals?: readonly Goal[];
+  readonly goals?: readonly ReportedGoal[];
   /** A person has taken the match away from the feeds. */
   readonly control?: "hand";
   readonly suspension?: { readonly reason?: string };
@@ -68,11 +68,13 @@ export interface FeedMarks {
 }
 
 /** A live score with its times. */
-export interface LiveRecord extends LiveScore {
+export interface LiveRecord extends Omit<LiveScore, "goalTimes"> {
   /** When the match was first reported in this state. */
   readonly at: UnixMillis;
   /** When the live score runs out. From then on, no market opens until the next live score arrives. */
   readonly validUntil?: number;
+  /** When its minute or its break began, if that was before `at`. */
+  readonly clockAt?: number;
   /** When the score last changed. */
   readonly scoredAt?: number;
 }

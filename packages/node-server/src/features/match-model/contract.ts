@@ -4,7 +4,7 @@ import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Line, MarketType, Odds, OddsOrNull, Period } from "../../contract/scalars.ts";
-import { Score } from "../fixtures/schemas.ts";
+import { AddedMinutes, Score } from "../fixtures/schemas.ts";
 
 const kindFields = { type: MarketType, line: Type.Optional(Line), period: Type.Optional(Period) };
 
@@ -25,6 +25,7 @@ export const MATCH_MODEL_ROUTES = {
           minute: Type.Integer({ minimum: 0, maximum: 200 }),
           score: Score,
           halfTime: Type.Optional(Score),
+          added: Type.Optional(AddedMinutes),
         }),
       ),
     }),

@@ -68,8 +68,8 @@ function modelledKindOf(market: Body["markets"][number], at: number): MarketKind
   return kind;
 }
 
-function momentOf({ minute, score, halfTime }: NonNullable<Body["now"]>): MatchMoment {
-  const now = { minute, score: pair(score), ...(halfTime && { halfTime: pair(halfTime) }) };
+function momentOf({ score, halfTime, ...clock }: NonNullable<Body["now"]>): MatchMoment {
+  const now = { ...clock, score: pair(score), ...(halfTime && { halfTime: pair(halfTime) }) };
   refuseIf(momentFault(now), "now.");
   return now;
 }

@@ -23,7 +23,7 @@ import {
 } from "./desk-command.ts";
 import type { Request } from "./desk.ts";
 import { findFixture } from "./find-fixture.ts";
-import { readDeduction, readScore } from "./typed-values.ts";
+import { readDeduction, readScore, readTime } from "./typed-values.ts";
 import { formatFixtures, formatGames, formatWithdrawal } from "./words.ts";
 
 type Score = NewLiveScore["score"];
@@ -33,6 +33,8 @@ const LIVE_EXAMPLE = `
 What you leave out stays, and the minute runs on.
   quorumbook live cup-1 0-0                    kick-off
   quorumbook live cup-1 1-0                    a goal
+  quorumbook live cup-1 2-0 --fell 12s         a goal that fell 12 seconds ago
+  quorumbook live cup-1 --added 3              the board shows 3 minutes
   quorumbook live cup-1 --phase halfTime
   quorumbook live cup-1 --phase secondHalf`;
 const MODEL_EXAMPLE = `
@@ -48,7 +50,9 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
       .addOption(
         new Option("--phase <phase>", "a sport without halves has playing and break").choices(PHASES),
       )
-      .option("--minute <minute>", "the minute of play", (text) => (text === "0" ? 0 : readCount(text)))
+      .option("--minute <minute>", "the minute of play", readMinutes)
+      .option("--added <minutes>", "the added time that was announced for this half", readMinutes)
+      .option("--fell <when>", "when the latest goal really fell: a time, or 12s before its report", readFell)
       .option("--half-time <score>", "the score of the first half", readScore)
       .option("--valid <seconds>", "suspend the match unless a live score follows in this time", readCount)
       .option("--take-back", "remove a mistaken live score")
@@ -102,6 +106,17 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
   );
 }
 
+function readMinutes(text: string): number {
+  return text === "0" ? 0 : readCount(text);
+}
+
+/** A time, or the seconds before the goal's report. */
+function readFell(text: string): string | number {
+  if (/^\d{1,5} ?s?$/.test(text)) return Number.parseInt(text, 10);
+  if (/^\d{4}-\d\d-\d\d./.test(text)) return readTime(text);
+  throw new InvalidArgumentError("Must be seconds such as 12s, or a time such as 2027-08-14T14:23:05Z.");
+}
+
 function readNumber(text: string): number {
   const value = readDecimal(text.replace(/^[+-]/, ""));
   if (value === undefined) throw new InvalidArgumentError(`"${text}" must be a number such as 2.5.`);
@@ -132,6 +147,8 @@ async function change({ desk, output }: Context, request: Request<FixtureDetail>
 interface LiveOptions {
   readonly phase?: Phase;
   readonly minute?: number;
+  readonly added?: number;
+  readonly fell?: string | number;
   readonly halfTime?: Score;
   readonly valid?: number;
   readonly takeBack?: true;
@@ -153,11 +170,8 @@ async function setLive(
 }
 
 /** Fills in what the trader has left out from the present live score. */
-function nextLive(
-  { live, facts, sport }: Fixture,
-  typed: Score | undefined,
-  options: LiveOptions,
-): NewLiveScore {
+function nextLive(fixture: Fixture, typed: Score | undefined, options: LiveOptions): NewLiveScore {
+  const { live, facts, sport } = fixture;
   const score = typed ?? live?.score;
   if (score === undefined) throw new CommandError("give the score, such as 0-0");
   // The model would price the match as if that score had stood at kick-off.
@@ -182,13 +196,27 @@ function nextLive(
     (live?.phase === "firstHalf" && phase === "secondHalf" ? live.score : undefined);
   const halfTime =
     options.halfTime ?? (phase === "halfTime" ? score : phase === "firstHalf" ? undefined : known);
+  const added = options.added ?? (phase === live?.phase ? live.added : undefined);
   return {
     phase,
     score,
+    ...(added !== undefined && { added }),
+    ...(options.fell !== undefined && { goalTimes: [latestGoalTime(fixture, score, options.fell)] }),
     ...(minute !== undefined && { minute }),
     ...(halfTime && { halfTime }),
     ...(options.valid !== undefined && { validMs: options.valid * 1000 }),
   };
+}
+
+/** The latest goal is the one that this score brings, or else the last one in the book. */
+function latestGoalTime({ live, allGoals }: Fixture, score: Score, fell: string | number) {
+  const scorers = [1, 2].filter((side) => (score[side - 1] ?? 0) > (live?.score[side - 1] ?? 0));
+  if (scorers.length > 1) throw new CommandError("--fell is for one goal, so report the goals one by one");
+  const last = scorers.length === 0 ? allGoals?.at(-1) : undefined;
+  const side = scorers[0] ?? last?.side;
+  if (side === undefined) throw new CommandError("--fell needs a goal, and this match has none");
+  const reportedAt = last?.reportedAt === undefined ? Date.now() : Date.parse(last.reportedAt);
+  return { side, fellAt: typeof fell === "string" ? fell : new Date(reportedAt - fell * 1000).toISOString() };
 }
 
 interface ModelOptions {

@@ -51,6 +51,8 @@ function formatState({
   if (facts !== undefined && (live === undefined || state !== "halfTime")) return formatFacts(facts);
   return [
     live === undefined ? state : `${live.phase} ${live.minute}' ${live.score.join("-")}`,
+    live?.added !== undefined && `${live.added} added`,
+    live?.endsAt !== undefined && Date.parse(live.endsAt) <= Date.now() && "time is up",
     marks.liveOutOfDate && "feed silent",
     marks.suspension && "suspended",
     marks.model && "model",

@@ -12,7 +12,7 @@ export function LatestGoals() {
   const goals = fixtures.all.value
     .filter((fixture) => stageOf(fixture, 0) === "live" && sportOf(fixture) === "football")
     .flatMap((fixture: Fixture) => {
-      const goal = fixture.goals?.at(-1);
+      const goal = (fixture.allGoals ?? fixture.goals)?.at(-1);
       const age = (fixture.live?.minute ?? 0) - (goal?.minute ?? 0);
       return goal ? [{ ...goal, fixture, age, seenAt: seen.get(fixture.id)?.at ?? 0 }] : [];
     })
@@ -28,7 +28,7 @@ export function LatestGoals() {
           );
           return (
             <li key={id}>
-              <span class="hint">{minute}′</span>
+              <span class="hint">{minute === undefined ? "" : `${minute}′`}</span>
               <Crest name={participants[side - 1] ?? ""} />
               <span class="cut">
                 {home} – {away}

@@ -67,5 +67,6 @@ function liveOf(form: FormData, before: Live): NewLiveScore | string {
   const halfTime = { halfTime: score, secondHalf: before.halfTime ?? score, ended: before.halfTime }[
     phase as string
   ];
-  return { phase, minute, score, ...(halfTime && { halfTime }) };
+  const added = phase === before.phase ? before.added : undefined;
+  return { phase, minute, score, ...(halfTime && { halfTime }), ...(added !== undefined && { added }) };
 }

@@ -15,6 +15,7 @@ import { StopToggle } from "../desk/stop-toggle.tsx";
 import { changeMatches } from "../desk/stops.tsx";
 import { Icon } from "../look/icon.tsx";
 import { Meter } from "../look/meter.tsx";
+import { AddedTime } from "./added-time.tsx";
 import { ClockDialog } from "./clock-dialog.tsx";
 import { ExpectedGoals } from "./expected-goals.tsx";
 import { MatchLimit } from "./match-limit.tsx";
@@ -62,11 +63,13 @@ export function LiveRow({ fixture, exposure, onResult }: RowProps) {
         <Happening fixture={fixture} goal={goal} onResult={onResult} onScore={() => setAsking(true)} />
       </div>
       <ExpectedGoals fixture={fixture} />
-      <p class="pair desk-prices number" translate={false}>
-        {main?.outcomes.slice(0, 3).map(({ key, odds }) => (
-          <span key={key}>{odds === null ? "–" : formatOdds(odds, "decimal")}</span>
-        ))}
-      </p>
+      <AddedTime fixture={fixture}>
+        <p class="pair desk-prices number" translate={false}>
+          {main?.outcomes.slice(0, 3).map(({ key, odds }) => (
+            <span key={key}>{odds === null ? "–" : formatOdds(odds, "decimal")}</span>
+          ))}
+        </p>
+      </AddedTime>
       <MatchLimit fixture={fixture} markets={exposure.markets} />
       <Worst exposure={exposure} />
       <Segmented

@@ -1,8 +1,9 @@
-// Tests run from source, like everything else: the custom export condition resolves a workspace package to
-// its src. Six groups: unit (pure, quick), archived (the same with all rows in the archive), smoke (one bet on a whole system), integration (real sockets, disks and
-// processes), uws (what carries a node, once more on uWebSockets.js) and browser.
-import { readFileSync } from "node:fs";
+// Tests import the source: the custom export condition resolves a workspace package to its src. The programs that they
+// start are bundled. There are six groups: unit (pure, quick), archived (the same with all rows in the archive), smoke (a
+// bet on a whole system), integration (real sockets, disks and processes), uws (what carries a node, once more on
+// uWebSockets.js) and browser.
 import { defineConfig } from "vitest/config";
+import { PATIENCE_MS } from "@quorumbook/test-support/budget";
 import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
 
@@ -17,33 +18,20 @@ const PATIENT = { poll: { timeout: 20_000 } };
 const noUws = whyNoUws();
 if (noUws !== undefined) process.stderr.write(`left out: tests on uWebSockets.js: ${noUws}\n`);
 
-/** A plain `npm test` must end within three minutes, so it leaves these files to `npm run test:all`. */
-const slowUnits =
-  process.env["QUORUMBOOK_QUICK"] === "1"
-    ? readFileSync(new URL("scripts/run-tests/slow-units.txt", import.meta.url), "utf8")
-        .trim()
-        .split("\n")
-    : [];
-
 const unit = {
   name: "unit",
   // The project `archived` is their second pass.
   env: { QUORUMBOOK_ARCHIVE_TEST_ROWS: "" },
   setupFiles: ["packages/test-support/src/seeded-properties.ts"],
-  include: [
-    "packages/*/test/**/*.test.ts",
-    "packages/*/test/**/*.test.tsx",
-    "scripts/test/**/*.test.ts",
-    "test/trials/test/**/*.test.ts",
-  ],
-  exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**", ...slowUnits],
+  include: ["packages/*/test/**/*.test.ts", "scripts/test/**/*.test.ts", "test/trials/test/**/*.test.ts"],
+  exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**"],
   execArgv: ["--conditions=@quorumbook/source"],
-  // Node itself has to load a module that has deliberate bugs (raft-store/src/mutants/import-mutated.ts).
-  server: { deps: { external: [/\?mutants=/] } },
+  // Node loads the modules itself, as it does for the programs. That saves a quarter of the time, and rules out `vi.mock`
+  // and imports of JSX.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
   // None of them leaves anything behind in a module, so that each is read once.
   isolate: false,
-  // Slow machines, and CI, which gives these what others leave.
-  testTimeout: 120_000,
+  testTimeout: PATIENCE_MS,
   expect: PATIENT,
 };
 

@@ -1,11 +1,13 @@
 // `npm test` and `npm run test:all`: runs the test groups one after another, and says what is left out.
-// Arguments are passed to vitest. The last line is "N passed, N failed".
+// `--budgeted` stands for the files that have a budget of random cases. Other arguments are passed to vitest. The last
+// line is "N passed, N failed".
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CommandError, projectRoot, runCommand } from "@quorumbook/system/command";
+import { budgetedFiles } from "./run-tests/budgeted-files.ts";
 import { countResults, type TestCounts } from "./run-tests/count-results.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
 
@@ -16,7 +18,10 @@ const path = process.env["PATH"] ?? "";
 
 await runCommand("test", async () => {
   const all = process.argv.includes("--all");
-  const passedOn = process.argv.slice(2).filter((argument) => argument !== "--all");
+  const passedOn = process.argv
+    .slice(2)
+    .filter((argument) => argument !== "--all")
+    .flatMap((argument) => (argument === "--budgeted" ? budgetedFiles(projectRoot) : argument));
   if (all) requirePrograms();
   const results: TestCounts[] = [];
   for (const { project } of groupsToRun(all, passedOn)) results.push(await runGroup(project, passedOn, all));
@@ -25,10 +30,8 @@ await runCommand("test", async () => {
   const skipped = results.flatMap((counts) => counts.skipped);
   for (const name of skipped.slice(0, SKIPPED_SHOWN)) tell(`skipped: ${name}`);
   if (skipped.length > SKIPPED_SHOWN) tell(`skipped: ${skipped.length} tests in all`);
-  if (!all)
-    tell(
-      `left out: ${leftOut()}, the slowest unit tests, and most random cases; npm run test:all runs everything`,
-    );
+  if (!all && passedOn.length === 0)
+    tell(`left out: ${leftOut()}, and most random cases; npm run test:all runs everything`);
   // CI may repeat these files. It repeats nothing after a wrong answer.
   if (results.every((counts) => counts.failed === 0 || counts.timedOut.length > 0))
     for (const file of results.flatMap((counts) => counts.timedOut)) tell(`only timed out: ${file}`);
@@ -82,7 +85,7 @@ async function runGroup(
         stdio: "inherit",
         env: {
           ...process.env,
-          ...(thorough ? { QUORUMBOOK_THOROUGH: "1" } : passedOn.length === 0 && { QUORUMBOOK_QUICK: "1" }),
+          ...(thorough && { QUORUMBOOK_THOROUGH: "1" }),
         },
       },
     );

@@ -14,7 +14,11 @@ export interface TestGroup {
 export const testGroups: readonly TestGroup[] = [
   { project: "unit", what: "the pure parts", isQuick: true },
   { project: "archived", what: "the book and the node once more, with all rows in the archive" },
-  { project: "smoke", what: "a bet on three nodes, one of which is killed", isQuick: true },
+  {
+    project: "smoke",
+    what: "a bet after npm start, and one on three nodes of which one is killed",
+    isQuick: true,
+  },
   { project: "integration", what: "real sockets, disks and processes" },
   {
     project: "uws",

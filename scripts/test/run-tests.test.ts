@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, describe, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { budgetedFiles } from "../run-tests/budgeted-files.ts";
 import { countResults } from "../run-tests/count-results.ts";
 import { isInstalled } from "../run-tests/test-groups.ts";
 
@@ -65,6 +66,26 @@ describe("a second run", () => {
     expect(timedOut([slow], [wrong])).toEqual([]);
     expect(timedOut([slow, wrong])).toEqual([]);
   });
+});
+
+it("the files with a budget are those that import it, themselves or through helpers", () => {
+  const root = mkdtempSync(join(tmpdir(), "quorumbook-budgets-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const folder = join(root, "packages/book/test");
+  mkdirSync(folder, { recursive: true });
+  const imports = {
+    "direct.test.ts": "@quorumbook/test-support/budget",
+    "far.test.ts": "./helper.ts",
+    "helper.ts": "./lives.ts",
+    "lives.ts": "@quorumbook/test-support/budget",
+    "plain.test.ts": "@quorumbook/test-support",
+  };
+  for (const [name, from] of Object.entries(imports))
+    writeFileSync(join(folder, name), `import { x } from "${from}";\n`);
+  expect(budgetedFiles(root)).toEqual([
+    "packages/book/test/direct.test.ts",
+    "packages/book/test/far.test.ts",
+  ]);
 });
 
 describe("looking for a program", () => {

@@ -45,7 +45,7 @@ describe.each(["ratio/pre", "ratio/post"] as const)("%s", (strategy) => {
     timeout: PATIENCE_MS,
   }, () => {
     const random = new Random(13);
-    for (const commissionBp of [100, 200, 500, 1_000]) {
+    for (const commissionBp of [100, 1_000, 200, 500].slice(0, budget(4, 4))) {
       // The limit of ratio/post is half the margin at which wins begin, so five times the limit is clearly unsafe.
       const pricing = beyond({ ...fine(strategy), commissionBp }, 2, 5);
       const walk = searchSureWin(() => new PaperMarket(pricing, 2), 2_000, random);

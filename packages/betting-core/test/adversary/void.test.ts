@@ -4,10 +4,11 @@
 import { expect, test } from "vitest";
 import { amount, betId, type GameId, minorUnits, outcomeKey, PaperMarket } from "../../src/index.ts";
 import { ADMIN, ALICE, Bench, bet, BOB, newestBook } from "../fixtures.ts";
+import { budget } from "../support/budget.ts";
 import { Random } from "../support/random.ts";
 import { fine } from "./terms.ts";
 
-const TRIES = 150;
+const TRIES = budget(150, 1_500);
 /**
  * Of the virtual stake V. What was promised on one outcome, above its stake, is V at most. cpmm must then add c to
  * reserves of 0 and V at least, where c · (V + c) = V².
@@ -45,8 +46,8 @@ test.each([
     }
   }
   expect(most / fine(strategy).virtualStake).toBeLessThan(PART_MAX);
-  // A search that never comes near would show nothing.
-  expect(most / fine(strategy).virtualStake).toBeGreaterThan(PART_MAX / 2);
+  // A search that never comes near would show nothing. A short one must at least find a sure win.
+  expect(most / fine(strategy).virtualStake).toBeGreaterThan(TRIES < 150 ? 0 : PART_MAX / 2);
 });
 
 /** Voids without force. Returns false if the other payouts would not be covered. */

@@ -86,6 +86,8 @@ const NEVER = { betsMin: Number.POSITIVE_INFINITY };
  */
 const met = { ready: 0, two: 0, restarted: 0 };
 
+const RUNS = budget(40, 10_000, 12);
+
 test("a book answers the same with prepared sums, without them, and after a restart", {
   timeout: PATIENCE_MS,
 }, async () => {
@@ -136,11 +138,11 @@ test("a book answers the same with prepared sums, without them, and after a rest
         checkBook(book);
       }
     }),
-    { numRuns: budget(40, 10_000, 40) },
+    { numRuns: RUNS },
   );
-  expect(met.ready).toBeGreaterThan(50);
+  expect(met.ready).toBeGreaterThan(Math.min(50, 1.25 * RUNS));
   expect(met.two).toBeGreaterThan(0);
-  expect(met.restarted).toBeGreaterThan(20);
+  expect(met.restarted).toBeGreaterThan(Math.min(20, RUNS / 2));
 });
 
 function internals(book: Book): BookState {

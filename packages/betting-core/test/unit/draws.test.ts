@@ -17,6 +17,7 @@ import {
 import { fromHex, toHex } from "../../src/base/hash/hex.ts";
 import { sha256 } from "../../src/base/hash/sha256.ts";
 import { ADMIN, ALICE, BOB, Bench, bet, createGame, DAY, HOUR, START } from "../fixtures.ts";
+import { budget } from "../support/budget.ts";
 
 const SEEDS = ["11", "22", "33"].map((byte) => byte.repeat(32));
 const COMMITMENTS = SEEDS.map((seed) => toHex(sha256(fromHex(seed) as Uint8Array)));
@@ -257,7 +258,7 @@ test("a commitment serves one draw of the book, or the house could open a game w
   }
 });
 
-test("a million draws are uniformly distributed, for every number of outcomes", () => {
+test("draws are uniformly distributed, for every number of outcomes", () => {
   // 3, 7 and 10 000 do not divide 2^32: taking words modulo them without rejection would favour the small numbers,
   // though by too little for this test to see; that is what the next one is for.
   for (const [below, bound] of [
@@ -267,7 +268,7 @@ test("a million draws are uniformly distributed, for every number of outcomes", 
     [32, 72.1],
   ] as const) {
     const counts = Array.from({ length: below }, () => 0);
-    const draws = 1_000_000;
+    const draws = budget(1_000_000, 1_000_000, 100_000);
     const key = new Uint8Array(32);
     for (let number = 0; number < draws; number++) {
       new DataView(key.buffer).setUint32(0, number);
@@ -279,7 +280,7 @@ test("a million draws are uniformly distributed, for every number of outcomes", 
     // A fair draw passes 9 999 times in 10 000. The keys are fixed, so the test is not flaky.
     expect(chiSquare, `${below} outcomes`).toBeLessThan(bound);
   }
-}, 120_000);
+});
 
 test("rejection sampling avoids modulo bias", () => {
   // With 3 · 2^30 chances a quarter of all words is refused: without rejection the first third would come up twice

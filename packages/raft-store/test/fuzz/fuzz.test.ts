@@ -1,5 +1,6 @@
 // A short, deterministic run of `npm run fuzz`.
 import { expect, test } from "vitest";
+import { budget } from "@quorumbook/test-support/budget";
 import { fuzzFiles } from "./files.ts";
 import { fuzzWire } from "./wire.ts";
 
@@ -10,8 +11,9 @@ test("corrupt or random bytes are never accepted as a message", async () => {
 });
 
 test("corruption of a data directory never causes silent data loss", async () => {
-  const { recovered, refused } = await fuzzFiles(1, 800);
-  expect(recovered + refused).toBe(800);
-  expect(recovered).toBeGreaterThan(100);
-  expect(refused).toBeGreaterThan(300);
+  const tries = budget(800, 20_000, 120);
+  const { recovered, refused } = await fuzzFiles(1, tries);
+  expect(recovered + refused).toBe(tries);
+  expect(recovered).toBeGreaterThan(tries / 8);
+  expect(refused).toBeGreaterThan((3 * tries) / 8);
 });

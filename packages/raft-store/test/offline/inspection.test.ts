@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { stride } from "@quorumbook/test-support/budget";
 import { readLog } from "../../src/offline/read-log.ts";
 import { verifyDataDir } from "../../src/offline/verify-data-dir.ts";
 import { entries, snapshotMeta } from "../storage/fixtures.ts";
@@ -77,7 +78,7 @@ describe("verifying a data directory", () => {
   test("agrees with opening it, whichever byte of any file is wrong", async () => {
     const disk = await nodeDisk();
     for (const [path, { bytes }] of disk.files) {
-      for (let at = 0; at < bytes.length; at += 11) {
+      for (let at = 0; at < bytes.length; at += 11 * stride(5)) {
         const damaged = disk.clone();
         const wrong = damaged.bytes(path);
         wrong[at] = (wrong[at] as number) ^ 16;

@@ -1,9 +1,12 @@
 import { describe, expect, test } from "vitest";
+import { stride } from "@quorumbook/test-support/budget";
 import { importMutated } from "../../src/mutants/import-mutated.ts";
 import type { Mutant } from "../../src/mutants/mutants.ts";
 import type { MemoryFileSystem } from "../storage/memory-file-system.ts";
 import { judge, recoveredDataOf, type Verdicts } from "./recovered-data.ts";
 import { nodeDisk, openNode } from "./node-disk.ts";
+
+const STEP = stride(23);
 
 /** Applies one fault after another to copies of a disk, and judges what a node makes of each. */
 async function exhaust(
@@ -28,7 +31,7 @@ describe.each(["closed", "killed"] as const)("the data of a node that was %s", (
     const disk = await nodeDisk(end);
     function* flips(): Generator<readonly [string, (copy: MemoryFileSystem) => void]> {
       for (const [path, { bytes }] of disk.files) {
-        for (let at = 0; at < bytes.length; at++) {
+        for (let at = 0; at < bytes.length; at += STEP) {
           yield [
             `${path} at ${at}`,
             (copy) => {
@@ -40,7 +43,10 @@ describe.each(["closed", "killed"] as const)("the data of a node that was %s", (
       }
     }
     const { recovered, refused } = await exhaust(disk, flips());
-    const bytes = [...disk.files.values()].reduce((sum, file) => sum + file.bytes.length, 0);
+    const bytes = [...disk.files.values()].reduce(
+      (sum, file) => sum + Math.ceil(file.bytes.length / STEP),
+      0,
+    );
     expect(recovered + refused).toBe(bytes);
     expect(refused).toBeGreaterThan(bytes / 4);
   });
@@ -49,12 +55,12 @@ describe.each(["closed", "killed"] as const)("the data of a node that was %s", (
     const disk = await nodeDisk(end);
     function* cuts(): Generator<readonly [string, (copy: MemoryFileSystem) => void]> {
       for (const [path, { bytes }] of disk.files) {
-        for (let length = 0; length < bytes.length; length++)
+        for (let length = 0; length < bytes.length; length += STEP)
           yield [`${path} cut to ${length}`, (copy) => cut(copy, path, length)];
       }
     }
     const { refused } = await exhaust(disk, cuts());
-    expect(refused).toBeGreaterThan(1000);
+    expect(refused).toBeGreaterThan(1000 / STEP);
   });
 
   test("without any one of its files, or without all of one directory, are whole, or are refused", async () => {
@@ -82,12 +88,12 @@ describe.each(["closed", "killed"] as const)("the data of a node that was %s", (
     const disk = await nodeDisk(end);
     function* holes(): Generator<readonly [string, (copy: MemoryFileSystem) => void]> {
       for (const [path, { bytes }] of disk.files) {
-        for (let at = 0; at < bytes.length; at += 16)
+        for (let at = 0; at < bytes.length; at += 16 * stride(3))
           yield [`${path} zeroed at ${at}`, (copy) => void copy.bytes(path).fill(0, at, at + 64)];
       }
     }
     const { refused } = await exhaust(disk, holes());
-    expect(refused).toBeGreaterThan(60);
+    expect(refused).toBeGreaterThan(60 / stride(3));
   });
 });
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { stride } from "@quorumbook/test-support/budget";
 import { backupOf } from "../../src/driver/snapshots/backup.ts";
 import { openDataDirectory } from "../../src/driver/disk/recover.ts";
 import { restoreBackup, type RestoreBackupOptions } from "../../src/offline/restore-backup.ts";
@@ -99,7 +100,7 @@ describe("a backup", () => {
 
   test("damaged in any byte is refused with the offset, and leaves a directory that can be used again", async () => {
     const bytes = await backup();
-    for (let at = 0; at < bytes.length; at++) {
+    for (let at = 0; at < bytes.length; at += stride(7)) {
       const disk = new MemoryFileSystem();
       const damaged = Buffer.from(bytes);
       damaged[at] = (damaged[at] as number) ^ (1 << (at % 8));
@@ -114,7 +115,7 @@ describe("a backup", () => {
 
   test("cut short at any byte, or with more after its end, is refused", async () => {
     const bytes = await backup();
-    for (let length = 0; length < bytes.length; length++) {
+    for (let length = 0; length < bytes.length; length += stride(7)) {
       const disk = new MemoryFileSystem();
       const cut = bytes.subarray(0, length);
       await expect(restore(disk, cut)).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });

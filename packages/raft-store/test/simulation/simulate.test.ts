@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
+import { budget } from "@quorumbook/test-support/budget";
 import type { Mutant } from "../../src/mutants/mutants.ts";
 import type { Focus } from "../../src/sim/focus.ts";
 import { simulate } from "../../src/sim/simulate.ts";
 
-const SEEDS = 6;
+const SEEDS = budget(6, 600, 2);
 
 test(`${SEEDS} seeds: all invariants hold under faults, and the healed cluster serves again`, async () => {
   let acknowledged = 0;

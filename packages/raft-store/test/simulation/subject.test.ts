@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { budget } from "@quorumbook/test-support/budget";
 import { simulate, type Subject } from "../../src/sim/index.ts";
 import type { StateMachine } from "../../src/state-machine.ts";
 
@@ -78,7 +79,7 @@ async function firstFailure(bug: Bug, seeds: number): Promise<string | undefined
 }
 
 test("a key-value store that keeps the rules of a state machine runs under faults", async () => {
-  expect(await firstFailure("none", 6)).toBeUndefined();
+  expect(await firstFailure("none", budget(6, 200))).toBeUndefined();
 });
 
 test.each<Bug>(["forgets-on-restore", "reads-clock", "loses-deletes"])(

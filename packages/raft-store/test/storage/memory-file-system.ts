@@ -1,5 +1,7 @@
 import type { File, FileSystem } from "../../src/storage/file-system.ts";
 
+const LARGE_BYTES = 1 << 16;
+
 /** Files as byte arrays that a test may look at and damage. Everything is durable at once. */
 export class MemoryFileSystem implements FileSystem {
   readonly files = new Map<string, { bytes: Uint8Array }>();
@@ -33,6 +35,8 @@ export class MemoryFileSystem implements FileSystem {
     const file = this.files.get(path);
     if (file === undefined) throw new Error(`ENOENT: ${path}`);
     let closed = false;
+    /** The memory behind the bytes last written. It has room for appends, so that a large file is not copied for each. */
+    let room = new ArrayBuffer(0);
     return {
       size: async () => file.bytes.length,
       read: async (into, position) => {
@@ -43,8 +47,12 @@ export class MemoryFileSystem implements FileSystem {
       write: async (chunks, position) => {
         this.onWrite(path);
         const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-        const grown = new Uint8Array(Math.max(file.bytes.length, position + length));
-        grown.set(file.bytes);
+        const size = Math.max(file.bytes.length, position + length);
+        if (file.bytes.buffer !== room || position < file.bytes.length || size > room.byteLength) {
+          room = new ArrayBuffer(size < LARGE_BYTES ? size : 2 * size);
+          new Uint8Array(room).set(file.bytes);
+        }
+        const grown = new Uint8Array(room, 0, size);
         let at = position;
         for (const chunk of chunks) {
           grown.set(chunk, at);

@@ -4,7 +4,6 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { projectRoot } from "@quorumbook/system/command";
 import { builtPackage } from "@quorumbook/test-support/programs";
 import { runProgram } from "../system/run-program.ts";
 
@@ -25,7 +24,6 @@ export interface Container {
 }
 
 const SYSTEM_FOLDERS = ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives"];
-const PAGE = join(projectRoot, "packages/web/dist");
 const ip = (words: string) => runProgram("ip", ...words.split(" "));
 
 export class Site {
@@ -33,7 +31,6 @@ export class Site {
   readonly hub: string;
   readonly #name: string;
   readonly #folder: string;
-  readonly #release = builtPackage();
   readonly #hosts = new Map<string, string>();
   readonly #running = new Map<string, ChildProcess>();
   readonly #plugged = new Set<string>();
@@ -52,6 +49,8 @@ export class Site {
     site.write("etc/passwd", "root:x:0:0::/:/bin/sh\nnobody:x:65534:65534::/:/bin/sh\n");
     site.write("etc/group", "root:x:0:\nnogroup:x:65534:\n");
     site.name("localhost", "127.0.0.1");
+    // The links of the build would lead out of a container.
+    await runProgram("cp", "-RL", `${builtPackage()}/.`, site.folder("../release"));
     return site;
   }
 
@@ -112,13 +111,7 @@ export class Site {
 
   #sandbox({ command, uid, env, mounts }: Container): string[] {
     const all: Mount[] = [
-      ...["package.json", "bin", "dist", "deploy"].map((part) => ({
-        from: join(this.#release, part),
-        to: `/opt/quorumbook/${part}`,
-        readOnly: true,
-      })),
-      // `dist/web` is a link to it.
-      { from: PAGE, to: PAGE, readOnly: true },
+      { from: this.folder("../release"), to: "/opt/quorumbook", readOnly: true },
       { from: process.execPath, to: "/opt/node/node", readOnly: true },
       ...["hosts", "passwd", "group"].map((file) => ({
         from: join(this.#folder, "etc", file),

@@ -35,6 +35,7 @@ const FLOORS = [
   "features/games",
   "features/bets",
   "features/draws",
+  "features/teams",
   "features/fixtures",
   "features/market-limits",
   "features/multiples",

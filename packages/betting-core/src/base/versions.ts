@@ -94,6 +94,8 @@ export const SINCE = {
   phasesEnd: 4,
   /** A goal has the minute and the time that somebody gave it, or none. */
   goalTimes: 4,
+  /** Fixtures have teams, a competition and a season, and an import of other teams opens none that has begun. */
+  teams: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -14,6 +14,7 @@ import { OUT_OF_DATE, stopGame } from "../features/games/stops.ts";
 import { voidGame } from "../features/games/void-game.ts";
 import { visitMultiples } from "../features/multiples/visit-multiples.ts";
 import { expireDeposits } from "../features/payments/close-payment.ts";
+import { enterOldNames, hasOldNames } from "../features/teams/enter-names.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, STOP } from "../state/tables/game-record.ts";
 import type { Declaration } from "./declaration.ts";
@@ -69,6 +70,7 @@ export const expire: Declaration<
     suspendSilent(state, stopsLeft);
     decideWaiting(state);
     expireDeposits(state);
+    enterOldNames(state);
     const reference = voidOverdue(state);
     visitMultiples(state);
     // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
@@ -121,6 +123,7 @@ export function tickDue(state: BookState, at: number): boolean {
     waiting.hasDue(at) ||
     !settlements.isEmpty ||
     state.multiplesIndex.queue.length > 0 ||
+    hasOldNames(state) ||
     requests.dropDue(at)
   );
 }

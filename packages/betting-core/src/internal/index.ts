@@ -4,3 +4,6 @@
 export { SINCE } from "../base/versions.ts";
 export type { MarketTab } from "../markets/market-declaration.ts";
 export { marketNamed, MARKETS } from "../markets/market-types.ts";
+export { placesOf } from "../markets/market-kind.ts";
+export { competitionKeyOf, seasonOf, teamKeyOf } from "../markets/name-keys.ts";
+export { isShortName } from "../features/teams/looks.ts";

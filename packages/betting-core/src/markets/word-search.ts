@@ -18,6 +18,12 @@ const PLAIN_LETTERS: Readonly<Record<string, string>> = {
 };
 const SPECIAL_LETTER = new RegExp(`[${Object.keys(PLAIN_LETTERS).join("")}]`, "g");
 
+/**
+ * Only Latin, Greek and Cyrillic letters, accents and dashes are folded, because all versions of Unicode fold them
+ * alike.
+ */
+const FOLDABLE = /[ -\u024f\u0386-\u03ce\u0400-\u04ff\u1e00-\u1eff\u2010-\u2019]+|[\u0300-\u036f]+/g;
+
 /** A test whether some texts together contain every word of the query. A part of a word is enough. */
 export function wordSearch(query: string): (texts: readonly string[]) => boolean {
   const words = fold(query).match(/\S+/g);
@@ -26,6 +32,11 @@ export function wordSearch(query: string): (texts: readonly string[]) => boolean
     const folded = fold(texts.join(" "));
     return words.every((word) => folded.includes(word));
   };
+}
+
+/** Like `fold`, but the same on every machine, so that `apply` may use it. */
+export function foldAlike(text: string): string {
+  return text.replace(FOLDABLE, fold);
 }
 
 /** The text without case and accents. */

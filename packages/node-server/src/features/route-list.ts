@@ -17,6 +17,7 @@ import { MULTIPLE_ROUTES } from "./multiples/contract.ts";
 import { PAYMENT_ROUTES } from "./payments/contract.ts";
 import { RECEIPT_ROUTES } from "./receipts/contract.ts";
 import { RESULT_ROUTES } from "./results/contract.ts";
+import { TEAM_ROUTES } from "./teams/contract.ts";
 
 export const ROUTE_LIST = [
   ACCOUNT_ROUTES,
@@ -37,4 +38,5 @@ export const ROUTE_LIST = [
   PAYMENT_ROUTES,
   RECEIPT_ROUTES,
   RESULT_ROUTES,
+  TEAM_ROUTES,
 ] as const;

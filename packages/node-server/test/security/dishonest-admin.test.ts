@@ -140,6 +140,13 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
       ["two", 1, { participants: ["Other", "Chelsea"], reason }],
       ["alone", 1, { competition: "Cup", reason }],
     ],
+    "POST /api/teams/:id/join": [["two", 1, { name: "Tottenham", reason }]],
+    "POST /api/teams/:id/part": [["two", 1, { competitionId: 1, reason }]],
+    "PATCH /api/teams/:id": [["alone", 1, { shortName: "Gunners" }]],
+    "PUT /api/competitions": [
+      ["two", 0, { name: "Shield", sameAs: 1, reason }],
+      ["alone", 0, { name: "Trophy", reason }],
+    ],
     "POST /api/games/:id/suspend": [["alone", 3]],
     "POST /api/games/:id/resume": [
       ["two", 3, { keepPrices: true }],

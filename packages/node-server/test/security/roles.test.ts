@@ -36,7 +36,9 @@ it("a trader writes only matches, prices and results, and reads no customer", as
   );
   expect(
     routes.filter((route) =>
-      /void-bets|users|cluster|^(?!GET)(?!.*\/(?:games|fixtures|facts|prices|model|feeds))/.test(route),
+      /void-bets|users|cluster|^(?!GET)(?!.*\/(?:games|fixtures|facts|teams|competitions|prices|model|feeds))/.test(
+        route,
+      ),
     ),
   ).toEqual([]);
 });

@@ -12,6 +12,7 @@ import { tourAuth } from "./auth-tour.ts";
 import { Coverage } from "./coverage.ts";
 import { tourFeeds } from "./feeds-tour.ts";
 import { tourMarkets } from "./markets-tour.ts";
+import { tourTeams } from "./teams-tour.ts";
 import { tourMoney } from "./money-tour.ts";
 import { tourMultiples } from "./multiples-tour.ts";
 import { refuseFutureIndex, tourRefusals } from "./refusals-tour.ts";
@@ -72,6 +73,7 @@ export function tourSuite(world: () => World): void {
           await tourMarkets(stop);
           await tourMultiples(stop);
           await tourFeeds(stop);
+          await tourTeams(stop);
           await tourMoney(stop);
           await tourRefusals(stop);
           await tourSocket(stop);

@@ -2,7 +2,7 @@
 
 import { isGradedByOrder, lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
 import { sportOf } from "../../markets/sport.ts";
-import { fold } from "../../markets/word-search.ts";
+import { foldAlike } from "../../markets/word-search.ts";
 import { isModelled } from "../../match-model/chances.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
@@ -87,12 +87,6 @@ function isOutright(game: GameRecord): boolean {
   return isGradedByOrder(kindOf(game));
 }
 
-/**
- * Only Latin, Greek and Cyrillic letters, accents and dashes are folded, because all versions of Unicode fold them
- * alike.
- */
-const FOLDABLE = /[ -\u024f\u0386-\u03ce\u0400-\u04ff\u1e00-\u1eff\u2010-\u2019]+|[\u0300-\u036f]+/g;
-
 /** Fixtures are never changed in place, so each one's names are folded once. */
 const foldedNames = new WeakMap<FixtureRecord, ReadonlySet<string>>();
 
@@ -106,7 +100,7 @@ function sharedNames(one: FixtureRecord, other: FixtureRecord): number {
 function namesOf(fixture: FixtureRecord): ReadonlySet<string> {
   let names = foldedNames.get(fixture);
   if (names === undefined) {
-    names = new Set(fixture.participants.map((name) => name.replace(FOLDABLE, fold)));
+    names = new Set(fixture.participants.map(foldAlike));
     foldedNames.set(fixture, names);
   }
   return names;

@@ -9,6 +9,7 @@ import type { FixtureModel } from "../../match-model/fixture-model.ts";
 import type { FixtureState } from "../../views.ts";
 import { Deadlines } from "./deadlines.ts";
 import { type GameRecord, NONE } from "./game-record.ts";
+import { MatchesByName } from "./matches-by-name.ts";
 import { RecordTable, type TableDeclaration } from "./record-table.ts";
 
 /**
@@ -47,6 +48,17 @@ export interface FixtureRecord {
   /** The clock has abandoned it after a postponement, so a new start under its `ref` makes a new fixture. */
   readonly lapsed?: true;
   readonly feed?: FeedMarks;
+  /** Only a season that was given is stored: see `seasonOf`. Teams and competition are looked up: see `teamIdsOf`. */
+  readonly season?: string;
+  readonly round?: string;
+  readonly sourceIds?: readonly SourceId[];
+}
+
+/** The id that a source gives a match. */
+export interface SourceId {
+  /** The source, such as `openligadb`. */
+  readonly name: string;
+  readonly id: string;
 }
 
 /** What the feed that follows a fixture has last set. A value of the fixture that differs from these is a person's. */
@@ -125,6 +137,7 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
   readonly modelledInPlay = new Set<number>();
   /** Fixtures with a model that have changed since the leader last found all their markets priced. */
   readonly awaitingModel = new Set<number>();
+  readonly byName = new MatchesByName();
   /** A `ref` names its newest fixture. */
   readonly #byRef = new Map<string, number>();
   /** Ids, sorted by start and then by id. */
@@ -146,6 +159,7 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
       this.#byStart.splice(this.#placeOf(fixture.startsAt, id), 0, id);
     }
     super.restore(id, fixture);
+    this.byName.replace(before, fixture);
     this.#byRef.set(fixture.ref, Math.max(id, this.#byRef.get(fixture.ref) ?? 0));
     this.abandoning.watch(id);
     this.outdating.watch(id);

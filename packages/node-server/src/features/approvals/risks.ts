@@ -86,6 +86,16 @@ export const RISKS: RisksByRoute = {
     if (game.status === "closed") return { bankroll: "A closed game would take bets again." };
     return { bankroll: isRaised(book, game.pricing) && "The game's limit is above the default." };
   },
+  "POST /api/teams/:id/join": () => ({ settle: "The results of one team would settle the other's matches." }),
+  "POST /api/teams/:id/part": () => ({ bankroll: "Picks on the two teams could be combined." }),
+  // A new competition of its own needs nobody else, because any import can bring one.
+  "PUT /api/competitions": ({ body }, { book }) => {
+    const isAlias = book.competitionOf(body.sport ?? "football", body.name)?.aliases !== undefined;
+    return {
+      settle: body.sameAs !== undefined && "The results of one competition would settle the other's matches.",
+      bankroll: isAlias && "Picks in the two competitions could be combined.",
+    };
+  },
   "PATCH /api/fixtures/:id": ({ body }) => ({
     settle: body.participants !== undefined && "Other names change whom a result pays.",
   }),

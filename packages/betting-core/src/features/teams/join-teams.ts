@@ -1,0 +1,73 @@
+// Makes two teams one, or gives a team another name.
+
+import { fieldsOf, label, number, optional, reason } from "../../base/bytes/layout.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { teamKeyOf } from "../../markets/name-keys.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import type { NameRecord } from "../../state/tables/names-table.ts";
+import { teamIdsOf } from "../../state/tables/teams-of.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { joinNames, namesOf, roomFault, TABLE_FULL } from "./join-names.ts";
+
+/** The other team becomes an alias of `teamId`. Give its id or its name. */
+export interface JoinTeams extends Envelope {
+  readonly type: "joinTeams";
+  readonly teamId: number;
+  readonly otherId?: number;
+  /** The book need not know this name yet. */
+  readonly name?: string;
+  readonly reason: string;
+}
+
+/** So many of a name's newest matches are searched for one against the other team. */
+const MATCHES_SEARCHED = 200;
+
+export const joinTeams: Declaration<JoinTeams, Changed> = {
+  type: "joinTeams",
+  since: SINCE.teams,
+  actor: "any",
+  body: fieldsOf({ teamId: number, otherId: optional(number), name: optional(label), reason }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: null,
+
+  decide(state, { type, actor, teamId, otherId, name = "", reason }) {
+    const { teams } = state;
+    const team = teams.mainOf(teamId);
+    if (team === undefined) return invalid("teamId", "is not the id of a team");
+    if ((otherId === undefined) === (name === "")) return invalid("name", "give either a name or otherId");
+    const path = otherId === undefined ? "name" : "otherId";
+    const { sport } = team;
+    const key = teamKeyOf(name, team.group);
+    const other = teams.mainOf(otherId ?? teams.find(sport, key)?.id);
+    if (other === team) return 0;
+    if (other === undefined && otherId !== undefined) return invalid(path, "is not the id of a team");
+    if (other !== undefined && other.sport !== sport) return invalid(path, "is a team of another sport");
+    const meeting = other && meetingOf(state, team, other);
+    if (meeting !== undefined) return invalid(path, `is an opponent of ${team.name}, in ${meeting.ref}`);
+    const crowded = roomFault(teams, team, other === undefined ? 1 : namesOf(teams, other).length, path);
+    if (crowded !== undefined) return crowded;
+    const joined = other ?? teams.add({ sport, name, ...key });
+    if (joined === undefined) return TABLE_FULL;
+    joinNames(teams, team, joined);
+    const before = { teamId: joined.id, team: joined.name };
+    state.note(type, { actor, reason, before, after: { teamId: team.id, team: team.name } });
+    return 1;
+  },
+
+  answer: changedOrNot,
+};
+
+function meetingOf(state: BookState, team: NameRecord, other: NameRecord): FixtureRecord | undefined {
+  const { fixtures, teams } = state;
+  const theirs = fixtures.byName.of("team", namesOf(teams, other), MATCHES_SEARCHED);
+  return [...fixtures.byName.of("team", namesOf(teams, team), MATCHES_SEARCHED)]
+    .flatMap((id) => (theirs.has(id) ? (fixtures.get(id) ?? []) : []))
+    .find((fixture) => [team.id, other.id].every((id) => teamIdsOf(state, fixture).includes(id)));
+}

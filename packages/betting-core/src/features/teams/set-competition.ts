@@ -1,0 +1,65 @@
+// Says whether a name is a competition of its own, or another name of one.
+
+import { fieldsOf, label, number, optional, reason } from "../../base/bytes/layout.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { competitionKeyOf } from "../../markets/name-keys.ts";
+import { type Sport, sportLayout } from "../../markets/sport.ts";
+import { amended } from "../../state/tables/fixtures-table.ts";
+import type { NameRecord } from "../../state/tables/names-table.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { joinNames, namesOf, roomFault, TABLE_FULL } from "./join-names.ts";
+
+/** The book need not know the name yet. */
+export interface SetCompetition extends Envelope {
+  readonly type: "setCompetition";
+  readonly sport: Sport;
+  readonly name: string;
+  /** The competition that the name means. Without it, the name is a competition of its own. */
+  readonly sameAs?: number;
+  readonly reason: string;
+}
+
+export const setCompetition: Declaration<SetCompetition, Changed> = {
+  type: "setCompetition",
+  since: SINCE.teams,
+  actor: "any",
+  body: fieldsOf({ sport: sportLayout, name: label, sameAs: optional(number), reason }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: null,
+
+  decide(state, { type, actor, sport, name, sameAs, reason }) {
+    const { competitions } = state;
+    if (name === "") return invalid("name", "must not be empty");
+    const key = competitionKeyOf(name);
+    const known = competitions.find(sport, key);
+    const main = competitions.mainOf(sameAs);
+    if (sameAs !== undefined && main?.sport !== sport)
+      return invalid("sameAs", "is not the id of a competition in this sport");
+    if (known !== undefined && (known === main || known.sameAs === main?.id)) return 0;
+    if (main !== undefined && main.group !== key.group)
+      return invalid("sameAs", "is a competition of other sides: women, men and each age have their own");
+    const more = known === undefined ? 1 : namesOf(competitions, known).length;
+    const crowded = main && roomFault(competitions, main, more, "sameAs");
+    if (crowded !== undefined) return crowded;
+    const row = known ?? competitions.add({ sport, name, ...key });
+    if (row === undefined) return TABLE_FULL;
+    const factsOf = (other: NameRecord | undefined) => ({ competition: name, sameAs: other?.name ?? null });
+    state.note(type, {
+      actor,
+      reason,
+      before: factsOf(competitions.mainOf(row.sameAs)),
+      after: factsOf(main),
+    });
+    if (main === undefined) competitions.put(row.id, amended(row, { sameAs: undefined }));
+    else joinNames(competitions, main, row);
+    return 1;
+  },
+
+  answer: changedOrNot,
+};

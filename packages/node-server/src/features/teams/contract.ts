@@ -1,0 +1,63 @@
+// The routes about teams and competitions: see docs/teams.md.
+import { Type } from "typebox";
+import { IdParams, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+import { closed, Id, pageOf, Sport, Text } from "../../contract/scalars.ts";
+import { CompetitionAnswer, FormAnswer, Kit, NamesQuery, ShortName, TeamAnswer } from "./schemas.ts";
+
+const read = { access: "anyone", shared: true } as const;
+const write = { access: "admin", scopes: [], staff: ["trader"], key: "optional" } as const;
+const ofTeam = { ...write, params: IdParams, answer: TeamAnswer } as const;
+
+export const TEAM_ROUTES = {
+  "GET /api/teams": {
+    ...read,
+    summary: "Teams, oldest first",
+    query: NamesQuery,
+    answer: pageOf(TeamAnswer),
+  },
+  "GET /api/competitions": {
+    ...read,
+    summary: "Competitions, oldest first",
+    query: NamesQuery,
+    answer: pageOf(CompetitionAnswer),
+  },
+  "GET /api/fixtures/:id/form": {
+    ...read,
+    summary: "The last results of a match's sides, and the standings of its competition",
+    params: IdParams,
+    query: ReadQuery,
+    answer: FormAnswer,
+  },
+  "PATCH /api/teams/:id": {
+    ...ofTeam,
+    summary: "Sets the short name or the colours of a team",
+    body: closed({ shortName: Type.Optional(ShortName), colours: Type.Optional(Kit) }),
+    secondPerson: null,
+  },
+  "POST /api/teams/:id/join": {
+    ...ofTeam,
+    summary: "Makes another team, or a new name, an alias of this one",
+    body: closed({ otherId: Type.Optional(Id), name: Type.Optional(Text), reason: Text }),
+    secondPerson: "ifRisky",
+  },
+  "POST /api/teams/:id/part": {
+    ...ofTeam,
+    summary:
+      "Makes an alias, or the team's matches in one competition, a team of its own, and answers with it",
+    body: closed({ name: Type.Optional(Text), competitionId: Type.Optional(Id), reason: Text }),
+    secondPerson: "ifRisky",
+  },
+  "PUT /api/competitions": {
+    ...write,
+    summary: "Says that a name is a competition of its own, or an alias of another",
+    body: closed({
+      name: Text,
+      sport: Type.Optional(Type.With(Sport, { description: "Default: football" })),
+      sameAs: Type.Optional(Id),
+      reason: Text,
+    }),
+    answer: CompetitionAnswer,
+    secondPerson: "ifRisky",
+  },
+} as const satisfies Routes;

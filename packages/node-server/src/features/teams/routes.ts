@@ -1,0 +1,55 @@
+// The handlers of the routes in `contract.ts`.
+
+import type { CompetitionView, TeamView } from "@quorumbook/betting-core";
+import { timeToWire } from "../../contract/times.ts";
+import { unchanged } from "../../contract/unchanged.ts";
+import type { App } from "../../http/app.ts";
+import { pageAnswer, pageQuery } from "../../http/paging.ts";
+import { refused } from "../../http/route-steps.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { TEAM_ROUTES } from "./contract.ts";
+
+export function teamRoutes(app: App, services: Services): void {
+  const { machine } = services;
+  // No command removes a team or a competition.
+  const teamNow = (id: number) => unchanged(machine.book.team(id) as TeamView);
+  serve(app, services, TEAM_ROUTES, {
+    "GET /api/teams": ({ query: { sport, q, ...page } }) =>
+      pageAnswer(
+        machine.book.teams({ ...(sport && { sport }), ...(q && { q }), ...pageQuery(page) }),
+        unchanged,
+      ),
+    "GET /api/competitions": ({ query: { sport, q, ...page } }) =>
+      pageAnswer(
+        machine.book.competitions({ ...(sport && { sport }), ...(q && { q }), ...pageQuery(page) }),
+        unchanged,
+      ),
+    "GET /api/fixtures/:id/form"({ params: { id: fixtureId } }) {
+      const form = machine.book.form(fixtureId);
+      if (form === undefined) throw refused({ code: "fixture_not_found", fixtureId });
+      return {
+        lastResults: form.lastResults.map((results) =>
+          results.map((result) => ({ ...unchanged(result), startsAt: timeToWire(result.startsAt) })),
+        ),
+        standings: unchanged(form.standings),
+      };
+    },
+    async "PATCH /api/teams/:id"({ params, body }, { submit }) {
+      await submit("describeTeam", { teamId: params.id, ...body });
+      return teamNow(params.id);
+    },
+    async "POST /api/teams/:id/join"({ params, body }, { submit }) {
+      await submit("joinTeams", { teamId: params.id, ...body });
+      return teamNow(params.id);
+    },
+    async "POST /api/teams/:id/part"({ params, body }, { submit }) {
+      const { partedId } = await submit("partTeam", { teamId: params.id, ...body });
+      return teamNow(partedId);
+    },
+    async "PUT /api/competitions"({ body: { sport = "football", ...body } }, { submit }) {
+      await submit("setCompetition", { sport, ...body });
+      return unchanged(machine.book.competitionOf(sport, body.name) as CompetitionView);
+    },
+  });
+}

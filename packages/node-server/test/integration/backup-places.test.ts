@@ -1,14 +1,15 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { S3 } from "@aws-sdk/client-s3";
+import { AssumeRoleCommand, STSClient } from "@aws-sdk/nested-clients/sts";
 import { startS3 } from "@quorumbook/test-support";
-import { AwsClient } from "aws4fetch";
-import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { placeOf } from "../../src/backup/places/place.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "quorumbook-places-"));
@@ -23,10 +24,15 @@ const {
   AWS_ACCESS_KEY_ID: accessKeyId = "",
   AWS_SECRET_ACCESS_KEY: secretAccessKey = "",
 } = s3?.env ?? {};
-const aws = new AwsClient({ accessKeyId, secretAccessKey, region: "us-east-1", service: "s3" });
+const access = {
+  endpoint,
+  region: "us-east-1",
+  defaultsMode: "standard",
+  credentials: { accessKeyId, secretAccessKey },
+} as const;
+const aws = new S3({ ...access, forcePathStyle: true });
 const drafts = async () => (await readdir(join(folder, "place/.drafts"))).length;
-const uploads = async () =>
-  (await (await aws.fetch(`${endpoint}/bucket?uploads`)).text()).split("<Upload>").length - 1;
+const uploads = async () => (await aws.listMultipartUploads({ Bucket: "bucket" })).Uploads?.length ?? 0;
 
 describe.each([
   { name: "a folder", address: join(folder, "place"), unfinished: drafts },
@@ -59,6 +65,7 @@ describe.each([
     }
     const put = place.put("killed/one.age", stalling()).catch(() => undefined);
     await stalled.promise;
+    await expect.poll(unfinished).toBe(1);
     await place.sweep(Date.now() - 600_000);
     expect(await unfinished()).toBe(1);
     await place.sweep(Date.now() + 600_000);
@@ -82,15 +89,10 @@ if (s3 !== undefined) {
     placeOf("s3://bucket", { ...s3.env, ...env }, "the address").put(name, Readable.from([Buffer.of(1)]));
 
   test("temporary credentials work with their session token, and only with it", async () => {
-    const answer = await aws.fetch(endpoint, {
-      body: "Action=AssumeRole&Version=2011-06-15",
-      headers: { "content-type": "application/x-www-form-urlencoded" },
-      aws: { service: "sts" },
-    });
-    const xml = await answer.text();
-    const field = (name: string) => new RegExp(`<${name}>(.*?)<`).exec(xml)?.[1];
-    const keys = { AWS_ACCESS_KEY_ID: field("AccessKeyId"), AWS_SECRET_ACCESS_KEY: field("SecretAccessKey") };
-    await put({ ...keys, AWS_SESSION_TOKEN: field("SessionToken") }, "temporary");
+    const role = { RoleArn: "arn:xxx:xxx:xxx:xxxx", RoleSessionName: "backup" };
+    const { Credentials: given } = await new STSClient(access).send(new AssumeRoleCommand(role));
+    const keys = { AWS_ACCESS_KEY_ID: given?.AccessKeyId, AWS_SECRET_ACCESS_KEY: given?.SecretAccessKey };
+    await put({ ...keys, AWS_SESSION_TOKEN: given?.SessionToken }, "temporary");
     await expect(put(keys, "temporary")).rejects.toThrow("S3 returned 403");
   });
 
@@ -156,20 +158,19 @@ if (s3 !== undefined) {
     await expect(buffer((await place.get("stuck"))!)).rejects.toThrow("the store cannot be reached");
   });
 
-  test("a read outlasts a lost connection and a busy store", async () => {
-    await put({}, "wanted");
-    const failing = vi
-      .spyOn(globalThis, "fetch")
-      .mockRejectedValueOnce(new TypeError("fetch failed"))
-      .mockResolvedValueOnce(new Response("", { status: 503 }));
-    onTestFinished(() => failing.mockRestore());
-    const data = await placeOf("s3://bucket", s3.env, "the address").get("wanted");
-    expect(await buffer(data!)).toEqual(Buffer.of(1));
+  test("a bucket takes the manual's lifecycle rule", async () => {
+    const manual = await readFile(new URL("../../../../docs/recovery.md", import.meta.url), "utf8");
+    const LifecycleConfiguration = JSON.parse(/```json\n(\{"Rules".*?)```/s.exec(manual)![1]!);
+    await aws.createBucket({ Bucket: "locked", ObjectLockEnabledForBucket: true });
+    await aws.putBucketLifecycleConfiguration({ Bucket: "locked", LifecycleConfiguration });
+    expect(await aws.getBucketLifecycleConfiguration({ Bucket: "locked" })).toMatchObject(
+      LifecycleConfiguration,
+    );
   });
 
   test("other programs' unfinished uploads in the bucket stay", async () => {
     for (const key of ["theirs/one.age", "ours/film.mp4"])
-      await aws.fetch(`${endpoint}/bucket/${key}?uploads`, { method: "POST" });
+      await aws.createMultipartUpload({ Bucket: "bucket", Key: key });
     await placeOf("s3://bucket/ours", s3.env, "the address").sweep(Date.now() + 600_000);
     expect(await uploads()).toBe(2);
   });

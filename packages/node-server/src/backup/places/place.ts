@@ -7,8 +7,10 @@ import type { Place } from "./port.ts";
 import { credentialsFrom } from "./s3-credentials.ts";
 import { S3Place } from "./s3-place.ts";
 
+const PARAMETERS: ReadonlySet<string> = new Set(["endpoint", "region", "credentials"]);
+
 /**
- * Reads `/path`, `file:///path` or `s3://bucket/prefix?endpoint=…&region=…`. It connects to nothing yet.
+ * Reads `/path`, `file:///path` or `s3://bucket/prefix?endpoint=…&region=…&credentials=machine`. It connects to nothing yet.
  *
  * @param source the variable or argument that the text is from
  * @param onRetry with it, a read of S3 is tried for a minute, and reports that here
@@ -27,16 +29,22 @@ export function placeOf(
     throw new ConfigError(source, "must be an absolute folder, or s3://bucket/prefix");
   if (url.username !== "")
     throw new ConfigError(source, "holds credentials: use AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
-  const unknown = [...url.searchParams.keys()].find((name) => name !== "endpoint" && name !== "region");
+  const unknown = [...url.searchParams.keys()].find((name) => !PARAMETERS.has(name));
   if (unknown !== undefined)
-    throw new ConfigError(source, `has the unknown parameter "${unknown}". Use endpoint or region`);
-  const credentials = credentialsFrom(env);
+    throw new ConfigError(
+      source,
+      `has the unknown parameter "${unknown}". Use endpoint, region or credentials`,
+    );
+  const wanted = url.searchParams.get("credentials");
+  if (wanted !== null && wanted !== "machine")
+    throw new ConfigError(source, "credentials can only be machine");
+  const credentials = wanted === null ? credentialsFrom(env) : undefined;
   const region = url.searchParams.get("region") ?? (env["AWS_REGION"] || "us-east-1");
   const server =
     url.searchParams.get("endpoint") ?? (env["AWS_ENDPOINT_URL"] || `https://s3.${region}.amazonaws.com`);
   if (!/^https?:\/\//.test(server) || !URL.canParse(server))
     throw new ConfigError(source, `the endpoint "${server}" must start with https:// or http://`);
   const prefix = decodeURIComponent(url.pathname).replaceAll(/^\/+|\/+$/g, "");
-  const bucket = `${server.replace(/\/+$/, "")}/${url.host}`;
-  return new S3Place(bucket, prefix && `${prefix}/`, { credentials, region }, onRetry);
+  const access = { endpoint: server.replace(/\/+$/, ""), region, credentials };
+  return new S3Place(url.host, prefix && `${prefix}/`, access, onRetry);
 }

@@ -19,7 +19,11 @@ export function credentialsFrom(env: Environment): () => Promise<S3Credentials> 
   if (file && !env["AWS_ACCESS_KEY_ID"]) return () => readProfile(file, env["AWS_PROFILE"] || "default");
   const credentials = credentialsIn(
     env,
-    (name) => new ConfigError(name, "must be set for a backup on S3, or else AWS_SHARED_CREDENTIALS_FILE"),
+    (name) =>
+      new ConfigError(
+        name,
+        "must be set for a backup on S3, or else AWS_SHARED_CREDENTIALS_FILE. For the role of this machine, add ?credentials=machine to the address",
+      ),
   );
   return () => Promise.resolve(credentials);
 }

@@ -1,6 +1,12 @@
 // A restore reads thousands of objects and some large ones. A lost request or a broken download must not end it.
+import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PlaceError } from "./port.ts";
+
+export interface Download {
+  readonly etag: string | undefined;
+  readonly body: Readable;
+}
 
 /** A leader soon begins its round again. */
 const PAUSES_MS = [100, 500, 2_000];
@@ -41,15 +47,19 @@ export class S3Reads {
    *
    * @param from asks for the same object from this byte on
    */
-  async *download(first: Response, from: (offset: number) => Promise<Response>): AsyncGenerator<Uint8Array> {
-    let reader = first.body?.getReader();
+  async *download(
+    first: Download,
+    from: (offset: number) => Promise<Download | undefined>,
+  ): AsyncGenerator<Uint8Array> {
+    let chunks: AsyncIterator<Uint8Array> | undefined = first.body[Symbol.asyncIterator]();
     let offset = 0;
     const next = async (): Promise<Uint8Array | undefined> => {
-      reader ??= (await restOf(first, await from(offset))).body?.getReader();
+      chunks ??= restOf(first, await from(offset))[Symbol.asyncIterator]();
       try {
-        return (await reader?.read())?.value;
+        const { done, value } = await chunks.next();
+        return done === true ? undefined : value;
       } catch (error) {
-        reader = undefined;
+        chunks = undefined;
         throw error;
       }
     };
@@ -59,7 +69,7 @@ export class S3Reads {
         yield chunk;
       }
     } finally {
-      await reader?.cancel().catch(() => undefined);
+      await chunks?.return?.();
     }
   }
 
@@ -71,9 +81,9 @@ export class S3Reads {
 }
 
 /** A leader may write an object again. The same content then has other bytes, because each encryption is random. */
-async function restOf(first: Response, rest: Response): Promise<Response> {
-  if (rest.status === 206 && rest.headers.get("etag") === first.headers.get("etag")) return rest;
-  await rest.body?.cancel();
+function restOf(first: Download, rest: Download | undefined): Readable {
+  if (rest !== undefined && rest.etag === first.etag) return rest.body;
+  rest?.body.destroy();
   throw new PlaceError("its download broke, and the store no longer has the same bytes. Try again");
 }
 

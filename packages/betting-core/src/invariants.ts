@@ -78,6 +78,7 @@ export function checkBook(book: Book): void {
   let escrow = state.multiplesFund.amount;
   let exposure = 0;
   let openGames = 0;
+  let unsettledGains = 0;
   same(
     state.games.held.length + state.archive.places.count,
     state.games.count,
@@ -93,10 +94,11 @@ export function checkBook(book: Book): void {
     }
     escrow += heldStakes(game) + game.text.pricing.margin;
     invariant(
-      cashOutGainOf(game) + game.text.pricing.margin >= 0,
+      cashOutGainOf(game) + game.text.pricing.margin >= 0 || state.departures.wasForced(id),
       () => `cash-outs of game ${id} would cost ${-cashOutGainOf(game)} if its stakes went back`,
     );
     exposure += worstCaseOf(game);
+    unsettledGains += Math.max(0, 0 - cashOutGainOf(game)) + (game.desk?.multipleGains ?? 0);
     openGames++;
   }
   checkHistory(state);
@@ -108,6 +110,7 @@ export function checkBook(book: Book): void {
   same(counters.escrow, escrow, "escrow");
   same(counters.exposure, exposure, "exposure");
   same(counters.openGames, openGames, "open games");
+  same(state.games.unsettledGains, unsettledGains, "gains of sales without a result");
   const stored = partsHex(state);
   rehash(state);
   const found = partsHex(state);
@@ -177,6 +180,7 @@ function checkLedger(state: BookState): void {
     const corrects =
       ledger.cause.get(row) === CAUSE.chargeback ||
       ledger.cause.get(row) === CAUSE.adjustment ||
+      ledger.cause.get(row) === CAUSE.saleUndone ||
       multipleCauseOf(ledger.cause.get(row))?.shown === "adjustment" ||
       (ledger.cause.get(row) === CAUSE.stake &&
         state.departures.replaced(ledger.reference.get(row)) !== undefined);
@@ -253,11 +257,13 @@ function checkPaid(state: BookState): void {
       cause !== CAUSE.payout &&
       cause !== CAUSE.refund &&
       cause !== CAUSE.settled &&
+      cause !== CAUSE.saleUndone &&
       cause !== CAUSE.adjustment
     )
       return;
     paid[bet] = (paid[bet] as number) + amount;
-    if (cause !== CAUSE.adjustment) closed[bet] = (closed[bet] as number) + 1;
+    if (cause !== CAUSE.adjustment)
+      closed[bet] = (closed[bet] as number) + (cause === CAUSE.saleUndone ? -1 : 1);
   };
   const coming = new Set<number>();
   for (let account = 1; account <= accounts.count; account++) {
@@ -349,13 +355,14 @@ function sumsOfBets(state: BookState): Map<number, BetSums> {
     same(state.order.betAt(game.text.id, place), bet, `bet in place ${place} of game ${game.text.id}`);
     const fate = fateOf(state, bet);
     if (fate?.type === "cashOut") {
-      const { hedge } = state.departures.of(bet).cashOut as CashOutRecord;
+      const { price, hedge } = state.departures.of(bet).cashOut as CashOutRecord;
+      const promised = hedge.reduce((all, added) => all + added, price);
       for (const [at, added] of hedge.entries()) {
         sum.staked[at] = (sum.staked[at] as number) + added + (at === position ? stake : 0);
-        sum.liabilities[at] = (sum.liabilities[at] as number) + promise;
+        sum.liabilities[at] = (sum.liabilities[at] as number) + promised;
         sum.sold[at] = (sum.sold[at] as number) + added + (at === position ? stake : 0);
       }
-      sum.promised += promise;
+      sum.promised += promised;
       return;
     }
     if (state.departures.has(bet) || isWithdrawn(game, position)) return;

@@ -5,9 +5,12 @@ import type { BetStatus, TransactionCause } from "../views.ts";
 import type { RejectionCode } from "./rejections.ts";
 import type { AcceptPolicy } from "./values.ts";
 
-/** Causes of ledger rows. `settled` marks a user who only lost: no money moved, but the open stake did. */
+/**
+ * Causes of ledger rows. `settled` marks a user who only lost: no money moved, but the open stake did. `saleUndone` takes
+ * the price of a sale back, and opens its bet's stake again.
+ */
 export type LedgerCause =
-  TransactionCause | "settled" | "chargeback" | "allowance" | keyof typeof MULTIPLE_CAUSES;
+  TransactionCause | "settled" | "chargeback" | "allowance" | "saleUndone" | keyof typeof MULTIPLE_CAUSES;
 
 /** A row of a multiple has its id as the reference. `opens` says whether it adds the cost to the open stake, or takes it out. */
 const MULTIPLE_CAUSES = {
@@ -36,6 +39,7 @@ export const LEDGER_CAUSES = [
   "multipleEndedAgain",
   "chargeback",
   "allowance",
+  "saleUndone",
 ] as const satisfies readonly LedgerCause[];
 
 export const CAUSE: Readonly<Record<LedgerCause, number>> = numbered(LEDGER_CAUSES);
@@ -59,6 +63,7 @@ export function refersToPayment(cause: number): boolean {
 export function shownCauseOf(cause: number): TransactionCause {
   if (cause === CAUSE.chargeback) return "deposit";
   if (cause === CAUSE.allowance) return "welcome";
+  if (cause === CAUSE.saleUndone) return "adjustment";
   return multipleCauseOf(cause)?.shown ?? (LEDGER_CAUSES[cause] as TransactionCause);
 }
 

@@ -31,6 +31,9 @@ export const ODDS_SCALE = 10_000;
 export const ODDS_MAX = 10_000_000;
 /** Basis points in the whole: 10_000 is 100 %. */
 export const BASIS_POINTS = 10_000;
+
+/** The chance 1. Chances are integers, so that every node gets the same answer. */
+export const CERTAIN = 100_000_000;
 /** The actor of commands that no user sent: the leader's tick, the opening of the book. Not a user id. */
 export const SYSTEM: UserId = trusted<UserId>("system");
 

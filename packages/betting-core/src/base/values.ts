@@ -42,10 +42,18 @@ export interface Pricing {
   readonly prior?: readonly number[];
   /** The current odds of a `quoted` game, 0 if not offered. Such a game has 0 as virtual stake and commission. */
   readonly odds?: readonly number[];
-  /** The chance that stakes go back, 0 … 9_999 basis points. It lowers the price of a cash-out. */
+  /** The chance that stakes go back, 0 … 9_999 basis points. It lowers what a cash-out gains before the start. */
   readonly pushBp?: number;
   /** The least stake of a bet. */
   readonly stakeMin?: MinorUnits;
+}
+
+/** The chances of a market's grades, in hundred-millionths. A half result counts half as returned, and half as decided. */
+export interface MarketChances {
+  /** The chance that stakes go back. It is the same for all outcomes. */
+  readonly returned: number;
+  /** The chance that each outcome wins, if stakes do not go back. */
+  readonly wins: readonly number[];
 }
 
 /** The rules of a book. */
@@ -72,6 +80,8 @@ export interface Rules {
   readonly table?: boolean;
   /** A sale's gain can be staked at once, but withdrawn only when its games have results, or after 24 hours. */
   readonly holdSaleGains?: boolean;
+  /** What the house takes off the worth of a bet that it buys back at quoted odds, in basis points; from version 4 on. */
+  readonly saleCutBp?: number;
 }
 
 /** The limits and the margin of multiples. */

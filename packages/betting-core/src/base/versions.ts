@@ -96,6 +96,10 @@ export const SINCE = {
   goalTimes: 4,
   /** Fixtures have teams, a competition and a season, and an import of other teams opens none that has begun. */
   teams: 4,
+  /** In a quoted market a bet sells for its worth, less one cut. The model's prices bring their chances for that. */
+  salesByWorth: 4,
+  /** An admin can undo a sale, and a corrected leg prices the sale of a multiple again. */
+  salesCanBeUndone: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

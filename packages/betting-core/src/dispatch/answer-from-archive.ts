@@ -4,6 +4,7 @@
 import { invariant } from "../base/errors.ts";
 import { isRefusal, rejected } from "../base/rejected.ts";
 import type { Rejection } from "../base/rejections.ts";
+import { SINCE } from "../base/versions.ts";
 import type { Command, CommandOf } from "../commands.ts";
 import { cashOutOffer } from "../features/bets/cash-out.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
@@ -66,6 +67,8 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
     const plan = planFor(state, command);
     return "code" in plan || plan.games.length === 0 ? decidedUnchanged(state, command) : undefined;
   }
+  if (command.type === "voidSale")
+    return mayUndoSale(state, command.betId) ? undefined : decidedUnchanged(state, command);
   if (command.type === "putFixture") {
     const outcome = previewFixtures(state, at)(command);
     return outcome.status === "rejected" || outcome.result === "same" ? outcome : undefined;
@@ -118,10 +121,16 @@ function mayResettle({ draws, games }: BookState, command: CommandOf<"resettleGa
 }
 
 function mayVoid(state: BookState, command: CommandOf<"voidBet" | "voidBets">): boolean {
+  if (command.type === "voidBet" && mayUndoSale(state, command.betId)) return true;
   const game = command.type === "voidBet" ? gameOfBet(state, command.betId) : state.games.get(command.gameId);
   if (game === undefined || (closedToVoids(state, game) ?? beingDrawn(state, game)) !== undefined)
     return false;
   return command.type === "voidBets" || stands(state, game, command.betId);
+}
+
+function mayUndoSale(state: BookState, bet: number): boolean {
+  const isSold = state.version >= SINCE.salesCanBeUndone && state.departures.isSold(bet);
+  return isSold && beingDrawn(state, gameOfBet(state, bet)) === undefined;
 }
 
 function factsWithoutChange(state: BookState, command: CommandOf<"recordFacts">): Outcome | undefined {

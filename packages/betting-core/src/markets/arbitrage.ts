@@ -1,10 +1,7 @@
 // Whether quoted prices let a bettor win for sure by backing every outcome.
 
 import { mulDivCeil } from "../base/numbers/mul-div.ts";
-import { ODDS_SCALE } from "../base/units.ts";
-
-/** The chance 1. Chances are integers, so that every node gets the same answer. */
-const CERTAIN = 100_000_000;
+import { CERTAIN, ODDS_SCALE } from "../base/units.ts";
 
 /** `odds` are those of the outcomes that were not withdrawn, with 0 for one that is not offered. */
 export function isArbitrage(odds: readonly number[], places: number): boolean {

@@ -22,6 +22,12 @@ export interface ModelPick {
   readonly position: number;
 }
 
+/** The chance that a market returns its stakes, and the chance that each outcome wins if it does not. */
+interface GradeChances {
+  readonly returned: number;
+  readonly wins: number[];
+}
+
 /** Extra time lasts a third of a match. */
 const EXTRA_TIME = 1 / 3;
 const PERIODS: readonly (string | undefined)[] = [undefined, "firstHalf"];
@@ -43,12 +49,18 @@ export function fairChances(model: MatchModel, kind: MarketKind, now: MatchMomen
 
 /** Gives the {@link fairChances} of many markets at one moment, which share their tables of scores. */
 export function chancesAt(model: MatchModel, now: MatchMoment): (kind: MarketKind) => number[] {
+  const gradesOf = gradeChancesAt(model, now);
+  return (kind) => gradesOf(kind).wins;
+}
+
+/** Works like {@link chancesAt}, and adds the chance that stakes go back. All chances are from 0 to 1. */
+export function gradeChancesAt(model: MatchModel, now: MatchMoment): (kind: MarketKind) => GradeChances {
   const finals = finalScores(model, now);
   let halves: Ending[] | undefined;
   let both: Ending[] | undefined;
   return (kind) => {
-    if (!isModelled(kind)) return outcomesOf(kind).map(() => 0);
-    if (asksWhoWon(kind)) return goesThrough(model, finals);
+    if (!isModelled(kind)) return { returned: 0, wins: outcomesOf(kind).map(() => 0) };
+    if (asksWhoWon(kind)) return { returned: 0, wins: goesThrough(model, finals) };
     if (kind.period !== undefined) return chancesOver((halves ??= halfTimeScores(finals, now)), kind);
     return chancesOver(needsBothScores(kind) ? (both ??= bothScores(finals, now)) : finals, kind);
   };
@@ -83,24 +95,26 @@ export function decidedShare(grade: Grade): number {
   return grade === "won" || grade === "lost" ? 1 : grade === "void" ? 0 : 0.5;
 }
 
-function chancesOver(endings: readonly Ending[], kind: MarketKind): number[] {
+function chancesOver(endings: readonly Ending[], kind: MarketKind): GradeChances {
   const won = outcomesOf(kind).map(() => 0);
   const decided = [...won];
+  let returned = 0;
   for (const ending of endings) {
     const grades = gradeMarket(kind, ending, won.length)!;
+    returned += ending.chance * (1 - decidedShare(grades[0]!));
     for (let position = 0; position < won.length; position++) {
       won[position]! += ending.chance * wonShare(grades[position]!);
       decided[position]! += ending.chance * decidedShare(grades[position]!);
     }
   }
-  return won.map((chance, position) => (chance === 0 ? 0 : chance / decided[position]!));
+  return { returned, wins: won.map((chance, position) => (chance === 0 ? 0 : chance / decided[position]!)) };
 }
 
 /** After a draw the sides play extra time, and then a coin decides. */
 function goesThrough({ home, away, closeness }: MatchModel, finals: readonly Ending[]): number[] {
   const extraTime = finalScores({ home: home * EXTRA_TIME, away: away * EXTRA_TIME, closeness }, KICK_OFF);
-  const regular = chancesOver(finals, { type: "1x2" });
-  const extra = chancesOver(extraTime, { type: "1x2" });
+  const regular = chancesOver(finals, { type: "1x2" }).wins;
+  const extra = chancesOver(extraTime, { type: "1x2" }).wins;
   return [0, 2].map((side) => regular[side]! + regular[1]! * (extra[side]! + extra[1]! / 2));
 }
 

@@ -2,8 +2,9 @@
 
 import type { MarketKind } from "../markets/market-kind.ts";
 import { exp, ln } from "../base/numbers/elementary.ts";
-import { BASIS_POINTS, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../base/units.ts";
-import { chancesAt } from "./chances.ts";
+import { BASIS_POINTS, CERTAIN, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../base/units.ts";
+import type { MarketChances } from "../base/values.ts";
+import { gradeChancesAt } from "./chances.ts";
 import { lastAbove, sumOf } from "./remove-margin.ts";
 import { KICK_OFF, type MatchModel, type MatchMoment } from "./scores.ts";
 
@@ -13,6 +14,12 @@ export interface PriceOptions {
   readonly overroundBp: number | ((kind: MarketKind) => number);
   /** This is absent before the match. */
   readonly now?: MatchMoment;
+}
+
+/** The odds of a market, and the chances behind them. */
+export interface MarketQuote {
+  readonly odds: (Odds | null)[];
+  readonly chances: MarketChances;
 }
 
 /** Odds move in steps of 0.01. */
@@ -30,12 +37,40 @@ const CHANCE_MIN = 1e-9;
 export function priceMarkets(
   model: MatchModel,
   kinds: readonly MarketKind[],
-  { overroundBp, now = KICK_OFF }: PriceOptions,
+  options: PriceOptions,
 ): (Odds | null)[][] {
-  const chancesOf = chancesAt(model, now);
-  return kinds.map((kind) =>
-    addMargin(chancesOf(kind), typeof overroundBp === "number" ? overroundBp : overroundBp(kind)),
-  );
+  return quoteMarkets(model, kinds, options).map(({ odds }) => odds);
+}
+
+/** Works like {@link priceMarkets}, and adds the chances behind each market's odds. Sales are priced by them. */
+export function quoteMarkets(
+  model: MatchModel,
+  kinds: readonly MarketKind[],
+  { overroundBp, now = KICK_OFF }: PriceOptions,
+): MarketQuote[] {
+  const chancesOf = gradeChancesAt(model, now);
+  const scaled = (chance: number): number => Math.floor(chance * CERTAIN);
+  return kinds.map((kind) => {
+    const { returned, wins } = chancesOf(kind);
+    return {
+      odds: addMargin(wins, typeof overroundBp === "number" ? overroundBp : overroundBp(kind)),
+      chances: { returned: scaled(returned), wins: wins.map(scaled) },
+    };
+  });
+}
+
+/** Returns a quote at which no bet pays more, and none sells for more, than at either of these two. */
+export function lowerQuote(one: MarketQuote, other: MarketQuote): MarketQuote {
+  const returned = Math.min(one.chances.returned, other.chances.returned);
+  const winsOf = ({ chances }: MarketQuote, position: number): number =>
+    Math.floor((chances.wins[position]! * (CERTAIN - chances.returned)) / Math.max(1, CERTAIN - returned));
+  return {
+    odds: one.odds.map((odds, position) => {
+      const others = other.odds[position] ?? null;
+      return odds === null || (others !== null && odds < others) ? odds : others;
+    }),
+    chances: { returned, wins: one.odds.map((_, position) => Math.min(winsOf(one, position), winsOf(other, position))) },
+  };
 }
 
 /** Rounds decimal odds down to 0.01, and caps them at 1000.00. Odds below 1.01 are not offered, and give null. */

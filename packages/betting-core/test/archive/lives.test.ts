@@ -147,6 +147,13 @@ async function live(seed: number, seen: Set<string>): Promise<void> {
     checkBook(replica);
     deepStrictEqual(present(replica), present(plain));
   }
+  desk.now += 40 * DAY;
+  step(command("expire", { actor: "system" }));
+  while (desk.storeNext());
+  for (const { id, userId: actor } of plain.bets({ status: "cashedOut" }).items) {
+    step(command("cashOut", { actor, betId: id, price: 1, accept: "any" }));
+    step(command("voidSale", { betId: id, reason: "A wrong price", force: true }));
+  }
   checkBook(book);
   checkArchive(book);
   deepStrictEqual(past(book, seed), past(plain, seed));
@@ -163,7 +170,7 @@ it("a book that archives gives the same answers, and its replica needs no file",
   }
   const wanted = [
     "kept bets",
-    ...["placeBet", "cashOut", "voidBet", "resettleGame", "recordFacts", "putFixture"].map(
+    ...["placeBet", "cashOut", "voidBet", "voidSale", "resettleGame", "recordFacts", "putFixture"].map(
       (type) => `${type} archived`,
     ),
     ...["placeBet", "withdraw"].map((type) => `${type} repeated from a file`),

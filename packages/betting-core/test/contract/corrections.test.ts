@@ -201,8 +201,7 @@ describe("corrected odds", () => {
 
   it("are refused in the documented order", () => {
     const desk = deskWith(match([TOTAL, RESULT]));
-    for (const game of [1, 2, 1]) desk.place(game, 1, 1000);
-    desk.accept("cashOut", { actor: "alice", betId: 1, price: 1, accept: "any" });
+    for (const game of [2, 1]) desk.place(game, 1, 1000);
     desk.accept("voidGame", { gameId: 2, reason });
     expect(
       desk.mending(
@@ -210,10 +209,9 @@ describe("corrected odds", () => {
         { betId: 9, odds: 9_000_001, reason },
         { betId: 1 },
         { betId: 2 },
-        { betId: 3 },
         { odds: 9_000_000 },
         { force: true },
       ),
-    ).toEqual(["bet_not_found", "bet_closed", "wrong_status", "invalid_odds", "margin_exceeded", "accepted"]);
+    ).toEqual(["bet_not_found", "wrong_status", "invalid_odds", "margin_exceeded", "accepted"]);
   });
 });

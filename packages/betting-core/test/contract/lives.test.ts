@@ -76,8 +76,22 @@ function compareNewestMarkets(desk: Desk, naive: NaiveBook): void {
 it("the naive book agrees with every answer, cap, grade, payout, balance and debt", {
   timeout: PATIENCE_MS,
 }, async () => {
+  const wanted = [
+    "halfWon",
+    "halfLost",
+    "tie with deduction",
+    "placeBet waiting",
+    "cashOut accepted",
+    "requestCashOut waiting",
+    "voidBet margin_exceeded",
+    "voidBets accepted",
+    "voidSale accepted",
+    "recordFacts changes debts",
+    "writeOff changes debts",
+  ];
   const seen = new Set<string>();
-  for (let seed = 1; seed <= budget(100, 5000, 15); seed++) {
+  const isMissing = (each: string): boolean => !seen.has(each);
+  for (let seed = 1; seed <= budget(100, 5000, 15) || (seed <= 100 && wanted.some(isMissing)); seed++) {
     const desk = newDesk();
     const naive = new NaiveBook(BANKROLL, 10_000);
     await live(seed, new RandomLife(desk, seed, { everything: false, force: seed % 3 === 0 }), (command) => {
@@ -93,19 +107,7 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
       seen.add(`${grade.replace(/\d+\/\d+/, "tie")}${deduction === undefined ? "" : " with deduction"}`);
     }
   }
-  const wanted = [
-    "halfWon",
-    "halfLost",
-    "tie with deduction",
-    "placeBet waiting",
-    "cashOut accepted",
-    "requestCashOut waiting",
-    "voidBet margin_exceeded",
-    "voidBets accepted",
-    "recordFacts changes debts",
-    "writeOff changes debts",
-  ];
-  expect(wanted.filter((each) => !seen.has(each))).toEqual([]);
+  expect(wanted.filter(isMissing)).toEqual([]);
 });
 
 /** Statements, bets and balances are three views of the same money. */
@@ -189,7 +191,7 @@ it("without force, no result costs the house more than the margin, under any str
         events.flatMap((event) => ("gameId" in event ? [gameId(event.gameId)] : [])),
       )) {
         const game = desk.game(id);
-        const isVoid = command.type === "voidBet" || command.type === "voidBets";
+        const isVoid = ["voidBet", "voidBets", "voidSale"].includes(command.type);
         if (voidedLate.has(id)) continue;
         if (isVoid && game.status === "settled") voidedLate.add(id);
         const bets = betsOn(desk.book, id);

@@ -25,6 +25,7 @@ it("a new book has the documented rules, and prices a game at about 103 percent"
     currency: { code: "XXX", exponent: 2 },
     welcome: { amount: 10_000, stakeFirst: true },
     shareBp: 10_000,
+    saleCutBp: 500,
     pricing: {
       strategy: "ratio/pre",
       virtualStake: 200_000,
@@ -64,8 +65,8 @@ it.each([
   [2, 4, 1318],
   [2.25, 4, 1371],
   [2, 1.9, 900],
-])("10.00 at 1.90 on over %d, with under now at %d, sells for %i", (line, under, price) => {
-  const desk = deskWith(match([market("total", [1.9, 1.9], line)]));
+])("at version 3, 10.00 at 1.90 on over %d, with under now at %d, sells for %i", (line, under, price) => {
+  const desk = deskWith(match([market("total", [1.9, 1.9], line)]), { version: 3 });
   const betId = desk.place(1, 1, 1000);
   desk.accept("setPrices", { gameId: 1, odds: prices(1.25, under) });
   expect(desk.accept("cashOut", { actor: "alice", betId, price, accept: "any" }).price).toBe(price);

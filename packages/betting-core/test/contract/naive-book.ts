@@ -102,6 +102,14 @@ export class NaiveBook {
       const bet = market?.bets.find(({ id }) => id === command.betId);
       if (market === undefined || bet === undefined) return "bet_not_found";
       if (command.type === "voidBet") return this.#voidBet(command, market, bet);
+      if (command.type === "voidSale") {
+        if (bet.soldFor === undefined) return "no_cash_out";
+        return replaceBets(
+          market,
+          market.bets.with(market.bets.indexOf(bet), market.unsold(bet)),
+          command.force,
+        );
+      }
       return this.#cashOut(command, market, this.#fixtures[market.fixtureId - 1]!.delayMs);
     }
     if (command.type === "recordFacts" || command.type === "changeFixture") {
@@ -203,7 +211,7 @@ export class NaiveBook {
     if (!{ exact: odds === BigInt(slip.odds), better: odds >= slip.odds, any: true }[slip.accept])
       return "odds_changed";
     if ((stake * odds) / 10_000n === stake) return "stake_too_small";
-    const shared = market.cap(position, 0n, hasWaited ? market.marginMax : market.reach);
+    const shared = market.cap(position, hasWaited ? market.marginMax : market.reach);
     if (stake > stakeMax || stake > market.cap(position) || stake > (shared * BigInt(shareBp)) / 10_000n)
       return "stake_above_cap";
     if (stake > this.balance(slip.actor) - (hasWaited ? 0n : this.#held(slip.actor)))
@@ -256,12 +264,13 @@ export class NaiveBook {
   }
 
   #voidBet({ odds, force }: CommandOf<"voidBet">, market: NaiveMarket, bet: NaiveBet): string {
-    if (bet.soldFor !== undefined) return "bet_closed";
     if (bet.voided) return ACCEPTED;
-    if (market.status === "voided") return "wrong_status";
-    const bets = market.bets.with(market.bets.indexOf(bet), { ...bet, voided: true });
+    if (odds !== undefined && market.withdrawn.has(bet.position)) return "outcome_withdrawn";
+    if (market.status === "voided" && (bet.soldFor === undefined || odds !== undefined))
+      return "wrong_status";
+    const bets = market.bets.with(market.bets.indexOf(bet), { ...market.unsold(bet), voided: true });
     if (odds === undefined) return replaceBets(market, bets, force);
-    const again = { ...bet, id: this.#bets + 1, odds: BigInt(odds), deduction: 0n };
+    const again = { ...market.unsold(bet), id: this.#bets + 1, odds: BigInt(odds), deduction: 0n };
     const answer = replaceBets(market, [...bets, again], force);
     if (answer === ACCEPTED) this.#bets++;
     return answer;
@@ -325,7 +334,7 @@ function withdrawRunner(
   const before = staying.map(({ bets, margin }) => ({ bets, margin }));
   for (const market of staying) {
     const bets = market.bets.map((bet): NaiveBet => {
-      if (!stands(bet)) return bet;
+      if (!stands(bet)) return { ...bet, missed: (bet.missed ?? 0n) + BigInt(deduction) };
       return bet.position === position
         ? { ...bet, voided: true }
         : { ...bet, deduction: min(90n, bet.deduction + BigInt(deduction)) };

@@ -13,6 +13,8 @@ export interface NaiveBet {
   readonly deduction: bigint;
   readonly voided?: true;
   readonly soldFor?: bigint;
+  /** The deductions since its sale. */
+  readonly missed?: bigint;
 }
 
 export const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((a, b) => a + b, 0n);
@@ -142,28 +144,38 @@ export class NaiveMarket {
       const beyond = max(-this.marginMax, this.kept() - this.#free());
       return this.kept(bets) < min(-this.margin, this.kept(), beyond);
     }
+    const keptBySales = (all: readonly NaiveBet[]) => this.kept(all.filter((bet) => !stands(bet)));
+    if (keptBySales(bets) < min(-this.reach, keptBySales(this.bets))) return true;
     return positions.some((position) => this.slack(position, bets) < min(0n, this.slack(position)));
   }
 
-  cap(position: number, moreStakes = 0n, reach = this.reach): bigint {
+  cap(position: number, reach = this.reach): bigint {
     const odds = BigInt(this.odds[position]!);
-    const slack = this.slack(position, this.bets, reach) + moreStakes;
+    const slack = this.slack(position, this.bets, reach);
     return odds === 0n || slack < 0n ? 0n : divideUp((slack + 1n) * 10_000n, odds - 10_000n) - 1n;
   }
 
+  /** The matches of the naive book are in play, so the chance of a push is unknown wherever there can be one. */
   cashOutPrice(bet: NaiveBet): bigint | undefined {
-    if (this.isDecided(bet.position)) return undefined;
-    const payout = this.paid(bet, "won")!;
-    let hedge = 0n;
-    for (const position of this.running.filter((other) => other !== bet.position)) {
-      if (this.odds[position] === 0) return undefined;
-      const stake = divideUp(payout * 10_000n, BigInt(this.odds[position]!));
-      if (stake > this.cap(position, hedge)) return undefined;
-      hedge += stake;
-    }
-    const cut = divideUp(max(0n, payout - hedge - bet.stake) * BigInt(this.kind.pricing.pushBp!), 10_000n);
-    const price = payout - hedge - cut;
-    const gainedBySales = price - bet.stake - this.kept(this.bets.filter((other) => !stands(other)));
-    return this.places === 1 && price > 0n && gainedBySales <= this.reach ? price : undefined;
+    const possible = this.running.filter((position) => !this.isDecided(position));
+    const odds = possible.map((position) => BigInt(this.odds[position]!));
+    if (!possible.includes(bet.position) || odds.includes(0n)) return undefined;
+    const all = odds.reduce((product, each) => product * each);
+    const [own, payout] = [BigInt(this.odds[bet.position]!), this.paid(bet, "won")!];
+    const fair =
+      (payout * 95n * BigInt(this.places) * (all / own)) / (100n * sum(odds.map((each) => all / each)));
+    const { type, line = 0, pricing } = this.kind;
+    const canPush =
+      pricing.pushBp! > 0 || (["drawNoBet", "total", "handicap"].includes(type) && Math.abs(line % 4) !== 2);
+    const price = min(fair, (payout * 9500n) / own, canPush ? (bet.stake * 95n) / 100n : payout);
+    const bets = this.bets.with(this.bets.indexOf(bet), { ...bet, soldFor: price });
+    return price > 0n && !this.exceedsMargin(bets) ? price : undefined;
+  }
+
+  /** The bet without its sale. Runners that left meanwhile void it or deduct from it. */
+  unsold({ soldFor: _price, missed = 0n, ...bet }: NaiveBet): NaiveBet {
+    return this.withdrawn.has(bet.position)
+      ? { ...bet, voided: true }
+      : { ...bet, deduction: min(90n, bet.deduction + missed) };
   }
 }

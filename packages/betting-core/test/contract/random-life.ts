@@ -1,6 +1,7 @@
 // Random commands for a book with fixtures. They look at the book, so that most are accepted and many touch a limit.
 
 import { type Command, type GameView, type MarketKind, userId, type Verdict } from "../../src/index.ts";
+import { SINCE } from "../../src/base/versions.ts";
 import { placesOf } from "../../src/markets/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";
 import { HOUR } from "../fixtures.ts";
@@ -175,6 +176,9 @@ export class RandomLife {
         ...why,
       });
     }
+    const sold = this.#desk.book.bets({ gameId: game.id, status: "cashedOut" }).items[0];
+    if (sold !== undefined && this.#desk.book.version >= SINCE.salesCanBeUndone && this.#chance(40))
+      return command("voidSale", { betId: this.#chance(90) ? sold.id : this.#someBet(game).betId, ...why });
     return command("voidBet", {
       betId: this.#someBet(game).betId,
       ...(this.#chance(50) && { odds: this.#odds(3) }),

@@ -106,7 +106,6 @@ describe("a bet that was sold", () => {
     expect(bench.book.game(gameId(1))?.version).toBe(version + 1);
     expect(bench.book.bets({ status: "cashedOut" }).items).toHaveLength(1);
     expect(bench.refuse(sell(id), "bet_closed").betStatus).toBe("cashedOut");
-    bench.refuse({ type: "voidBet", actor: ADMIN, betId: id, reason: "x" }, "bet_closed");
     checkBook(bench.book);
     bench.accept({ type: "closeGame", actor: ADMIN, gameId: gameId(1) });
     const settled = bench.accept<"settleGame">({

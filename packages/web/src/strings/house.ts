@@ -121,6 +121,7 @@ export const house = {
       resettleGame: "Corrected a result",
       voidGame: "Voided",
       voidBet: "Voided a bet",
+      voidSale: "Voided the sale of a bet",
       withdrawOutcome: "Withdrew an outcome",
       revealSeed: "Revealed a seed",
       addBankroll: "Added house money",

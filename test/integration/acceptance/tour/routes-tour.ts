@@ -60,6 +60,11 @@ async function bettor({ bettor: http, admin, name }: Stop): Promise<number> {
   const quote = await http.get<{ price: number }>(selling);
   holds(quote, 200, form.cashOutQuote);
   wrote(await http.post(selling, { price: quote.body.price, accept: "better" }, keyed()), 200, form.placed);
+  wrote(
+    await admin.post(`/api/admin/bets/${own.body.bet.id}/void-sale`, { reason: "tour" }),
+    200,
+    form.betDetail,
+  );
   const leaving = { outcome: "opt3", reason: "tour" };
   wrote(await admin.post(`/api/games/${market.id}/withdraw`, leaving), 200, form.game);
   holds(await http.get("/api/transactions?limit=2"), 200, form.page(form.transaction));

@@ -79,6 +79,7 @@ export const NODE_ROUTES = [
   "GET /api/admin/audit",
   "GET /api/admin/statement",
   "POST /api/admin/bets/{id}/void",
+  "POST /api/admin/bets/{id}/void-sale",
   "GET /api/fixtures",
   "POST /api/fixtures",
   "GET /api/fixtures/{id}",

@@ -227,6 +227,7 @@ function counts(cause: number): boolean {
     cause === CAUSE.stake ||
     cause === CAUSE.payout ||
     cause === CAUSE.refund ||
+    cause === CAUSE.saleUndone ||
     cause === CAUSE.adjustment
   );
 }

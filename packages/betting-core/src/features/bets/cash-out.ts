@@ -1,5 +1,4 @@
-// Sells a bet back to the house. The bet and its hedge stay in the game's sums, as if its owner had placed the hedge.
-// O(outcomes²).
+// Sells a bet back to the house. Its stake and its price stay in the game's sums. O(outcomes²).
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
 import { added, fieldsOf, money, whole } from "../../base/bytes/layout.ts";
@@ -9,12 +8,12 @@ import { type BetId, type MinorUnits, trusted, type UserId } from "../../base/un
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Decided, Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { addHedge } from "../../state/payouts/change-sums.ts";
+import { countSold } from "../../state/payouts/change-sums.ts";
 import { growMargin } from "../../state/payouts/margin.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
-import { worstCaseOf } from "../../state/payouts/risk.ts";
-import { cashOutGainOf } from "../../state/payouts/standing.ts";
+import { lossToCover } from "../../state/payouts/risk.ts";
 import { countResult, matchOf } from "../../state/results/count-result.ts";
+import type { CashOutRecord } from "../../state/tables/departures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { betView, fateOf } from "../../state/views/bet-view.ts";
@@ -22,7 +21,7 @@ import type { BetStatus } from "../../views.ts";
 import { noteSale } from "../accounts/purses.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import { statusAt } from "../games/stops.ts";
-import { type Hedge, hedgeOf } from "./hedge.ts";
+import { saleOffer } from "./sale-offer.ts";
 import { delayOf } from "./waiting-bets.ts";
 
 /** Sells one of the actor's bets back while its game is open, for what `cashOutPrice` says. */
@@ -34,8 +33,8 @@ export interface CashOut extends Envelope {
   /** This works as it does for odds: the seller takes exactly this price, also a higher one, or any. */
   readonly accept: AcceptPolicy;
   /**
-   * The most that sales may have gained above their stakes, over all games without a result; from version 3 on. A sale
-   * that goes beyond it gets `no_cash_out`. A repeat may have another, or none.
+   * The most that sales of bets and multiples may have gained above their stakes, over all games without a result; from
+   * version 3 on. A sale that goes beyond it gets `no_cash_out`. A repeat may have another, or none.
    */
   readonly gainMax?: MinorUnits;
 }
@@ -61,8 +60,8 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
   subjects: ({ betId }) => [{ betId }],
 
   decide(state, command) {
-    const hedge = acceptedOffer(state, command, false);
-    return "code" in hedge ? hedge : sell(state, command.betId, hedge);
+    const offer = acceptedOffer(state, command, false);
+    return "code" in offer ? offer : sell(state, command.betId, offer);
   },
 
   answer: soldAnswer,
@@ -70,28 +69,24 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
 };
 
 /** The offer of this moment, if the seller takes its price. */
-export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): Hedge | Rejection {
+export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): CashOutRecord | Rejection {
   const offer = cashOutOffer(state, sale.betId, sale.actor, state.at, mayWait, sale.gainMax);
   if ("code" in offer || isAccepted(sale.accept, sale.price, offer.price)) return offer;
   return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.price) };
 }
 
-/** Sells the bet for the hedge's price. @returns the ledger row of that payment */
-export function sell(state: BookState, betId: BetId, { price, stakes }: Hedge): number {
+/** Sells the bet for the offer's price. @returns the ledger row of that payment */
+export function sell(state: BookState, betId: BetId, offer: CashOutRecord): number {
+  const { price } = offer;
   const { bets, games, departures, counters } = state;
   const id = bets.game.get(betId);
-  const own = bets.outcome.get(betId);
   const stake = bets.stake.get(betId);
   const { index, at } = state;
   state.large.remove(games.get(id) as GameRecord, betId);
-  departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
-  const game = games.change(id, (record) => {
-    addHedge(state, record, betId, stakes);
-    record.betCounts[own] = (record.betCounts[own] as number) - 1;
-  });
+  departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: offer });
+  const game = games.change(id, (record) => countSold(state, record, betId, offer));
   counters.escrow -= price;
-  // If all stakes go back, the house still loses what sellers have gained. So the margin must cover that too.
-  growMargin(state, game, Math.max(worstCaseOf(game), 0 - cashOutGainOf(game)));
+  growMargin(state, game, lossToCover(game));
   state.exposeGame(game);
   const account = state.ownerOf(betId);
   const seq = state.post(account, CAUSE.payout, betId, price, -stake);
@@ -147,7 +142,7 @@ export function cashOutOffer(
   at: number,
   mayWait = false,
   gainMax?: number,
-): Hedge | Rejection {
+): CashOutRecord | Rejection {
   const { bets, accounts, games } = state;
   const account = accounts.find(user);
   if (bet > bets.count || account === 0 || state.ownerOf(bet) !== account) {
@@ -163,19 +158,5 @@ export function cashOutOffer(
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   // Without the wait, whoever sees a goal first could sell the losing side at its old price.
   if (!mayWait && delayOf(state, game, at) > 0) return { code: "no_cash_out" };
-  const hedge = hedgeOf(state, game, bet);
-  if (hedge === undefined) return { code: "no_cash_out" };
-  const gain = hedge.price - bets.stake.get(bet);
-  const isTooMuch = gainMax !== undefined && gain > 0 && unsettledGains(state, game, gain) > gainMax;
-  return isTooMuch ? { code: "no_cash_out" } : hedge;
-}
-
-/** Adds up what sellers have gained in games without a result, with one more gain in one of them. O(games in memory). */
-function unsettledGains({ games }: BookState, selling: GameRecord, gain: number): number {
-  let sum = 0;
-  for (const id of games.held) {
-    const game = games.get(id) as GameRecord;
-    if (game.result === null) sum += Math.max(0, (id === selling.text.id ? gain : 0) - cashOutGainOf(game));
-  }
-  return sum;
+  return saleOffer(state, game, bet, at, gainMax) ?? { code: "no_cash_out" };
 }

@@ -1,5 +1,6 @@
-// The price of a cash-out is the bet's payout less the cost of its hedge. The hedge is a bet on each other outcome that
-// pays the same amount, so the payout is certain and can be paid now.
+// Where the odds follow the stakes, the price of a cash-out is the bet's payout less the cost of its hedge. The hedge is
+// a bet on each other outcome that pays the same amount, so the payout is certain and can be paid now. Books before
+// version 4 price quoted markets this way too.
 //
 // The book would accept each hedge bet at the current odds. So a cash-out wins nothing that plain bets could not win.
 // Pricing by the bet's own odds would be unsafe: the bet shortens them, and could be sold at a profit at once.
@@ -12,22 +13,20 @@ import type { BookState } from "../../state/book-state.ts";
 import { reachOf } from "../../state/payouts/margin.ts";
 import { oddsFor, positionsLeft, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
-import { cashOutGainOf } from "../../state/payouts/standing.ts";
+import type { CashOutRecord } from "../../state/tables/departures-table.ts";
 import { copyGame, type GameRecord, isDecided, placesIn } from "../../state/tables/game-record.ts";
-
-/** Bets on all other outcomes that pay what the bet does. */
-export interface Hedge {
-  /** The payout less the stakes of the hedge. It is at least 1. */
-  readonly price: number;
-  /** The stake on each outcome, by position. It is 0 on the bet's own outcome and on withdrawn ones. */
-  readonly stakes: readonly number[];
-}
+import { pushBpAtMost } from "./worth.ts";
 
 /**
- * Returns the hedge of a bet. It has none in a pool, with several places, on a decided outcome, if a hedge bet would be
+ * Returns the price of a bet, and its hedge. It has none in a pool, with several places, on a decided outcome, if a hedge bet would be
  * refused, or if the price would be 0.
  */
-export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge | undefined {
+export function hedgeOf(
+  state: BookState,
+  game: GameRecord,
+  bet: number,
+  at: number,
+): CashOutRecord | undefined {
   const { bets } = state;
   const strategy = strategyOf(game);
   if (strategy.pool || placesIn(game) > 1) return undefined;
@@ -50,13 +49,10 @@ export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge 
     market.totalStaked += needed;
   }
   // If stakes go back, an unsold bet gains nothing. So the gain of a sale is cut by the chance of that.
-  const { pushBp = 0 } = game.text.pricing;
-  const cut = mulDivCeil(Math.max(0, price - stake), pushBp, BASIS_POINTS);
+  const cut = mulDivCeil(Math.max(0, price - stake), pushBpAtMost(state, game, at), BASIS_POINTS);
   const last = stakes.findLastIndex((needed) => needed > 0);
   stakes[last] = (stakes[last] as number) + cut;
-  price -= cut;
-  // The risk test does not cover refunds. If all stakes go back, the margin must cover the gains of all cash-outs.
-  return reach + cashOutGainOf(game) + stake - price < 0 ? undefined : { price, stakes };
+  return { price: price - cut, hedge: stakes };
 }
 
 /** The smallest stake that gives this payout; undefined if the cap pays less. */

@@ -38,16 +38,16 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
 
   decide(state, command) {
     const { type, betId, price, accept } = command;
-    const hedge = acceptedOffer(state, command, true);
-    if ("code" in hedge) return hedge;
+    const offer = acceptedOffer(state, command, true);
+    if ("code" in offer) return offer;
     const game = gameOfBet(state, betId);
     const delayMs = delayOf(state, game, state.at);
-    if (delayMs === 0) return sell(state, betId, hedge);
+    if (delayMs === 0) return sell(state, betId, offer);
     const account = state.ownerOf(betId);
     const crowded = tooManyWaiting(state, account);
     if (crowded !== undefined) return crowded;
     const gameId = trusted<GameId>(game.text.id);
-    // Each bet of the hedge promises the payout.
+    // No price is above the payout, and no bet of a hedge promises more.
     const reserve = reserveFor(state, game, liabilityOf(state, game, betId));
     const record = {
       type,
@@ -78,16 +78,16 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
 export function decideWaitingSale(state: BookState, record: WaitingSale): void {
   const { gameId, betId, key } = record;
   const actor = state.accounts.nameOf(record.account);
-  const hedge = stoppedSince(state, gameId, record) ?? acceptedOffer(state, { ...record, actor }, true);
-  recordDecision(state, record, "code" in hedge ? hedge : sell(state, betId, hedge), PERMANENT);
-  if ("code" in hedge)
+  const offer = stoppedSince(state, gameId, record) ?? acceptedOffer(state, { ...record, actor }, true);
+  recordDecision(state, record, "code" in offer ? offer : sell(state, betId, offer), PERMANENT);
+  if ("code" in offer)
     state.events.push({
       type: "betRefused",
       userId: actor,
       ...present("key", key),
       gameId,
       betId,
-      rejection: hedge,
+      rejection: offer,
     });
 }
 

@@ -6,20 +6,27 @@ import { payoutOf } from "../../base/money.ts";
 import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { type BetId, type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../../base/units.ts";
+import {
+  type BetId,
+  type MinorUnits,
+  type Odds,
+  ODDS_SCALE,
+  outcomePosition,
+  trusted,
+} from "../../base/units.ts";
 import type { Envelope, Explained } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Body, Declaration } from "../../dispatch/declaration.ts";
 import { POOL_MAX } from "../../pricing/parameters.ts";
 import { isQuotable } from "../../pricing/quoted.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
-import { stands } from "../../state/payouts/standing.ts";
+import { isWithdrawn, stands } from "../../state/payouts/standing.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import type { Changed } from "../../state/views/answers.ts";
 import { betView, gameOfBet } from "../../state/views/bet-view.ts";
 import { beingDrawn, closedToVoids, excessOfVoiding, voidAll } from "./voiding.ts";
 
-/** Voids one bet; at version 2 also after the result. */
+/** Voids one bet; from version 2 on also after the result, and from version 4 on also a sold one. */
 export interface VoidBet extends Envelope, Explained {
   readonly type: "voidBet";
   readonly betId: BetId;
@@ -55,10 +62,15 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
       const { type, actor, betId, reason, force, odds } = command;
       if (betId > state.bets.count) return { code: "bet_not_found", betId };
       const game = gameOfBet(state, betId);
-      const { status, gameId, userId, stake, odds: oddsBefore } = betView(state, betId);
-      if (status === "cashedOut") return { code: "bet_closed", betStatus: status };
-      if (!stands(state, game, betId)) return 0;
-      const refusal = closedToVoids(state, game) ?? beingDrawn(state, game) ?? oddsFault(game, stake, odds);
+      const { status, gameId, userId, outcome, stake, odds: oddsBefore } = betView(state, betId);
+      const isSold = status === "cashedOut";
+      if (isSold && state.version < SINCE.salesCanBeUndone) return { code: "bet_closed", betStatus: status };
+      if (!isSold && !stands(state, game, betId)) return 0;
+      if (odds !== undefined && isWithdrawn(game, outcomePosition(outcome)))
+        return { code: "outcome_withdrawn", outcome };
+      // A void of the whole game has not reached a sold bet, so this one still can.
+      const closed = isSold && odds === undefined ? undefined : closedToVoids(state, game);
+      const refusal = closed ?? beingDrawn(state, game) ?? oddsFault(game, stake, odds);
       const audit =
         refusal ?? voidAll(state, { game, bets: [betId], odds, publicReason: command.publicReason }, force);
       if ("code" in audit) return audit;

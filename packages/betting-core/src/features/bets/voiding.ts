@@ -1,40 +1,43 @@
-// Voids bets, and says beforehand what that would cost. A voided stake stops covering other bets, so a void can make
+// Voids bets and undoes sales, and says beforehand what that would cost. A voided stake stops covering other bets, so a void can make
 // the game cost the house more than its margin.
 
 import { SINCE } from "../../base/versions.ts";
 import { freeMoneyOf, growMargin, limitOf, reachOf } from "../../state/payouts/margin.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
-import { countOf, countResult, decidedAtOf, matchOf } from "../../state/results/count-result.ts";
+import { countUnsold } from "../../state/payouts/change-sums.ts";
+import { cashOutGainOf, isWithdrawn } from "../../state/payouts/standing.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import { overridden } from "../games/overridden.ts";
 import {
   gradeUnder,
+  standingLiabilityOf,
   liabilityOf,
-  paidByRule,
   payoutUnder,
   promiseOf,
-  statusUnder,
-  payoutRuleOf,
 } from "../../state/payouts/payout-rule.ts";
 import { settlementOf } from "../../state/settlements/game-settlement.ts";
 import { paidFor } from "../../markets/grade.ts";
 import { present } from "../../base/present.ts";
-import { betView, betViewAsPlaced } from "../../state/views/bet-view.ts";
+import { betView, betViewAsPlaced, fateOf } from "../../state/views/bet-view.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { bearableLossOf, excessOf, worstCaseOf } from "../../state/payouts/risk.ts";
-import { closingCause } from "../../state/settlements/settlement.ts";
+import { bearableLossOf, excessOf, lossToCover } from "../../state/payouts/risk.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { CAUSE } from "../../base/codes.ts";
 import { copyGame, countBet, type GameRecord, NONE } from "../../state/tables/game-record.ts";
 import type { GameResult } from "../../state/tables/game-result.ts";
 import { type MinorUnits, type Odds, trusted } from "../../base/units.ts";
 import type { AuditFacts } from "../../views.ts";
+import { countLate, payLate } from "./pay-late.ts";
 import { AcceptedBet, placeBet } from "./place-bet.ts";
+import { saleOfBet, undoSale } from "./undo-sale.ts";
 
-/** Bets that stand on one game. */
+/** What an admin takes back on one game. */
 export interface Voiding {
   readonly game: GameRecord;
+  /** These bets become void. Each stands or is sold; a sale is undone first. */
   readonly bets: readonly number[];
+  /** The sales of these bets are undone, and the bets stay. None of them is in `bets`. */
+  readonly unsold?: readonly number[];
   /** If set, each stake is placed again at these odds. */
   readonly odds?: Odds | undefined;
   readonly publicReason?: string | undefined;
@@ -64,51 +67,85 @@ export function excessOfVoiding(
 ): number {
   const { game } = voiding;
   if (game.result !== null) return excessUnder(state, voiding, game.result);
-  return excessOf(game, gameAfter(state, voiding), bearable);
+  const after = gameAfter(state, voiding);
+  // Undoing a sale at a loss leaves less to cover the gains of the others, should all stakes go back.
+  const ofRefunds =
+    Math.min(0, reachOf(state, game) + cashOutGainOf(game)) - reachOf(state, game) - cashOutGainOf(after);
+  return Math.max(excessOf(game, after, bearable), ofRefunds);
+}
+
+/** The bets whose sales are undone. */
+function salesIn({ departures }: BookState, { bets, unsold = [] }: Voiding): number[] {
+  return [...unsold, ...bets.filter((bet) => departures.isSold(bet))];
+}
+
+/** The bets that leave the game. A sold one is void without that, if its outcome was withdrawn meanwhile. */
+function voidsIn(state: BookState, { game, bets }: Voiding): readonly number[] {
+  return bets.filter((bet) => !isWithdrawn(game, state.bets.outcome.get(bet)));
 }
 
 /** A copy of the game with the sums that the voiding would leave. */
-function gameAfter(state: BookState, { game, bets, odds }: Voiding): GameRecord {
+function gameAfter(state: BookState, voiding: Voiding): GameRecord {
+  const { game, odds } = voiding;
   const after = copyGame(game, game.generation);
-  for (const bet of bets) {
+  for (const bet of salesIn(state, voiding)) countUnsold(state, after, bet, saleOfBet(state, bet));
+  for (const bet of voidsIn(state, voiding)) {
     const [position, stake] = [state.bets.outcome.get(bet), state.bets.stake.get(bet)];
-    countBet(after, position, stake, liabilityOf(state, game, bet), -1);
+    countBet(after, position, stake, standingLiabilityOf(state, game, bet), -1);
     if (odds !== undefined) countBet(after, position, stake, promiseOf(game, stake, odds), 1);
   }
   return after;
 }
 
-function excessUnder(state: BookState, { game, bets, odds }: Voiding, result: GameResult): number {
+function excessUnder(
+  state: BookState,
+  { game, bets, unsold = [], odds }: Voiding,
+  result: GameResult,
+): number {
+  const paidAt = (bet: number, promise: number): number => {
+    const position = state.bets.outcome.get(bet);
+    const grade = isWithdrawn(game, position) ? "void" : gradeUnder(result, position);
+    return paidFor(grade, state.bets.stake.get(bet), promise);
+  };
   let cost = 0;
+  for (const bet of unsold) cost += paidAt(bet, standingLiabilityOf(state, game, bet));
   for (const bet of bets) {
     const stake = state.bets.stake.get(bet);
-    const grade = gradeUnder(result, state.bets.outcome.get(bet));
-    cost += odds === undefined ? stake : paidFor(grade, stake, promiseOf(game, stake, odds));
-    cost -= payoutUnder(state, game, result, bet);
+    cost += odds === undefined ? stake : paidAt(bet, promiseOf(game, stake, odds));
   }
+  for (const bet of [...unsold, ...bets]) cost -= payoutUnder(state, game, fateOf(state, bet), bet);
   const { bookResult } = settlementOf(state, game, result);
   // The margin has gone back to the house, so a loss beyond it comes straight from the house's free money.
   const beyond = Math.min(limitOf(game) + bookResult, freeMoneyOf(state));
   return Math.max(0, cost - Math.max(0, game.text.pricing.margin + bookResult, beyond));
 }
 
-/** Voids the bets unless that breaks the margin. @returns what the audit log is to keep of it, or the refusal */
+/** Undoes the sales and voids the bets, unless that breaks the margin. @returns what the audit log is to keep of it, or the refusal */
 export function voidAll(
   state: BookState,
   voiding: Voiding,
   force = false,
 ): { readonly before: AuditFacts; readonly after: AuditFacts } | Rejection {
   const { counters, departures, index, at } = state;
-  const { game, bets, odds } = voiding;
+  const { game, odds } = voiding;
   const { id } = game.text;
   const excess = excessOfVoiding(state, voiding);
   if (excess > 0 && !force) return { code: "margin_exceeded", excess: trusted(excess) };
 
   const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, reachOf(state, game));
   // The margin grows first. A refund can turn up a customer's debt, which lowers the free money that was just counted.
-  if (game.result === null) growMargin(state, game, worstCaseOf(gameAfter(state, voiding)));
+  if (game.result === null) growMargin(state, game, lossToCover(gameAfter(state, voiding)));
   const { house } = counters;
   const late = game.result === null ? undefined : (true as const);
+  const [sales, bets] = [salesIn(state, voiding), voidsIn(state, voiding)];
+  const takenBack = sales.reduce((sum, bet) => sum + saleOfBet(state, bet).price, 0);
+  const leaving = new Set(bets);
+  for (const bet of sales) {
+    undoSale(state, bet, beyondMargin > 0, voiding.publicReason);
+    if (leaving.has(bet)) continue;
+    emitSettled(state, bet);
+    state.emitBalance(state.ownerOf(bet), "adjustment");
+  }
   const changed = state.games.change(id, (record) => {
     for (const bet of bets) {
       countBet(
@@ -141,7 +178,11 @@ export function voidAll(
   state.exposeGame(changed);
   state.events.push(oddsChanged(state, changed));
   state.emitBook();
-  const after = { refunded: stakesOf(state, bets), ...overridden(excess, beyondMargin) };
+  const after = {
+    refunded: stakesOf(state, voiding.bets),
+    ...(sales.length > 0 && { salesUndone: sales.length, takenBack }),
+    ...overridden(excess, beyondMargin),
+  };
   return late === true
     ? { before: { house }, after: { ...after, house: counters.house } }
     : { before: {}, after };
@@ -175,28 +216,10 @@ function placeReplacement(state: BookState, game: GameRecord, voided: number, od
   const { bet, balance, seq } = new AcceptedBet(state, id);
   state.events.push({ type: "betPlaced", userId, bet, balance, seq });
   if (game.result === null) return;
-  const rule = payoutRuleOf(game, game.result, position);
-  const paid = paidByRule(state, rule, id);
-  state.post(account, closingCause(rule), id, paid, 0 - stake);
+  const paid = payLate(state, game, id);
   state.counters.escrow -= stake;
   state.counters.house += stake - paid;
-  countLate(state, game, id, 1);
   emitSettled(state, id);
-}
-
-/** Adds a bet of a game with a result to the sums by day, or takes it out. */
-function countLate(state: BookState, game: GameRecord, bet: number, sign: 1 | -1): void {
-  const decidedAt = decidedAtOf(game);
-  const bets = sign * countOf(statusUnder(game, game.result, state.bets.outcome.get(bet)));
-  if (decidedAt === undefined || bets === 0) return;
-  const stake = state.bets.stake.get(bet);
-  const result = sign * (payoutUnder(state, game, game.result, bet) - stake);
-  countResult(state, decidedAt, state.ownerOf(bet), matchOf(game), {
-    result,
-    staked: sign * stake,
-    bets,
-    sold: 0,
-  });
 }
 
 function emitSettled(state: BookState, id: number): void {

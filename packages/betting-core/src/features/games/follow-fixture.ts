@@ -7,7 +7,14 @@ import { decidedOutcomes } from "../../markets/decided-outcomes.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-life.ts";
 import { amended, type FixtureRecord, isOver } from "../../state/tables/fixtures-table.ts";
-import { type Desk, type GameRecord, NONE, setDesk, STOP } from "../../state/tables/game-record.ts";
+import {
+  type Desk,
+  type GameRecord,
+  NONE,
+  setChances,
+  setDesk,
+  STOP,
+} from "../../state/tables/game-record.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { validAtMost } from "./price-ends.ts";
 import { hasPassed, holdOn, reopenGame, stopGame } from "./stops.ts";
@@ -89,9 +96,11 @@ export function keepPrices(state: BookState, market: GameRecord): GameRecord {
   const { validUntil: before, byModel } = market.desk as Desk;
   const validUntil = validAtMost(state, market, hasPassed(before, state.at) ? NONE : before);
   const awaitsModel = byModel === true && state.version >= SINCE.phasesEnd;
-  const game = state.games.change(market.text.id, (record) =>
-    setDesk(record, { stale: false, validUntil, ...(awaitsModel && { awaitsModel }) }),
-  );
+  const game = state.games.change(market.text.id, (record) => {
+    setDesk(record, { stale: false, validUntil, ...(awaitsModel && { awaitsModel }) });
+    // A person vouches for the odds. The chances behind them were those of an earlier moment.
+    setChances(record, undefined);
+  });
   state.events.push(oddsChanged(state, game));
   return game;
 }

@@ -3,8 +3,8 @@
 import { added, fieldsOf, flag, gameId, listOf, number, optional } from "../../base/bytes/layout.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection, RejectionOf } from "../../base/rejections.ts";
-import { type GameId, ODDS_SCALE, SYSTEM, type UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
+import { CERTAIN, type GameId, ODDS_SCALE, SYSTEM, type UserId } from "../../base/units.ts";
+import type { Envelope, MarketChances } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { isArbitrage } from "../../markets/arbitrage.ts";
@@ -14,7 +14,14 @@ import type { BookState } from "../../state/book-state.ts";
 import { quote } from "../../state/odds-history/quote.ts";
 import { isWithdrawn } from "../../state/payouts/standing.ts";
 import { isStaleDue } from "../../state/tables/fixture-life.ts";
-import { type Desk, type GameRecord, NONE, setDesk, STOP } from "../../state/tables/game-record.ts";
+import {
+  type Desk,
+  type GameRecord,
+  NONE,
+  setChances,
+  setDesk,
+  STOP,
+} from "../../state/tables/game-record.ts";
 import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import type { AuditFacts } from "../../views.ts";
 import { catchUp, decidedIn, followFixture, type FromFeed, takenOver } from "./follow-fixture.ts";
@@ -36,6 +43,8 @@ export interface SetPrices extends Envelope, FromFeed {
   readonly validMs?: number;
   /** Refuses the change unless the game has this `priceVersion`. */
   readonly ifPriceVersion?: number;
+  /** The model's chances behind these odds; from version 4 on. Only the system may send them. */
+  readonly chances?: MarketChances;
 }
 
 export const setPrices: Declaration<SetPrices, GameChanged> = {
@@ -48,6 +57,7 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
     validMs: optional(number),
     ifPriceVersion: optional(number),
     byKey: added(3, flag),
+    chances: added(SINCE.salesByWorth, fieldsOf<MarketChances>({ returned: number, wins: listOf(number) })),
   }),
   keyLifetime: ({ validMs }, version) =>
     validMs === undefined && version < SINCE.boundedPriceRows ? "day" : "hour",
@@ -80,7 +90,13 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
 /** Gives a game prices that have passed all tests. @returns whether its odds changed */
 export function applyPrices(
   state: BookState,
-  { gameId, actor, validMs, odds: asked }: Pick<SetPrices, "gameId" | "actor" | "validMs" | "odds">,
+  {
+    gameId,
+    actor,
+    validMs,
+    odds: asked,
+    chances,
+  }: Pick<SetPrices, "gameId" | "actor" | "validMs" | "odds" | "chances">,
 ): boolean {
   const { games } = state;
   const game = games.get(gameId) as GameRecord;
@@ -103,6 +119,7 @@ export function applyPrices(
   const isNews = changed || desk.stale === true || (desk.byModel === true && actor !== SYSTEM);
   const priced = games.amend(gameId, (record) => {
     setDesk(record, { priceVersion, validUntil, ...marks });
+    setChances(record, chances);
     if (changed) quote(state, record, odds);
     if (isNews) record.version++;
   });
@@ -171,7 +188,7 @@ export function oddsFault(
 }
 
 function refusalOf(state: BookState, game: GameRecord, command: SetPrices): Rejection | undefined {
-  const wrong = oddsFault(state, game, command.odds, command.validMs);
+  const wrong = oddsFault(state, game, command.odds, command.validMs) ?? chancesFault(game, command);
   if (wrong !== undefined) return wrong;
   const { status } = game;
   if (status !== "open" && status !== "suspended") return { code: "wrong_status", gameStatus: status };
@@ -186,6 +203,15 @@ function refusalOf(state: BookState, game: GameRecord, command: SetPrices): Reje
   return (command.ifPriceVersion ?? priceVersion) === priceVersion && !isTooLate
     ? undefined
     : { code: "prices_changed", priceVersion };
+}
+
+function chancesFault({ desk }: GameRecord, { actor, odds, chances }: SetPrices): Rejection | undefined {
+  if (chances === undefined) return undefined;
+  if (actor !== SYSTEM || desk?.byModel === undefined) return invalid("chances", "come from the model only");
+  const { returned, wins } = chances;
+  return wins.length === odds.length && [returned, ...wins].every((each) => isIntegerIn(each, 0, CERTAIN))
+    ? undefined
+    : invalid("chances", `must be 0 to ${CERTAIN}, one for each outcome`);
 }
 
 function auditOf(odds: readonly number[], priceVersion: number): AuditFacts {

@@ -6,7 +6,7 @@ import type { Envelope, Verdict } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { decisionOf, resultFacts, resultOf, sameResult } from "../../state/payouts/decision.ts";
-import { heldStakes } from "../../state/payouts/standing.ts";
+import { heldStakes, isWithdrawn } from "../../state/payouts/standing.ts";
 import {
   giveResult,
   previewHashOf,
@@ -87,10 +87,13 @@ function resultMovement(state: BookState, row: AuditView): HouseMovement {
   return gameMovement("result", row, escrowed - numberOf(row.after, "paid"));
 }
 
-/** The stakes that left the game's sums after its result. */
+/** What has left the game's escrowed stakes after its result, less what undone sales have brought back. */
 function voidedLate({ bets, departures }: BookState, game: GameRecord): number {
-  const gone = departures
-    .ofGame(game.text.id)
-    .filter(({ late, replacedBy }) => late === true && replacedBy === undefined);
-  return gone.reduce((sum, { bet }) => sum + bets.stake.get(bet), 0);
+  let sum = 0;
+  for (const { bet, late, replacedBy, undoes } of departures.ofGame(game.text.id)) {
+    if (late !== true || replacedBy !== undefined) continue;
+    const isGone = undoes === undefined || isWithdrawn(game, bets.outcome.get(bet));
+    sum += (isGone ? bets.stake.get(bet) : 0) - (undoes?.price ?? 0);
+  }
+  return sum;
 }

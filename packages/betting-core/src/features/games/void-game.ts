@@ -29,9 +29,13 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
-  houseCause: ({ games }, row) => {
+  houseCause: ({ bets, departures, games }, row) => {
     const game = games.get(row.gameId ?? 0) as GameRecord;
-    return gameMovement("margin", row, game.text.pricing.margin + cashOutGainOf(game));
+    let gain = cashOutGainOf(game);
+    // These sales still stood when the game was voided.
+    for (const { bet, late, undoes } of departures.ofGame(game.text.id))
+      if (late === true && undoes !== undefined) gain += bets.stake.get(bet) - undoes.price;
+    return gameMovement("margin", row, game.text.pricing.margin + gain);
   },
   ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],

@@ -43,4 +43,5 @@ export const LAST_RULES = {
   payments: added(3, oneOf(["self", "cashier", "none"], { self: 3, cashier: 3, none: 3 })),
   allowance: added(3, allowanceOrNull),
   holdSaleGains: added(SINCE.purses, flag),
+  saleCutBp: added(SINCE.salesByWorth, number),
 };

@@ -14,6 +14,8 @@ import { filledMultipleRules, multipleRulesFault, multipleRulesOf } from "./mult
 
 const EXPONENT_MAX = 4;
 const ALLOWANCE_DAYS_MAX = 365;
+const SALE_CUT_BP = 500;
+const SALE_CUT_BP_MAX = 5_000;
 
 /** A book that was opened without rules keeps those of version 1. */
 export function rulesOf({ rules, counters }: BookState): Rules {
@@ -26,7 +28,13 @@ export function rulesView(state: BookState): RulesView {
     version: state.version,
     ...rulesOf(state),
     ...(state.version >= SINCE.multiples && { multiples: multipleRulesOf(state) }),
+    ...(state.version >= SINCE.salesByWorth && { saleCutBp: saleCutOf(state) }),
   };
+}
+
+/** What the house takes off the worth of a bet that it buys back, in basis points. */
+export function saleCutOf({ rules }: BookState): number {
+  return rules?.saleCutBp ?? SALE_CUT_BP;
 }
 
 export function adoptRules(state: BookState, rules: Rules): void {
@@ -54,6 +62,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("payments", change.payments ?? before.payments),
     ...(allowance && { allowance: { amount: allowance.amount, everyDays: allowance.everyDays } }),
     ...present("holdSaleGains", change.holdSaleGains ?? before.holdSaleGains),
+    ...present("saleCutBp", change.saleCutBp ?? before.saleCutBp),
   };
 }
 
@@ -76,6 +85,7 @@ export function rulesFault(
     ["welcome.amount", welcome.amount, AMOUNT_MAX],
     ["shareBp", shareBp, BASIS_POINTS],
     ["stakeMin", stakeMin, AMOUNT_MAX],
+    ["saleCutBp", change.saleCutBp ?? 0, SALE_CUT_BP_MAX],
   ] as const;
   for (const [path, value, max] of numbers) {
     if (!isIntegerIn(value, 0, max)) return { path, message: `must be 0 to ${max}` };

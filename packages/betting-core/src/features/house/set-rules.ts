@@ -58,5 +58,6 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("allowance", allowance && JSON.stringify(allowance)),
     ...present("table", table?.toString()),
     ...present("holdSaleGains", rules.holdSaleGains?.toString()),
+    ...present("saleCutBp", rules.saleCutBp),
   };
 }

@@ -1,6 +1,7 @@
 // An archived game: its record, the bets that left it, and what its result paid.
 
 import { gameOfStored, type StoredGame, storedGame } from "./snapshot-rows.ts";
+import { DepartureIndex } from "../tables/departure-index.ts";
 import type { DepartureRecord } from "../tables/departures-table.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 
@@ -9,9 +10,7 @@ export interface ArchivedGame {
   readonly paid: number;
   /** The game's departures, oldest first. */
   readonly departures: readonly DepartureRecord[];
-  readonly byBet: ReadonlyMap<number, DepartureRecord>;
-  /** Maps each replacement to the bet that it replaces. */
-  readonly byReplacement: ReadonlyMap<number, number>;
+  readonly index: DepartureIndex;
 }
 
 export function encodeArchivedGame(
@@ -24,17 +23,9 @@ export function encodeArchivedGame(
 
 export function decodeArchivedGame(text: string): ArchivedGame {
   const [stored, paid, departures] = JSON.parse(text) as [StoredGame, number, DepartureRecord[]];
-  return {
-    game: gameOfStored(stored),
-    paid,
-    departures,
-    byBet: new Map(departures.map((record) => [record.bet, record])),
-    byReplacement: new Map(
-      departures.flatMap(({ bet, replacedBy }) =>
-        replacedBy === undefined ? [] : [[replacedBy, bet] as const],
-      ),
-    ),
-  };
+  const index = new DepartureIndex();
+  for (const record of departures) index.add(record);
+  return { game: gameOfStored(stored), paid, departures, index };
 }
 
 /** Writes JSON with sorted fields, because their order in memory depends on which program made the record. */

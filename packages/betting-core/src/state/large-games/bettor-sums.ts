@@ -62,10 +62,10 @@ export class BettorSums {
       this.#step(game.text.id, game.staked.length, count);
   }
 
-  /** Takes out a bet that is about to leave its game. */
-  remove({ text }: GameRecord, bet: number): void {
+  /** Adds a bet that is back in its game, or with a sign of −1 takes out one that is about to leave. */
+  count({ text }: GameRecord, bet: number, sign: 1 | -1): void {
     const sums = this.#games.get(text.id)?.sums;
-    if (sums !== undefined && bet >= sums.firstBet && bet <= sums.lastBet) this.take(sums, bet, -1);
+    if (sums !== undefined && bet >= sums.firstBet && bet <= sums.lastBet) this.take(sums, bet, sign);
   }
 
   /** The game's sums, if they cover all its bets. */

@@ -19,7 +19,8 @@ import { StakeResidues } from "./stake-residues.ts";
  * `deadHeats` count the remainders that make the total exact. `samples` has the points of the odds chart.
  *
  * - A game gets them in the entry in which it reaches a size of `from`. That entry reads its bets once.
- * - `add` must follow every bet, and `remove` must precede every void or cash-out of a single bet.
+ * - `add` must follow every bet, and `remove` must precede every void or cash-out of a single bet. `putBack` must
+ *   follow every undone sale.
  * - An amount from the sums equals the amount from the bets, so no money depends on whether a game has them.
  * - They are derived from the bets: no snapshot or digest has them, and a restore builds them again.
  */
@@ -61,7 +62,16 @@ export class LargeGames {
     const { bets, bettorSums } = this.#state;
     const stake = bets.stake.get(bet);
     this.#sum(game, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)), -1);
-    bettorSums.remove(game, bet);
+    bettorSums.count(game, bet, -1);
+  }
+
+  /** Takes a bet in again, after the record that undoes its sale. */
+  putBack(game: GameRecord, bet: number): void {
+    if (!this.hasSums(game)) return;
+    const { bets, bettorSums } = this.#state;
+    const stake = bets.stake.get(bet);
+    this.#sum(game, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)), 1);
+    bettorSums.count(game, bet, 1);
   }
 
   /** Builds the sums and samples of restored games in one pass over their bets. `BetOrder` must be restored first. */

@@ -1,6 +1,6 @@
 // Plays the bets, voids, cash-outs and withdrawals of a game again, to get the odds that it had after each.
 
-import { addHedge, takeOutcomeOut } from "../payouts/change-sums.ts";
+import { countSold, countUnsold, takeOutcomeOut } from "../payouts/change-sums.ts";
 import { promiseOf } from "../payouts/payout-rule.ts";
 import type { BookState } from "../book-state.ts";
 import type { DepartureRecord } from "../tables/departures-table.ts";
@@ -36,8 +36,9 @@ export class OddsReplay {
     for (let move = moves.at(-1); move !== undefined && move.index <= upTo; move = moves.at(-1)) {
       moves.pop();
       if ("outcome" in move) takeOutcomeOut(this.game, move);
+      else if (move.undoes !== undefined) countUnsold(this.#state, this.game, move.bet, move.undoes);
       else if (move.cashOut === undefined) this.#takeOut(move.bet);
-      else addHedge(this.#state, this.game, move.bet, move.cashOut.hedge);
+      else countSold(this.#state, this.game, move.bet, move.cashOut);
       this.game.prices = null;
       if (moves.at(-1)?.index !== move.index) played?.(move);
     }

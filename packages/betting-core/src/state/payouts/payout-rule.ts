@@ -27,10 +27,33 @@ export function liabilityOf(state: BookState, game: GameRecord, bet: number): nu
 }
 
 /** The percent that withdrawals took off the bet's winnings while it stood. */
-export function deductionOf({ bets, departures }: BookState, { withdrawn }: GameRecord, bet: number): number {
+export function deductionOf(state: BookState, game: GameRecord, bet: number): number {
+  const { departures } = state;
+  if (game.withdrawn.length === 0) return 0;
+  return deductionUpTo(
+    state,
+    game,
+    bet,
+    departures.has(bet) ? departures.of(bet).index : Number.POSITIVE_INFINITY,
+  );
+}
+
+/** What a bet counts for if it stands, also one that is sold now. Withdrawals since its sale then deduct too. */
+export function standingLiabilityOf(state: BookState, game: GameRecord, bet: number): number {
+  const stake = state.bets.stake.get(bet);
+  const promise = promiseOf(game, stake, state.bets.odds.get(bet));
+  return afterDeduction(stake, promise, deductionUpTo(state, game, bet, Number.POSITIVE_INFINITY));
+}
+
+function deductionUpTo(
+  { bets }: BookState,
+  { withdrawn }: GameRecord,
+  bet: number,
+  lastIndex: number,
+): number {
   let sum = 0;
   for (const { outcome, index, deduction = 0 } of withdrawn) {
-    if (departures.has(bet) && departures.of(bet).index < index) break;
+    if (index > lastIndex) break;
     if (outcome === bets.outcome.get(bet)) return 0;
     if (index > bets.index.get(bet)) sum += deduction;
   }

@@ -8,7 +8,7 @@ import { slackOf } from "../../pricing/slack.ts";
 import type { BookState } from "../book-state.ts";
 import { type GameRecord, placesIn } from "../tables/game-record.ts";
 import { reachOf } from "./margin.ts";
-import { isWithdrawn } from "./standing.ts";
+import { cashOutGainOf, isWithdrawn } from "./standing.ts";
 
 /** The most that a game may lose after a void without force. For a market maker, its virtual stake bounds that too. */
 export function bearableLossOf(state: BookState, game: GameRecord): number {
@@ -21,10 +21,15 @@ export function worstCaseOf(game: GameRecord): number {
   const { totalStaked, liabilities } = game;
   const places = placesIn(game);
   let greatest = 0;
-  if (places > 1) greatest = sumOfGreatest(liabilities, places);
+  if (places > 1) greatest = sumOfGreatest(liabilities, places) - countedTwice(game, places);
   else
     for (let at = 0; at < liabilities.length; at++) greatest = Math.max(greatest, liabilities[at] as number);
   return greatest > totalStaked ? greatest - totalStaked : 0;
+}
+
+/** What the margin must cover: the worst result, or what sellers have gained if all stakes go back. */
+export function lossToCover(game: GameRecord): number {
+  return Math.max(worstCaseOf(game), 0 - cashOutGainOf(game));
 }
 
 /** Returns how much more an outcome may promise, if the game may lose `bearable`. */
@@ -32,7 +37,9 @@ export function slackOn(game: GameRecord, position: number, bearable: number): n
   const { totalStaked, liabilities } = game;
   const slack = slackOf(totalStaked, bearable, liabilities[position] as number);
   const places = placesIn(game);
-  return places === 1 ? slack : slack - sumOfGreatest(liabilities.with(position, 0), places - 1);
+  return places === 1
+    ? slack
+    : slack - sumOfGreatest(liabilities.with(position, 0), places - 1) + countedTwice(game, places);
 }
 
 /** By how much a change takes the worst outcome beyond what the game may lose. What was forced before does not count again. */
@@ -44,6 +51,11 @@ export function excessOf(before: GameRecord, after: GameRecord, bearable: number
     excess = Math.max(excess, passed - slackOn(after, position, bearable));
   }
   return excess;
+}
+
+/** The prices of sales are part of every outcome's liability, but were paid once, however many outcomes win. */
+function countedTwice({ cashedOut }: GameRecord, places: number): number {
+  return (places - 1) * (cashedOut?.promised ?? 0);
 }
 
 function sumOfGreatest(values: readonly number[], count: number): number {

@@ -29,7 +29,8 @@ export function sumPayouts(
   );
   const sums = new Float64Array(grades.length);
   // Bets are visited newest first, so the sorted lists of departures and withdrawals are read backwards.
-  const gone = Float64Array.from(departures.ofGame(game.text.id), ({ bet }) => bet).sort();
+  const left = departures.ofGame(game.text.id).filter((record) => departures.of(record.bet) === record);
+  const gone = Float64Array.from(left, ({ bet }) => bet).sort();
   const { withdrawn } = game;
   let goneLeft = gone.length;
   let withdrawalsLeft = withdrawn.length;

@@ -74,6 +74,11 @@ export class ResultsTable extends RecordTable<Sheet> {
     return sumsIn((this.get(Math.floor(place / SHEET_CELLS)) as Sheet).cells, place % SHEET_CELLS);
   }
 
+  /** Returns the stakes of the account's sold bets on that day, or on all merged days if it is one of them. */
+  soldAround(day: number, account: number): number {
+    return this.ofAccount(this.#days.has(day) ? day : EARLIER, account)?.sold ?? 0;
+  }
+
   each(day: number, of: Holder, visit: (key: number, sums: ResultSums) => void): void {
     for (const row of this.#days.get(day)?.[of].rows ?? []) {
       const { cells } = this.get(row) as Sheet;

@@ -92,14 +92,14 @@ export function closingCause({ status, pays }: PayoutRule): number {
   return pays === "nothing" ? CAUSE.settled : CAUSE.refund;
 }
 
-/** Whether the bet stood when the settlement was made. A correction after the result writes its own rows. */
+/** Whether the bet stood when the settlement was made. A void or an undone sale after the result writes its own rows. */
 export function covers(
   { bets, departures, games }: BookState,
   { game, index }: Settlement,
   bet: number,
 ): boolean {
   if (departures.count === 0 && !games.isArchived(game)) return true;
-  return bets.index.get(bet) <= index && !(departures.has(bet) && departures.of(bet).index < index);
+  return bets.index.get(bet) <= index && !departures.wasAway(bet, index);
 }
 
 /** The sum of a bet's rows; undefined if it gets none. */

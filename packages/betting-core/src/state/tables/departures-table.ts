@@ -1,9 +1,11 @@
-// Bets that left their game one by one: voided, or cashed out. They leave memory with their game.
+// Bets that left their game one by one: voided, or cashed out. A sale that is undone gets a second record, and its bet
+// is back. The records leave memory with their game.
 
 import type { ArchivedGame } from "../archive/archived-game.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
+import { DepartureIndex, type UndoneSale } from "./departure-index.ts";
 
 export interface DepartureRecord {
   readonly bet: number;
@@ -15,7 +17,9 @@ export interface DepartureRecord {
   readonly forced: boolean;
   /** A sold bet has this. A void bet has not, and is in none of the game's sums. */
   readonly cashOut?: CashOutRecord;
-  /** This is set if the bet was voided after the result. */
+  /** The record of an undone sale has this in place of `cashOut`; from version 4 on. */
+  readonly undoes?: CashOutRecord;
+  /** This is set if the bet was voided, or its sale undone, after the result. */
   readonly late?: true;
   /** If the stake was placed again at other odds, this is the new bet. */
   readonly replacedBy?: number;
@@ -25,10 +29,10 @@ export interface DepartureRecord {
   readonly reason?: string;
 }
 
-/** What a bet was cashed out for; see features/bets/hedge.ts. */
+/** What a bet was cashed out for; see features/bets/sale-offer.ts. */
 export interface CashOutRecord {
   readonly price: number;
-  /** The stakes of the hedge, by position. */
+  /** The stakes of the hedge, by position. All are 0 for a bet that was sold for its worth. */
   readonly hedge: readonly number[];
 }
 
@@ -38,13 +42,15 @@ export interface ArchivedGames {
   ofGame(game: number): ArchivedGame | undefined;
 }
 
+const NONE_UNDONE: readonly UndoneSale[] = [];
+
 export class DeparturesTable {
   readonly digest = new DigestSum();
 
-  /** This map and the lists of `#byGame` have the oldest departure first. */
-  readonly #byBet = new Map<number, DepartureRecord>();
+  /** This set and the lists of `#byGame` have the oldest record first. */
+  readonly #all = new Set<DepartureRecord>();
   readonly #byGame = new Map<number, DepartureRecord[]>();
-  readonly #byReplacement = new Map<number, number>();
+  readonly #index = new DepartureIndex();
   readonly #hasher: Hasher;
   readonly #archived: ArchivedGames;
 
@@ -55,12 +61,12 @@ export class DeparturesTable {
 
   /** How many departures are in memory. */
   get count(): number {
-    return this.#byBet.size;
+    return this.#all.size;
   }
 
   /** Returns the departures that are in memory. */
   all(): DepartureRecord[] {
-    return [...this.#byBet.values()];
+    return [...this.#all];
   }
 
   append(record: DepartureRecord): void {
@@ -69,8 +75,8 @@ export class DeparturesTable {
   }
 
   restore(record: DepartureRecord): void {
-    this.#byBet.set(record.bet, record);
-    if (record.replacedBy !== undefined) this.#byReplacement.set(record.replacedBy, record.bet);
+    this.#all.add(record);
+    this.#index.add(record);
     const others = this.#byGame.get(record.game);
     if (others === undefined) this.#byGame.set(record.game, [record]);
     else others.push(record);
@@ -79,25 +85,46 @@ export class DeparturesTable {
   drop(game: number): void {
     for (const record of this.#byGame.get(game) ?? []) {
       this.digest.remove(this.#hash(record));
-      this.#byBet.delete(record.bet);
-      this.#byReplacement.delete(record.replacedBy ?? 0);
+      this.#all.delete(record);
+      this.#index.forget(record);
     }
     this.#byGame.delete(game);
   }
 
+  /** Whether the bet is void or sold now. */
   has(bet: number): boolean {
-    const records = this.#archived.ofBet(bet)?.byBet ?? this.#byBet;
+    const records = this.#indexOf(bet).byBet;
     return records.size > 0 && records.has(bet);
   }
 
-  /** Returns the departure of a bet, which must have one. */
+  /** Returns the departure of a bet. Only one that `has` names has one. */
   of(bet: number): DepartureRecord {
-    return (this.#archived.ofBet(bet)?.byBet ?? this.#byBet).get(bet) as DepartureRecord;
+    return this.#indexOf(bet).byBet.get(bet) as DepartureRecord;
+  }
+
+  /** Whether the bet is sold now. */
+  isSold(bet: number): boolean {
+    return this.has(bet) && this.of(bet).cashOut !== undefined;
+  }
+
+  /** Returns the bet's sales that were undone, oldest first. */
+  undoneOf(bet: number): readonly UndoneSale[] {
+    return this.#indexOf(bet).undone.get(bet) ?? NONE_UNDONE;
+  }
+
+  /** Whether the bet was void or sold when the entry with this log index began. */
+  wasAway(bet: number, index: number): boolean {
+    const { byBet, undone } = this.#indexOf(bet);
+    if ((byBet.get(bet)?.index ?? index) < index) return true;
+    return (
+      undone.size > 0 &&
+      this.undoneOf(bet).some(({ sale, undo }) => sale.index < index && index <= undo.index)
+    );
   }
 
   /** The bet that this one replaces, if any. */
   replaced(bet: number): number | undefined {
-    const replaced = this.#archived.ofBet(bet)?.byReplacement ?? this.#byReplacement;
+    const replaced = this.#indexOf(bet).byReplacement;
     return replaced.size === 0 ? undefined : replaced.get(bet);
   }
 
@@ -118,7 +145,7 @@ export class DeparturesTable {
     return newest;
   }
 
-  /** Returns the departures of a game, oldest first. */
+  /** Returns the records of a game, oldest first. Those of undone sales are among them. */
   ofGame(game: number): readonly DepartureRecord[] {
     return this.#byGame.get(game) ?? this.#archived.ofGame(game)?.departures ?? [];
   }
@@ -130,7 +157,11 @@ export class DeparturesTable {
 
   rehash(): void {
     this.digest.reset();
-    for (const record of this.#byBet.values()) this.digest.add(this.#hash(record));
+    for (const record of this.#all) this.digest.add(this.#hash(record));
+  }
+
+  #indexOf(bet: number): DepartureIndex {
+    return this.#archived.ofBet(bet)?.index ?? this.#index;
   }
 
   #hash({
@@ -140,6 +171,7 @@ export class DeparturesTable {
     at,
     forced,
     cashOut,
+    undoes,
     late,
     replacedBy,
     original,
@@ -151,12 +183,12 @@ export class DeparturesTable {
     values[2] = index;
     values[3] = at;
     values[4] = (forced ? 1 : 0) + (late === true ? 2 : 0) + (replacedBy ?? 0) * 4;
-    if ((original ?? reason) !== undefined) {
+    if ((original ?? reason ?? undoes) !== undefined) {
       const { low, high } = this.#hasher.numbers(TAG.departure, 5);
       return this.#hasher
         .start(low)
         .word(high)
-        .integer(original ?? 0)
+        .integer(original ?? undoes?.price ?? 0)
         .text(reason ?? "")
         .finish();
     }

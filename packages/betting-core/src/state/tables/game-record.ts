@@ -2,7 +2,7 @@
 
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
-import type { Category, Pricing } from "../../base/values.ts";
+import type { Category, MarketChances, Pricing } from "../../base/values.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
 import type { GameStatus } from "../../views.ts";
 import { type GameResult, resultNumber, type Ruling } from "./game-result.ts";
@@ -30,7 +30,7 @@ export interface GameText {
 export interface CashedOut {
   /** Stakes of sold bets and hedges, by position. */
   readonly staked: readonly number[];
-  /** The sum that sold bets and their hedges pay on every result. It is part of each outcome's liability. */
+  /** The prices of the sales and the stakes of their hedges. This sum is part of each outcome's liability. */
   readonly promised: number;
 }
 
@@ -90,6 +90,10 @@ export interface Desk {
   readonly awaitsModel?: boolean;
   /** Who set the last price that the audit log has, and when the game's budget of such rows is full again. */
   readonly priceAudit?: { readonly by: string; readonly spentUntil: number };
+  /** The chances that came with the model's prices, or null once other prices have replaced those. */
+  readonly chances?: MarketChances | null;
+  /** What sold multiples have gained above their costs, of those whose last open leg is in this game. */
+  readonly multipleGains?: number;
 }
 
 /** The history of a quoted game's odds. Replaced as a whole. */
@@ -180,6 +184,21 @@ export function isAllDecided({ desk, staked }: GameRecord): boolean {
 /** Changes some fields of the desk, if the game has one. */
 export function setDesk(game: GameRecord, fields: Partial<Desk>): void {
   if (game.desk !== null) game.desk = { ...game.desk, ...fields };
+}
+
+/** Stores the chances behind the game's odds, or forgets them. A game that never had any keeps its bytes. */
+export function setChances(game: GameRecord, chances: MarketChances | undefined): void {
+  if (chances !== undefined)
+    setDesk(game, { chances: { returned: chances.returned, wins: [...chances.wins] } });
+  else if (game.desk?.chances) setDesk(game, { chances: null });
+}
+
+/** What sales have paid above their stakes, as long as the game has no result. Its single sales count as one sum. */
+export function unsettledGainOf({ result, cashedOut, desk }: GameRecord): number {
+  if (result !== null) return 0;
+  const ofSingles =
+    cashedOut === null ? 0 : cashedOut.staked.reduce((rest, stake) => rest - stake, cashedOut.promised);
+  return Math.max(0, ofSingles) + (desk?.multipleGains ?? 0);
 }
 
 /** Adds a bet to the sums of a game, or with a sign of -1 takes it out. */
@@ -318,6 +337,11 @@ export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Des
   const flags = Number(stale) | (Number(byModel) << 1) | (Number(awaitsModel) << 2);
   // These count only when set, so that other games keep their old digests.
   if (flags !== 0 || decided !== 0) hasher.word(flags).word(decided);
+  if (desk.chances) {
+    hasher.word(desk.chances.returned);
+    for (const chance of desk.chances.wins) hasher.word(chance);
+  }
+  if (desk.multipleGains) hasher.integer(desk.multipleGains);
   return hasher.finish();
 }
 

@@ -19,6 +19,7 @@ import {
   hashRulings,
   hashWithdrawn,
   NONE,
+  unsettledGainOf,
 } from "./game-record.ts";
 
 export class GamesTable {
@@ -26,6 +27,8 @@ export class GamesTable {
   count = 0;
   /** The ids of the games in memory, in ascending order. All other games are archived. */
   held: number[] = [];
+  /** The sum of `unsettledGainOf` over all games. It is derived, and a game leaves memory only once it has a result. */
+  unsettledGains = 0;
   /** Grows with each snapshot: a record of an older generation is copied before it is changed. */
   generation = 0;
   /** When games are to be closed. */
@@ -89,6 +92,7 @@ export class GamesTable {
     this.count = Math.max(this.count, game.text.id);
     this.held.splice(this.#placeOf(game.text.id), 0, game.text.id);
     this.#records.set(game.text.id, game);
+    this.unsettledGains += unsettledGainOf(game);
     this.#watch(game.text.id);
   }
 
@@ -119,7 +123,9 @@ export class GamesTable {
     const sum = this.#sum;
     this.#rehash(id);
     this.#hashes(game, (hash) => sum.remove(hash));
+    this.unsettledGains -= unsettledGainOf(game);
     change(game);
+    this.unsettledGains += unsettledGainOf(game);
     game.prices = null;
     this.#hashes(game, (hash) => sum.add(hash));
     if (game.text !== text) {

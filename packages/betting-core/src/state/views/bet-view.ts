@@ -27,7 +27,7 @@ export function betView(state: BookState, bet: number): BetView {
   const fate = fateOf(state, bet);
   const view = betViewUnder(state, bet, fate);
   const { departures } = state;
-  if (fate === null) return withDeduction(state, view);
+  if (fate === null) return withCorrections(state, withDeduction(state, view));
   const replacedBy = departures.has(bet) ? departures.of(bet).replacedBy : undefined;
   return withCorrections(
     state,

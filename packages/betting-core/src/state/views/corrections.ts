@@ -1,4 +1,4 @@
-// What voids and corrected results have done to a bet, and what one would take back.
+// What voids, undone sales and corrected results have done to a bet, and what one would take back.
 
 import { trusted } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
@@ -12,40 +12,63 @@ import {
   payoutRuleOf,
 } from "../payouts/payout-rule.ts";
 import { isWithdrawn, stands } from "../payouts/standing.ts";
+import type { CashOutRecord } from "../tables/departures-table.ts";
 import type { GameRecord, Ruled } from "../tables/game-record.ts";
 import type { Decision } from "../tables/game-result.ts";
 
 /** Adds a bet's corrections to its view. @param upTo the log index of the last entry that counts */
 export function withCorrections(state: BookState, view: BetView, upTo = Number.POSITIVE_INFINITY): BetView {
-  if (state.version < SINCE.shownCorrections || view.status === "open" || view.status === "cashedOut")
-    return view;
+  if (state.version < SINCE.shownCorrections) return view;
+  const undone = state.departures.undoneOf(view.id);
+  const isDecided = view.status !== "open" && view.status !== "cashedOut";
+  if (!isDecided && undone.length === 0) return view;
+  const changes = [
+    ...undone.map(({ sale, undo }): Change => [undo, 0 - (sale.cashOut as CashOutRecord).price]),
+    ...(isDecided ? changesByRulings(state, view) : []),
+  ].filter(([{ index }]) => index <= upTo);
+  const corrections = changes
+    .toSorted(([one], [other]) => one.index - other.index)
+    .map(
+      ([{ at, reason }, amount]): CorrectionView => ({
+        at: trusted(at),
+        amount: trusted(amount),
+        reason: reason ?? null,
+      }),
+    );
+  return corrections.length === 0 ? view : { ...view, corrections };
+}
+
+/** An entry, and by how much it changed the balance. */
+type Change = readonly [Pick<Ruled, "index" | "at" | "reason">, number];
+
+function changesByRulings(state: BookState, view: BetView): Change[] {
+  const { departures } = state;
   const { id: bet, stake } = view;
   const game = state.games.get(view.gameId) as GameRecord;
   const position = state.bets.outcome.get(bet);
-  const left = state.departures.has(bet) ? state.departures.of(bet) : undefined;
-  const corrections: CorrectionView[] = [];
-  const add = ({ at, reason }: Pick<Ruled, "at" | "reason">, amount: number): void =>
-    void corrections.push({ at: trusted(at), amount: trusted(amount), reason: reason ?? null });
+  const left = departures.has(bet) ? departures.of(bet) : undefined;
+  const changes: Change[] = [];
+  const add = (...change: Change): void => void changes.push(change);
 
   for (const ruled of game.rulings) {
     const { index, before, after } = ruled;
     if (index < view.index) continue;
-    if (index > Math.min(upTo, left?.index ?? upTo)) break;
+    if (index > (left?.index ?? index)) break;
     if (before === null) {
       if (after.type === "void" || (after.type === "withdrawn" && after.outcome === position))
         add(ruled, stake);
       if (after.type === "withdrawn" && after.outcome === position) break;
-    } else if (!isWithdrawn(game, position)) {
+    } else if (!isWithdrawn(game, position) && !departures.wasAway(bet, index)) {
       const amount = payoutUnder(state, game, after, bet) - payoutUnder(state, game, before, bet);
       if (amount !== 0 || statusUnder(game, before, position) !== statusUnder(game, after, position))
         add(ruled, amount);
     }
   }
-  if (left !== undefined && left.index <= upTo) {
+  if (left !== undefined) {
     const result = game.rulings.find(({ index }) => index > left.index)?.before ?? game.result;
     add(left, left.late === true ? stake - payoutUnder(state, game, result, bet) : stake);
   }
-  return corrections.length === 0 ? view : { ...view, corrections };
+  return changes;
 }
 
 /** What new results would take from the bets of games that have another one. O(bets of these games). */

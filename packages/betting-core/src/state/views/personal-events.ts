@@ -173,6 +173,7 @@ class BalanceHistory {
     if (ofMultiple !== undefined) return ofMultiple.opens * multiples.read(ledger.reference.get(row))!.cost;
     switch (ledger.cause.get(row)) {
       case CAUSE.stake:
+      case CAUSE.saleUndone:
         return bets.stake.get(ledger.reference.get(row));
       case CAUSE.payout:
       case CAUSE.refund:

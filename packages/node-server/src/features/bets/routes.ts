@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
-import { betId, gameId, type MinorUnits, minorUnits } from "@quorumbook/betting-core";
+import { betId, gameId, minorUnits } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
@@ -16,15 +16,10 @@ import { betCommand, placedBy } from "./bet-command.ts";
 import { BET_ROUTES } from "./contract.ts";
 import { betNotFound, betsQuery } from "./find-bets.ts";
 import { refusedBetsAnswer } from "./refused-bets.ts";
-import { defaultLimit } from "../approvals/limits.ts";
+import { aboutNoSale, saleBound } from "./sales.ts";
 
 export function betRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
-  /** A sale pays without a result, so no second admin sees it. This bounds what false prices can take that way. */
-  const saleBound = (): { readonly gainMax?: MinorUnits } =>
-    services.secondPerson.isRequiredFor("bankroll") && machine.version >= SINCE.secondPersonBounds
-      ? { gainMax: minorUnits(services.saleGainMax ?? defaultLimit(machine.book)) }
-      : {};
   serve(app, services, BET_ROUTES, {
     async "POST /api/bets"({ body }, { asker, deadline, reply }) {
       const command = betCommand(body, { ...asker, ...placedBy(reply.request.identity, services) });
@@ -47,7 +42,7 @@ export function betRoutes(app: App, services: Services): void {
         betId(params.id),
         actor,
         logTime(services),
-        saleBound().gainMax,
+        saleBound(services, SINCE.secondPersonBounds).gainMax,
       );
       if ("code" in quote) throw refused(quote);
       return quote;
@@ -61,7 +56,7 @@ export function betRoutes(app: App, services: Services): void {
         betId: id,
         price: minorUnits(price),
         accept,
-        ...saleBound(),
+        ...saleBound(services, SINCE.secondPersonBounds),
       });
       if (sold.status === "waiting") {
         reply.code(202).header("retry-after", secondsToDecision(sold.waiting, services.log.now()));
@@ -89,6 +84,13 @@ export function betRoutes(app: App, services: Services): void {
       });
       const bet = machine.book.bet(id);
       if (bet === undefined) throw refused(notFound);
+      return betDetailAnswer(bet);
+    },
+    async "POST /api/admin/bets/:id/void-sale"({ params, body }, { submit }) {
+      const id = betId(params.id);
+      await submit("voidSale", { betId: id, ...body }).catch(aboutNoSale(`Bet ${id}`));
+      const bet = machine.book.bet(id);
+      if (bet === undefined) throw betNotFound(id);
       return betDetailAnswer(bet);
     },
     async "POST /api/games/:id/void-bets"(

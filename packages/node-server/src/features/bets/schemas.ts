@@ -49,6 +49,11 @@ export const VoidBetBody = closed({
   gameId: Type.Optional({ ...Id, description: "Where given, a bet of another game is not found" }),
   odds: Type.Optional(Odds),
 });
+export const VoidSaleBody = closed({
+  reason: Text,
+  publicReason: PublicReason,
+  force: Type.Optional(Type.Boolean()),
+});
 /** The bettor saw this `price`. `accept` works as it does for odds. */
 export const CashOutBody = closed({
   price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),

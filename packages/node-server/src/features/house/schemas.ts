@@ -38,12 +38,19 @@ export const openingRuleFields = {
   ),
 };
 
+const SaleCut = Type.Integer({
+  minimum: 0,
+  maximum: 5_000,
+  description: "What a sale at quoted odds pays less than the bet is worth",
+});
+
 const ruleFields = {
   ...openingRuleFields,
   allowance: Type.Optional(Type.Union([Allowance, Type.Null()], { description: "Null ends it" })),
   welcome: Type.Optional(closed({ amount: AmountOrZero, stakeFirst: Type.Optional(Type.Boolean()) })),
   shareBp: Type.Optional(BasisPoints),
   stakeMin: Type.Optional(Amount),
+  saleCutBp: Type.Optional(SaleCut),
   pricing: Type.Optional(closed(defaultPricingFields)),
   multiples: Type.Optional(Type.Partial(closed(multipleRuleFields), { additionalProperties: false })),
 };
@@ -68,6 +75,7 @@ export const RulesAnswer = closed({
     Type.String({ description: "Where a customer pays a requested deposit; {id} stands for its id" }),
   ),
   stakeMin: Type.Optional(Amount),
+  saleCutBp: Type.Optional(SaleCut),
   multiples: Type.Optional(closed(multipleRuleFields)),
   pricing: closed({
     strategy: Strategy,

@@ -130,7 +130,8 @@ function replacementsOf(book: Book): Map<number, "refund" | "adjustment"> {
   const found = new Map<number, "refund" | "adjustment">();
   for (const { action, before, after } of everyItem((page) => book.audit(page))) {
     const bet = action === "voidBet" ? after?.["replacedBy"] : undefined;
-    if (typeof bet === "number") found.set(bet, before?.["status"] === "open" ? "refund" : "adjustment");
+    // Only a void after the result moves the house's money.
+    if (typeof bet === "number") found.set(bet, before?.["house"] === undefined ? "refund" : "adjustment");
   }
   return found;
 }

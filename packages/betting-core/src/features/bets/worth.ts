@@ -1,0 +1,87 @@
+// What a bet on a quoted market is worth: each grade's payout, times the chance of that grade. With a stake s, a payout
+// P, the chance r that stakes go back, and the chance q of a win if they do not, that is r·s + (1 − r)·q·P. A half
+// result is half a return, so the formula covers quarter lines too.
+//
+// The model's prices bring q and r with them, so `apply` runs no model. Other odds give only q. Then r is known to lie in
+// a range, and the bet is worth what the worse end of that range says.
+
+import { BASIS_POINTS, CERTAIN, ODDS_SCALE } from "../../base/units.ts";
+import type { MarketChances } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
+import { defaultPushBp } from "../../markets/market-kind.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
+import { hasBegun } from "../../state/tables/fixture-life.ts";
+import { type GameRecord, isDecided, placesIn } from "../../state/tables/game-record.ts";
+import { hasPassed } from "../games/stops.ts";
+
+/** The numerator comes first. */
+export type Fraction = readonly [bigint, bigint];
+
+const SURE = BigInt(CERTAIN);
+const SCALE = BigInt(ODDS_SCALE);
+
+/**
+ * Returns what a stake of 1 on an outcome is worth at that time, or undefined if a price is missing.
+ *
+ * @param ifWon what that stake pays if it wins
+ */
+export function worthOf(
+  state: BookState,
+  game: GameRecord,
+  position: number,
+  ifWon: Fraction,
+  at: number,
+): Fraction | undefined {
+  const odds = pricesOf(game).odds[position] as number;
+  if (odds === 0) return undefined;
+  const known = modelChancesOf(state, game);
+  const chance: Fraction | undefined = known
+    ? [BigInt(known.wins[position] as number), SURE]
+    : chanceByOdds(game, odds);
+  if (chance === undefined) return undefined;
+  // Nobody could sell for more than the same payout costs as a new bet.
+  const [wins, of] = chance[0] * BigInt(odds) > chance[1] * SCALE ? [SCALE, BigInt(odds)] : chance;
+  const [decided, whole] = [wins * ifWon[0], of * ifWon[1]];
+  // A return pulls the worth towards the stake, so an unknown one may only lower a gain.
+  const assumed = decided > whole ? pushBpAtMost(state, game, at) * (CERTAIN / BASIS_POINTS) : 0;
+  const returned = BigInt(known?.returned ?? assumed);
+  return [returned * whole + (SURE - returned) * decided, SURE * whole];
+}
+
+/** The price of a sale in minor units, rounded down. @param worth what a stake of 1 is worth */
+export function priceAfterCut(stake: number, [worth, whole]: Fraction, cutBp: number): number {
+  return Number((BigInt(stake) * worth * BigInt(BASIS_POINTS - cutBp)) / (whole * BigInt(BASIS_POINTS)));
+}
+
+/**
+ * The highest chance that the game returns its stakes, in basis points, where no model says it. Before the start that is
+ * the game's `pushBp`. In play the score and the clock can make a push all but certain.
+ */
+export function pushBpAtMost(state: BookState, game: GameRecord, at: number): number {
+  const { text, desk } = game;
+  const { pushBp = 0 } = text.pricing;
+  const canPush = pushBp > 0 || (desk?.kind && defaultPushBp(desk.kind) > 0);
+  if (!canPush || state.version < SINCE.salesByWorth) return pushBp;
+  const fixture = state.fixtures.of(game);
+  const isInPlay = fixture ? hasBegun(fixture, at, state.version) : hasPassed(text.startsAt, at);
+  return isInPlay ? BASIS_POINTS : pushBp;
+}
+
+/** A model that has ended leaves its last odds, but its chances no longer follow the match. */
+function modelChancesOf({ fixtures }: BookState, game: GameRecord): MarketChances | undefined {
+  return fixtures.of(game)?.model === undefined ? undefined : (game.desk?.chances ?? undefined);
+}
+
+/** Divides the chance that the odds imply by the market's overround. That needs the odds of all outcomes that can win. */
+function chanceByOdds(game: GameRecord, own: number): Fraction | undefined {
+  const { odds } = pricesOf(game);
+  let [sum, of] = [0n, 1n];
+  for (const position of positionsLeft(game)) {
+    if (isDecided(game, position)) continue;
+    const each = BigInt(odds[position] as number);
+    if (each === 0n) return undefined;
+    [sum, of] = [sum * each + of, of * each];
+  }
+  return [BigInt(placesIn(game)) * of, sum * BigInt(own)];
+}

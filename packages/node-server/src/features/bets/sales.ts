@@ -1,0 +1,26 @@
+// What the routes for the sales of bets and of multiples share.
+
+import { type MinorUnits, minorUnits } from "@quorumbook/betting-core";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import type { Services } from "../../services.ts";
+import { defaultLimit } from "../approvals/limits.ts";
+
+/**
+ * A sale pays without a result, so no second admin sees it. This bounds what false prices can take that way.
+ *
+ * @param since the version of the book from which the command carries the bound
+ */
+export function saleBound(services: Services, since: number): { readonly gainMax?: MinorUnits } {
+  const { machine, secondPerson, saleGainMax } = services;
+  return secondPerson.isRequiredFor("bankroll") && machine.version >= since
+    ? { gainMax: minorUnits(saleGainMax ?? defaultLimit(machine.book)) }
+    : {};
+}
+
+/** The usual sentence of `no_cash_out` speaks of a missing price. @param name such as "Bet 7" */
+export function aboutNoSale(name: string): (error: unknown) => never {
+  return (error) => {
+    if (!(error instanceof ProblemError) || error.refusal.code !== "no_cash_out") throw error;
+    throw new ProblemError({ ...error.refusal, detail: `${name} is not sold, so it has no sale to void.` });
+  };
+}

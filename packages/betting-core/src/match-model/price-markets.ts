@@ -69,7 +69,10 @@ export function lowerQuote(one: MarketQuote, other: MarketQuote): MarketQuote {
       const others = other.odds[position] ?? null;
       return odds === null || (others !== null && odds < others) ? odds : others;
     }),
-    chances: { returned, wins: one.odds.map((_, position) => Math.min(winsOf(one, position), winsOf(other, position))) },
+    chances: {
+      returned,
+      wins: one.odds.map((_, position) => Math.min(winsOf(one, position), winsOf(other, position))),
+    },
   };
 }
 

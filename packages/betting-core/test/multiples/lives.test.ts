@@ -11,6 +11,7 @@ import {
   type Anchored,
   type Grader,
   naiveAnchored,
+  type NaiveLeg,
   naiveLines,
   naiveLoad,
   naivePayout,
@@ -18,6 +19,7 @@ import {
   naiveReserved,
   naiveStanding,
   type NaiveTerms,
+  naiveWorth,
 } from "./naive-multiples.ts";
 
 const USERS = ["alice", "bob"];
@@ -41,6 +43,8 @@ interface Held extends Anchored {
   payout: number;
   changedAt: number;
   isClosed: boolean;
+  /** What its open legs were worth at its last sale. */
+  worths?: ReadonlyMap<NaiveLeg, number>;
 }
 
 class Life {
@@ -86,6 +90,7 @@ class Life {
     if (roll < 50) this.place();
     else if (roll < 58) this.reprice();
     else if (roll < 68) this.sell();
+    else if (roll < 70) this.voidSale();
     else if (roll < 72) this.voidOne();
     else if (roll < 76) this.moveFund(random.below(60_000) - 30_000 || 1);
     else if (roll < 80) this.withdrawRunner();
@@ -259,24 +264,30 @@ class Life {
     const games = open.flatMap(({ picks }) =>
       picks.filter((pick) => grader(pick).grade === undefined).map(({ game }) => desk.game(game)),
     );
-    const price = naivePayout(held, grader, ({ odds, picks: [pick] }) => {
-      const { outcomes, pricing } = desk.game(pick!.game);
-      const hedges = outcomes
-        .filter((_, at) => at !== pick!.position)
-        .map((other) => Math.ceil((odds * 10_000) / (other.odds ?? 1)));
-      const left = Math.max(
-        0,
-        hedges.reduce((rest, hedge) => rest - hedge, odds),
-      );
-      return left - Math.ceil((Math.max(0, left - 10_000) * (pricing.pushBp ?? 0)) / 10_000);
-    });
+    const isPriced =
+      open.every(({ picks }) => picks.length === 1) && games.every((game) => !runnersOf(game).includes(0));
+    const worths = new Map(
+      (isPriced ? open : []).map((leg) => {
+        const pick = leg.picks[0]!;
+        const game = desk.game(pick.game);
+        const own = game.outcomes[pick.position]!.odds!;
+        return [
+          leg,
+          naiveWorth(
+            leg,
+            grader(pick).deduction,
+            own,
+            runnersOf(game),
+            game.places ?? 1,
+            game.pricing.pushBp ?? 0,
+          ),
+        ];
+      }),
+    );
+    const price = naivePayout(held, grader, worths, 95n);
     const hasNoPrice =
       price === 0 ||
-      open.some(({ picks }) => picks.length > 1) ||
-      games.some(
-        ({ type, outcomes }) =>
-          ["outright", "doubleChance"].includes(type!) || outcomes.some(({ odds }) => odds === null),
-      ) ||
+      !isPriced ||
       this.fund - price < naiveReserved(this.open.filter((each) => each !== held));
     const isClosed = games.some(({ status, closesAt }) => status !== "open" || desk.now >= closesAt!);
     const answer = desk.answer("cashOutMultiple", {
@@ -286,7 +297,25 @@ class Life {
       accept: "exact",
     });
     expect(answer).toBe(isClosed ? "betting_closed" : hasNoPrice ? "no_cash_out" : "accepted");
-    if (answer === "accepted") this.change(held, "cashedOut", price, true);
+    if (answer !== "accepted") return;
+    held.worths = worths;
+    this.change(held, "cashedOut", price);
+  }
+
+  voidSale(): void {
+    const held = this.#random.pick(this.all.filter(({ status }) => status === "cashedOut")) as
+      | Held
+      | undefined;
+    if (held === undefined) return;
+    const { status, payout } = naiveStanding(held, this.graderOf(held));
+    const force = this.#random.below(2) === 0;
+    const exceeds =
+      this.fund + held.payout - payout < naiveReserved([...this.open, ...(status === "open" ? [held] : [])]);
+    const answer = this.desk.answer("voidMultipleSale", { multipleId: held.id, reason, force });
+    expect(answer).toBe(
+      this.isFinal(held) ? "bet_closed" : exceeds && !force ? "margin_exceeded" : "accepted",
+    );
+    if (answer === "accepted") this.change(held, status, payout);
   }
 
   voidOne(): void {
@@ -345,7 +374,10 @@ class Life {
     const { desk } = this;
     for (const held of this.all) {
       if (held.isClosed || this.isFinal(held)) continue;
-      const { status, payout } = naiveStanding(held, this.graderOf(held));
+      const { status, payout } =
+        held.status === "cashedOut"
+          ? { status: held.status, payout: naivePayout(held, this.graderOf(held), held.worths, 95n) }
+          : naiveStanding(held, this.graderOf(held));
       if (status !== held.status || payout !== held.payout) this.change(held, status, payout);
     }
     const shown = this.all
@@ -365,6 +397,11 @@ class Life {
   }
 }
 
+/** The odds of the outcomes that were not withdrawn, with 0 for a missing price. */
+function runnersOf({ outcomes }: GameView): number[] {
+  return outcomes.filter(({ withdrawn }) => !withdrawn).map(({ odds }) => odds ?? 0);
+}
+
 function naivePick({ gameId, outcome }: { gameId: number; outcome: string }) {
   return { game: gameId, position: Number(outcome.slice(3)) - 1 };
 }
@@ -382,7 +419,14 @@ test("caps, reserves, sales and payouts are those of the naive model, through re
     expect(restored.multiples.exposure()).toEqual(life.desk.book.multiples.exposure());
   }
   const grades = ["halfWon", "halfLost", "part", "deduction", "builder", "stake_above_cap"];
-  const changes = ["open to won", "open to cashedOut", "open to void", "won to lost", "lost to open"];
+  const changes = [
+    "open to won",
+    "open to cashedOut",
+    "open to void",
+    "won to lost",
+    "lost to open",
+    "cashedOut to open",
+  ];
   expect([...met]).toEqual(expect.arrayContaining([...grades, ...changes]));
 });
 

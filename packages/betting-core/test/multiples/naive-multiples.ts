@@ -40,15 +40,19 @@ function legGrade({ picks }: NaiveLeg, grader: Grader): string | undefined {
   return grades.includes("lost") ? "lost" : "won";
 }
 
-/** @param openFactor what an open leg counts for, in ten-thousandths */
+/**
+ * @param worths what legs count for in place of their grades, in hundred-millionths
+ * @param percent the part of the payout that is paid
+ */
 export function naivePayout(
   terms: NaiveTerms,
   grader: Grader,
-  openFactor = (_leg: NaiveLeg): number => 0,
+  worths: ReadonlyMap<NaiveLeg, number> = new Map(),
+  percent = 100n,
 ): number {
   const factor = (leg: NaiveLeg): Ratio => {
     const grade = legGrade(leg, grader);
-    if (grade === undefined) return ratio(openFactor(leg), 10_000);
+    if (grade === undefined || worths.has(leg)) return ratio(worths.get(leg) ?? 0, 100_000_000);
     const winnings = times(
       ratio(leg.odds - 10_000, 10_000),
       ratio(100 - grader(leg.picks[0]!).deduction, 100),
@@ -66,7 +70,28 @@ export function naivePayout(
   const [sum, divisor] = naiveLines(terms)
     .map((line) => line.map(factor).reduce(times))
     .reduce(plus);
-  return Number((BigInt(terms.stake) * sum) / divisor);
+  return Number((BigInt(terms.stake) * sum * percent) / (divisor * 100n));
+}
+
+/** What a stake of 1 on an open leg is worth before the match, in hundred-millionths. @param odds those of all runners */
+export function naiveWorth(
+  leg: NaiveLeg,
+  deduction: number,
+  own: number,
+  odds: readonly number[],
+  places: number,
+  pushBp: number,
+): number {
+  const ifWon = plus(ratio(1), times(ratio(leg.odds - 10_000, 10_000), ratio(100 - deduction, 100)));
+  const [overround, of] = odds.map((each) => ratio(10_000, each)).reduce(plus);
+  const fair = times(ratio(10_000 * places, own), [of, overround]);
+  const worths = [fair, ratio(10_000, own)]
+    .map((chance) => times(chance, ifWon))
+    .flatMap((decided) => [
+      decided,
+      plus(ratio(pushBp, 10_000), times(ratio(10_000 - pushBp, 10_000), decided)),
+    ]);
+  return Math.min(...worths.map(([worth, whole]) => Number((worth * 100_000_000n) / whole)));
 }
 
 export function naiveStanding(terms: NaiveTerms, grader: Grader): { status: string; payout: number } {

@@ -164,6 +164,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     ],
     "POST /api/admin/bets/:id/void": [["two", 1, { reason, odds: 1.01 }]],
     "POST /api/admin/bets/:id/void-sale": [["two", 1, { reason }]],
+    "POST /api/admin/multiples/:id/void-sale": [["two", 1, { reason }]],
     "POST /api/admin/multiples/:id/void": [["two", 1, { reason }]],
     "POST /api/games/:id/void-bets": [["two", 1, { from: day.time(-HOUR), reason }]],
     "POST /api/games/:id/withdraw": [["two", 1, { outcome: "opt2", reason }]],

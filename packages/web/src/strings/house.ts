@@ -137,6 +137,7 @@ export const house = {
       setRules: "Changed the rules",
       fundMultiples: "Moved money of the fund of multiples",
       voidMultiple: "Voided a multiple",
+      voidMultipleSale: "Voided the sale of a multiple",
       writeOff: "Wrote off a debt",
       confirmPayment: "Confirmed a payment",
       failPayment: "Failed a payment",

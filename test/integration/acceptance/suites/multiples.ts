@@ -24,7 +24,6 @@ interface ExampleLeg extends Graded {
   readonly picks?: readonly (string | null)[];
   /** The odds of the other outcomes, for a sale. */
   readonly others?: readonly number[];
-  readonly pushBp?: number;
 }
 interface Example {
   readonly name: string;
@@ -36,7 +35,7 @@ interface Example {
   readonly potentialPayout: number;
   readonly status: string;
   readonly payout: number | null;
-  readonly cashOut?: number | null;
+  readonly cashOut?: number;
 }
 
 const EXAMPLES = readFileSync(new URL("multiples.jsonl", import.meta.url), "utf8")
@@ -99,12 +98,10 @@ export function multiplesSuite(world: () => World): void {
       expect(paid).toMatchObject(payout ? [{ cause, amount: payout, balance: balance + payout }] : []);
 
       if (cashOut === undefined) return;
-      const sale = await bettor.cashOutMultiple(multiple.id, cashOut ?? 1, "exact", newKey());
-      expect(sale).toMatchObject(
-        cashOut === null
-          ? { problem: { code: "no_cash_out" } }
-          : { value: { multiple: { status: "cashedOut", payout: cashOut }, balance: balance + cashOut } },
-      );
+      const sale = await bettor.cashOutMultiple(multiple.id, cashOut, "exact", newKey());
+      expect(sale).toMatchObject({
+        value: { multiple: { status: "cashedOut", payout: cashOut }, balance: balance + cashOut },
+      });
     });
 
     it("is shown and voided on the command line, which also moves the fund", async () => {
@@ -125,9 +122,9 @@ export function multiplesSuite(world: () => World): void {
 }
 
 /** Each leg has a fixture of its own. The pick is the first outcome of the first market. */
-function fixtureOf({ odds, place, picks, others, pushBp = 0, grade = "", deduction }: ExampleLeg) {
+function fixtureOf({ odds, place, picks, others, grade = "", deduction }: ExampleLeg) {
   const ref = newKey();
-  const priced = (...prices: number[]) => ({ odds: prices, tick: 1, margin: 100, marginMax: MOST, pushBp });
+  const priced = (...prices: number[]) => ({ odds: prices, tick: 1, margin: 100, marginMax: MOST });
   const fixture = { ref, competition: "Multiples", name: "Example", startsAt: "2099-01-01T15:00:00Z" };
   if (place !== undefined || deduction !== undefined || grade.includes("/")) {
     const field = Array<number>(RUNNERS - 1).fill(1.5);

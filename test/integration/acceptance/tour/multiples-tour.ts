@@ -1,4 +1,4 @@
-// The routes and messages of docs/multiples.md and docs/match-model.md: two doubles, one sold and one voided.
+// The routes and messages of docs/multiples.md and docs/match-model.md: two doubles, one whose sale is undone, and one voided.
 import { expect } from "vitest";
 import * as form from "../support/forms.ts";
 import { expectRefusal } from "../support/http.ts";
@@ -68,8 +68,10 @@ export async function tourMultiples(stop: Stop): Promise<void> {
   const quote = await bettor.get(`${sold}/cash-out`);
   wrote(await bettor.post(`${sold}/cash-out`, quote.body, { key: newKey() }), 200, booked);
   wrote(await admin.post(`${voided}/void`, { reason }), 200, object({ multiple: form.multiple }));
+  const undoing = `${sold.replace("/api/", "/api/admin/")}/void-sale`;
+  wrote(await admin.post(undoing, { reason }), 200, object({ multiple: form.multiple }));
   await socket.settle();
-  expect(socket.all("multipleConfirmed", "multipleSettled")).toHaveLength(4);
+  expect(socket.all("multipleConfirmed", "multipleSettled")).toHaveLength(5);
   for (const message of socket.inbox) {
     logBook.heard.add(message.type);
     expectForm(message, messages[message.type]!);

@@ -56,6 +56,7 @@ export const NODE_ROUTES = [
   "GET /api/admin/multiples/exposure",
   "GET /api/admin/multiples/{id}",
   "POST /api/admin/multiples/{id}/void",
+  "POST /api/admin/multiples/{id}/void-sale",
   "POST /api/admin/multiples/fund",
   "POST /api/admin/model",
   "GET /api/teams",

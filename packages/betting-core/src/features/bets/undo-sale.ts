@@ -39,7 +39,14 @@ export function undoSale(
   state.large.putBack(game, bet);
   uncountSale(state, game, account, soldAt, stake, sale.price);
   const { id } = game.text;
-  noteSale(state, { account, position: { bet, game: id }, stake, games: [id], before: sale.price, after: null });
+  noteSale(state, {
+    account,
+    position: { bet, game: id },
+    stake,
+    games: [id],
+    before: sale.price,
+    after: null,
+  });
   const isOut = isWithdrawn(game, bets.outcome.get(bet));
   if (game.result !== null) {
     counters.house += sale.price - payLate(state, game, bet);

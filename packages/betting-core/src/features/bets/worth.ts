@@ -14,9 +14,7 @@ import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
 import { hasBegun } from "../../state/tables/fixture-life.ts";
 import { type GameRecord, isDecided, placesIn } from "../../state/tables/game-record.ts";
 import { hasPassed } from "../games/stops.ts";
-
-/** The numerator comes first. */
-export type Fraction = readonly [bigint, bigint];
+import type { Fraction } from "../multiples/payout.ts";
 
 const SURE = BigInt(CERTAIN);
 const SCALE = BigInt(ODDS_SCALE);
@@ -68,7 +66,7 @@ export function pushBpAtMost(state: BookState, game: GameRecord, at: number): nu
   return isInPlay ? BASIS_POINTS : pushBp;
 }
 
-/** A model that has ended leaves its last odds, but its chances no longer follow the match. */
+/** A model that has ended leaves its last odds, but its chances do not follow the match. */
 function modelChancesOf({ fixtures }: BookState, game: GameRecord): MarketChances | undefined {
   return fixtures.of(game)?.model === undefined ? undefined : (game.desk?.chances ?? undefined);
 }

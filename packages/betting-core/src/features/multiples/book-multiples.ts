@@ -197,11 +197,16 @@ export class BookMultiples {
     };
   }
 
-  /** Returns the price for which the user can sell the multiple, or why there is none. */
-  cashOutPrice(id: number, userId: UserId, at = 0): { readonly price: MinorUnits } | Rejection {
+  /** Returns the price for which the user can sell the multiple, or why there is none. See `CashOut` for `gainMax`. */
+  cashOutPrice(
+    id: number,
+    userId: UserId,
+    at = 0,
+    gainMax?: MinorUnits,
+  ): { readonly price: MinorUnits } | Rejection {
     const state = this.#state;
     const asked = { id, multiple: this.#recordOf(id), account: state.accounts.find(userId) };
-    const sale = saleOf(state, asked, Math.max(at, state.at));
+    const sale = saleOf(state, asked, Math.max(at, state.at), gainMax);
     return "code" in sale ? sale : { price: trusted(sale.price) };
   }
 

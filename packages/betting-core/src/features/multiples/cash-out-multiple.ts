@@ -1,14 +1,15 @@
 // Sells an open multiple back to the fund.
 
-import { fieldsOf, money, number } from "../../base/bytes/layout.ts";
+import { added, fieldsOf, money, number } from "../../base/bytes/layout.ts";
 import { isAccepted, acceptPolicy } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { changeMultiple } from "./change-multiple.ts";
-import { type Sale, saleOf } from "./sale-price.ts";
+import { type SaleOffer, saleOf } from "./sale-price.ts";
 
 /** Sells the actor's open multiple for its current price. */
 export interface CashOutMultiple extends Envelope {
@@ -17,6 +18,8 @@ export interface CashOutMultiple extends Envelope {
   /** The customer has seen this price. */
   readonly price: MinorUnits;
   readonly accept: AcceptPolicy;
+  /** The bound of `CashOut`, which both kinds of sale share; from version 4 on. */
+  readonly gainMax?: MinorUnits;
 }
 
 /** A multiple, and its owner's money right after the command. `book.multiples` shows the multiple. */
@@ -30,7 +33,13 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
   type: "cashOutMultiple",
   since: 3,
   actor: "customer",
-  body: fieldsOf({ multipleId: number, price: money, accept: acceptPolicy }),
+  body: fieldsOf({
+    multipleId: number,
+    price: money,
+    accept: acceptPolicy,
+    gainMax: added(SINCE.salesByWorth, money),
+  }),
+  request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "day",
   isLeaf: true,
   audited: false,
@@ -41,18 +50,20 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
     const { multipleId, accept } = command;
     const sale = saleFor(state, command);
     if ("code" in sale) return sale;
-    const { price, parts } = sale;
+    const { price, ...stored } = sale;
     if (!isAccepted(accept, command.price, price))
       return { code: "price_changed", currentPrice: trusted(price) };
-    const change = { parts, status: "cashedOut", payout: price } as const;
+    const change = { ...stored, status: "cashedOut", payout: price } as const;
     state.multiplesFund.add({
       paid: changeMultiple(state, multipleId, state.multiples.held(multipleId)!, change),
     });
     state.emitBook();
-    return multipleId;
+    // Later rows can follow that of the sale, so a repeat needs the row. It is always above the multiple's id.
+    return state.version >= SINCE.salesCanBeUndone ? state.multiples.held(multipleId)!.lastRow : multipleId;
   },
 
-  answer: (state, { actor }, { reference }) => bookedAt(state, actor, reference, "lastRow"),
+  answer: (state, { actor, multipleId }, { reference }) =>
+    bookedAt(state, actor, multipleId, reference === multipleId ? "lastRow" : reference),
 
   refusal(state, command, code) {
     const sale = saleFor(state, command);
@@ -66,19 +77,25 @@ export function bookedAt(
   state: BookState,
   actor: UserId,
   multipleId: number,
-  which: "firstRow" | "lastRow",
+  which: "firstRow" | "lastRow" | number,
 ): MultipleBooked {
   const account = state.accounts.find(actor);
   const multiple = state.multiples.held(multipleId);
   // Two users' keys can collide, and after a long outage a key can outlive its multiple in memory.
-  const row = multiple?.account === account ? multiple[which] : state.accounts.lastPosting.get(account);
+  const own = multiple?.account === account ? multiple : undefined;
+  const row =
+    (own && (typeof which === "number" ? which : own[which])) ?? state.accounts.lastPosting.get(account);
   return { multipleId, balance: trusted(state.ledger.balanceAfter(account, row)), seq: trusted(row) };
 }
 
-function saleFor(state: BookState, { multipleId: id, actor }: CashOutMultiple): Sale | Rejection {
+function saleFor(
+  state: BookState,
+  { multipleId: id, actor, gainMax }: CashOutMultiple,
+): SaleOffer | Rejection {
   return saleOf(
     state,
     { id, multiple: state.multiples.held(id), account: state.accounts.find(actor) },
     state.at,
+    gainMax,
   );
 }

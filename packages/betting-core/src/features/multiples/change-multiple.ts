@@ -4,11 +4,12 @@ import { CAUSE } from "../../base/codes.ts";
 import type { BalanceCause } from "../../events.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { ALL_MULTIPLES, countResult } from "../../state/results/count-result.ts";
+import { setDesk } from "../../state/tables/game-record.ts";
 import { noteSale } from "../accounts/purses.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";
 
-export interface Change extends Pick<MultipleRecord, "parts" | "status" | "payout"> {
+export interface Change extends Pick<MultipleRecord, "parts" | "status" | "payout" | "sale"> {
   readonly isVoidedByHand?: true;
   /** This is set if the change is a correction. The customer may read its reason. */
   readonly correction?: { readonly reason: string | null } | undefined;
@@ -35,6 +36,7 @@ export function changeMultiple(state: BookState, id: number, before: MultipleRec
     endedAt: before.endedAt ?? at,
     changedAt: at,
     isVoidedByHand,
+    sale: status === "cashedOut" ? (change.sale ?? before.sale) : undefined,
     corrections:
       correction === undefined
         ? before.corrections
@@ -45,6 +47,8 @@ export function changeMultiple(state: BookState, id: number, before: MultipleRec
     state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? cost : 0);
   }
   countChange(state, before, after);
+  countUnsettledGain(state, before, -1);
+  countUnsettledGain(state, after, 1);
   if (before.status === "cashedOut" || status === "cashedOut") {
     const games = [...new Set(picksOf(after).map(({ game }) => game))];
     const prices = { before: salePriceOf(before), after: salePriceOf(after) };
@@ -79,8 +83,21 @@ function countChange(state: BookState, before: MultipleRecord, after: MultipleRe
     result: is * (after.payout - cost) - was * (before.payout - cost),
     staked: (is - was) * cost,
     bets: is - was,
-    sold: after.status === "cashedOut" ? cost : 0,
+    sold: (Number(after.status === "cashedOut") - Number(before.status === "cashedOut")) * cost,
   });
+}
+
+/** Keeps a sale's gain with its last game, where the bound on all sales finds it. A result there ends that. */
+function countUnsettledGain(
+  { games }: BookState,
+  { sale, payout, cost }: MultipleRecord,
+  sign: 1 | -1,
+): void {
+  if (sale === undefined || payout <= cost || games.isArchived(sale.lastGame)) return;
+  if (games.get(sale.lastGame)!.result !== null) return;
+  games.amend(sale.lastGame, (game) =>
+    setDesk(game, { multipleGains: (game.desk!.multipleGains ?? 0) + sign * (payout - cost) }),
+  );
 }
 
 function counts({ status }: MultipleRecord): number {

@@ -7,7 +7,8 @@ import { loadsOf } from "./cap.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { picksOf } from "./multiple-record.ts";
 import { MultiplesIndex } from "./multiples-index.ts";
-import { type StakedLegs, standingOf } from "./payout.ts";
+import type { StakedLegs } from "./payout.ts";
+import { standingAfter } from "./sale-price.ts";
 import { followsResults } from "./visit-multiples.ts";
 
 export function checkMultiples(state: BookState): void {
@@ -16,7 +17,7 @@ export function checkMultiples(state: BookState): void {
   const queued = new Set(state.multiplesIndex.queue);
   for (const [id, multiple] of state.multiples.allHeld()) {
     if (!followsResults(state.multiples.inMemory(id)!, state.at)) continue;
-    const { status, payout } = standingOf(multiple);
+    const { status, payout } = standingAfter(multiple, multiple.parts);
     equal([multiple.status, multiple.payout], [status, payout], `status and payout of multiple ${id}`);
     if (picksOf(multiple).some(({ game }) => queued.has(game))) continue;
     equal(multiple.parts, gradedParts(state, multiple), `grades of multiple ${id}`);

@@ -42,6 +42,18 @@ export interface MultipleRecord extends Claim {
   /** The id of the program's key that placed it. */
   readonly keyId: number | null;
   readonly corrections: readonly MultipleCorrection[];
+  /** A multiple has this while it is sold; from version 4 on. */
+  readonly sale?: MultipleSale | undefined;
+}
+
+/** What held when a multiple was sold. A corrected leg prices the sale again by it. */
+export interface MultipleSale {
+  readonly at: number;
+  readonly cutBp: number;
+  /** For each leg of each part: what a stake of 1 on it was worth, in hundred-millionths, or null if it had a grade. */
+  readonly worths: readonly (readonly (number | null)[])[];
+  /** The game of the open leg that starts last. The sale's gain counts as unsettled until that game has a result. */
+  readonly lastGame: number;
 }
 
 /** A correction is a change after the multiple's first end, or a void by an admin, a voided game or a non-runner. */

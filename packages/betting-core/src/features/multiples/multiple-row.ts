@@ -6,13 +6,19 @@
 
 import { BET, BET_STATUSES } from "../../base/codes.ts";
 import { type Grade, partOf } from "../../markets/grade.ts";
-import { FINAL_AFTER_MS, type MultipleCorrection, type MultipleRecord } from "./multiple-record.ts";
+import {
+  FINAL_AFTER_MS,
+  type MultipleCorrection,
+  type MultipleRecord,
+  type MultipleSale,
+} from "./multiple-record.ts";
 import type { GradedPick, Leg } from "./payout.ts";
 
 /** A multiple as the book stores it. It is plain data, and never changed in place. */
 export interface MultipleRow {
   readonly numbers: readonly number[];
   readonly corrections?: readonly MultipleCorrection[];
+  readonly sale?: MultipleSale;
 }
 
 /** These are the places of a row's first numbers. */
@@ -50,7 +56,7 @@ const DEDUCTION_AT = 5;
 const GRADE_AT = 12;
 
 export function rowOf(multiple: MultipleRecord): MultipleRow {
-  const { anchor, folds, parts, corrections } = multiple;
+  const { anchor, folds, parts, corrections, sale } = multiple;
   const all = [
     multiple.account,
     multiple.stake,
@@ -82,7 +88,13 @@ export function rowOf(multiple: MultipleRecord): MultipleRow {
   }
   // A list that has grown keeps spare room, and its copy does not.
   const numbers = all.slice();
-  return corrections.length === 0 ? { numbers } : { numbers, corrections };
+  const row = corrections.length === 0 ? { numbers } : { numbers, corrections };
+  return sale === undefined ? row : { ...row, sale };
+}
+
+/** Returns when a sold multiple was sold. One from before version 4 has not changed since. */
+export function soldAtOf({ numbers, sale }: MultipleRow): number {
+  return sale?.at ?? numbers[HEAD.changedAt]!;
 }
 
 /** Whether the multiple is neither final nor voided by an admin. This unpacks no row: a caller may pass over a season's. */
@@ -103,7 +115,7 @@ export function isVoidedIn({ numbers }: MultipleRow, game: number): boolean {
 
 const NO_CORRECTIONS: readonly MultipleCorrection[] = [];
 
-export function recordOf({ numbers, corrections = NO_CORRECTIONS }: MultipleRow): MultipleRecord {
+export function recordOf({ numbers, corrections = NO_CORRECTIONS, sale }: MultipleRow): MultipleRecord {
   let at = HEAD_LENGTH + 1 + numbers[HEAD_LENGTH]!;
   const folds = numbers.slice(HEAD_LENGTH + 1, at);
   const parts = Array<Leg[]>(numbers[at++]!);
@@ -140,6 +152,7 @@ export function recordOf({ numbers, corrections = NO_CORRECTIONS }: MultipleRow)
     isVoidedByHand: numbers[HEAD.isVoidedByHand] === 1,
     keyId: numbers[HEAD.keyId] === NONE ? null : numbers[HEAD.keyId]!,
     corrections,
+    sale,
   };
 }
 

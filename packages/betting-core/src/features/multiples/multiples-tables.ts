@@ -30,12 +30,13 @@ export class MultiplesTable extends ArchivedTable<MultipleRow> {
       endedAt: ({ numbers }) => (numbers[HEAD.status] === BET.open ? undefined : numbers[HEAD.changedAt]),
       finalAfterMs: FINAL_AFTER_MS,
       onLeave: ({ multiplesIndex }, id, row) => multiplesIndex.remove(id, recordOf(row)),
-      hash(to, { numbers, corrections }) {
+      hash(to, { numbers, corrections, sale }) {
         for (let at = 0; at < numbers.length; at++) scratch[at] = numbers[at]!;
         const { low, high } = rowHasher.row(0, 0, words, 0, 2 * numbers.length);
         to.word(low)
           .word(high)
           .text(corrections === undefined ? "" : JSON.stringify(corrections));
+        if (sale !== undefined) to.text(JSON.stringify([sale.at, sale.cutBp, sale.worths, sale.lastGame]));
       },
     });
   }

@@ -62,6 +62,14 @@ export class Reserves {
     return { ifWon: greatest - (outcomes[position] ?? 0), ifVoid: greatest - ifVoid };
   }
 
+  /** Returns what `total` would be with this claim too. */
+  with(claim: Claim): number {
+    this.count(claim, 1);
+    const { total } = this;
+    this.count(claim, -1);
+    return total;
+  }
+
   /** Returns what `total` would be without this claim, which must be counted in it. */
   without(claim: Claim): number {
     this.count(claim, -1);

@@ -1,61 +1,104 @@
-// A multiple sells for its payout, with each open leg counted at what a single bet on it would sell for.
+// A multiple sells for what it is worth, less one cut. Its legs do not depend on each other, so that is its payout with
+// each open leg counted at its worth.
 
-import { mulDivCeil } from "../../base/numbers/mul-div.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { BASIS_POINTS, ODDS_SCALE, trusted } from "../../base/units.ts";
+import { CERTAIN, trusted } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
+import { priceAfterCut, worthOf } from "../bets/worth.ts";
 import { statusAt } from "../games/stops.ts";
-import { hasOneWinner } from "./combinable.ts";
+import { saleCutOf } from "../house/rules.ts";
 import { gradedParts } from "./grade-picks.ts";
-import { type MultipleRecord, picksOf } from "./multiple-record.ts";
-import { factorOf, type Fraction, type Leg, oddsFactor, paidOn, returnOf } from "./payout.ts";
+import { hedgedPriceOf } from "./hedged-price.ts";
+import { type MultipleRecord, type MultipleSale, picksOf } from "./multiple-record.ts";
+import { factorOf, type Fraction, gradeOfLeg, type Leg, returnOf, standingOf } from "./payout.ts";
 
-export interface Sale {
+type Parts = MultipleRecord["parts"];
+
+/** A multiple's price, and what is stored with the sale. The parts have the games' present grades. */
+export interface SaleOffer extends Pick<MultipleRecord, "parts" | "sale"> {
   readonly price: number;
-  /** The parts have the games' present grades. */
-  readonly parts: MultipleRecord["parts"];
 }
 
 const NO_CASH_OUT: Rejection = { code: "no_cash_out" };
+const SURE = BigInt(CERTAIN);
 
-/** @param multiple the multiple with that id, if there is one */
+/**
+ * @param multiple the multiple with that id, if there is one
+ * @param gainMax see `CashOut`
+ */
 export function saleOf(
   state: BookState,
   { id, multiple, account }: { id: number; multiple: MultipleRecord | undefined; account: number },
   at: number,
-): Sale | Rejection {
+  gainMax = Number.POSITIVE_INFINITY,
+): SaleOffer | Rejection {
   if (multiple?.account !== account) return { code: "bet_not_found", betId: trusted(id) };
   if (multiple.status !== "open") return { code: "bet_closed", betStatus: multiple.status };
   const parts = gradedParts(state, multiple);
-  const open = picksOf({ parts }).filter(({ grade }) => grade === undefined);
-  for (const { game } of open) {
-    const gameStatus = statusAt(state, state.games.get(game)!, at);
+  const open = picksOf({ parts }).flatMap(({ game, grade }) =>
+    grade === undefined ? [state.games.get(game)!] : [],
+  );
+  for (const game of open) {
+    const gameStatus = statusAt(state, game, at);
     if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   }
-  const factors = parts.map((part) => part.map((leg) => factorOf(leg) ?? openFactorOf(state, leg, at)));
-  if (open.length === 0 || factors.flat().includes(undefined)) return NO_CASH_OUT;
-  const price = paidOn(multiple.stake, returnOf(multiple.folds, factors as Fraction[][]));
-  const free = state.multiplesFund.amount - price - state.multiplesIndex.reserves.without(multiple);
-  return price === 0 || free < 0 ? NO_CASH_OUT : { price, parts };
+  // The sale of a multiple cannot wait out a delay, and only the model could price an open builder.
+  const hasBuilder = parts[0]!.some((leg) => leg.picks.length > 1 && gradeOfLeg(leg) === undefined);
+  if (open.length === 0 || hasBuilder || open.some((game) => delayOf(state, game, at) > 0))
+    return NO_CASH_OUT;
+  const lastGame = open.reduce((last, game) => (game.text.startsAt < last.text.startsAt ? last : game)).text
+    .id;
+  const offer =
+    state.version >= SINCE.salesByWorth
+      ? offerByWorth(state, { ...multiple, parts }, at, lastGame)
+      : { parts, price: hedgedPriceOf(state, { ...multiple, parts }) };
+  if (offer === undefined || offer.price === 0) return NO_CASH_OUT;
+  const free = state.multiplesFund.amount - offer.price - state.multiplesIndex.reserves.without(multiple);
+  const gain = offer.price - multiple.cost;
+  return free < 0 || (gain > 0 && state.games.unsettledGains + gain > gainMax) ? NO_CASH_OUT : offer;
 }
 
-/**
- * An open leg is worth its agreed odds, less the cost of bets that pay the same on each other outcome. The result is
- * undefined if there is no such hedge.
- */
-function openFactorOf(state: BookState, { odds, picks }: Leg, at: number): Fraction | undefined {
-  const { game: id, position } = picks[0]!;
-  if (picks.length > 1) return undefined;
-  const game = state.games.get(id)!;
-  const current = pricesOf(game).odds;
-  if (!hasOneWinner(game) || delayOf(state, game, at) > 0 || current.includes(0)) return undefined;
-  let left = odds;
-  for (const [other, price] of current.entries()) {
-    if (other !== position) left = Math.max(0, left - mulDivCeil(odds, ODDS_SCALE, price));
-  }
-  // If stakes go back, an unsold leg gains nothing. So the gain of a sale is cut by the chance of that.
-  const cut = mulDivCeil(Math.max(0, left - ODDS_SCALE), game.text.pricing.pushBp ?? 0, BASIS_POINTS);
-  return oddsFactor(left - cut);
+/** The status and payout that these grades give to a multiple. A sold one stays sold, at the price that they give. */
+export function standingAfter(
+  multiple: MultipleRecord,
+  parts: Parts,
+): Pick<MultipleRecord, "status" | "payout"> {
+  const { stake, folds, status, payout, sale } = multiple;
+  if (status !== "cashedOut") return standingOf({ stake, folds, parts });
+  return { status, payout: sale === undefined ? payout : priceOf(multiple, parts, sale) };
+}
+
+function offerByWorth(
+  state: BookState,
+  multiple: MultipleRecord,
+  at: number,
+  lastGame: number,
+): SaleOffer | undefined {
+  const { parts } = multiple;
+  const worths = parts.map((part) =>
+    part.map((leg) => (gradeOfLeg(leg) === undefined ? worthOfLeg(state, leg, at) : null)),
+  );
+  if (worths.flat().includes(undefined)) return undefined;
+  const sale = { at, cutBp: saleCutOf(state), worths: worths as MultipleSale["worths"], lastGame };
+  return { parts, sale, price: priceOf(multiple, parts, sale) };
+}
+
+function worthOfLeg(state: BookState, { odds, picks }: Leg, at: number): number | undefined {
+  const pick = picks[0]!;
+  const ifWon = factorOf({ odds, picks: [{ ...pick, grade: "won" }] })!;
+  const worth = worthOf(state, state.games.get(pick.game)!, pick.position, ifWon, at);
+  return worth && Number((worth[0] * SURE) / worth[1]);
+}
+
+/** A leg that was open at the sale keeps its worth, whatever its game does later. Only an admin's void reaches it. */
+function priceOf({ stake, folds }: MultipleRecord, parts: Parts, { worths, cutBp }: MultipleSale): number {
+  const factors = parts.map((legs, part) =>
+    legs.map((leg, number): Fraction => {
+      const worth = worths[part]![number] ?? null;
+      return worth === null || leg.picks[0]!.isVoided === true ? factorOf(leg)! : [BigInt(worth), SURE];
+    }),
+  );
+  return priceAfterCut(stake, returnOf(folds, factors), cutBp);
 }

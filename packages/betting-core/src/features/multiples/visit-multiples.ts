@@ -8,7 +8,7 @@ import { type Change, changeMultiple } from "./change-multiple.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.ts";
-import { standingOf } from "./payout.ts";
+import { standingAfter } from "./sale-price.ts";
 import { storeMultiple } from "./store-multiple.ts";
 import { spanOver } from "./voided-spans.ts";
 
@@ -51,16 +51,16 @@ export function visitMultiples(state: BookState): void {
   state.emitBook();
 }
 
-/** A multiple follows results unless it is sold, voided by an admin, or final. */
+/** A multiple follows results unless it is voided by an admin, final, or was sold before version 4. */
 export function followsResults(row: MultipleRow, at: number): boolean {
-  return row.numbers[HEAD.status] !== BET.cashedOut && isChangeable(row, at);
+  return (row.numbers[HEAD.status] !== BET.cashedOut || row.sale !== undefined) && isChangeable(row, at);
 }
 
 /** Gives a multiple its present grades. The caller takes the result out of the fund. @returns what the owner gains */
 export function visitMultiple(state: BookState, id: number, multiple: MultipleRecord): number {
   const parts = gradedParts(state, multiple);
   if (parts === multiple.parts) return 0;
-  const { status, payout } = standingOf({ stake: multiple.stake, folds: multiple.folds, parts });
+  const { status, payout } = standingAfter(multiple, parts);
   if (status !== multiple.status || payout !== multiple.payout) {
     return changeMultiple(state, id, multiple, {
       parts,

@@ -1,9 +1,10 @@
-// An admin voids one multiple, also after its end.
+// An admin voids one multiple, also after its end, and from version 4 on after its sale.
 
 import { fieldsOf, flag, number, optional, reason } from "../../base/bytes/layout.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { trusted } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { changeMultiple } from "./change-multiple.ts";
@@ -35,7 +36,8 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
     const multiple = state.multiples.held(multipleId);
     if (multiple === undefined) return { code: "bet_not_found", betId: trusted(multipleId) };
     const { account, parts, status, payout, cost } = multiple;
-    if (status === "void" || status === "cashedOut" || isFinal(multiple, state.at)) {
+    const isSoldForGood = status === "cashedOut" && state.version < SINCE.salesCanBeUndone;
+    if (status === "void" || isSoldForGood || isFinal(multiple, state.at)) {
       return { code: "bet_closed", betStatus: status };
     }
     const excess = excessOf(state, multiple);

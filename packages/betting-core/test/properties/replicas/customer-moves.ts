@@ -35,7 +35,13 @@ export const CUSTOMER_MOVES: Moves = {
         ({ id, userId }) => "price" in multiples.cashOutPrice(id, userId, scene.now),
       );
       const { id, userId } = scene.dice.pick(priced) ?? someMultiple(scene);
-      return { actor: userId, multipleId: id, price: 100, accept: scene.dice.percent(90) ? "any" : "exact" };
+      return {
+        ...scene.since(4, 30, { gainMax: 500 }),
+        actor: userId,
+        multipleId: id,
+        price: 100,
+        accept: scene.dice.percent(90) ? "any" : "exact",
+      };
     },
   ],
   openAccount: [0.2, (scene) => ({ actor: `guest-${scene.book.index}` })],

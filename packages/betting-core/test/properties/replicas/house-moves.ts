@@ -43,6 +43,20 @@ export const HOUSE_MOVES: Moves = {
       ...scene.why(),
     }),
   ],
+  voidSale: [
+    1.5,
+    (scene) => {
+      const sold = scene.dice.pick(scene.book.bets({ status: "cashedOut", limit: 8 }).items);
+      return { betId: (sold ?? someBet(scene)).id, ...scene.why() };
+    },
+  ],
+  voidMultipleSale: [
+    1,
+    (scene) => {
+      const sold = scene.dice.pick(scene.book.multiples.list({ status: "cashedOut", limit: 8 }).items);
+      return { multipleId: (sold ?? someMultiple(scene)).id, ...scene.why() };
+    },
+  ],
   voidMultiple: [0.8, (scene) => ({ multipleId: someMultiple(scene).id, ...scene.why() })],
   withdrawOutcome: [
     0.7,
@@ -106,6 +120,7 @@ function rules({ book, dice }: Scene): Omit<Fields<"setRules">, "reason"> {
     { payments: "none", allowance: { amount: 5_000_000, everyDays: 1 } },
     { table: dice.percent(50) },
     { verifiedOnly: dice.percent(10) },
+    book.version < 4 ? {} : { saleCutBp: dice.pick([0, 500, 5_000]) },
     { multiples: { payoutMax: dice.pick([1e6, 1e11]), loadFactor: dice.pick([1, 1_000]) } },
   ]);
 }

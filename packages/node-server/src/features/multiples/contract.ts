@@ -15,6 +15,7 @@ import {
   Time,
   UserId,
 } from "../../contract/scalars.ts";
+import { VoidSaleBody } from "../bets/schemas.ts";
 import { BookAnswer } from "../house/schemas.ts";
 import { ReceiptAnswer } from "../receipts/schemas.ts";
 import {
@@ -109,9 +110,17 @@ export const MULTIPLE_ROUTES = {
   },
   "POST /api/admin/multiples/:id/void": {
     ...adminWrite,
-    summary: "Voids a multiple, also after its end",
+    summary: "Voids a multiple, also after its end or its sale",
     params: IdParams,
     body: closed({ reason: Text, publicReason: Type.Optional(Text), force: Type.Optional(Type.Boolean()) }),
+    answer: closed({ multiple: CustomerMultipleAnswer }),
+    secondPerson: "void",
+  },
+  "POST /api/admin/multiples/:id/void-sale": {
+    ...adminWrite,
+    summary: "Takes the price of a sold multiple back, so that the multiple stands again",
+    params: IdParams,
+    body: VoidSaleBody,
     answer: closed({ multiple: CustomerMultipleAnswer }),
     secondPerson: "void",
   },

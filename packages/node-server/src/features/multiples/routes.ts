@@ -10,6 +10,7 @@ import {
   type SlipLeg,
   type UserId,
 } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Static } from "typebox";
 import { oddsToWire } from "../../contract/odds.ts";
 import { type ProblemCode, ProblemError } from "../../contract/problem-codes.ts";
@@ -21,6 +22,7 @@ import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { secondsToDecision } from "../bets/bet-answer.ts";
 import { placedBy } from "../bets/bet-command.ts";
+import { aboutNoSale, saleBound } from "../bets/sales.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
 import { customerMultipleAnswer, legsAnswer, multipleAnswer } from "./answers.ts";
@@ -91,7 +93,14 @@ export function multipleRoutes(app: App, services: Services): void {
       return { ...receipt, path: [...receipt.path] };
     },
     "GET /api/multiples/:id/cash-out": ({ params }, { actor }) =>
-      orThrow(machine.book.multiples.cashOutPrice(params.id, actor, logTime(services))),
+      orThrow(
+        machine.book.multiples.cashOutPrice(
+          params.id,
+          actor,
+          logTime(services),
+          saleBound(services, SINCE.salesByWorth).gainMax,
+        ),
+      ),
     async "POST /api/multiples/:id/cash-out"(
       { params, body: { price, accept = "exact" } },
       { actor, submit },
@@ -101,6 +110,7 @@ export function multipleRoutes(app: App, services: Services): void {
         multipleId: params.id,
         price: minorUnits(price),
         accept,
+        ...saleBound(services, SINCE.salesByWorth),
       });
       return { multiple: multipleAnswer(find(params.id, actor)), balance, seq };
     },
@@ -122,6 +132,13 @@ export function multipleRoutes(app: App, services: Services): void {
       refuseArchived(params.id);
       await submit("voidMultiple", { multipleId: params.id, ...body }).catch(aboutTheFund);
       return { multiple: customerMultipleAnswer(find(params.id)) };
+    },
+    async "POST /api/admin/multiples/:id/void-sale"({ params: { id }, body }, { submit }) {
+      refuseArchived(id);
+      await submit("voidMultipleSale", { multipleId: id, ...body })
+        .catch(aboutNoSale(`Multiple ${id}`))
+        .catch(aboutTheFund);
+      return { multiple: customerMultipleAnswer(find(id)) };
     },
     async "POST /api/admin/multiples/fund"({ body }, { submit }) {
       await submit("fundMultiples", body).catch(aboutTheFund);

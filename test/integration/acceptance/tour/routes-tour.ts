@@ -1,6 +1,7 @@
 // Calls every route of a game node successfully, in a realistic order.
 import { createHash } from "node:crypto";
 import { expect } from "vitest";
+import { BOOK_VERSION } from "@quorumbook/betting-core";
 import * as form from "../support/forms.ts";
 import { type Answer, bookIndex, commandIndex, expectRefusal, expectStatus } from "../support/http.ts";
 import { betOn, type Game, newKey, type Placed } from "../support/people.ts";
@@ -140,7 +141,11 @@ async function operator({ operator: http, name, leader }: Stop): Promise<void> {
   holds(await http.send("DELETE", `/api/cluster/members/${spare.nodeId}`), 200, form.cluster);
   holds(await http.post("/api/cluster/leader", { nodeId: leader }), 200, form.cluster);
   holds(await http.post("/api/cluster/version", { version: 2 }), 200, form.cluster);
-  expectRefusal(await http.post("/api/cluster/version", { version: 4 }), 409, "membership_invalid");
+  expectRefusal(
+    await http.post("/api/cluster/version", { version: BOOK_VERSION + 1 }),
+    409,
+    "membership_invalid",
+  );
   holds(await http.post("/api/cluster/snapshot", {}), 200, object({ nodeId: text(), index: form.index }));
   const figures = await http.get("/api/cluster/figures");
   expectStatus(figures, 200);

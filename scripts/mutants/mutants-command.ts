@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
   CommandError,
@@ -16,6 +16,7 @@ import { changesIn, roundsOf, RULES, sourcesAt } from "./targets.ts";
 
 const SECONDS_DEFAULT = 3;
 const PROGRESS_MS = 15_000;
+const SAVE_MS = 5_000;
 const KILLERS_FILE = "node_modules/.cache/mutants/killers.json";
 const DAY_MS = 86_400_000;
 
@@ -145,8 +146,11 @@ async function huntDown(
   const remember = (): void => {
     for (const [mutant, trial] of hunt.killers) known[keyOf(mutant)] = trial;
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, JSON.stringify(known));
+    writeFileSync(`${path}.${process.pid}`, JSON.stringify(known));
+    renameSync(`${path}.${process.pid}`, path);
   };
+  // A run that is ended early keeps what it has found.
+  const saving = setInterval(remember, SAVE_MS).unref();
   for (const group of Map.groupBy(mutants, ({ file }) => file.split("/")[1]).values()) {
     const rounds = Object.entries(roundsOf(root, [...new Set(group.map(({ file }) => file))], changed))
       .slice(0, options.has("quick") ? -1 : undefined)
@@ -156,9 +160,10 @@ async function huntDown(
     await hunt.repeat(new Map(repeated.map((mutant) => [mutant, known[keyOf(mutant)]!])));
     for (const { name, tests } of rounds) {
       await hunt.round(name, tests.filter(isWanted), group);
-      remember();
     }
   }
+  clearInterval(saving);
+  remember();
 }
 
 function teller(out: Surroundings["out"]): (step: string, done: number, all: number) => void {

@@ -39,6 +39,11 @@ export default defineConfig({
   test: {
     // Unless told, vitest leaves one core idle: half of a machine that has two.
     maxWorkers: "100%",
+    coverage: {
+      include: ["packages/*/src/**/*.ts"],
+      reporter: ["text-summary", "html"],
+      reportOnFailure: true,
+    },
     projects: [
       {
         ...shared,
@@ -58,6 +63,8 @@ export default defineConfig({
             // A pick keeps its grade once its game is archived, and these correct results.
             "**/test/multiples/**",
             "**/golden/**",
+            // These reach into the book's counters, and time its settlements and its archive by themselves.
+            "packages/betting-core/test/rules/**",
             // These look into the tables in memory, or apply so many commands that a segment for each takes minutes.
             "packages/betting-core/test/{adversary,pricing,properties}/**",
             "packages/betting-core/test/unit/!(idempotency|verdicts|withdraw-outcome).test.ts",

@@ -235,7 +235,8 @@ describe("the bytes of a numbered bet", () => {
     expect("account" in bet).toBe(fits);
     if (!fits) return;
     const read = decodeLogged(encodeCommand(bet)) as typeof bet;
-    expect({ ...read, key: read.key, source: 0 }).toEqual({ ...bet, key: more.key, source: 0 });
+    const fieldsOf = (each: object) => Object.entries(each).filter(([name]) => name !== "source");
+    expect([fieldsOf(read), read.key]).toEqual([fieldsOf(bet), more.key]);
   });
 
   test("are refused if they are cut, too long, or hold a field that no bet has", () => {

@@ -356,15 +356,16 @@ describe.each([[3], [4]])("in a book of version %i, a sold multiple", (version) 
 
 test("the refusal of a sale or void keeps its code when it is repeated after things have changed", () => {
   const desk = fundedDesk();
+  const unknown = { code: "bet_not_found", betId: 1 };
   const early = { multipleId: 1, key: "too-early" };
   const [voiding, sale] = [
     { ...early, reason },
     { ...early, ...alice, price: 1, accept: "any" },
   ];
   const send = () => [desk.refusal("voidMultiple", voiding), desk.refusal("cashOutMultiple", sale)];
-  expect(send()).toEqual(Array(2).fill({ code: "bet_not_found", betId: 1 }));
+  expect(send()).toEqual([unknown, unknown]);
   place(desk, 100, DOUBLE);
-  expect(send()).toEqual(Array(2).fill({ code: "bet_not_found", betId: 1 }));
+  expect(send()).toEqual([unknown, unknown]);
   desk.accept("setPrices", { gameId: 1, odds: prices(2, 0, 4) });
   const unsold = { ...sale, key: "no-price" };
   expect(desk.answer("cashOutMultiple", unsold)).toBe("no_cash_out");
@@ -384,7 +385,7 @@ test("the void of an ended multiple counts its payout as coming back, and its re
     [10, 1],
   ]);
   for (const number of [1, 2]) finish(desk, number, 1, 0);
-  desk.accept("fundMultiples", { amount: -desk.book.multiples.totals().free, reason });
+  desk.accept("fundMultiples", { amount: 0 - desk.book.multiples.totals().free, reason });
   const lost = { multipleId: 2, reason, key: "the-lost-one" };
   expect(refused(desk, "voidMultiple", lost)).toEqual({ code: "margin_exceeded", excess: 100 });
   desk.accept("voidMultiple", { multipleId: 1, reason });

@@ -286,7 +286,7 @@ describe("legs cannot be combined", () => {
       question: "?",
       category: "real",
       outcomes: ["a", "b"],
-      pricing: TOTAL.pricing!,
+      pricing: TOTAL.pricing,
     });
     for (const game of [7, 8])
       expect(

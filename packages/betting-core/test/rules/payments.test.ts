@@ -77,7 +77,7 @@ describe("a request", () => {
       key: `a-${kind}`,
     }));
     const send = () => requests.map((request) => desk.accept("requestPayment", request).payment.id);
-    expect([send(), send()]).toEqual(Array(2).fill([1, 2]));
+    expect([...send(), ...send()]).toEqual([1, 2, 1, 2]);
     desk.tick(START + 2 * DAY);
     expect(send()).toEqual([1, 3]);
   });

@@ -203,7 +203,7 @@ function checkLedger(state: BookState): void {
   }
 }
 
-/** Markets and fixtures name each other, and the last facts leave no market without a result. */
+/** Markets and fixtures name each other, and the last facts leave only closed markets that wait for more. */
 function checkFixtures(state: BookState): void {
   for (let id = 1; id <= state.fixtures.count; id++) {
     const fixture = state.fixtures.get(id);
@@ -217,7 +217,11 @@ function checkFixtures(state: BookState): void {
       const { desk, text, status, result } = state.games.get(game) as MarketRecord;
       same(desk.fixture, id, `fixture of game ${text.id}`);
       if (result !== null) continue;
-      invariant(!isOver(fixture), `fixture ${id} is over, but game ${text.id} has no result`);
+      const mayWait = fixture.voidsAt !== undefined || fixture.tieMarkets?.includes(game) === true;
+      invariant(
+        !isOver(fixture) || (mayWait && status === "closed"),
+        `fixture ${id} is over, but game ${text.id} has no result`,
+      );
       invariant(
         (status === "open") === (desk.stop === STOP.none),
         `game ${text.id} is ${status} with stop ${desk.stop}`,

@@ -100,6 +100,8 @@ export const SINCE = {
   salesByWorth: 4,
   /** An admin can undo a sale, and a corrected leg prices the sale of a multiple again. */
   salesCanBeUndone: 4,
+  /** Picks depend on each other by their teams, ties and seasons, and not only by equal names. */
+  dependentPicks: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -10,7 +10,7 @@ import { cashOutOffer } from "../features/bets/cash-out.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { numberedOf } from "../features/bets/numbered-bet.ts";
 import { beingDrawn, closedToVoids } from "../features/bets/voiding.ts";
-import { planFacts } from "../features/fixtures/plan-facts.ts";
+import { checkFacts } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
 import { answerAboutOldPayment, isPaymentCommand } from "../features/payments/archived-payments.ts";
@@ -134,11 +134,9 @@ function mayUndoSale(state: BookState, bet: number): boolean {
 }
 
 function factsWithoutChange(state: BookState, command: CommandOf<"recordFacts">): Outcome | undefined {
-  // Without a reason, a correction is refused before any market is graded.
-  const plan = planFacts(state, { ...command, reason: "" }, state.at);
-  if (!("code" in plan))
-    return plan.isRepeat ? accepted(command, factsUnchanged(state, command.fixtureId)) : undefined;
-  return plan.code === "already_settled" && (command.reason ?? "") !== "" ? undefined : rejected(plan);
+  const checked = checkFacts(state, command, state.at);
+  if ("code" in checked) return rejected(checked);
+  return checked.isRepeat ? accepted(command, factsUnchanged(state, command.fixtureId)) : undefined;
 }
 
 function* archivedRecord(

@@ -7,6 +7,7 @@ import type { Envelope } from "../base/values.ts";
 
 import { SINCE } from "../base/versions.ts";
 import { suspendSilent } from "../features/feeds/suspend-silent.ts";
+import { voidLacking } from "../features/fixtures/lacking-facts.ts";
 import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
 import { catchUp } from "../features/games/follow-fixture.ts";
@@ -102,7 +103,10 @@ function voidOverdue(state: BookState): number {
       facts: { state: "abandoned" },
       reason,
     });
+    return 0;
   }
+  const lacking = state.fixtures.get(state.fixtures.voiding.due(state.at));
+  if (lacking !== undefined) voidLacking(state, lacking);
   return 0;
 }
 
@@ -115,6 +119,7 @@ export function tickDue(state: BookState, at: number): boolean {
     games.expiring,
     revealing,
     fixtures.abandoning,
+    fixtures.voiding,
     fixtures.outdating,
     state.feeds.expiring,
   ];

@@ -6,6 +6,7 @@ import type { Subject } from "../state/archive/archive.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { RequestHash } from "../state/requests/hash-request.ts";
+import { tieMarketsElsewhere } from "../state/tables/tie-markets.ts";
 import { declarationOf, keyLifetimeOf } from "./declared.ts";
 
 export function needsArchive(state: BookState, command: Command, request: RequestHash | undefined): boolean {
@@ -38,9 +39,12 @@ export function isPayment(command: Command): boolean {
 }
 
 /** Lists the archived games of a subject. It reads a file only if the subject is a bet. */
-export function archivedGamesOf({ archive, bets, fixtures, games }: BookState, subject: Subject): number[] {
+export function archivedGamesOf(state: BookState, subject: Subject): number[] {
+  const { archive, bets, fixtures, games } = state;
   if ("betId" in subject) return archive.isArchived(subject.betId) ? [bets.game.get(subject.betId)] : [];
   if ("gameId" in subject) return games.isArchived(subject.gameId) ? [subject.gameId] : [];
   const fixture = "ref" in subject ? fixtures.find(subject.ref) : fixtures.get(subject.fixtureId);
-  return (fixture?.gameIds ?? []).filter((id) => games.isArchived(id));
+  if (fixture === undefined) return [];
+  const elsewhere = "withTie" in subject ? tieMarketsElsewhere(state, fixture) : [];
+  return [...fixture.gameIds, ...elsewhere].filter((id) => games.isArchived(id));
 }

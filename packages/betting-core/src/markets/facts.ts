@@ -1,5 +1,6 @@
 // What happened in a fixture, and whether that is enough to grade its markets.
 
+import { present } from "../base/present.ts";
 import type { UnixMillis } from "../base/units.ts";
 import { type FieldFault, isGradedByOrder, type MarketKind, type Period, placesOf } from "./market-kind.ts";
 import type { Sport } from "./sport.ts";
@@ -37,12 +38,17 @@ export interface ReplacedFacts {
 export interface ReportedFacts extends Facts {
   /** With `postponed`: the start that was postponed. If the fixture has another one by now, nothing changes. */
   readonly startsAt?: UnixMillis;
+  /** With `final`: settles the markets that these facts decide, and lets the others wait. Otherwise they are refused. */
+  readonly partial?: boolean;
 }
 
 const GOALS_MAX = 999;
 const SCORES = ["score", "halfTime", "scoreAfterOvertime", "sets"] as const;
 const FIELDS = ["score", "halfTime", "order", "scoreAfterOvertime", "sets", "winner"] as const;
 type Field = (typeof FIELDS)[number];
+
+/** A field of final facts that a market can need. */
+export type NeededField = Exclude<Field, "scoreAfterOvertime">;
 
 const FIELDS_OF_STATE: Record<Facts["state"], readonly Field[]> = {
   halfTime: ["halfTime"],
@@ -118,6 +124,21 @@ export function factsStep(
   return facts.halfTime?.join() === before.halfTime?.join() ? "next" : "correction";
 }
 
+/** Whether final facts say all that the earlier ones did. They may have further fields, and further finishers. */
+export function keepsAllOf(facts: Facts, before: Facts): boolean {
+  const kept = { ...facts, ...present("order", facts.order?.slice(0, before.order?.length)) };
+  const only = (from: Facts, field: Field): string => factsText({ state: from.state, [field]: from[field] });
+  return (
+    before.state === "final" &&
+    FIELDS.every((field) => before[field] === undefined || only(kept, field) === only(before, field))
+  );
+}
+
+/** Whether facts say how the fixture ended. */
+export function hasResult({ score, sets, order = [], winner }: Facts): boolean {
+  return (score ?? sets ?? order[0] ?? winner) !== undefined;
+}
+
 /** What facts must fit. */
 export interface GradedFixture {
   readonly participants: number;
@@ -126,6 +147,8 @@ export interface GradedFixture {
   readonly markets: readonly MarketKind[];
   /** The half-time score that the book knows. */
   readonly halfTime: Score | undefined;
+  /** The `winner` is that of a tie, and so may have lost this match. */
+  readonly namesQualifier?: boolean;
 }
 
 /** Why facts are refused. */
@@ -140,7 +163,7 @@ export function factsFault(asked: ReportedFacts, fixture: GradedFixture): FieldF
   return (
     scoresFault(facts) ??
     orderFault(facts.order ?? [], fixture.participants) ??
-    winnerFault(facts, fixture.participants) ??
+    winnerFault(facts, fixture) ??
     (facts.state === "final" ? missingFault(facts, fixture) : unfinishedFault(asked))
   );
 }
@@ -163,7 +186,10 @@ function scoresFault(facts: Facts): FieldFault | undefined {
   return fault("scoreAfterOvertime", `Must include the goals of regular time, ${score?.join("-")}.`);
 }
 
-function winnerFault(facts: Facts, participants: number): FieldFault | undefined {
+function winnerFault(
+  facts: Facts,
+  { participants, namesQualifier = false }: GradedFixture,
+): FieldFault | undefined {
   const { state, winner, order = [] } = facts;
   if (winner === undefined) return undefined;
   if (participants !== 2) return fault("winner", "Only a match has a winner. Give the order of finish.");
@@ -172,8 +198,11 @@ function winnerFault(facts: Facts, participants: number): FieldFault | undefined
     return fault("winner", `Side ${winner} is not first in the order of finish.`);
   const [home, away] = lastScore(facts) ?? [0, 0];
   const hasLost = winner === 1 ? home < away : away < home;
-  return state === "final" && hasLost
-    ? fault("winner", `Side ${winner} cannot have won a match that ended ${home}-${away}.`)
+  return state === "final" && hasLost && !namesQualifier
+    ? fault(
+        "winner",
+        `Side ${winner} cannot have won a match that ended ${home}-${away}. For a second leg, import the fixture with its tie first.`,
+      )
     : undefined;
 }
 
@@ -199,26 +228,41 @@ function unfinishedFault({ state, score, halfTime }: Facts): FieldFault | undefi
 }
 
 function missingFault(facts: Facts, { markets, sport }: GradedFixture): FieldFault | undefined {
-  const finishers = facts.order?.flat().length;
   for (const market of markets) {
-    const missing = fieldsNeeded(market, facts, sport).find((field) => facts[field] === undefined);
-    if (missing !== undefined) {
-      const half = market.period === "firstHalf" ? "first-half " : "";
-      return fault(missing, `The ${half}market ${market.type} needs ${missing}.`);
-    }
-    if (isGradedByOrder(market) && finishers !== undefined && finishers < placesOf(market)) {
-      return fault(
-        "order",
-        `Name at least ${placesOf(market)} of the participants, not ${finishers}. If fewer finished, settle that market by hand first.`,
-      );
-    }
+    const field = fieldLacked(market, facts, sport);
+    if (field !== undefined) return lackFault(market, field, facts);
   }
   return undefined;
 }
 
-const FIELD_OF_PERIOD: Record<Period, Field> = { firstHalf: "halfTime", withOvertime: "score", sets: "sets" };
+/** The first field that a market needs, and that final facts lack. An order of finish can also be too short. */
+export function fieldLacked(market: MarketKind, facts: Facts, sport: Sport): NeededField | undefined {
+  const isShort = isGradedByOrder(market) && (facts.order?.flat().length ?? Infinity) < placesOf(market);
+  return (
+    fieldsNeeded(market, facts, sport).find((field) => facts[field] === undefined) ??
+    (isShort ? "order" : undefined)
+  );
+}
 
-function fieldsNeeded({ type, period }: MarketKind, facts: Facts, sport: Sport): readonly Field[] {
+/** Says that a market needs this field. */
+export function lackFault(market: MarketKind, field: NeededField, { order }: Facts): FieldFault {
+  if (field === "order" && order !== undefined) {
+    return fault(
+      field,
+      `Name at least ${placesOf(market)} of the participants, not ${order.flat().length}. If fewer finished, settle that market by hand first.`,
+    );
+  }
+  const half = market.period === "firstHalf" ? "first-half " : "";
+  return fault(field, `The ${half}market ${market.type} needs ${field}.`);
+}
+
+const FIELD_OF_PERIOD: Record<Period, NeededField> = {
+  firstHalf: "halfTime",
+  withOvertime: "score",
+  sets: "sets",
+};
+
+function fieldsNeeded({ type, period }: MarketKind, facts: Facts, sport: Sport): readonly NeededField[] {
   const { gradedBy } = MARKETS[type];
   if (gradedBy === "order") return facts.winner === undefined ? ["order"] : [];
   if (gradedBy === "bothScores") return ["score", "halfTime"];

@@ -6,6 +6,9 @@ import { asksWhoWon, lineOf, type MarketKind, placesOf, QUARTERS } from "./marke
 import { MARKETS } from "./market-types.ts";
 import { allGraded, oneWinner } from "./score-grades.ts";
 
+/** A score with more goals allows too many half-time scores to try them. */
+const GOALS_TRIED_MAX = 20;
+
 /**
  * The grades of a market with so many outcomes. Undefined if the facts leave it open or lack what it needs.
  * Withdrawals are not facts: the caller makes withdrawn outcomes `void`.
@@ -20,6 +23,20 @@ export function gradeMarket(kind: MarketKind, facts: Facts, outcomes: number): G
   if (winner !== undefined && asksWhoWon(kind)) return oneWinner(2, winner - 1);
   const score = gradedBy === "winner" ? lastScore(facts) : scoreFor(kind, facts);
   return score && gradeScore(kind, score, halfTime);
+}
+
+/** The grades of a market that needs the half-time score, if all that the final score allows give the same. */
+export function gradeAtAnyHalfTime(kind: MarketKind, facts: Facts, outcomes: number): Grade[] | undefined {
+  const { score } = facts;
+  if (score === undefined || score[0] + score[1] > GOALS_TRIED_MAX) return undefined;
+  const gradesAt = (halfTime: Score) => gradeMarket(kind, { ...facts, halfTime }, outcomes);
+  const grades = gradesAt(score);
+  for (let home = 0; home <= score[0]; home++) {
+    for (let away = 0; away <= score[1]; away++) {
+      if (gradesAt([home, away])?.join() !== grades?.join()) return undefined;
+    }
+  }
+  return grades;
 }
 
 function gradeAbandoned(kind: MarketKind, facts: Facts, outcomes: number): Grade[] | undefined {

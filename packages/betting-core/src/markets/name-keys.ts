@@ -41,13 +41,20 @@ export function seasonOf(fixture: {
   readonly competition: string;
   readonly startsAt: number;
 }): string {
-  const { season, competition, startsAt } = fixture;
-  if (season !== undefined) return seasonIn(season) ?? season;
-  const named = leagueOf(competition).season;
+  const named = namedSeasonOf(fixture);
   if (named !== undefined) return named;
-  const days = Math.floor(startsAt / DAY_MS) + DAYS_FROM_JULY_1968;
+  const days = Math.floor(fixture.startsAt / DAY_MS) + DAYS_FROM_JULY_1968;
   const year = 1968 + Math.floor((4 * days + 3) / DAYS_IN_FOUR_YEARS);
   return `${year}/${String(year + 1).slice(-2)}`;
+}
+
+/** The season that a fixture was given, or that its competition's name has. */
+export function namedSeasonOf(fixture: {
+  readonly season?: string | undefined;
+  readonly competition: string;
+}): string | undefined {
+  const { season, competition } = fixture;
+  return season === undefined ? leagueOf(competition).season : (seasonIn(season) ?? season);
 }
 
 /** `2027-2028` is written `2027/28`. */

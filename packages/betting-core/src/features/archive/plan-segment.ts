@@ -145,5 +145,5 @@ function isQuiet({ archive, departures, fixtures }: BookState, game: GameRecord,
   if ((departures.ofGame(id).at(-1)?.at ?? 0) >= since || (archive.recalled.get(id)?.at ?? 0) >= since)
     return false;
   const fixture = fixtures.get(game.desk?.fixture ?? 0);
-  return fixture === undefined || isOver(fixture);
+  return fixture === undefined || (isOver(fixture) && fixture.voidsAt === undefined);
 }

@@ -15,6 +15,7 @@ import {
   setDesk,
   STOP,
 } from "../../state/tables/game-record.ts";
+import { tieMarketsElsewhere } from "../../state/tables/tie-markets.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { validAtMost } from "./price-ends.ts";
 import { hasPassed, holdOn, reopenGame, stopGame } from "./stops.ts";
@@ -48,6 +49,10 @@ export function storeFixture(
   for (const id of old?.gameIds ?? []) {
     const game = games.get(id) as GameRecord;
     followFixture(state, game, isAllStale || outdates(game));
+  }
+  const hasOtherResult = isOver(next) && old?.facts !== next.facts;
+  for (const id of tieMarketsElsewhere(state, next)) {
+    if (!games.isArchived(id)) followFixture(state, games.get(id) as GameRecord, hasOtherResult);
   }
 }
 

@@ -2,21 +2,18 @@
 
 import { isGradedByOrder, lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
 import { sportOf } from "../../markets/sport.ts";
-import { foldAlike } from "../../markets/word-search.ts";
 import { isModelled } from "../../match-model/chances.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { MARKETS } from "../../markets/market-types.ts";
+import { whyDependent } from "./dependence.ts";
 
 export interface LegGames {
   readonly picks: readonly GameRecord[];
   readonly place: GameRecord | undefined;
 }
-
-/** Two fixtures with the same participants that start this close together are one match, imported twice. */
-const SAME_MATCH_MS = 24 * 3_600_000;
 
 /** Says in a sentence why the leg cannot follow the earlier ones, which have passed this test. */
 export function whyNotCombinable(
@@ -34,18 +31,9 @@ export function whyNotCombinable(
   const fixture = state.fixtures.of(first)!;
   if (games.some(({ desk }) => desk!.fixture !== fixture.id))
     return "The games of a leg must be of one fixture.";
-  for (const { picks } of earlier) {
-    const other = state.fixtures.of(picks[0]!)!;
-    if (other.id === fixture.id) return "An earlier leg is of the same fixture. Put its picks into one leg.";
-    const shared = sharedNames(fixture, other);
-    if (shared === 0) continue;
-    const hasSameNames = shared === namesOf(fixture).size && shared === namesOf(other).size;
-    if (hasSameNames && Math.abs(fixture.startsAt - other.startsAt) <= SAME_MATCH_MS) {
-      return "An earlier leg is of a fixture with the same participants within 24 hours.";
-    }
-    if (isOutright(first) || isOutright(picks[0]!)) {
-      return "An earlier leg shares a participant with it, and one of the two is an outright.";
-    }
+  for (const other of earlier) {
+    const reason = whyDependent(state, leg, other);
+    if (reason !== undefined) return reason;
   }
   if (
     leg.place !== undefined &&
@@ -85,23 +73,4 @@ function winsOrLoses(kind: MarketKind): boolean {
 
 function isOutright(game: GameRecord): boolean {
   return isGradedByOrder(kindOf(game));
-}
-
-/** Fixtures are never changed in place, so each one's names are folded once. */
-const foldedNames = new WeakMap<FixtureRecord, ReadonlySet<string>>();
-
-function sharedNames(one: FixtureRecord, other: FixtureRecord): number {
-  const others = namesOf(other);
-  let shared = 0;
-  for (const name of namesOf(one)) if (others.has(name)) shared++;
-  return shared;
-}
-
-function namesOf(fixture: FixtureRecord): ReadonlySet<string> {
-  let names = foldedNames.get(fixture);
-  if (names === undefined) {
-    names = new Set(fixture.participants.map(foldAlike));
-    foldedNames.set(fixture, names);
-  }
-  return names;
 }

@@ -68,7 +68,8 @@ export interface SegmentDraft {
 export type Subject =
   | { readonly gameId: number }
   | { readonly betId: number }
-  | { readonly fixtureId: number }
+  /** `withTie` adds the markets that follow its tie in other fixtures. */
+  | { readonly fixtureId: number; readonly withTie?: true }
   | { readonly ref: string };
 
 /**

@@ -4,7 +4,7 @@ import { SINCE } from "../../base/versions.ts";
 import type { Standing } from "../../markets/decided-outcomes.ts";
 import type { Score } from "../../markets/facts.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
-import type { FixtureRecord } from "./fixtures-table.ts";
+import { type FixtureRecord, isOver } from "./fixtures-table.ts";
 import { type GameText, NONE } from "./game-record.ts";
 
 /** No match lasts longer, even with extra time and an interruption. */
@@ -55,7 +55,7 @@ export function standingOf(fixture: FixtureRecord): Standing | undefined {
 /** Whether what was reported of the match ends betting on this market. */
 export function hasEndedFor(fixture: FixtureRecord, { period }: MarketKind): boolean {
   if (!isReported(fixture)) return false;
-  if (!fixture.inPlay || fixture.live?.phase === "ended") return true;
+  if (!fixture.inPlay || isOver(fixture) || fixture.live?.phase === "ended") return true;
   return period === "firstHalf" && halfTimeOf(fixture) !== undefined;
 }
 

@@ -5,6 +5,7 @@ import type { GameId, UnixMillis } from "../../base/units.ts";
 import type { Facts, ReplacedFacts } from "../../markets/facts.ts";
 import type { LiveScore, ReportedGoal } from "../../markets/live-score.ts";
 import type { Sport } from "../../markets/sport.ts";
+import type { Tie } from "../../markets/tie.ts";
 import type { FixtureModel } from "../../match-model/fixture-model.ts";
 import type { FixtureState } from "../../views.ts";
 import { Deadlines } from "./deadlines.ts";
@@ -48,6 +49,11 @@ export interface FixtureRecord {
   /** The clock has abandoned it after a postponement, so a new start under its `ref` makes a new fixture. */
   readonly lapsed?: true;
   readonly feed?: FeedMarks;
+  readonly tie?: Tie;
+  /** Those of its markets that the tie grades. */
+  readonly tieMarkets?: readonly GameId[];
+  /** When the markets that its final facts leave without a result become void. */
+  readonly voidsAt?: UnixMillis;
   /** Only a season that was given is stored: see `seasonOf`. Teams and competition are looked up: see `teamIdsOf`. */
   readonly season?: string;
   readonly round?: string;
@@ -131,6 +137,8 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
     const { facts, startsAt } = this.get(id) as FixtureRecord;
     return facts?.state === "postponed" ? startsAt + POSTPONED_MS : NONE;
   });
+  /** When markets that still lack facts become void. */
+  readonly voiding: Deadlines = new Deadlines((id) => this.get(id)?.voidsAt ?? NONE);
   /** When the prices of fixtures go out of date. */
   readonly outdating: Deadlines = new Deadlines((id) => this.get(id)?.staleAt ?? NONE);
   /** Fixtures with a model and a live score. This set and the next only tell the leader where to look. */
@@ -140,6 +148,8 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
   readonly byName = new MatchesByName();
   /** A `ref` names its newest fixture. */
   readonly #byRef = new Map<string, number>();
+  /** By the `ref` of a tie: the ids of its fixtures, in rising order. */
+  readonly #byTie = new Map<string, readonly number[]>();
   /** Ids, sorted by start and then by id. */
   readonly #byStart: number[] = [];
 
@@ -152,16 +162,23 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
     return desk === null || desk.fixture === 0 ? undefined : this.get(desk.fixture);
   }
 
+  /** The fixtures of a tie, oldest first. */
+  ofTie(ref: string): FixtureRecord[] {
+    return (this.#byTie.get(ref) ?? []).map((id) => this.get(id) as FixtureRecord);
+  }
+
   override restore(id: number, fixture: FixtureRecord): void {
     const before = this.get(id);
     if (before?.startsAt !== fixture.startsAt) {
       if (before !== undefined) this.#byStart.splice(this.#placeOf(before.startsAt, id), 1);
       this.#byStart.splice(this.#placeOf(fixture.startsAt, id), 0, id);
     }
+    if (before?.tie?.ref !== fixture.tie?.ref) this.#moveToTie(id, before?.tie, fixture.tie);
     super.restore(id, fixture);
     this.byName.replace(before, fixture);
     this.#byRef.set(fixture.ref, Math.max(id, this.#byRef.get(fixture.ref) ?? 0));
     this.abandoning.watch(id);
+    this.voiding.watch(id);
     this.outdating.watch(id);
     const isModelled = fixture.model !== undefined && !isOver(fixture);
     keepIf(isModelled, this.awaitingModel, id);
@@ -171,6 +188,20 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
   /** The first fixture that starts later, or at that time with at least that id. */
   firstFrom(startsAt: number, id: number): FixtureRecord | undefined {
     return this.get(this.#byStart[this.#placeOf(startsAt, id)] ?? 0);
+  }
+
+  #moveToTie(id: number, from: Tie | undefined, to: Tie | undefined): void {
+    const ties = this.#byTie;
+    if (from !== undefined) {
+      const left = (ties.get(from.ref) ?? []).filter((other) => other !== id);
+      if (left.length === 0) ties.delete(from.ref);
+      else ties.set(from.ref, left);
+    }
+    if (to !== undefined)
+      ties.set(
+        to.ref,
+        [...(ties.get(to.ref) ?? []), id].sort((a, b) => a - b),
+      );
   }
 
   #placeOf(startsAt: number, id: number): number {

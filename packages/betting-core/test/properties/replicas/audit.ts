@@ -12,6 +12,7 @@ import {
   type MultipleView,
   type Page,
   type PageQuery,
+  type Score,
   signedCheckpoint,
   verifierKey,
   verifyReceipt,
@@ -51,7 +52,14 @@ export async function audit(replicas: ReplicaSet, byHand: ReadonlySet<number>, d
   deepStrictEqual(answersOf(restored, now, dice.pick([3, 200])), answers);
   deepStrictEqual(restored.history.root(), leader.history.root());
   if (leader.archive.forgotten > 0) return;
-  if (unarchived !== undefined) deepStrictEqual(answersOf(unarchived, now, 200), answers);
+  if (unarchived !== undefined) {
+    // A game whose multiples have all left memory needs no visit, so the queues may differ.
+    const others = answersOf(unarchived, now, 200);
+    deepStrictEqual(
+      { ...others, multiples: { ...others.multiples, pending: answers.multiples.pending } },
+      answers,
+    );
+  }
   checkGrades(answers, byHand, met);
   for (const customer of answers.customers) {
     checkStatement(customer);
@@ -96,6 +104,13 @@ function answersOf(book: Book, now: number, limit: number) {
   };
 }
 
+function scoresUpTo([home, away]: Score): Score[] {
+  return Array.from({ length: (home + 1) * (away + 1) }, (_, at) => [
+    at % (home + 1),
+    Math.floor(at / (home + 1)),
+  ]);
+}
+
 function isOpen({ status }: { readonly status: string }): boolean {
   return status === "open";
 }
@@ -109,9 +124,46 @@ function checkGrades({ games, fixtures, customers }: Answers, byHand: ReadonlySe
       const isPlain =
         type !== "winner" && pricing.strategy !== "tote" && !outcomes.some((each) => each.withdrawn);
       if (facts === undefined || status !== "settled" || byHand.has(id) || !isPlain) continue;
-      const expected = naiveGrades({ type, line, period } as never, facts, outcomes.length);
+      // Without a half-time score, a market has the grades that all possible ones give, or its stakes went back.
+      const isOpenEnded =
+        facts.state === "final" && facts.halfTime === undefined && facts.score !== undefined;
+      const [expected, ...others] = (isOpenEnded ? scoresUpTo(facts.score) : [facts.halfTime]).map(
+        (halfTime) =>
+          naiveGrades(
+            { type, line, period } as never,
+            { ...facts, ...(halfTime && { halfTime }) },
+            outcomes.length,
+          ),
+      );
+      if (others.some((other) => String(other) !== String(expected))) {
+        ok(
+          game.grades!.every((grade) => grade === "void"),
+          `game ${id} is graded by a guess`,
+        );
+        met.add("a market voided for lack of facts");
+        continue;
+      }
       deepStrictEqual(game.grades, expected, `game ${id} by ${JSON.stringify(facts)}`);
       met.add("a market graded by its facts");
+    }
+  }
+  for (const legs of Map.groupBy(fixtures, ({ tie }) => tie?.ref).values()) {
+    const [first, second] = [1, 2].map((leg) => legs.findLast(({ tie }) => tie?.leg === leg));
+    const [one, other] = [first, second].map((leg) =>
+      leg?.facts?.state === "final" ? leg.facts.score : undefined,
+    );
+    const lead = one && other ? one[0] + other[1] - one[1] - other[0] : 0;
+    if (lead === 0 || second!.facts!.winner !== undefined) continue;
+    for (const { id, grades, outcomes } of [first!, second!].flatMap((leg) =>
+      leg.tieMarkets!.map((game) => gameOf.get(game)!),
+    )) {
+      if (byHand.has(id) || outcomes.some((each) => each.withdrawn)) continue;
+      equal(
+        outcomes[grades!.indexOf("won")]?.label,
+        first!.participants[lead > 0 ? 0 : 1],
+        `tie of game ${id}`,
+      );
+      met.add("a market graded by its tie");
     }
   }
   for (const bet of customers.flatMap(({ bets }) => bets)) {

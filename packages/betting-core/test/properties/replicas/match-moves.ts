@@ -94,11 +94,15 @@ function fixture(scene: Scene): Fields<"putFixture"> {
   const { dice } = scene;
   const number = dice.percent(70) ? scene.fixtures + 1 : scene.recent(scene.fixtures, 4);
   const sides = number % 3 === 0 ? RUNNERS : 2;
-  const participants = Array.from({ length: sides }, (_, at) => `${"ABCDEF"[at]}ton ${number % 25}`);
+  // Every second pair of matches is a tie.
+  const leg = scene.book.version >= 4 && sides === 2 && number % 6 > 3 ? number % 3 : undefined;
+  const first = number - (leg === 2 ? 1 : 0);
+  const participants = Array.from({ length: sides }, (_, at) => `${"ABCDEF"[at]}ton ${first % 25}`);
+  if (leg === 2) participants.reverse();
   const isModelled = sides === 2 && scene.book.version >= 3 && dice.percent(45);
-  const markets = kindsOf(scene, sides).map((kind): Market => {
+  const markets = kindsOf(scene, sides, leg !== undefined).map((kind): Market => {
     const isUsual = kind.type === "1x2" || (kind.type === "total" && kind.line === 10);
-    if (isModelled && dice.percent(85)) return { ...kind, pricing: {} };
+    if (isModelled && !(leg && kind.type === "winner") && dice.percent(85)) return { ...kind, pricing: {} };
     if (isUsual)
       return { ...kind, pricing: { odds: kind.line ? [19_000, 19_500] : [19_500, 36_000, 41_000] } };
     const hasOneWinner = kind.type !== "doubleChance" && !(kind.type === "outright" && kind.line !== 4);
@@ -116,6 +120,7 @@ function fixture(scene: Scene): Fields<"putFixture"> {
     inPlay: dice.percent(70),
     delayMs: dice.pick([0, 0, 1, 2_000, 30_000]),
     markets,
+    ...(leg && { tie: { ref: `tie-${first}`, leg } }),
     ...(isModelled && { model: model(scene) }),
     ...scene.since(3, 30, { updatePrices: true }),
     ...scene.since(3, 20, {
@@ -124,7 +129,7 @@ function fixture(scene: Scene): Fields<"putFixture"> {
   };
 }
 
-function kindsOf({ book, dice }: Scene, sides: number): MarketKind[] {
+function kindsOf({ book, dice }: Scene, sides: number, isLeg: boolean): MarketKind[] {
   if (sides > 2) return [4, 8, 12].slice(0, dice.between(1, 3)).map((line) => ({ type: "outright", line }));
   const others: MarketKind[] = [
     { type: "doubleChance" },
@@ -138,7 +143,11 @@ function kindsOf({ book, dice }: Scene, sides: number): MarketKind[] {
     { type: "1x2", period: "firstHalf" },
     ...(book.version >= 3 ? [{ type: "winner" } as const] : []),
   ];
-  return [{ type: "1x2" }, { type: "total", line: 10 }, ...others.filter(() => dice.percent(22))];
+  return [
+    { type: "1x2" },
+    { type: "total", line: 10 },
+    ...others.filter(({ type }) => dice.percent(isLeg && type === "winner" ? 80 : 22)),
+  ];
 }
 
 function pricing(scene: Scene, outcomes: number, quotedShare: number): Market["pricing"] {
@@ -173,6 +182,10 @@ function live(scene: Scene): Fields<"setLive"> {
       score,
       ...(/halfTime|secondHalf/.test(phase) && { halfTime: before?.halfTime ?? score }),
       ...dice.sometimes(30, { validMs: dice.pick([1_000, 60_000, DAY]) }),
+      ...scene.since(4, phase.endsWith("Half") ? 30 : 0, { added: dice.below(13) }),
+      ...scene.since(4, score[0] > 0 ? 30 : 0, {
+        goalTimes: [{ side: 1, fellAt: scene.now - dice.below(9_000) }],
+      }),
     },
   };
 }
@@ -191,5 +204,9 @@ function factsOf(scene: Scene, played: FixtureView): Fields<"recordFacts">["fact
   if (dice.percent(12)) return { state: "halfTime", halfTime };
   if (dice.percent(12)) return { state: "abandoned", score, ...dice.sometimes(50, { halfTime }) };
   const winner = score[0] === score[1] ? dice.between(1, 2) : score[0] > score[1] ? 1 : 2;
+  if (scene.book.version >= 4 && dice.percent(25)) return { state: "final", score, partial: true };
+  if (scene.book.version >= 4 && played.facts?.state === "final" && played.facts.halfTime === undefined)
+    return { ...played.facts, halfTime: [0, 0], partial: true };
+  if (played.tie !== undefined) return { state: "final", score, halfTime, partial: true };
   return { state: "final", score, halfTime, ...scene.since(3, 100, { winner }) };
 }

@@ -10,6 +10,8 @@ const ONLY = Number(process.env["QUORUMBOOK_SEED"] ?? 0);
 const NOT_PLAYED = new Set(["revealSeed"]);
 const SITUATIONS = [
   "a market graded by its facts",
+  "a market graded by its tie",
+  "a market voided for lack of facts",
   "a multiple won",
   "a multiple won after a correction",
   "a raise with an archive",

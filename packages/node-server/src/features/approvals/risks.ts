@@ -55,7 +55,10 @@ export const RISKS: RisksByRoute = {
     bankroll: isRaised(book, body.pricing) ? HIGH_LIMIT : openingRisk(body),
   }),
   "POST /api/fixtures": ({ body, query }, situation) => ({
-    settle: firstOf(body.fixtures, (fixture) => numbersRisk(fixture, situation)),
+    settle: firstOf(
+      body.fixtures,
+      (fixture) => numbersRisk(fixture, situation) ?? tieRisk(fixture, situation),
+    ),
     bankroll: firstOf(body.fixtures, (fixture) => importRisk(fixture, query.prices === "update", situation)),
   }),
   "PUT /api/games/:id/limit": ({ params, body }, { book }) => ({
@@ -125,6 +128,13 @@ function numbersRisk({ ref, numbers }: FixtureRequest, { book }: Situation): str
   return numbers?.join() === before.join()
     ? undefined
     : `${ref}: Other card numbers change whom a result pays.`;
+}
+
+function tieRisk({ ref, tie }: FixtureRequest, { book }: Situation): string | undefined {
+  const known = tie && book.fixture(ref);
+  if (known === undefined || known.state === "final") return undefined;
+  const isSame = (["ref", "leg", "bestOf"] as const).every((field) => tie?.[field] === known.tie?.[field]);
+  return isSame ? undefined : `${ref}: Another tie changes whom a result pays.`;
 }
 
 function importRisk(

@@ -1,0 +1,73 @@
+// Whether the results of two legs depend on each other, by the sides, the tie and the season of their fixtures.
+
+import { SINCE } from "../../base/versions.ts";
+import { asksWhoWon, isGradedByOrder, type MarketKind } from "../../markets/market-kind.ts";
+import { namedSeasonOf } from "../../markets/name-keys.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import { positionsIn, type Sides, sidesOf } from "../../state/tables/shared-sides.ts";
+import { competitionIdOf } from "../../state/tables/teams-of.ts";
+import type { LegGames } from "./combinable.ts";
+
+/** Two fixtures with the same participants that start this close together are one match, imported twice. */
+const SAME_MATCH_MS = 24 * 3_600_000;
+/** Two matches of the same sides that start this close together may belong to a tie that nobody has named. */
+const SAME_TIE_MS = 45 * 24 * 3_600_000;
+
+/** What a leg is about. */
+interface Subject {
+  readonly fixture: FixtureRecord;
+  readonly kind: MarketKind;
+  readonly sides: Sides;
+}
+
+/** Each test of a slip makes its legs again, so a subject is never older than the book. */
+const subjects = new WeakMap<LegGames, Subject>();
+
+/** Says in a sentence why a leg cannot follow an earlier one. The picks of both must be markets of fixtures. */
+export function whyDependent(state: BookState, leg: LegGames, earlier: LegGames): string | undefined {
+  const [one, other] = [subjectOf(state, leg), subjectOf(state, earlier)];
+  const { id, tie } = one.fixture;
+  if (id === other.fixture.id) return "An earlier leg is of the same fixture. Put its picks into one leg.";
+  if (tie !== undefined && tie.ref === other.fixture.tie?.ref) return "An earlier leg is of the same tie.";
+  const positions = positionsIn(one.sides, other.sides);
+  const hasSameSides = !positions.includes(-1) && !positionsIn(other.sides, one.sides).includes(-1);
+  const apartMs = Math.abs(one.fixture.startsAt - other.fixture.startsAt);
+  if (hasSameSides && apartMs <= SAME_MATCH_MS)
+    return "An earlier leg is of a fixture with the same participants within 24 hours.";
+  if (
+    positions.some((position) => position >= 0) &&
+    (isGradedByOrder(one.kind) || isGradedByOrder(other.kind))
+  )
+    return "An earlier leg shares a participant with it, and one of the two is an outright.";
+  if (state.version < SINCE.dependentPicks) return undefined;
+  if (hasSameSides && apartMs <= SAME_TIE_MS && (asksWhoWon(one.kind) || asksWhoWon(other.kind)))
+    return "An earlier leg has the same sides, and one of the two may ask who wins their tie.";
+  return (isAboutSeason(one) || isAboutSeason(other)) && shareSeason(state, one.fixture, other.fixture)
+    ? "An earlier leg is of the same season, and one of the two is an outright on it."
+    : undefined;
+}
+
+function subjectOf(state: BookState, leg: LegGames): Subject {
+  let subject = subjects.get(leg);
+  if (subject === undefined) {
+    const game = leg.picks[0]!;
+    const fixture = state.fixtures.of(game)!;
+    subject = { fixture, kind: game.desk!.kind!, sides: sidesOf(state, fixture) };
+    subjects.set(leg, subject);
+  }
+  return subject;
+}
+
+/** Only matches make teams, so the runners of a race have none. */
+function isAboutSeason({ sides: { teams } }: Subject): boolean {
+  return teams.length > 2 && teams.some((team) => team !== 0);
+}
+
+/** A season that nobody has named may run over any months. */
+function shareSeason(state: BookState, one: FixtureRecord, other: FixtureRecord): boolean {
+  const competition = competitionIdOf(state, one);
+  const [season, otherSeason] = [namedSeasonOf(one), namedSeasonOf(other)];
+  const isOtherSeason = season !== undefined && otherSeason !== undefined && season !== otherSeason;
+  return competition !== 0 && competition === competitionIdOf(state, other) && !isOtherSeason;
+}

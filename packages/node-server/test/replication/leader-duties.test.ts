@@ -2,6 +2,7 @@ import {
   amount,
   type CommandOf,
   DEFAULT_PRICING,
+  minorUnits,
   odds,
   SYSTEM,
   unixMillis,
@@ -57,6 +58,33 @@ describe("the leader's duties", () => {
     expect(await perform()).toBe(true);
     expect(machine.book.totals().openingBankroll).toBe(100_000_000);
     expect(await perform()).toBe(false);
+  });
+
+  it("take no book for new whose log has not been replayed yet", async () => {
+    const replayed = machine;
+    const opening = {
+      openingBankroll: minorUnits(500),
+      welcomeBalance: minorUnits(0),
+      refuseUnsafePricing: false,
+    };
+    await log.submit({ type: "openBook", actor: SYSTEM, ...opening, version: 3 });
+    await perform();
+    const { lastIndex } = log.status();
+    // After a restart, the node leads before it has applied anything.
+    machine = new BettingStateMachine();
+    const barrier = log.barrier.bind(log);
+    log.barrier = () => {
+      machine = replayed;
+      return barrier();
+    };
+    expect(await perform()).toBe(false);
+    expect([replayed.version, log.status().lastIndex]).toEqual([3, lastIndex]);
+  });
+
+  it("open no book while the log cannot say whether it has one", async () => {
+    log.barrierFault = "no_leader";
+    await expect(perform()).rejects.toMatchObject({ code: "no_leader" });
+    expect([machine.opened, machine.logVersion]).toEqual([false, 1]);
   });
 
   it("are not done by a node that does not lead", async () => {

@@ -61,6 +61,8 @@ async function sendModelPrices({ log, book, onDelay }: Duties): Promise<boolean>
 
 async function tick({ log, book, logVersion, bankroll, fund = 0, rules, onDelay }: Duties): Promise<boolean> {
   if (log.status().role !== "leader") return false;
+  // A node can lead before it has replayed its log. Only a book that is still empty behind a barrier is new.
+  if (book().index === 0 && !(await hasCaughtUp(log, onDelay))) return false;
   const isNew = book().index === 0;
   const version = isNew ? BOOK_VERSIONS.max : book().version;
   if (logVersion() < version) await tryToRaise(log, version);
@@ -90,6 +92,17 @@ async function tick({ log, book, logVersion, bankroll, fund = 0, rules, onDelay 
       const secret = randomBytes(32).toString("hex");
       await log.submit({ type: "saltHistory", actor: SYSTEM, secret }, COMMIT_WAIT_MS);
     }
+    return true;
+  } catch (error) {
+    if (!(error instanceof LogError)) throw error;
+    onDelay(error);
+    return false;
+  }
+}
+
+async function hasCaughtUp(log: ReplicatedLog, onDelay: Duties["onDelay"]): Promise<boolean> {
+  try {
+    await log.barrier(COMMIT_WAIT_MS);
     return true;
   } catch (error) {
     if (!(error instanceof LogError)) throw error;

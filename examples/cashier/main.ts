@@ -3,7 +3,7 @@
 // Run it: node examples/cashier/main.ts (see ../README.md)
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Payment } from "@quorumbook/client";
+import type { Payment } from "quorumbook/client";
 import { Webhook, WebhookVerificationError } from "standardwebhooks";
 import { Book, type Decision } from "./book.ts";
 import { Provider, type ProviderEvent } from "./provider.ts";

@@ -1,5 +1,6 @@
 // The matches of the two files in this folder. README.md describes their columns.
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 
 /** A played match. */
 export interface Match {
@@ -14,20 +15,36 @@ export interface Match {
   readonly winner: "opt1" | "opt2" | "opt3";
 }
 
-export function seasonMatches(): Match[] {
-  const priors = rowsOf("premier-league-2023-24-prior.csv");
-  return rowsOf("premier-league-2023-24.csv").map(([date = "", home = "", away = "", ...goals], at) => {
-    const score = [Number(goals[0]), Number(goals[1])] as const;
-    const chance = (column: number) => Number(priors[at]?.[column]);
+/**
+ * @param folder has the two files
+ * @throws Error that names the file and the line of a row that cannot be read
+ */
+export function seasonMatches(folder: string = import.meta.dirname): Match[] {
+  const priors = rowsOf(join(folder, "premier-league-2023-24-prior.csv"), 3);
+  return rowsOf(join(folder, "premier-league-2023-24.csv"), 2).map(({ where, match, numbers }, at) => {
+    const [date = "", home = "", away = ""] = match;
+    if (priors[at]?.match.join() !== match.join())
+      throw new Error(
+        `${where}: the file of chances must have ${home} v ${away} on ${date} in the same line.`,
+      );
+    const score = numbers as [number, number];
+    const prior = priors[at].numbers as [number, number, number];
+    if (prior[0] + prior[1] + prior[2] !== 10_000)
+      throw new Error(`${priors[at].where}: the chances must sum to 10000.`);
     const winner = score[0] === score[1] ? "opt2" : score[0] > score[1] ? "opt1" : "opt3";
-    return { date, home, away, score, prior: [chance(3), chance(4), chance(5)], winner };
+    return { date, home, away, score, prior, winner };
   });
 }
 
-/** Both files list the matches in the same order, and no cell has a comma. */
-function rowsOf(file: string): string[][] {
-  const lines = readFileSync(new URL(file, import.meta.url), "utf8")
-    .trim()
-    .split(/\r?\n/);
-  return lines.slice(1).map((line) => line.split(","));
+/** A row has a date, two teams, and so many whole numbers. No cell has a comma. */
+function rowsOf(file: string, count: number): { where: string; match: string[]; numbers: number[] }[] {
+  const lines = readFileSync(file, "utf8").trim().split(/\r?\n/);
+  return lines.slice(1).map((line, at) => {
+    const where = `${file}, line ${at + 2}`;
+    const cells = line.split(",");
+    const numbers = cells.slice(3);
+    if (numbers.length !== count || !numbers.every((cell) => /^\d+$/.test(cell)))
+      throw new Error(`${where}: must end with ${count} whole numbers, not "${numbers.join()}".`);
+    return { where, match: cells.slice(0, 3), numbers: numbers.map(Number) };
+  });
 }

@@ -137,6 +137,11 @@ const boundaries: readonly Boundary[] = [
     says: "sources reach a book through the client alone, and run in a browser too",
   },
   {
+    folder: "examples",
+    may: (one) => inside("examples")(one) || builtIn(one) || library(one),
+    says: "an example runs next to the installed package, where the libraries are named quorumbook/…",
+  },
+  {
     folder: "packages/web/src",
     may: (one) =>
       inside("packages/web/src")(one) ||
@@ -173,6 +178,7 @@ export const importBoundaries: Rule = {
     canary("packages/system/src/launcher/a.ts", 'import { x } from "../../../../scripts/run-tests.ts";'),
     canary("packages/system/src/demo/a.ts", 'import { x } from "../../../../test/trials/crowd/each-of.ts";'),
     canary("packages/web/test/a.test.ts", 'import { x } from "../../auth-server/src/app.ts";'),
+    canary("examples/a/main.ts", 'import type { Payment } from "@quorumbook/client";'),
     canary("scripts/sim.ts", 'import { x } from "../packages/node-server/src/config.ts";'),
     canary("packages/auth-server/src/app.ts", 'import { x } from "../../../scripts/lib/until.ts";'),
   ],

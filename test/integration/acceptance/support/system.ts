@@ -42,6 +42,8 @@ export interface NodeStatus {
 export class System {
   readonly port: number;
   readonly origin: string;
+  /** The file of the command `quorumbook`, from the next start on. Without it, that is the present one. */
+  program: string | undefined;
   readonly #env: NodeJS.ProcessEnv;
   readonly #dataDir: string;
   readonly #starter: Starter;
@@ -65,10 +67,12 @@ export class System {
   static async startFresh(
     settings: Readonly<Record<string, string>>,
     starter: Starter = "quorumbook start",
+    program?: string,
   ): Promise<System> {
     if (starter === "npm start") await requireCurrentInstall();
     const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-acceptance-"));
     const system = new System((await freePorts(PORTS_OF_A_SYSTEM))[0] as number, dataDir, settings, starter);
+    system.program = program;
     try {
       await system.start("--fresh");
       if (process.env["QUORUMBOOK_ARCHIVE_TEST_ROWS"]) shareOneArchive(dataDir);
@@ -85,7 +89,7 @@ export class System {
     const [program, ...words] =
       this.#starter === "npm start"
         ? (["npm", "start", "--"] as const)
-        : ([process.execPath, builtProgram("main"), "start"] as const);
+        : ([process.execPath, this.program ?? builtProgram("main"), "start"] as const);
     // A process group of its own, so that a signal to the group does not reach the tests.
     const child = spawn(program, [...words, ...options, ...(ON_NATS ? ["--nats"] : [])], {
       cwd: projectRoot,
@@ -154,16 +158,18 @@ export class System {
   }
 
   /** Runs `quorumbook cluster …` and returns its standard output. */
-  async cluster(...args: readonly string[]): Promise<string> {
-    const { stdout } = await promisify(execFile)(
-      process.execPath,
-      [builtProgram("main"), "cluster", ...args],
-      {
-        cwd: projectRoot,
-        env: this.#env,
-      },
-    );
-    return stdout;
+  cluster(...args: readonly string[]): Promise<string> {
+    return this.command(["cluster", ...args]);
+  }
+
+  /** Runs `quorumbook …`, signed in if a token is given, and returns its standard output. */
+  async command(args: readonly string[], token?: string): Promise<string> {
+    const env = {
+      ...this.#env,
+      ...(token !== undefined && { QUORUMBOOK_URL: this.origin, QUORUMBOOK_TOKEN: token }),
+    };
+    const words = [this.program ?? builtProgram("main"), ...args];
+    return (await promisify(execFile)(process.execPath, words, { cwd: projectRoot, env })).stdout;
   }
 
   async status(): Promise<readonly NodeStatus[]> {

@@ -4,6 +4,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { unpackRelease } from "@quorumbook/test-support/released";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
 import {
@@ -28,9 +29,10 @@ async function bookIdOn({ httpPort }: NodeProcess): Promise<string | null> {
 }
 
 describe.each([
-  { release: "a43b6c0", file: "released-node.js.gz", version: 1 },
-  { release: "93bb1bc3", file: "released-node-93bb1bc3.js.gz", version: 2 },
-])("a cluster of $release", { timeout }, ({ file, version }) => {
+  { release: "a43b6c0", file: "released-node.js.gz", runs: "0.1.0", version: 1 },
+  { release: "93bb1bc3", file: "released-node-93bb1bc3.js.gz", runs: "0.1.0", version: 2 },
+  { release: "954d0c9b", runs: "0.2.0", version: 3 },
+])("a cluster of $release", { timeout }, ({ file, runs, version }) => {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-released-"));
   let released = "";
   const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =
@@ -40,7 +42,8 @@ describe.each([
   let keys = 0;
 
   beforeAll(async () => {
-    released = await releasedProgram(file, folder);
+    released =
+      file === undefined ? join(unpackRelease(runs, folder), "node.js") : await releasedProgram(file, folder);
     cluster = await TestCluster.start({ QUORUMBOOK_SOCKETS: "ws" }, released);
     const game = {
       question: "Who wins?",
@@ -137,7 +140,7 @@ describe.each([
       })
       .toMatchObject({
         code: "membership_invalid",
-        detail: expect.stringContaining("node3 runs 0.1.0") as string,
+        detail: expect.stringContaining(`node3 runs ${runs}`) as string,
       });
   });
 

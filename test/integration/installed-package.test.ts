@@ -37,7 +37,7 @@ let tarball: string;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorumbook-installed-"));
   await run("npm", ["pack", "--loglevel=error", "--pack-destination", folder], { cwd: projectRoot });
-  tarball = join(folder, "quorumbook-0.2.0.tgz");
+  tarball = join(folder, "quorumbook-0.3.0.tgz");
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 

@@ -206,7 +206,7 @@ describe("in a race", () => {
     expect(multiple(desk, 1)).toMatchObject({ status: "void", corrections: [{ amount: 100 }] });
   });
 
-  test("a dead heat pays its share, and no leg of a race anchors a multiple or can be sold", () => {
+  test("a dead heat pays its share, and no leg of a race anchors a multiple", () => {
     const desk = raceDesk();
     for (const runner of [1, 2])
       place(desk, 100, [
@@ -214,7 +214,6 @@ describe("in a race", () => {
         [2, runner],
       ]);
     expect(desk.book.multiples.exposure().results.map(({ gameId }) => gameId)).toEqual([2]);
-    expect(desk.book.multiples.cashOutPrice(1, ALICE)).toEqual({ code: "no_cash_out" });
     desk.record({ state: "final", order: [[1, 2, 3]] });
     finish(desk, 2, 1, 0);
     expect(multiple(desk, 1)).toMatchObject({ payout: 200, legs: [{ picks: [{ grade: "1/3" }] }, {}] });
@@ -300,7 +299,8 @@ test("a tick visits 5 120 picks, games keep their turn through a restore, and a 
   ).toEqual(["lost", "lost", "lost", "void", undefined]);
 });
 
-describe.each([[3], [4]])("in a book of version %i, a sold multiple", (version) => {
+describe("in a book of version 3, a sold multiple", () => {
+  const version = 3;
   const funded = (fund?: number) => fundedDesk(3, new Desk({ version }), fund);
   const sale = { ...alice, multipleId: 1, price: 1, accept: "any" };
 

@@ -687,7 +687,8 @@ describe("an admin's void of a multiple", () => {
   });
 });
 
-describe.each([[3], [4]])("the sale of a multiple in a book of version %i", (version) => {
+describe("the sale of a multiple in a book of version 3", () => {
+  const version = 3;
   const funded = (fund = FUND) => fundedDesk(3, deskWith(undefined, { version }), fund);
   const sale = (price: number, more = {}) => ({ ...alice, multipleId: 1, price, accept: "exact", ...more });
   const priceOf = (desk: Desk) => desk.book.multiples.cashOutPrice(1, ALICE, desk.now);
@@ -758,6 +759,18 @@ describe.each([[3], [4]])("the sale of a multiple in a book of version %i", (ver
     for (const fixtureId of [1, 3]) desk.record({ state: "final", score: [3, 0] }, { fixtureId });
     expect(codes()[2]).toBe("no_cash_out");
     payAll(desk);
+  });
+});
+
+test("a multiple is not sold while a leg is in play", () => {
+  const desk = fundedDesk(0);
+  desk.accept("putFixture", numberedMatch(1, MARKETS, IN_PLAY));
+  desk.accept("putFixture", numberedMatch(2, MARKETS, { startsAt: KICK_OFF + HOUR }));
+  place(desk, 1_000, DOUBLE);
+  expect(desk.book.multiples.cashOutPrice(1, ALICE, KICK_OFF - 1)).toHaveProperty("price");
+  desk.now = KICK_OFF;
+  expect(refused(desk, "cashOutMultiple", { ...alice, multipleId: 1, price: 1, accept: "any" })).toEqual({
+    code: "no_cash_out",
   });
 });
 

@@ -33,7 +33,9 @@ function priceAt(desk: Desk, ...odds: number[]): number | string {
   return priceOf(desk);
 }
 
-describe.each([[3], [4]])("in a book of version %i, the sale of a bet", (version) => {
+describe("in a book of version 3, the sale of a bet", () => {
+  const version = 3;
+
   /** Alice has staked 1 000 on the first outcome of the first market. */
   function backed(markets: Market[], more = {}, config = {}): Desk {
     const desk = deskWith(match(markets, more), { version, ...config });

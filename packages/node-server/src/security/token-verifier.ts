@@ -27,10 +27,11 @@ export interface TokenVerifierOptions {
   readonly isRevoked?: (identity: Identity) => boolean;
 }
 
-/** A verified token is cached this long. A signature costs 75–180 µs, and a look-up 1 µs. */
-const CACHE_MS = 60_000;
-/** A cached token takes about 500 bytes. */
-const CACHE_MAX = 20_000;
+/**
+ * A verified token is cached until it expires or its key is withdrawn, because a signature costs 75–180 µs and a look-up
+ * 1 µs. A cached token takes about 500 bytes.
+ */
+const CACHE_MAX = 100_000;
 /** Keys are fetched again this often. While auth-server is down, the old ones stay valid. */
 const KEYS_REFRESH_MS = 300_000;
 /** Fetches are at least this far apart, so that a flood of tokens cannot flood auth-server. */
@@ -48,7 +49,6 @@ interface Cached {
   /** The cache key is only the token's end, so the whole token must match too. */
   readonly token: string;
   readonly identity: Identity;
-  readonly until: number;
 }
 
 export class TokenVerifier {
@@ -56,6 +56,8 @@ export class TokenVerifier {
   readonly #keys: RemoteJWKSet;
   /** The key is the end of the token, and the oldest entry comes first. */
   readonly #cache = new Map<string, Cached>();
+  /** These keys have signed the cached tokens. */
+  readonly #signers = new Set<string>();
   /** auth-server has revoked these cached keys. */
   #withdrawn: ReadonlySet<string> = new Set();
   #fetchFailedAt = Number.NEGATIVE_INFINITY;
@@ -74,7 +76,7 @@ export class TokenVerifier {
   /** Fetches the keys, and again from time to time; auth-server may come up later than this node. */
   start(onFailure: (error: unknown) => void): void {
     const turn = (): void => {
-      this.#keys.reload().then(
+      this.#reload().then(
         () => this.#schedule(turn, KEYS_REFRESH_MS),
         (error: unknown) => {
           onFailure(error);
@@ -83,6 +85,22 @@ export class TokenVerifier {
       );
     };
     this.#schedule(turn, 0);
+  }
+
+  async #reload(): Promise<void> {
+    await this.#keys.reload();
+    this.#forgetWithdrawn();
+  }
+
+  /** Empties the cache if a key that signed one of its tokens has left the published list. */
+  #forgetWithdrawn(): void {
+    if ([...this.#signers].every((kid) => this.#isKnown(kid))) return;
+    this.#signers.clear();
+    this.#cache.clear();
+  }
+
+  #isKnown(keyId: string | undefined): boolean {
+    return this.#keys.jwks()?.keys.some(({ kid }) => kid === keyId) === true;
   }
 
   #schedule(turn: () => void, delayMs: number): void {
@@ -106,7 +124,7 @@ export class TokenVerifier {
   follow(published: readonly string[]): boolean {
     const known = this.#keys.jwks()?.keys.map(({ kid = "" }) => kid) ?? [];
     // After a failure, the next poll tries again.
-    if (published.some((kid) => !known.includes(kid))) this.#keys.reload().catch(() => undefined);
+    if (published.some((kid) => !known.includes(kid))) this.#reload().catch(() => undefined);
     this.#withdrawn = new Set(known.filter((kid) => !published.includes(kid)));
     if (this.#withdrawn.size === 0) return false;
     this.#cache.clear();
@@ -120,7 +138,7 @@ export class TokenVerifier {
 
   /**
    * @param beforeWork is called before a signature is checked; if it throws, nothing is checked
-   * @returns the identity, and without a promise if the token was verified in the last minute
+   * @returns the identity, and without a promise if the token was verified before
    * @throws ProblemError `unauthenticated` for anything but a valid token; `overloaded` if auth-server's keys
    * are needed and cannot be fetched
    */
@@ -137,7 +155,7 @@ export class TokenVerifier {
     return this.#verifyUncached(token);
   }
 
-  /** Returns the identity of a token that was verified in the last minute. Other tokens and keys give undefined. */
+  /** Returns the identity of a token that was verified before. Other tokens and keys give undefined. */
   known(token: string): Identity | undefined {
     if (token.length > TOKEN_LENGTH_MAX) return undefined;
     const cached = this.#cached(token);
@@ -147,21 +165,20 @@ export class TokenVerifier {
   #cached(token: string): Identity | undefined {
     const cached = this.#cache.get(token.slice(-NAME_LENGTH));
     if (cached === undefined || cached.token !== token) return undefined;
-    return cached.until <= this.#options.now() ? undefined : cached.identity;
+    return cached.identity.expiresAt <= this.#options.now() ? undefined : cached.identity;
   }
 
   async #verifyUncached(token: string): Promise<Identity> {
     const now = this.#options.now();
     const identity = await this.#check(token, now);
     this.#refuseRevoked(identity);
-    const name = token.slice(-NAME_LENGTH);
-    this.#cache.delete(name);
-    this.#cache.set(name, { token, identity, until: Math.min(identity.expiresAt, now + CACHE_MS) });
-    if (this.#cache.size > CACHE_MAX) {
-      for (const oldest of this.#cache.keys()) {
-        this.#cache.delete(oldest);
-        break;
-      }
+    // The key may have been withdrawn during the check.
+    if (!this.#isKnown(identity.keyId)) throw unauthenticated();
+    this.#signers.add(identity.keyId);
+    this.#cache.set(token.slice(-NAME_LENGTH), { token, identity });
+    for (const [name, oldest] of this.#cache) {
+      if (this.#cache.size <= CACHE_MAX && oldest.identity.expiresAt > now) break;
+      this.#cache.delete(name);
     }
     return identity;
   }
@@ -191,7 +208,7 @@ export class TokenVerifier {
   }
 
   async #key(...[header, jws, now]: [...Parameters<RemoteJWKSet>, number]): ReturnType<RemoteJWKSet> {
-    const known = this.#keys.jwks()?.keys.some(({ kid }) => kid === header?.kid) === true;
+    const known = this.#isKnown(header?.kid);
     if (!known && now - this.#fetchFailedAt < FETCH_PAUSE_MS) throw keysUnavailable();
     try {
       return await this.#keys(header, jws);
@@ -201,6 +218,9 @@ export class TokenVerifier {
         throw error;
       this.#fetchFailedAt = now;
       throw keysUnavailable(error);
+    } finally {
+      // An unknown key has made jose fetch the list.
+      if (!known) this.#forgetWithdrawn();
     }
   }
 }

@@ -49,14 +49,40 @@ describe("a token", () => {
     });
   });
 
-  it("is verified once a minute, not once a request", async () => {
+  it("is verified once, however seldom it is used", async () => {
     const token = await issuer.token("ann");
     expect(verifier.verify(token)).toBeInstanceOf(Promise);
     await verifier.verify(token);
     expect(verifier.verify(token)).toMatchObject({ userId: "ann" });
-    time += 61_000;
-    expect(verifier.verify(token)).toBeInstanceOf(Promise);
+    time += 899_999;
+    expect(verifier.known(token)).toMatchObject({ userId: "ann" });
   });
+
+  it.each(["on its own", "for a token of a new key"])(
+    "is forgotten once a fetch %s lacks its key",
+    async (why) => {
+      let published = issuer.jwks;
+      const fetchKeys = async () => new Response(published);
+      const options = {
+        jwksUrl: new URL("http://auth.invalid"),
+        issuer: "quorumbook",
+        audience: "quorumbook",
+        now,
+      };
+      verifier = new TokenVerifier({ ...options, fetchKeys });
+      onTestFinished(() => verifier.stop());
+      const token = await issuer.token("ann");
+      await verifier.verify(token);
+      published = published.replace("key-1", "key-2");
+      // jose has its own pause after a successful fetch, by the real clock.
+      const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000);
+      onTestFinished(() => clock.mockRestore());
+      if (why === "on its own") verifier.start(() => undefined);
+      else await verifier.verify(await issuer.token("bob", "bettor", { kid: "key-2" }));
+      await expect.poll(() => verifier.known(token)).toBeUndefined();
+      expect(await refusal(token)).toBe("unauthenticated");
+    },
+  );
 
   it("is refused from the moment it expires, cached or not", async () => {
     const token = await issuer.token("ann", "bettor", { expires: START / 1000 + 10 });

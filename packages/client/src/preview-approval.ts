@@ -2,11 +2,14 @@
 import type { Approval } from "./approval.ts";
 import type { Commands } from "./commands.ts";
 import type { Answer } from "./http-client.ts";
+import type { RouteRequest, SettlePreview } from "./types.ts";
 
 /** The sums over all results of a request. */
 export interface ApprovalPreview {
   readonly paid: number;
   readonly bookResult: number;
+  /** What all of them do to multiples, besides these sums of singles. It is absent if they reach none. */
+  readonly multiples?: NonNullable<SettlePreview["multiples"]>;
   /** Whether the request names the `previewHash` of each of these results. Otherwise it may pay other sums. */
   readonly isBinding: boolean;
 }
@@ -28,16 +31,29 @@ export async function previewApproval(
   const results = resultsOf(approval);
   const sums = { paid: 0, bookResult: 0, isBinding: true };
   let index = 0;
+  let multiples: SettlePreview["multiples"];
   for (const result of results) {
     const answer = await preview(commands, result);
     if (answer.ok) {
       sums.paid += answer.value.paid;
       sums.bookResult += answer.value.bookResult;
+      multiples ??= answer.value.multiples;
       index = answer.index;
     } else if (![400, 404, 409, 422].includes(answer.problem.status)) return answer;
     sums.isBinding &&= answer.ok && answer.value.previewHash === result.body["previewHash"];
   }
-  return { ok: true, value: results.length === 0 ? null : sums, index };
+  if (multiples !== undefined && results.length > 1) {
+    // A double on two of the matches is in neither preview's sum.
+    const body = approval.body as RouteRequest<"POST /api/facts/preview">["body"];
+    const together = await commands.call("POST /api/facts/preview", { query: {}, body });
+    if (!together.ok) return together;
+    multiples = together.value.multiples;
+  }
+  return {
+    ok: true,
+    value: results.length === 0 ? null : { ...sums, ...(multiples && { multiples }) },
+    index,
+  };
 }
 
 function resultsOf({ path: asked, body }: Approval): readonly Result[] {

@@ -15,6 +15,7 @@ import { MARKET_LIMIT_ROUTES } from "./market-limits/contract.ts";
 import { MATCH_MODEL_ROUTES } from "./match-model/contract.ts";
 import { MULTIPLE_ROUTES } from "./multiples/contract.ts";
 import { PAYMENT_ROUTES } from "./payments/contract.ts";
+import { POSITION_ROUTES } from "./positions/contract.ts";
 import { RECEIPT_ROUTES } from "./receipts/contract.ts";
 import { RESULT_ROUTES } from "./results/contract.ts";
 import { TEAM_ROUTES } from "./teams/contract.ts";
@@ -36,6 +37,7 @@ export const ROUTE_LIST = [
   MULTIPLE_ROUTES,
   MARKET_LIMIT_ROUTES,
   PAYMENT_ROUTES,
+  POSITION_ROUTES,
   RECEIPT_ROUTES,
   RESULT_ROUTES,
   TEAM_ROUTES,

@@ -167,6 +167,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/admin/multiples/:id/void-sale": [["two", 1, { reason }]],
     "POST /api/admin/multiples/:id/void": [["two", 1, { reason }]],
     "POST /api/games/:id/void-bets": [["two", 1, { from: day.time(-HOUR), reason }]],
+    "POST /api/fixtures/:id/void-bets": [["two", 1, { from: day.time(-HOUR), reason }]],
     "POST /api/games/:id/withdraw": [["two", 1, { outcome: "opt2", reason }]],
     "POST /api/fixtures/:id/withdraw": [["two", 1, { participant: 1, reason }]],
     "PUT /api/fixtures/:id/live": [

@@ -14,6 +14,7 @@ const GUARDED: readonly (readonly [GuardedAction, string, object])[] = [
   ["settle", "/api/fixtures/1/facts", { facts: { state: "final", score: [1, 0] } }],
   ["void", "/api/games/1/void", { reason }],
   ["void", "/api/games/1/void-bets", { from: LONG_AGO, reason }],
+  ["void", "/api/fixtures/1/void-bets", { from: LONG_AGO, reason }],
   ["void", "/api/games/1/withdraw", { outcome: "opt1", reason }],
   ["void", "/api/admin/bets/1/void", { reason }],
   ["void", "/api/admin/archive/forget", { before: LONG_AGO, reason }],

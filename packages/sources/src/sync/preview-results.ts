@@ -3,6 +3,7 @@ import type { Commands, Facts, FactsPreview, FactsRecorded, Problem } from "@quo
 import type { Listing, Match } from "../match.ts";
 import { ask, type Fixture, findFixture, listFixtures, refusalIn, wireTime } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
+import { multiplesWords, RESULTS_AT_ONCE } from "./multiples-words.ts";
 import { isSameDay, likenessOf, Pairing, ROUND_MS } from "./pairing.ts";
 import {
   type ApplyOptions,
@@ -23,8 +24,6 @@ interface Step<Item> {
   readonly item?: Item;
 }
 
-/** So many results fit into a request. */
-const RESULTS_AT_ONCE = 400;
 const DAY_MS = 86_400_000;
 /** A result without a date and a ref is looked for among the fixtures of this many days. */
 const UNDATED_DAYS = 30;
@@ -51,13 +50,17 @@ export async function previewResults(
     `The file is read as ${listing.format}.`,
     ...listing.notes.filter((note) => !note.includes("time of day")),
   ];
+  const withLegs = steps.flatMap(({ item }) => (item?.multiples === undefined ? [] : [item]));
+  const multiples = await multiplesWords(commands, withLegs, currency.exponent);
   const reportOf = <Item extends FactsPreview | FactsRecorded>(done: readonly Step<Item>[]) => {
     const [rows, items] = [worstFirst(done.map(({ row }) => row)), done.flatMap(({ item }) => item ?? [])];
-    return { notes, rows, items, summary: summaryOf(rows, items, currency.exponent) };
+    return { notes, rows, items, summary: summaryOf(rows, items, currency.exponent) + multiples };
   };
   return {
     ...reportOf(steps),
     async apply({ onProgress, ...reasons } = {}) {
+      // One by one, the first leg of a double would outdate the preview of the second.
+      if (withLegs.length > 1) return reportOf(await recordAtOnce(commands, steps, reasons));
       const done: Step<FactsRecorded>[] = [];
       for (const { row, item } of steps) {
         const step = item === undefined ? { row } : await record(commands, row, item, reasons);

@@ -131,11 +131,27 @@ export const admins = {
     betVoided: (id: number, stake: string) => `Bet ${id} is void. The customer got ${stake} back.`,
     betReplaced: (id: number, newId: number) => `Bet ${newId} replaces bet ${id}.`,
     voidBets: "Void late bets",
-    voidBetsHint: "This voids every bet placed in this time, such as after a goal. It cannot be undone.",
+    voidBetsHint:
+      "This voids every bet, leg and sale of this time, such as after a goal. It cannot be undone.",
     publicReason: "What the customers read",
     publicReasonHint: "This is optional. It is shown with their bets.",
     wouldVoid: (count: number, refunded: string) =>
       count === 0 ? "No bet would be void." : `This voids ${counted(count, "bet")}, and returns ${refunded}.`,
+    othersVoided: ({ legs, waiting, sales }: { legs?: number; waiting?: number; sales?: number }) =>
+      [
+        legs && `Legs of multiples voided: ${legs}.`,
+        waiting && `Waiting requests refused: ${waiting}.`,
+        sales && `Sales undone: ${sales}.`,
+      ]
+        .filter(Boolean)
+        .join(" "),
+    positions: { single: "", leg: "Leg", waiting: "Waiting", sale: "Sale" },
+    multiple: (id: number) => `Multiple ${id}`,
+    soldFor: (price: string) => `for ${price}`,
+    multiplesEffect: (changed: number, open: number, paid: string) =>
+      `Multiples: ${changed} decided, ${open} still open. Pays ${paid}. House:`,
+    multiplesTakenBack: (amount: string) => `It takes back ${amount}.`,
+    legsResult: "Multiples, at worst",
     wouldDeduct: (percent: number) => `Earlier bets on the others lose ${percent}% of their winnings.`,
     andMore: (count: number) => `and ${count} more`,
     toModel: "Give back to the model",

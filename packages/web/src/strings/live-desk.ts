@@ -72,7 +72,7 @@ export const liveDesk = {
 
   dayResult: "Today’s result (UTC)",
   settledBets: (count: number) => counted(count, "settled bet"),
-  openStakes: "Open stakes (singles)",
-  ifScoresStay: "If the scores stay (singles)",
-  atWorst: "At worst (singles)",
+  openStakes: "Open stakes",
+  ifScoresStay: "If the scores stay",
+  atWorst: "At worst",
 } as const;

@@ -9,6 +9,7 @@ import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { Facts } from "../parts/controls/facts.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useSubmit } from "../parts/controls/use-submit.ts";
+import { MultiplesEffect } from "../parts/house/multiples-effect.tsx";
 import { CustomerLink, GameLink, MatchLink, Subject, userName } from "../parts/staff/links.tsx";
 import { Screen, Signed } from "../parts/staff/panel.tsx";
 import { Trouble } from "../parts/staff/trouble.tsx";
@@ -108,6 +109,7 @@ function Payout({ approval }: { approval: Approval }) {
       <p class="sum">
         {words.pays(formatMoney(sums.paid))} <Signed amount={sums.bookResult} />
       </p>
+      <MultiplesEffect of={sums.multiples} />
       {!sums.isBinding && <p class="caution">{words.notBinding}</p>}
     </>
   );

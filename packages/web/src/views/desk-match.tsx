@@ -67,7 +67,10 @@ function Market({ game }: { game: LiveGame }) {
     game.outcomes.map(({ odds }) => odds),
     game.places,
   );
-  const resultOf = (key: string) => exposure?.outcomes.find((outcome) => outcome.key === key)?.result;
+  const resultOf = (key: string): number => {
+    const { result = 0, multiples = 0 } = exposure?.outcomes.find((outcome) => outcome.key === key) ?? {};
+    return result + multiples;
+  };
   return (
     <section class="panel" data-testid={`desk-market-${game.id}`}>
       <div class="desk-tools">
@@ -113,7 +116,7 @@ function Market({ game }: { game: LiveGame }) {
             name: columns.result,
             kind: "number",
             cell: ({ key, withdrawn }) =>
-              exposure && isUndecided(game) && !withdrawn ? <Signed amount={resultOf(key) ?? 0} /> : "–",
+              exposure && isUndecided(game) && !withdrawn ? <Signed amount={resultOf(key)} /> : "–",
           },
         ]}
       />

@@ -12,6 +12,7 @@ import { ResultDialog } from "../parts/desk/result-dialog.tsx";
 import { Sheet } from "../parts/desk/sheet.tsx";
 import { changeMatches, StopReason, SuspendAll } from "../parts/desk/stops.tsx";
 import { ROWS_STEP, toSettleCount, useDesk, type View, VIEWS } from "../parts/desk/use-desk.ts";
+import { useOpenRisk } from "../parts/desk/use-open-risk.ts";
 import { BetTicker } from "../parts/house/bet-ticker.tsx";
 import { DayResult } from "../parts/live-desk/day-result.tsx";
 import { Feeds } from "../parts/live-desk/feeds.tsx";
@@ -128,16 +129,14 @@ function Desk() {
 }
 
 function Totals({ matches, hasMore }: { matches: readonly ExposedFixture[]; hasMore: boolean }) {
-  const open = matches.filter((match) => !hasResult(match)).map(({ exposure }) => exposure);
-  const outcomes = open.flatMap(({ markets }) => markets).flatMap((market) => market.outcomes);
+  const open = useOpenRisk(matches);
   return (
     <p class="quiet desk-totals" data-testid="desk-totals">
       {hasMore && `${words.onlyFirst(matches.length)} · `}
-      {strings.columns.staked}{" "}
-      <strong>{formatMoney(outcomes.reduce((sum, { staked }) => sum + staked, 0))}</strong>
+      {strings.columns.staked} <strong>{formatMoney(open.staked)}</strong>
       {` · ${words.allAtWorst} `}
       <strong>
-        <Signed amount={open.reduce((sum, { worst }) => sum + worst.result, 0)} />
+        <Signed amount={open.worst} />
       </strong>
     </p>
   );

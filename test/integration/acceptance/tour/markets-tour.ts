@@ -47,6 +47,13 @@ export async function tourMarkets(stop: Stop): Promise<void> {
     200,
     object({ voided: form.count, refunded: form.count }),
   );
+  const span = { from: "2999-01-01T00:00:00Z" };
+  const positions = `${fixture.replace("/api/", "/api/admin/")}/positions?from=${span.from}`;
+  expect((await admin.get(positions)).body).toMatchObject({ voided: 0, positions: [] });
+  expect((await admin.post(`${fixture}/void-bets`, { ...span, reason })).body).toEqual({
+    voided: 0,
+    refunded: 0,
+  });
 
   expectStatus(
     await bettor.post("/api/bets", betOn({ id: gameIds[0] }, "opt1", 100), { key: newKey() }),
@@ -58,6 +65,7 @@ export async function tourMarkets(stop: Stop): Promise<void> {
   expect((await admin.post(`${fixture}/facts/preview`, { facts })).body).toMatchObject({ paid: 210 });
   expect((await admin.post(`${fixture}/facts`, { facts })).body).toMatchObject({ paid: 210 });
   const results = [{ fixtureId: Number(fixture.split("/").at(-1)), facts }];
+  expect((await admin.post("/api/facts/preview", { results })).body).toEqual({});
   expect((await admin.post("/api/facts", { results })).body).toMatchObject({ items: [{ paid: 0 }] });
   holds(await admin.post(`${game}/resettle/preview`, { push: true }), 200, form.preview);
   for (const message of socket.inbox) {

@@ -68,7 +68,7 @@ export const resettleGame: Declaration<ResettleGame, GameSettled> = {
     const replaced = game.result;
     if (sameResult(replaced, result))
       return { reference: 0, first: { gameId, changed: false, ...settlement } };
-    const stale = stalePreview(command.previewHash, previewHashOf(state, game, result));
+    const stale = stalePreview(command.previewHash, () => previewHashOf(state, game, result));
     if (stale !== undefined) return stale;
 
     const reversed = paidUnder(state, game, replaced);

@@ -65,7 +65,7 @@ export function settle(state: BookState, command: SettleGame): ReturnType<typeof
     return 0;
   }
   if (game.status !== "closed") return { code: "wrong_status", gameStatus: game.status };
-  const stale = stalePreview(command.previewHash, previewHashOf(state, game, result));
+  const stale = stalePreview(command.previewHash, () => previewHashOf(state, game, result));
   if (stale !== undefined) return stale;
 
   const settlement = settlementOf(state, game, result);

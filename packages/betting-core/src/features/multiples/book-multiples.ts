@@ -236,7 +236,7 @@ export class BookMultiples {
   /** Returns what ties up most of the fund. It sorts all games and customers that have open multiples. */
   exposure(): MultiplesExposureView {
     const { accounts, multiplesIndex } = this.#state;
-    const { reserves, openByAccount } = multiplesIndex;
+    const { reserves, openByAccount, cost } = multiplesIndex;
     const results = largest(reserves.byGame, ({ greatest }) => greatest).map(
       ([game, { outcomes, greatest }]) => {
         const position = outcomes.indexOf(greatest);
@@ -251,7 +251,7 @@ export class BookMultiples {
       open: openByAccount.get(account)?.size ?? 0,
       potentialPayout: trusted<MinorUnits>(sum),
     }));
-    return { results, customers };
+    return { staked: trusted(cost), worst: trusted(cost - reserves.total), results, customers };
   }
 
   /** Returns the place of the multiple's leaf in the history. */

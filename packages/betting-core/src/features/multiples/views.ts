@@ -73,6 +73,9 @@ export interface MultiplesTotalsView {
 
 /** These results and customers tie up most of the fund. The largest come first. */
 export interface MultiplesExposureView {
+  /** The open multiples have cost this much. The house wins at least `worst` on them: that less the fund's reserve. */
+  readonly staked: MinorUnits;
+  readonly worst: MinorUnits;
   /** Each game is listed with the result that it reserves for. `outcome` and `label` are null for a void. */
   readonly results: readonly {
     readonly gameId: GameId;

@@ -107,7 +107,7 @@ function decide(state: BookState, command: VoidBets | VoidFixtureBets): Rejectio
   if ("code" in plan) return plan;
   if (plan.games.length === 0) return 0;
   const audit =
-    stalePreview(command.previewHash, hashOfPlan(state, plan)) ?? voidPositions(state, plan, command);
+    stalePreview(command.previewHash, () => hashOfPlan(state, plan)) ?? voidPositions(state, plan, command);
   if ("code" in audit) return audit;
   const subject = type === "voidBets" ? { gameId: command.gameId } : { fixtureId: command.fixtureId };
   state.note(type, {

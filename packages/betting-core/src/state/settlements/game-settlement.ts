@@ -102,12 +102,13 @@ function sharesOf({ large: { residues } }: BookState, game: GameRecord, winners:
   return paid;
 }
 
-/** Returns sixteen hexadecimal digits for a game and a decision. They change when a bet joins the game or leaves it. */
+/** Returns sixteen hexadecimal digits for a game and a decision. They change when a bet or a leg joins or leaves. */
 export function previewHashOf(state: BookState, game: GameRecord, decision: Decision): string {
   const hasher = state.hasher.start(TAG.preview).word(game.text.id);
   if (decision.type === "winner") hasher.word(decision.winner);
   else hasher.integer(resultNumber(decision));
-  return hashBets(hasher, game).finish().hex();
+  const results = new Map([[game.text.id, gradesUnder(game, decision)]]);
+  return state.hashLegs(hashBets(hasher, game), results).finish().hex();
 }
 
 /** Feeds the hasher with what changes when a bet joins the game or leaves it. */
@@ -118,8 +119,11 @@ export function hashBets(hasher: Hasher, game: GameRecord): Hasher {
 }
 
 /** The refusal of a command with a stale preview. */
-export function stalePreview(asked: string | undefined, previewHash: string): Rejection | undefined {
-  return asked === undefined || asked === previewHash ? undefined : { code: "preview_stale", previewHash };
+export function stalePreview(asked: string | undefined, hashNow: () => string): Rejection | undefined {
+  const previewHash = asked === undefined ? undefined : hashNow();
+  return previewHash === undefined || asked === previewHash
+    ? undefined
+    : { code: "preview_stale", previewHash };
 }
 
 /**

@@ -57,6 +57,14 @@ export const HOUSE_MOVES: Moves = {
       return { multipleId: (sold ?? someMultiple(scene)).id, ...scene.why() };
     },
   ],
+  voidFixtureBets: [
+    0.5,
+    (scene) => {
+      const from = scene.now - scene.dice.pick([5_000, DAY, 90 * DAY]);
+      const until = from + scene.dice.pick([1, DAY, 30 * DAY]);
+      return { fixtureId: scene.fixture(3).id, from, ...scene.dice.sometimes(50, { until }), ...scene.why() };
+    },
+  ],
   voidMultiple: [0.8, (scene) => ({ multipleId: someMultiple(scene).id, ...scene.why() })],
   withdrawOutcome: [
     0.7,

@@ -2,7 +2,6 @@
 
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { closed, flag } from "../../contract/scalars.ts";
 import {
   BetBody,
   BetDetailAnswer,
@@ -13,9 +12,7 @@ import {
   PlacedAnswer,
   RefusedBetsAnswer,
   VoidBetBody,
-  VoidBetsBody,
   VoidSaleBody,
-  VoidedBetsAnswer,
   WaitingAnswer,
   WaitingSaleAnswer,
 } from "./schemas.ts";
@@ -91,18 +88,6 @@ export const BET_ROUTES = {
     params: IdParams,
     body: VoidSaleBody,
     answer: BetDetailAnswer,
-    access: "admin",
-    scopes: [],
-    staff: [],
-    key: "optional",
-    secondPerson: "void",
-  },
-  "POST /api/games/:id/void-bets": {
-    summary: "Voids the bets that were placed in a span of time",
-    params: IdParams,
-    query: closed({ dryRun: flag("name the bets, and change nothing") }),
-    body: VoidBetsBody,
-    answer: VoidedBetsAnswer,
     access: "admin",
     scopes: [],
     staff: [],

@@ -1,8 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 
-import { betId, gameId, minorUnits } from "@quorumbook/betting-core";
+import { betId, minorUnits } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer } from "../../http/paging.ts";
 import { accepted } from "../../http/request-hooks.ts";
@@ -92,28 +91,6 @@ export function betRoutes(app: App, services: Services): void {
       const bet = machine.book.bet(id);
       if (bet === undefined) throw betNotFound(id);
       return betDetailAnswer(bet);
-    },
-    async "POST /api/games/:id/void-bets"(
-      { params, query, body: { from, until, force, ...reasons } },
-      { submit },
-    ) {
-      const span = {
-        gameId: gameId(params.id),
-        from: wireTime(from, "/from"),
-        ...(until !== undefined && { until: wireTime(until, "/until") }),
-      };
-      if (query.dryRun === "true") {
-        const preview = await services.archiveAccess.read(() => machine.book.previewVoidBets(span));
-        if ("code" in preview) throw refused(preview);
-        const { betIds, refunded, excess } = preview;
-        return { refunded, excess, voided: betIds.length, betIds: [...betIds] };
-      }
-      const { voided, refunded } = await submit("voidBets", {
-        ...span,
-        ...reasons,
-        ...(force === true && { force }),
-      });
-      return { voided, refunded };
     },
   });
 }

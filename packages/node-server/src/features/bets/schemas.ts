@@ -62,14 +62,6 @@ export const CashOutBody = closed({
     Type.Boolean({ description: "Where bets wait, the sale waits too, instead of being refused" }),
   ),
 });
-export const VoidBetsBody = closed({
-  from: Time,
-  until: Type.Optional(Time),
-  reason: Text,
-  publicReason: PublicReason,
-  force: Type.Optional(Type.Boolean()),
-});
-
 export const PlacedByKey = Type.Optional(
   Type.String({ description: "The program's key that placed it: its id in GET /api/auth/keys" }),
 );
@@ -139,12 +131,3 @@ export const RefusedBetsAnswer = pageOf(
 
 /** The price holds until the game's `version` changes. */
 export const CashOutQuoteAnswer = closed({ price: Count, version: Count, delayMs: Type.Optional(Count) });
-
-export const VoidedBetsAnswer = closed({
-  voided: Count,
-  refunded: Count,
-  betIds: Type.Optional(Type.Array(Id, { description: "Only in a dry run" })),
-  excess: Type.Optional(
-    Type.With(Count, { description: "Only in a dry run: above 0, the request needs force" }),
-  ),
-});

@@ -5,6 +5,7 @@ import { unchanged } from "../../contract/unchanged.ts";
 import { orThrow } from "../../http/route-steps.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
+import { inSteps } from "../positions/in-steps.ts";
 import type { VerdictRequest } from "./schemas.ts";
 import { verdict } from "./verdict.ts";
 
@@ -32,9 +33,9 @@ export async function previewResult(
     // An archived game has a result, so settling it is refused without a look at its bets.
     const isRefused = isArchived && type === "settleGame";
     const slice = isArchived ? PREVIEW_BETS_IN_FILES : PREVIEW_BETS;
-    // Winners are counted in slices. The answer still shows the book at one index.
+    // Winners are counted in slices. The singles and the hash still show the book at one index.
     if (!isRefused) while (!machine.book.prepareSettlePreview(id, result, slice)) await setImmediate();
-    return machine.book.previewResult(type, id, result);
+    return inSteps(machine.book.steps.previewResult(type, id, result));
   });
   return unchanged(orThrow(view));
 }

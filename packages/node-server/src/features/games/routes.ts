@@ -12,6 +12,7 @@ import { accepted } from "../../http/request-hooks.ts";
 import { type Handlers, serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { previewWithdrawal } from "../fixtures/preview-withdrawal.ts";
+import { inSteps } from "../positions/in-steps.ts";
 import { arbitrageAnswer } from "./arbitrage-answer.ts";
 import { GAME_ROUTES } from "./contract.ts";
 import { gameAnswer } from "./game-answer.ts";
@@ -141,25 +142,24 @@ export function gameRoutes(app: App, services: Services): void {
       });
       return gameNow(services, params.id);
     },
-    "GET /api/admin/games/:id/exposure"({ params }) {
+    async "GET /api/admin/games/:id/exposure"({ params }) {
       const id = gameId(params.id);
+      await inSteps(machine.book.steps.prepareExposure([id]));
       const exposure = machine.book.exposure(id);
       const game = machine.book.game(id);
       if (exposure === undefined || game === undefined) throw gameNotFound(id);
       const arbitrage = arbitrageAnswer(game);
-      const { margin, worstCase, outcomes, warnings } = exposure;
+      const { margin, worstCase, outcomes, legs, warnings } = exposure;
       const loads = machine.book.version >= SINCE.multiples && machine.book.multiples.loads(id);
       return {
         margin,
         ...(game.pricing.marginMax !== undefined && { marginMax: game.pricing.marginMax }),
         worstCase,
-        outcomes: outcomes.map(({ key, staked, liability, result }, at) => ({
-          key,
-          staked,
-          liability,
-          result,
+        outcomes: outcomes.map((outcome, at) => ({
+          ...outcome,
           ...(loads && { load: loads[at] ?? 0 }),
         })),
+        ...(legs !== undefined && { legs }),
         warnings: [...warnings],
         ...(arbitrage !== undefined && { arbitrage }),
       };

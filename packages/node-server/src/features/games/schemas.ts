@@ -218,11 +218,22 @@ export const OddsHistoryAnswer = closed({
 /** A correction would take `takenBack` from the bets that it pays less, which belong to `takenFrom` customers. */
 export const takenBackFields = { takenBack: Type.Optional(Count), takenFrom: Type.Optional(Count) };
 
+export const MultiplesEffect = Type.Optional(
+  closed(
+    { changed: Count, open: Count, paid: Count, takenBack: Count, bookResult: Balance },
+    { description: "What it does to the multiples with a leg here. The other amounts are those of singles" },
+  ),
+);
+export const LegsResult = Type.Optional(
+  Type.With(Balance, { description: "The house's result on open multiples, if their other legs win too" }),
+);
+
 const settlement = { winners: Count, paid: Count, bookResult: Balance };
 export const SettlePreviewAnswer = closed({
   ...settlement,
   accounts: Count,
   ...takenBackFields,
+  multiples: MultiplesEffect,
   grades: Type.Optional(Type.Array(Grade)),
   previewHash: Type.String(),
 });
@@ -233,8 +244,16 @@ export const ExposureAnswer = closed({
   marginMax: Type.Optional(Count),
   worstCase: Count,
   outcomes: Type.Array(
-    closed({ key: OutcomeKey, staked: Count, liability: Count, result: Balance, load: Type.Optional(Count) }),
+    closed({
+      key: OutcomeKey,
+      staked: Count,
+      liability: Count,
+      result: Balance,
+      load: Type.Optional(Count),
+      multiples: LegsResult,
+    }),
   ),
+  legs: Type.Optional(Count),
   warnings: Type.Array(Type.String()),
   arbitrage: Type.Optional(
     closed(
@@ -295,6 +314,7 @@ export const WithdrawalPreviewAnswer = closed({
   refunded: Count,
   deduction: Count,
   excess: Count,
+  legs: Type.Optional(Count),
   betIds: Type.Array(Id, { description: "The oldest 1000" }),
   markets: Type.Array(
     closed({ gameId: Id, change: Type.Enum(["withdrawn", "voided"]), voided: Count, refunded: Count }),

@@ -26,6 +26,7 @@ import { aboutNoSale, saleBound } from "../bets/sales.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
 import { customerMultipleAnswer, legsAnswer, multipleAnswer } from "./answers.ts";
+import { inSteps } from "../positions/in-steps.ts";
 import { MULTIPLE_ROUTES } from "./contract.ts";
 import type { SlipBody } from "./schemas.ts";
 
@@ -123,9 +124,10 @@ export function multipleRoutes(app: App, services: Services): void {
       };
       return pageAnswer(machine.book.multiples.list(query), customerMultipleAnswer);
     },
-    "GET /api/admin/multiples/exposure"() {
-      const { results, customers } = machine.book.multiples.exposure();
-      return { results: [...results], customers: [...customers] };
+    async "GET /api/admin/multiples/exposure"() {
+      const ifScoresStay = await inSteps(machine.book.steps.multiplesIfScoresStay());
+      const { results, customers, ...sums } = machine.book.multiples.exposure();
+      return { ...sums, ifScoresStay, results: [...results], customers: [...customers] };
     },
     "GET /api/admin/multiples/:id": ({ params }) => customerMultipleAnswer(find(params.id)),
     async "POST /api/admin/multiples/:id/void"({ params, body }, { submit }) {

@@ -102,6 +102,11 @@ export const MultiplesTotals = closed({
 });
 
 export const MultiplesExposureAnswer = closed({
+  staked: Type.Optional(Type.With(Count, { description: "What the open multiples have cost" })),
+  worst: Type.Optional(Type.With(Balance, { description: "The least that the house wins on them" })),
+  ifScoresStay: Type.Optional(
+    Type.With(Balance, { description: "What it wins on those that end if every live score is the last" }),
+  ),
   results: Type.Array(
     closed({
       gameId: Id,

@@ -5,6 +5,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type OnDesk, type PreviewOptions, withPreview } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { printable } from "./format-report.ts";
+import { formatMultiplesEffect } from "./words.ts";
 
 export function approveCommand(program: Command, onDesk: OnDesk): void {
   onDesk(
@@ -45,7 +46,9 @@ async function describe(desk: Desk, approval: Approval): Promise<string[]> {
   lines.push(`Amounts above are in minor units: 100 is ${desk.money(100)}.`);
   const sums = await desk.ask((commands) => previewApproval(commands, approval));
   if (sums === null) return lines;
-  lines.push(`Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.`);
+  lines.push(
+    `Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.${formatMultiplesEffect(desk, sums.multiples)}`,
+  );
   if (!sums.isBinding)
     lines.push("The request is not bound to this preview, so it may pay more. Ask for a new one.");
   return lines;

@@ -1,12 +1,13 @@
 // `quorumbook game …`: what a trader does to one game or market.
 import type { Command } from "commander";
-import type { Answer, BetsToVoid, Game, NewTimes, WithdrawalPreview } from "@quorumbook/client";
+import type { Answer, Game, NewTimes, WithdrawalPreview } from "@quorumbook/client";
 import { readCount } from "../lib/readers.ts";
 import { type Context, type OnDesk, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
 import type { Request } from "./desk.ts";
 import { settleGame } from "./settle-game.ts";
 import { readAmount, readDeduction, readOdds, readTime } from "./typed-values.ts";
 import { betsWords, formatGames, formatWithdrawal } from "./words.ts";
+import { voidBets } from "./void-bets.ts";
 
 const STATUS_CHANGES = [
   ["suspend", "pause betting"],
@@ -103,9 +104,10 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     setLimit,
   );
   onDesk(
-    withApproval(command("void-bets", "void the bets placed since a moment, such as a goal"))
+    withApproval(command("void-bets", "void the bets, legs and sales since a moment, such as a goal"))
       .requiredOption("--from <time>", "the moment", readTime)
       .option("--until <time>", "bets from this time on stand", readTime)
+      .option("--match", "also in all other markets of the game's match")
       .option("--dry-run", "name the bets and change nothing")
       .option(...PUBLIC_REASON)
       .requiredOption(...REASON)
@@ -183,33 +185,6 @@ async function withdraw(
     commands.call("POST /api/games/:id/withdraw", { params: { id }, query: { dryRun: "true" }, body }),
   )) as WithdrawalPreview;
   output.answer(preview, `${formatWithdrawal(desk, preview)}\nDry run: nothing was changed.`);
-}
-
-async function voidBets(
-  { desk, output }: Context,
-  id: number,
-  { from, until, reason, publicReason, force, dryRun }: BetsToVoid & { dryRun?: true },
-): Promise<void> {
-  const bets = {
-    from,
-    reason,
-    ...(publicReason && { publicReason }),
-    ...(until && { until }),
-    ...(force && { force }),
-  };
-  if (dryRun) {
-    const query = { dryRun: "true" } as const;
-    const preview = await desk.ask((commands) =>
-      commands.call("POST /api/games/:id/void-bets", { params: { id }, query, body: bets }),
-    );
-    const needsForce = preview.excess
-      ? ` The market could then lose ${desk.money(preview.excess)} beyond its limit, which needs --force.`
-      : "";
-    const words = `Bets to void: ${preview.betIds?.join(", ") || "none"}. To refund: ${desk.money(preview.refunded)}.${needsForce}`;
-    return output.answer(preview, `${words}\nDry run: nothing was changed.`);
-  }
-  const done = await desk.ask((commands, key) => commands.voidBets(id, bets, key));
-  output.answer(done, `Bets voided: ${done.voided}. Refunded: ${desk.money(done.refunded)}.`);
 }
 
 async function setLimit(

@@ -2,7 +2,7 @@
 import type { Verdict } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
-import { formatGames } from "./words.ts";
+import { formatGames, formatMultiplesEffect } from "./words.ts";
 
 interface Options extends PreviewOptions {
   readonly push?: true;
@@ -27,7 +27,7 @@ export async function settleGame(
     isCorrection ? commands.previewResettlement(id, verdict) : commands.previewSettlement(id, verdict),
   );
   const { grades = winners, paid, bookResult, previewHash } = preview;
-  const words = `${question}: ${grades.join(", ")}. Paid: ${desk.money(paid)}. House: ${desk.money(bookResult)}.`;
+  const words = `${question}: ${grades.join(", ")}. Paid: ${desk.money(paid)}. House: ${desk.money(bookResult)}.${formatMultiplesEffect(desk, preview.multiples)}`;
   if (!(await confirm(output, options, { json: preview, words }))) return;
   const settled = await desk.ask((commands, key) =>
     isCorrection

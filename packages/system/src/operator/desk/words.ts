@@ -1,5 +1,5 @@
 // Fixtures, games and bets as a terminal shows them.
-import type { BetListing, Facts, Fixture, Game, WithdrawalPreview } from "@quorumbook/client";
+import type { BetListing, Facts, Fixture, Game, WithdrawalPreview, SettlePreview } from "@quorumbook/client";
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 
@@ -64,11 +64,12 @@ function formatState({
 
 export function formatWithdrawal(
   desk: Desk,
-  { voided, refunded, deduction, excess, markets }: WithdrawalPreview,
+  { voided, refunded, deduction, excess, markets, legs }: WithdrawalPreview,
 ): string {
   const emptied = markets.filter(({ change }) => change === "voided").length;
   return [
     `Bets voided: ${voided}. Refunded: ${desk.money(refunded)}. Deduction: ${deduction} %.`,
+    legs !== undefined && `Legs of multiples voided: ${legs}.`,
     emptied > 0 && `Markets that are left with too few runners, and voided: ${emptied}.`,
     excess > 0 &&
       `The house could then lose ${desk.money(excess)} more than its limit, so this needs --force.`,
@@ -122,4 +123,12 @@ export function betsWords(desk: Desk, bets: readonly (BetListing & { readonly us
       bet.keyId === undefined ? "" : `key ${bet.keyId}`,
     ]),
   ]);
+}
+
+/** Continues the line of a result's preview. It is empty if the result reaches no multiple. */
+export function formatMultiplesEffect(desk: Desk, effect: SettlePreview["multiples"]): string {
+  if (effect === undefined) return "";
+  const { changed, open, paid, takenBack, bookResult } = effect;
+  const back = takenBack > 0 ? ` Taken back: ${desk.money(takenBack)}.` : "";
+  return `\nMultiples: ${changed} decided, ${open} still open. Paid: ${desk.money(paid)}.${back} House: ${desk.money(bookResult)}.`;
 }

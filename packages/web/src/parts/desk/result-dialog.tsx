@@ -8,6 +8,7 @@ import { isCorrection, placeOf, readFacts } from "../../format/typed-facts.ts";
 import { strings } from "../../strings/staff.ts";
 import { Choice, Field } from "../controls/field.tsx";
 import { Table } from "../controls/table.tsx";
+import { MultiplesEffect } from "../house/multiples-effect.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Signed } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
@@ -211,6 +212,7 @@ function Preview({ preview, outdated }: { preview: FactsPreview; outdated: Facts
           <span class="loss"> {words.takesBack(formatMoney(preview.takenBack), preview.takenFrom ?? 0)}</span>
         ) : null}
       </p>
+      <MultiplesEffect of={preview.multiples} />
     </>
   );
 }

@@ -105,6 +105,7 @@ function Market({ gameId, match }: { gameId: number; match: ExposedFixture }) {
   const game = games.find(gameId)?.value;
   if (!game) return null;
   const results = match.exposure.markets.find((market) => market.gameId === gameId)?.outcomes;
+  const isStaked = game.totalStaked > 0 || results?.[0]?.multiples !== undefined;
   return (
     <div class="price-cells" translate={false}>
       {game.line !== undefined && <small class="level">{lineText(game)}</small>}
@@ -112,8 +113,8 @@ function Market({ gameId, match }: { gameId: number; match: ExposedFixture }) {
         <div key={outcome.key}>
           <PriceInput game={game} outcome={outcome} column={`${game.type} ${outcome.key}`} />
           <small>
-            {game.totalStaked > 0 && results?.[position] && !hasResult(match) && (
-              <Signed amount={results[position].result} />
+            {isStaked && results?.[position] && !hasResult(match) && (
+              <Signed amount={results[position].result + (results[position].multiples ?? 0)} />
             )}
           </small>
         </div>
@@ -124,13 +125,15 @@ function Market({ gameId, match }: { gameId: number; match: ExposedFixture }) {
 
 function Worst({
   match: {
-    exposure: { worst },
+    exposure: { worst, singles },
     margin = 0,
   },
 }: {
   match: ExposedFixture;
 }) {
-  const percent = margin > 0 ? Math.round((Math.max(0, -worst.result) * 100) / margin) : 0;
+  // The margins cover only singles. Multiples are paid from their fund.
+  const percent =
+    margin > 0 ? Math.round((Math.max(0, -(singles?.worst ?? worst.result)) * 100) / margin) : 0;
   return (
     <>
       <strong>{worst.result !== 0 && worst.score?.join("–")}</strong> <Signed amount={worst.result} />

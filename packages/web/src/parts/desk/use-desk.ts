@@ -1,4 +1,4 @@
-// Reads the matches that the desk shows. The stream keeps their prices current; their risk is read again after bets.
+// Reads the matches that the desk shows. The stream keeps their prices current; their risk is read again after bets and goals.
 import { batch, computed } from "@preact/signals";
 import type { Answer, ExposedFixture, FixtureFilter } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
@@ -16,6 +16,8 @@ export const ROWS_STEP = 50;
 const LIVE_AHEAD_MS = 12 * 3_600_000;
 const LIST_EVERY_MS = 500;
 const RISK_EVERY_MS = 2_000;
+/** Prices, limits and voided legs change a risk without moving money, so it is also read this often in any case. */
+const RISK_AGE_MS_MAX = 10_000;
 
 const today = computed(() => startOfDay(serverClock.now.value));
 export const toSettleCount = computed(
@@ -26,15 +28,25 @@ const schedule = computed(() =>
   fixtures.all.value.map(({ id, startsAt, state, gameIds }) => [id, startsAt, state, gameIds.length]).join(),
 );
 
+const scores = computed(() =>
+  fixtures.all.value.map(({ live }) => live && [live.phase, live.score, live.halfTime]).join(),
+);
+const riskRound = computed(() => Math.floor(serverClock.now.value / RISK_AGE_MS_MAX));
+
+/** Returns a value that changes whenever the risk should be read again. */
+export function useRiskChanges(): string {
+  return useThrottled(`${book.book.value?.index} ${scores.value} ${riskRound.value}`, RISK_EVERY_MS);
+}
+
 /** @param query searches all days, whatever the view */
 export function useDesk(view: View, query: string, most: number) {
   const changes = useThrottled(
     `${query} ${today.value} ${toSettleCount.value} ${schedule.value}`,
     LIST_EVERY_MS,
   );
-  const bookIndex = useThrottled(book.book.value?.index, RISK_EVERY_MS);
+  const riskChanges = useRiskChanges();
   const list = useAnswer(() => readMatches(filtersOf(view, query), most, true), [view, most, changes]);
-  const risk = useAnswer(() => readMatches(filtersOf(view, query), most, false), [bookIndex]);
+  const risk = useAnswer(() => readMatches(filtersOf(view, query), most, false), [riskChanges]);
   const newer = risk.value && list.value && risk.value.index > list.value.index ? risk.value.matches : [];
   const exposures = new Map(newer.map(({ id, exposure }) => [id, exposure]));
   return {

@@ -14,6 +14,12 @@ import { WhatIf } from "./what-if.tsx";
 
 const { columns, admin: words } = strings;
 
+const LEGS = {
+  name: words.legsResult,
+  kind: "number",
+  cell: ({ multiples = 0 }: Partial<Exposure["outcomes"][number]>) => <Signed amount={multiples} />,
+} as const;
+
 /** What each outcome would cost or bring the house, against the margin. */
 export function ExposureTable({ game, exposure }: { game: LiveGame; exposure: Exposure }) {
   const rows = game.outcomes.map((outcome, position) => ({
@@ -75,6 +81,7 @@ export function ExposureTable({ game, exposure }: { game: LiveGame; exposure: Ex
             { name: columns.staked, kind: "number", cell: ({ staked }) => formatMoney(staked) },
             { name: columns.liability, kind: "number", cell: ({ liability }) => formatMoney(liability) },
             { name: columns.result, kind: "number", cell: ({ result }) => <Signed amount={result} /> },
+            ...(exposure.legs === undefined ? [] : [LEGS]),
             {
               name: columns.slack,
               kind: "number",

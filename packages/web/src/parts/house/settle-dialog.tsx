@@ -14,6 +14,7 @@ import { Segmented } from "../controls/segmented.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
+import { MultiplesEffect } from "./multiples-effect.tsx";
 
 type Kind = "winner" | "winners" | "push" | "grades";
 
@@ -133,15 +134,18 @@ function verdictOf(kind: Kind, form: FormData, { outcomes, places = 1 }: LiveGam
 
 function PreviewFacts({ game, preview }: { game: LiveGame; preview: SettlePreview }) {
   return (
-    <Facts
-      testId="settle-preview"
-      facts={[
-        ...(preview.grades ? [[strings.result.wins, gradesText(game, preview.grades)] as const] : []),
-        [words.winners, formatCount(preview.winners)],
-        [words.accounts, formatCount(preview.accounts)],
-        [words.paid, formatMoney(preview.paid)],
-        [words.bookResult, formatMoney(preview.bookResult, { sign: true })],
-      ]}
-    />
+    <>
+      <Facts
+        testId="settle-preview"
+        facts={[
+          ...(preview.grades ? [[strings.result.wins, gradesText(game, preview.grades)] as const] : []),
+          [words.winners, formatCount(preview.winners)],
+          [words.accounts, formatCount(preview.accounts)],
+          [words.paid, formatMoney(preview.paid)],
+          [words.bookResult, formatMoney(preview.bookResult, { sign: true })],
+        ]}
+      />
+      <MultiplesEffect of={preview.multiples} />
+    </>
   );
 }

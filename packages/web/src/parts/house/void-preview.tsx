@@ -1,5 +1,6 @@
 import { computed } from "@preact/signals";
-import { commands, rules } from "../../client.ts";
+import type { VoidedBets } from "@quorumbook/client";
+import { commands, games, rules } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { formatClock } from "../../format/time.ts";
@@ -7,37 +8,52 @@ import { strings } from "../../strings/staff.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { userName } from "../staff/links.tsx";
 
-export interface Voiding {
-  readonly voided: number;
-  readonly refunded: number;
-  readonly betIds?: readonly number[] | undefined;
-  readonly deduction?: number | undefined;
-}
+type Position = NonNullable<VoidedBets["positions"]>[number];
 
 /** A node of an earlier release ignores `dryRun`, and would do it. At version 3 no such node is left. */
 export const hasDryRuns = computed(() => (rules.value?.version ?? 1) >= 3);
 
-/** Each bet that is named costs a request. */
+/** Without `positions`, each bet that is named costs a request. */
 const BETS_NAMED = 8;
+const POSITIONS_NAMED = 20;
 const words = strings.admin;
 
+export function countOf({ voided, legs = 0, waiting = 0, sales = 0 }: VoidedBets): number {
+  return voided + legs + waiting + sales;
+}
+
 /** What a void would do, before the press that cannot be undone. */
-export function VoidPreview({
-  voiding: { voided, refunded, betIds = [], deduction = 0 },
-}: {
-  voiding: Voiding;
-}) {
+export function VoidPreview({ voiding }: { voiding: VoidedBets & { readonly deduction?: number } }) {
+  const { voided, refunded, betIds = [], positions, deduction = 0 } = voiding;
+  const named = positions
+    ? positions.slice(0, POSITIONS_NAMED).map((position, place) => <Named key={place} position={position} />)
+    : betIds.slice(0, BETS_NAMED).map((id) => <NamedBet key={id} id={id} />);
+  const more = (positions ? countOf(voiding) : voided) - named.length;
   return (
     <div class="note warn stack" role="status" data-testid="void-preview">
       <b>
-        {words.wouldVoid(voided, formatMoney(refunded))} {deduction > 0 && words.wouldDeduct(deduction)}
+        {(voided > 0 || countOf(voiding) === 0) && words.wouldVoid(voided, formatMoney(refunded))}{" "}
+        {words.othersVoided(voiding)} {deduction > 0 && words.wouldDeduct(deduction)}
       </b>
-      {betIds.slice(0, BETS_NAMED).map((id) => (
-        <NamedBet key={id} id={id} />
-      ))}
-      {voided > BETS_NAMED && <span>{words.andMore(voided - BETS_NAMED)}</span>}
+      {named}
+      {more > 0 && <span>{words.andMore(more)}</span>}
     </div>
   );
+}
+
+function Named({ position }: { position: Position }) {
+  const { kind, at, userId, gameId, outcome, stake, odds, betId, multipleId, price } = position;
+  const label = games.peek(gameId)?.outcomes.find(({ key }) => key === outcome)?.label ?? outcome;
+  const parts = [
+    words.positions[kind],
+    betId !== undefined && strings.names.bet(betId),
+    multipleId !== undefined && words.multiple(multipleId),
+    formatClock(Date.parse(at)),
+    userName(userId),
+    termsOf(label, stake, odds),
+    price !== undefined && words.soldFor(formatMoney(price)),
+  ];
+  return <span>{parts.filter(Boolean).join(" · ")}</span>;
 }
 
 function NamedBet({ id }: { id: number }) {
@@ -45,7 +61,11 @@ function NamedBet({ id }: { id: number }) {
   const terms = bet && [
     formatClock(Date.parse(bet.placedAt)),
     userName(bet.userId),
-    `${bet.label}, ${formatMoney(bet.stake)} at ${formatOdds(bet.odds, "decimal")}`,
+    termsOf(bet.label, bet.stake, bet.odds),
   ];
   return <span>{[strings.names.bet(id), ...(terms ?? [])].join(" · ")}</span>;
+}
+
+function termsOf(label: string, stake: number, odds: number): string {
+  return `${label}, ${formatMoney(stake)} at ${formatOdds(odds, "decimal")}`;
 }

@@ -4,7 +4,7 @@ import { formatMoney } from "../../format/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
-import { hasResult } from "../desk/match-state.tsx";
+import { useOpenRisk } from "../desk/use-open-risk.ts";
 import { Signed } from "../staff/panel.tsx";
 
 const READ_EVERY_MS = 3_000;
@@ -15,8 +15,7 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
     () => commands.call("GET /api/admin/results", { query: {} }),
     [useThrottled(book.book.value?.index, READ_EVERY_MS)],
   );
-  const open = matches.filter((match) => !hasResult(match)).map(({ exposure }) => exposure);
-  const staked = open.flatMap(({ markets }) => markets.flatMap(({ outcomes }) => outcomes));
+  const open = useOpenRisk(matches);
   // An older book keeps no results by day.
   if (problem && !day) return null;
   return (
@@ -35,18 +34,18 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
         </div>
         <div class="spread">
           <dt>{words.openStakes}</dt>
-          <dd class="number">{formatMoney(staked.reduce((sum, outcome) => sum + outcome.staked, 0))}</dd>
+          <dd class="number">{formatMoney(open.staked)}</dd>
         </div>
         <div class="spread">
           <dt>{words.ifScoresStay}</dt>
           <dd class="number" data-testid="if-scores-stay">
-            <Signed amount={open.reduce((sum, { ifScoreStays = 0 }) => sum + ifScoreStays, 0)} />
+            <Signed amount={open.ifScoresStay} />
           </dd>
         </div>
         <div class="spread">
           <dt>{words.atWorst}</dt>
           <dd class="number">
-            <Signed amount={open.reduce((sum, { worst }) => sum + worst.result, 0)} />
+            <Signed amount={open.worst} />
           </dd>
         </div>
       </dl>

@@ -115,10 +115,13 @@ function Happening(
   return words.goalOf.map((text, side) => button(text, () => void show(runner.goal(fixture, side, 1))));
 }
 
-/** The worst score of the match, and a bar for its fullest market. */
+/** The worst score of the match, and a bar for its fullest market, by singles or by legs. */
 function Worst({ exposure: { worst, markets } }: Pick<RowProps, "exposure">) {
-  const shares = markets.map(({ outcomes, marginMax }) =>
-    marginMax ? -Math.min(...outcomes.map(({ result }) => result)) / marginMax : 0,
+  const shares = markets.flatMap(({ outcomes, marginMax, loadMax }) =>
+    outcomes.flatMap(({ result, load = 0 }) => [
+      marginMax ? -result / marginMax : 0,
+      loadMax ? load / loadMax : 0,
+    ]),
   );
   const fullest = Math.max(0, ...shares);
   return (

@@ -1,0 +1,138 @@
+// What the open multiples on a game would bring the house, summed by what they have picked there. Only reads use these
+// sums. Each read brings them up to date with the rows that have changed, so `apply` pays nothing for them.
+
+import { BET } from "../../base/codes.ts";
+import type { Grade } from "../../markets/grade.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
+import type { GameLegs } from "../multiples/multiples-index.ts";
+import { type GradedPick, type Leg, standingOf } from "../multiples/payout.ts";
+import { atOnce, LEGS_PER_STEP, type Steps } from "./steps.ts";
+
+/** A score gives a leg one of these grades. */
+const GRADES: readonly Grade[] = ["won", "halfWon", "void", "halfLost", "lost"];
+
+/** The open multiples whose leg on this match still waits for the same picks. */
+export interface LegGroup {
+  /** A builder has several picks, and an each-way bet has its place last. */
+  readonly picks: readonly GradedPick[];
+  count: number;
+  cost: number;
+  /** For each of `GRADES`: the house's result if all their other open legs win. */
+  readonly atWorst: number[];
+  /** For each of `GRADES`: the house's result on those that it ends. */
+  readonly onEnded: number[];
+}
+
+class LegSums {
+  readonly groups = new Map<string, LegGroup>();
+  /** These rows are counted, by their place in the game's list. */
+  readonly rows: (MultipleRow | undefined)[] = [];
+  /** The sums are up to date while the list has this mark. */
+  mark = "";
+}
+
+const sumsOfLists = new WeakMap<GameLegs, LegSums>();
+
+/** Returns the groups with an open pick in that game. */
+export function legGroupsOf(state: BookState, game: number): LegGroup[] {
+  return [...(atOnce(refreshLegSums(state, game))?.groups.values() ?? [])];
+}
+
+/** Several refreshes of a game may take turns, and the book may change between two steps. */
+export function* refreshLegSums(state: BookState, game: number): Steps<LegSums | undefined> {
+  const legs = state.multiplesIndex.byGame.get(game);
+  if (legs === undefined) return undefined;
+  if (state.games.isArchived(game) || state.games.get(game)!.result !== null) {
+    sumsOfLists.delete(legs);
+    return undefined;
+  }
+  const sums = sumsOfLists.get(legs) ?? new LegSums();
+  sumsOfLists.set(legs, sums);
+  const mark = legs.mark.hex();
+  if (sums.mark === mark) return sums;
+  sums.mark = "";
+  let counted = 0;
+  for (let place = 0; place < legs.ids.length; place++) {
+    const stored = state.multiples.inMemory(legs.ids[place]!);
+    const row = stored?.numbers[HEAD.status] === BET.open ? stored : undefined;
+    const old = sums.rows[place];
+    sums.rows[place] = row;
+    if (row === old) continue;
+    if (old !== undefined) count(sums, game, old, -1);
+    if (row !== undefined) count(sums, game, row, 1);
+    if (++counted % LEGS_PER_STEP === 0) yield;
+  }
+  if (legs.mark.hex() === mark) sums.mark = mark;
+  return sums;
+}
+
+function count({ groups }: LegSums, game: number, row: MultipleRow, sign: 1 | -1): void {
+  const { stake, folds, parts, cost } = recordOf(row);
+  const isHere = ({ picks }: Leg): boolean => picks.some((pick) => pick.game === game && isOpen(pick));
+  const own = Math.max(...parts.map((part) => part.findIndex(isHere)));
+  if (own < 0) return;
+  const picks = parts.flatMap((part) => part[own]!.picks.filter(isOpen));
+  const name = picks.map((pick) => `${pick.game}:${pick.position}`).join();
+  const group = groups.get(name) ?? { picks, count: 0, cost: 0, atWorst: zeros(), onEnded: zeros() };
+  group.count += sign;
+  group.cost += sign * cost;
+  if (group.count === 0) groups.delete(name);
+  else groups.set(name, group);
+  const othersWon = parts.map((part) => part.map((leg) => graded(leg, "won")));
+  for (const [place, grade] of GRADES.entries()) {
+    // No score decides the place of an each-way bet, so it counts as won whatever becomes of the win.
+    const ownLeg = graded(parts[0]![own]!, grade);
+    const standingIn = ([win, ...places]: typeof parts) =>
+      standingOf({ stake, folds, parts: [win!.with(own, ownLeg), ...places] });
+    const { status, payout } = standingIn(parts);
+    const isEnded = status !== "open";
+    if (isEnded) group.onEnded[place]! += sign * (cost - payout);
+    group.atWorst[place]! += sign * (cost - (isEnded ? payout : standingIn(othersWon).payout));
+  }
+}
+
+function isOpen({ grade }: GradedPick): boolean {
+  return grade === undefined;
+}
+
+function zeros(): number[] {
+  return GRADES.map(() => 0);
+}
+
+function graded(leg: Leg, grade: Grade): Leg {
+  return { odds: leg.odds, picks: leg.picks.map((pick) => (isOpen(pick) ? { ...pick, grade } : pick)) };
+}
+
+/** Returns the grade of an outcome, or undefined if it stays open. */
+export type Grader = (pick: GradedPick) => Grade | undefined;
+
+/** Returns the least that the house wins on the groups. Whatever stays open counts as won. */
+export function atWorst(groups: readonly LegGroup[], gradeOf: Grader): number {
+  return sumOver(groups, "atWorst", (pick) => gradeOf(pick) ?? "won");
+}
+
+/** Returns what the house wins on those multiples of the groups that the grades end. */
+export function onEnded(groups: readonly LegGroup[], gradeOf: Grader): number {
+  return sumOver(groups, "onEnded", gradeOf);
+}
+
+function sumOver(groups: readonly LegGroup[], name: "atWorst" | "onEnded", gradeOf: Grader): number {
+  let sum = 0;
+  for (const group of groups) {
+    const grade = gradeOfGroup(group, gradeOf);
+    if (grade !== undefined) sum += group[name][GRADES.indexOf(grade)]!;
+  }
+  return sum;
+}
+
+/** Several picks win only together. */
+function gradeOfGroup({ picks }: LegGroup, gradeOf: Grader): Grade | undefined {
+  let ofAll: Grade = "won";
+  for (const pick of picks) {
+    const grade = gradeOf(pick);
+    if (grade === undefined) return undefined;
+    if (grade !== "won") ofAll = grade;
+  }
+  return ofAll;
+}

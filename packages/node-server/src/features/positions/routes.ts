@@ -1,0 +1,63 @@
+// The handlers of the routes in `contract.ts`.
+
+import { gameId, type VoidBetsQuery, type VoidedCounts } from "@quorumbook/betting-core";
+import { oddsToWire } from "../../contract/odds.ts";
+import { timeToWire } from "../../contract/times.ts";
+import { wireTime } from "../../contract/wire-time.ts";
+import type { App } from "../../http/app.ts";
+import { logTime, orThrow } from "../../http/route-steps.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { wireFacts } from "../fixtures/fixture-command.ts";
+import { POSITION_ROUTES } from "./contract.ts";
+import { inSteps } from "./in-steps.ts";
+import type { VoidedBetsAnswer } from "./schemas.ts";
+
+export function positionRoutes(app: App, services: Services): void {
+  serve(app, services, POSITION_ROUTES, {
+    async "POST /api/games/:id/void-bets"(
+      { params, query, body: { from, until, force, ...rest } },
+      { submit },
+    ) {
+      const span = { gameId: gameId(params.id), ...spanOf(from, until) };
+      if (query.dryRun === "true") return preview(services, span);
+      return countsOf(await submit("voidBets", { ...span, ...rest, ...(force === true && { force }) }));
+    },
+    async "POST /api/fixtures/:id/void-bets"({ params, query, body: { from, until, ...rest } }, { submit }) {
+      const span = { fixtureId: params.id, ...spanOf(from, until) };
+      if (query.dryRun === "true") return preview(services, span);
+      return countsOf(await submit("voidFixtureBets", { ...span, ...rest }));
+    },
+    "GET /api/admin/fixtures/:id/positions": ({ params, query: { from, until } }) =>
+      preview(services, { fixtureId: params.id, ...spanOf(from, until) }),
+    async "POST /api/facts/preview"({ body }) {
+      const results = body.results.map(({ fixtureId, facts }) => ({ fixtureId, facts: wireFacts(facts) }));
+      const multiples = await services.archiveAccess.read(() =>
+        inSteps(services.machine.book.steps.previewTogether(results, logTime(services))),
+      );
+      return multiples === undefined ? {} : { multiples };
+    },
+  });
+}
+
+function spanOf(from: string, until: string | undefined): Pick<VoidBetsQuery, "from" | "until"> {
+  return { from: wireTime(from, "/from"), ...(until !== undefined && { until: wireTime(until, "/until") }) };
+}
+
+function countsOf({ voided, refunded, legs, waiting, sales }: VoidedCounts): VoidedBetsAnswer {
+  return { voided, refunded, ...(legs && { legs }), ...(waiting && { waiting }), ...(sales && { sales }) };
+}
+
+async function preview({ archiveAccess, machine }: Services, span: VoidBetsQuery): Promise<VoidedBetsAnswer> {
+  const { betIds, positions, ...rest } = orThrow(
+    await archiveAccess.read(() => machine.book.previewVoidBets(span)),
+  );
+  return {
+    ...rest,
+    voided: betIds.length,
+    betIds: [...betIds],
+    ...(positions && {
+      positions: positions.map((each) => ({ ...each, at: timeToWire(each.at), odds: oddsToWire(each.odds) })),
+    }),
+  };
+}

@@ -1,0 +1,18 @@
+import type { SettlePreview } from "@quorumbook/client";
+import { formatMoney } from "../../format/money.ts";
+import { strings } from "../../strings/staff.ts";
+import { Signed } from "../staff/panel.tsx";
+
+const words = strings.admin;
+
+/** What a result does to the multiples with a leg on it, next to what it pays to singles. */
+export function MultiplesEffect({ of: effect }: { of: SettlePreview["multiples"] }) {
+  if (!effect) return null;
+  const { changed, open, paid, takenBack, bookResult } = effect;
+  return (
+    <p class="sum" data-testid="multiples-effect">
+      {words.multiplesEffect(changed, open, formatMoney(paid))} <Signed amount={bookResult} />
+      {takenBack > 0 && <span class="loss"> {words.multiplesTakenBack(formatMoney(takenBack))}</span>}
+    </p>
+  );
+}

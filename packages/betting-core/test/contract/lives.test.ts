@@ -85,6 +85,7 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
     "requestCashOut waiting",
     "voidBet margin_exceeded",
     "voidBets accepted",
+    "voidFixtureBets accepted",
     "voidSale accepted",
     "recordFacts changes debts",
     "writeOff changes debts",
@@ -191,7 +192,7 @@ it("without force, no result costs the house more than the margin, under any str
         events.flatMap((event) => ("gameId" in event ? [gameId(event.gameId)] : [])),
       )) {
         const game = desk.game(id);
-        const isVoid = ["voidBet", "voidBets", "voidSale"].includes(command.type);
+        const isVoid = ["voidBet", "voidBets", "voidFixtureBets", "voidSale"].includes(command.type);
         if (voidedLate.has(id)) continue;
         if (isVoid && game.status === "settled") voidedLate.add(id);
         const bets = betsOn(desk.book, id);

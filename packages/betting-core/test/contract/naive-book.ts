@@ -29,6 +29,7 @@ export class NaiveBook {
   #waiting: {
     slip: CommandOf<"placeBet" | "requestCashOut">;
     market: NaiveMarket;
+    at: number;
     decideAt: number;
     stops: number;
     reserved: bigint;
@@ -118,6 +119,12 @@ export class NaiveBook {
         ? this.#record(command, markets)
         : changeFixture(command, markets);
     }
+    if (command.type === "voidFixtureBets") {
+      const markets = this.markets.filter(
+        ({ fixtureId, status }) => fixtureId === command.fixtureId && status !== "voided",
+      );
+      return this.#voidSpan(command, markets);
+    }
     if (command.type === "putFixture") return this.#putFixture(command);
     return command.type === "expire" ? this.#tick() : this.#onAccount(command);
   }
@@ -176,7 +183,8 @@ export class NaiveBook {
       const race = this.markets.filter(({ fixtureId }) => fixtureId === market.fixtureId);
       return withdrawRunner(command, market, race);
     }
-    if (command.type === "voidBets") return voidBets(command, market);
+    if (command.type === "voidBets")
+      return market.status === "voided" ? "wrong_status" : this.#voidSpan(command, [market]);
     if (!STATUSES_FOR[command.type]?.includes(market.status)) return "wrong_status";
     if (command.type === "setPrices") {
       market.odds = command.odds;
@@ -235,7 +243,14 @@ export class NaiveBook {
     if (this.#waiting.filter((each) => each.slip.actor === slip.actor).length === 20)
       return "too_many_waiting";
     const reserved = min(risk, market.reach - market.margin);
-    this.#waiting.push({ slip, market, decideAt: this.#now + delayMs, stops: market.stops, reserved });
+    this.#waiting.push({
+      slip,
+      market,
+      at: this.#now,
+      decideAt: this.#now + delayMs,
+      stops: market.stops,
+      reserved,
+    });
     return "waiting";
   }
 
@@ -258,8 +273,29 @@ export class NaiveBook {
     if (soldFor === undefined || (delayMs > 0 && sale.type === "cashOut")) return "no_cash_out";
     if (delayMs > 0 && sale.type === "requestCashOut")
       return this.#wait(sale, market, delayMs, market.paid(bet, "won")!);
-    market.bets = market.bets.with(market.bets.indexOf(bet), { ...bet, soldFor });
+    market.bets = market.bets.with(market.bets.indexOf(bet), { ...bet, soldFor, soldAt: this.#now });
     market.growMargin();
+    return ACCEPTED;
+  }
+
+  #voidSpan(
+    { from, until, force }: CommandOf<"voidBets" | "voidFixtureBets">,
+    markets: readonly NaiveMarket[],
+  ): string {
+    const end = until ?? Infinity;
+    const isLate = (at = -1): boolean => at >= from && at < end;
+    const changes = markets.flatMap((market) => {
+      const bets = market.bets.map((bet): NaiveBet => {
+        if (bet.voided) return bet;
+        if (isLate(bet.placedAt)) return { ...market.unsold(bet), voided: true };
+        return bet.soldFor !== undefined && isLate(bet.soldAt) ? market.unsold(bet) : bet;
+      });
+      return bets.some((bet, place) => bet !== market.bets[place]) ? [{ market, bets }] : [];
+    });
+    if (!force && changes.some(({ market, bets }) => market.exceedsMargin(bets))) return "margin_exceeded";
+    for (const { market, bets } of changes) replaceBets(market, bets, true);
+    for (const each of this.#waiting)
+      if (markets.includes(each.market) && each.at < end && each.decideAt >= from) each.stops = -1;
     return ACCEPTED;
   }
 
@@ -308,17 +344,6 @@ function changeFixture({ to }: CommandOf<"changeFixture">, markets: readonly Nai
     if (to === "open" && market.status === "suspended" && !market.stoppedByHand) market.open();
   }
   return ACCEPTED;
-}
-
-function voidBets({ from, until, force }: CommandOf<"voidBets">, market: NaiveMarket): string {
-  if (market.status === "voided") return "wrong_status";
-  const isHit = (bet: NaiveBet) => stands(bet) && bet.placedAt >= from && bet.placedAt < (until ?? Infinity);
-  if (!market.bets.some(isHit)) return ACCEPTED;
-  return replaceBets(
-    market,
-    market.bets.map((bet) => (isHit(bet) ? { ...bet, voided: true } : bet)),
-    force,
-  );
 }
 
 function withdrawRunner(

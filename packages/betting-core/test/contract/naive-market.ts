@@ -13,6 +13,7 @@ export interface NaiveBet {
   readonly deduction: bigint;
   readonly voided?: true;
   readonly soldFor?: bigint;
+  readonly soldAt?: number;
   /** The deductions since its sale. */
   readonly missed?: bigint;
 }

@@ -169,12 +169,10 @@ export class RandomLife {
     }
     if (this.#chance(25)) {
       const from = this.#desk.now - this.#random.below(30_000);
-      return command("voidBets", {
-        gameId: game.id,
-        from,
-        ...(this.#chance(80) && { until: from + 5000 }),
-        ...why,
-      });
+      const span = { from, ...(this.#chance(80) && { until: from + 5000 }), ...why };
+      return this.#desk.book.version >= SINCE.positions && from % 3 === 0
+        ? command("voidFixtureBets", { fixtureId: game.fixtureId!, ...span })
+        : command("voidBets", { gameId: game.id, ...span });
     }
     const sold = this.#desk.book.bets({ gameId: game.id, status: "cashedOut" }).items[0];
     if (sold !== undefined && this.#desk.book.version >= SINCE.salesCanBeUndone && this.#chance(40))

@@ -84,7 +84,11 @@ it("a corrected bet counts at the time when its owner made it", () => {
   expect(desk.book.tightestBetLimit(ALICE, desk.now)).toMatchObject({ window: "week", remaining: 1_000 });
   expect(desk.accept("voidBets", { gameId: 1, from: desk.now, reason }).voided).toBe(0);
   const span = { gameId: gameId(1), from: unixMillis(madeAt), until: unixMillis(madeAt + 1) };
-  expect(desk.book.previewVoidBets(span)).toEqual({ betIds: [third], refunded: 5_000, excess: 0 });
+  expect(desk.book.previewVoidBets(span)).toMatchObject({
+    betIds: [third],
+    refunded: 5_000,
+    positions: [{ at: madeAt }],
+  });
   desk.accept("voidBets", { ...span, reason });
   expect(desk.book.tightestBetLimit(ALICE, desk.now)).toMatchObject({ window: "day", remaining: 5_000 });
 });

@@ -9,7 +9,7 @@ import type { MultiplesEffectView } from "../../views.ts";
 import { gradedParts } from "../multiples/grade-picks.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
-import { standingOf } from "../multiples/payout.ts";
+import { standingAfter } from "../multiples/sale-price.ts";
 import { followsResults } from "../multiples/visit-multiples.ts";
 import { legsOf } from "./positions.ts";
 import { LEGS_PER_STEP, type Steps } from "./steps.ts";
@@ -96,7 +96,5 @@ function* effectsOf(state: BookState, results: Results): Generator<Effect> {
 }
 
 function standingWith(multiple: MultipleRecord, parts: MultipleRecord["parts"]): Standing {
-  return parts === multiple.parts
-    ? multiple
-    : standingOf({ stake: multiple.stake, folds: multiple.folds, parts });
+  return parts === multiple.parts ? multiple : standingAfter(multiple, parts);
 }

@@ -4,30 +4,30 @@
 import { BET } from "../../base/codes.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { TAG } from "../../base/tags.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { freeMoneyOf } from "../../state/payouts/margin.ts";
+import { isWithdrawn } from "../../state/payouts/standing.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import { resultNumber } from "../../state/tables/game-result.ts";
 import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
-import { excessOfVoiding, type Voiding } from "../bets/voiding.ts";
+import type { Voiding } from "../bets/voiding.ts";
 import { gradedParts } from "../multiples/grade-picks.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
 import { standingOf } from "../multiples/payout.ts";
-import { isSold, type Position, positionsOf, type Span } from "./positions.ts";
+import { standingAfter } from "../multiples/sale-price.ts";
+import { isIn, type Position, type PositionOf, positionsOf, type Span } from "./positions.ts";
 
 /** One entry voids at most this many singles and sales. Legs have no limit. */
-export const VOIDED_MAX = 1_000;
+const VOIDED_MAX = 1_000;
 /** The entry itself brings this many multiples up to date, and ticks do the rest. */
-export const LEGS_AT_ONCE = 256;
+const LEGS_AT_ONCE = 256;
 /** A game remembers this many spans. */
 const SPANS_MAX = 100;
 
 /** What is voided in one game. A multiple or a waiting request with several of the games counts in the first. */
 export interface GameVoids extends Voiding {
   readonly bets: number[];
+  readonly unsold: number[];
   readonly waiting: WaitingRecord[];
   legs: number;
   sales: number;
@@ -45,7 +45,7 @@ export interface VoidsPlan {
   readonly listed: readonly Position[];
 }
 
-export interface PlannedMultiple {
+interface PlannedMultiple {
   readonly id: number;
   readonly before: MultipleRecord;
   readonly after: MultipleRecord;
@@ -53,73 +53,129 @@ export interface PlannedMultiple {
 
 /** @param games none of them may be closed to voids */
 export function planVoids(state: BookState, games: readonly GameRecord[], span: Span): VoidsPlan | Rejection {
-  const byGame = new Map(games.map((game) => [game.text.id, noVoids(game)]));
-  const listed: Position[] = [];
-  const late = new Set<number>();
-  const atOnce = new Map<number, MultipleRow>();
-  let count = 0;
+  const planner = new VoidsPlanner(state, games, span);
   for (const position of positionsOf(state, games, span)) {
-    if (!isVoidable(state, position)) continue;
-    const voids = byGame.get(position.game)!;
-    switch (position.kind) {
-      case "single":
-        voids.bets.push(position.bet);
-        count++;
-        break;
-      case "leg": {
-        const { multiple, row } = position;
-        if (games.length > 1 && late.size === late.add(multiple).size) continue;
-        voids.legs++;
-        if (atOnce.size < LEGS_AT_ONCE) atOnce.set(multiple, row);
-        else {
-          voids.later++;
-          voids.reserve += mostThatVoidCosts(row);
-        }
-        break;
-      }
-      case "waiting":
-        voids.waiting.push(position.record);
-        break;
-      case "sale":
-      case "multipleSale":
-        break;
-      default:
-        position satisfies never;
-    }
-    if (count > VOIDED_MAX)
+    planner.add(position);
+    if (planner.work > VOIDED_MAX)
       return invalid("from", `covers more than ${VOIDED_MAX} bets; name a shorter time`);
-    if (listed.length < VOIDED_MAX) listed.push(position);
   }
-  const touched = [...byGame.values()].filter((voids) => voids.bets.length > 0 || needsSpan(voids));
-  const full = touched.find(
+  const { plan } = planner;
+  const full = plan.games.find(
     (voids) => needsSpan(voids) && state.voidedSpans.get(voids.game.text.id)?.length === SPANS_MAX,
   );
-  if (full !== undefined) {
-    const { id } = full.game.text;
-    return invalid("from", `game ${id} has ${SPANS_MAX} voided spans of time; void its bets one by one`);
+  if (full === undefined) return plan;
+  return invalid("from", `game ${full.game.text.id} has ${SPANS_MAX} voided spans; void its bets one by one`);
+}
+
+/** Sorts positions into a plan. It needs a game's singles before its sales, as `positionsOf` lists them. */
+class VoidsPlanner {
+  readonly #state: BookState;
+  readonly #span: Span;
+  readonly #byGame: ReadonlyMap<number, GameVoids>;
+  readonly #voided: ReadonlySet<number>;
+  readonly #listed: Position[] = [];
+  readonly #bets = new Set<number>();
+  readonly #late = new Set<number>();
+  readonly #multiples = new Map<number, PlannedMultiple>();
+  #soldMultiples = 0;
+
+  constructor(state: BookState, games: readonly GameRecord[], span: Span) {
+    this.#state = state;
+    this.#span = span;
+    this.#byGame = new Map(games.map((game) => [game.text.id, noVoids(game)]));
+    this.#voided = new Set(this.#byGame.keys());
   }
-  const voided = new Set(byGame.keys());
-  const multiples = Array.from(atOnce, ([id, row]) => {
+
+  /** This many singles and sold multiples are planned. */
+  get work(): number {
+    return this.#bets.size + this.#soldMultiples;
+  }
+
+  get plan(): VoidsPlan {
+    const games = [...this.#byGame.values()].filter((voids) => hasSingles(voids) || needsSpan(voids));
+    return { span: this.#span, games, multiples: [...this.#multiples.values()], listed: this.#listed };
+  }
+
+  add(position: Position): void {
+    const { departures, version } = this.#state;
+    // An older book voids only singles that stand.
+    if (version < SINCE.positions && (position.kind !== "single" || departures.isSold(position.bet))) return;
+    if (this.#take(position, this.#byGame.get(position.game)!) && this.#listed.length < VOIDED_MAX)
+      this.#listed.push(position);
+  }
+
+  /** @returns false if another of the games had the same multiple */
+  #take(position: Position, voids: GameVoids): boolean {
+    switch (position.kind) {
+      case "single":
+      case "sale":
+        if (!this.#bets.has(position.bet)) this.#takeBet(position, voids);
+        return true;
+      case "multipleSale":
+        if (this.#multiples.has(position.multiple)) return false;
+        this.#takeMultiple(position, voids);
+        return true;
+      case "leg":
+        return this.#takeLeg(position, voids);
+      case "waiting":
+        voids.waiting.push(position.record);
+        return true;
+      default:
+        return position satisfies never;
+    }
+  }
+
+  #takeBet({ kind, bet }: PositionOf<"single" | "sale">, voids: GameVoids): void {
+    const { bets, departures } = this.#state;
+    this.#bets.add(bet);
+    if (departures.isSold(bet)) voids.sales++;
+    // Without its sale, a bet on a withdrawn outcome is void already.
+    const stays = kind === "sale" || isWithdrawn(voids.game, bets.outcome.get(bet));
+    (stays ? voids.unsold : voids.bets).push(bet);
+  }
+
+  #takeLeg(position: PositionOf<"leg">, voids: GameVoids): boolean {
+    const { multiple, row } = position;
+    if (this.#voided.size > 1 && this.#late.size === this.#late.add(multiple).size) return false;
+    voids.legs++;
+    const isSold = row.numbers[HEAD.status] === BET.cashedOut;
+    if (!isSold && this.#multiples.size - this.#soldMultiples === LEGS_AT_ONCE) {
+      voids.later++;
+      voids.reserve += mostThatVoidCosts(row);
+    } else if (!this.#multiples.has(multiple)) this.#takeMultiple(position, voids);
+    return true;
+  }
+
+  /**
+   * A sale outside the span stays, at the price that it has without the late leg. It is undone too if it has no such
+   * price, or if no leg is left.
+   */
+  #takeMultiple({ multiple: id, row }: PositionOf<"leg" | "multipleSale">, voids: GameVoids): void {
     const before = recordOf(row);
-    const parts = gradedParts(state, before, { voided });
-    return { id, before, after: { ...before, parts, ...standingOf({ ...before, parts }) } };
-  });
-  return { span, games: touched, multiples, listed };
+    const isLate = isIn(this.#span, before.placedAt);
+    const parts = gradedParts(this.#state, before, isLate ? { voided: this.#voided } : {});
+    let standing: Pick<MultipleRecord, "status" | "payout"> = standingOf({ ...before, parts });
+    if (before.status === "cashedOut") {
+      this.#soldMultiples++;
+      const stays =
+        before.sale !== undefined && !isIn(this.#span, before.sale.at) && standing.status !== "void";
+      if (stays) standing = standingAfter(before, parts);
+      else voids.sales++;
+    }
+    this.#multiples.set(id, { id, before, after: { ...before, parts, ...standing } });
+  }
 }
 
 function noVoids(game: GameRecord): GameVoids {
-  return { game, bets: [], waiting: [], legs: 0, sales: 0, later: 0, reserve: 0 };
+  return { game, bets: [], unsold: [], waiting: [], legs: 0, sales: 0, later: 0, reserve: 0 };
 }
 
 export function needsSpan({ legs, waiting, sales }: GameVoids): boolean {
   return legs + waiting.length + sales > 0;
 }
 
-/** An older book voids only singles that stand. */
-function isVoidable(state: BookState, position: Position): boolean {
-  if (position.kind === "single") return !isSold(state, position.bet);
-  if (position.kind === "leg" && position.row.numbers[HEAD.status] === BET.cashedOut) return false;
-  return state.version >= SINCE.positions && (position.kind === "leg" || position.kind === "waiting");
+export function hasSingles({ bets, unsold }: GameVoids): boolean {
+  return bets.length + unsold.length > 0;
 }
 
 /**
@@ -129,56 +185,4 @@ function isVoidable(state: BookState, position: Position): boolean {
 function mostThatVoidCosts({ numbers }: MultipleRow): number {
   const isOpen = numbers[HEAD.status] === BET.open;
   return isOpen ? numbers[HEAD.ifVoid]! : Math.max(0, numbers[HEAD.potentialPayout]! - numbers[HEAD.payout]!);
-}
-
-/** Returns by how much the games and the fund could then lose more than they may. */
-export function excessOfPlan(state: BookState, plan: VoidsPlan): number {
-  return excessOfGames(state, plan) + excessOfFund(state, plan);
-}
-
-function excessOfGames(state: BookState, { games }: VoidsPlan): number {
-  let excess = 0;
-  let growth = 0;
-  for (const voids of games.filter(hasSingles)) {
-    const { game } = voids;
-    excess += excessOfVoiding(state, voids);
-    if (games.length > 1 && game.result === null)
-      growth += excessOfVoiding(state, voids, game.text.pricing.margin);
-  }
-  // Each game was tested alone, but all their margins grow from the same free money.
-  return Math.max(excess, growth - Math.max(0, freeMoneyOf(state)));
-}
-
-export function hasSingles({ bets }: GameVoids): boolean {
-  return bets.length > 0;
-}
-
-/** Only what the voids add to a shortfall counts, so those that help the fund need no force. */
-export function excessOfFund(state: BookState, { games, multiples }: VoidsPlan): number {
-  const { reserves } = state.multiplesIndex;
-  const count = (sign: 1 | -1): void => {
-    for (const { before, after } of multiples) {
-      if (before.status === "open") reserves.count(before, sign === 1 ? -1 : 1);
-      if (after.status === "open") reserves.count(after, sign);
-    }
-  };
-  const { free } = state.multiplesFund;
-  count(1);
-  let cost = free - state.multiplesFund.free;
-  count(-1);
-  for (const { before, after } of multiples) cost += after.payout - before.payout;
-  for (const { reserve } of games) cost += reserve;
-  return Math.max(0, cost - Math.max(0, free));
-}
-
-/** Sixteen hexadecimal digits over what the plan does to money. Waiting requests are left out: they last seconds. */
-export function hashOfPlan({ hasher }: BookState, { games, multiples }: VoidsPlan): string {
-  hasher.start(TAG.preview);
-  for (const { game, bets, legs, sales, reserve } of games) {
-    if (bets.length + legs + sales === 0) continue;
-    hasher.word(game.text.id).integer(resultNumber(game.result)).word(legs).word(sales).integer(reserve);
-    for (const bet of bets) hasher.integer(bet);
-  }
-  for (const { id, after } of multiples) hasher.integer(id).text(after.status).integer(after.payout);
-  return hasher.finish().hex();
 }

@@ -7,7 +7,7 @@ import { stands } from "../../state/payouts/standing.ts";
 import { decidedAtOf } from "../../state/results/count-result.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { gamesOfWaiting, type WaitingRecord } from "../../state/tables/waiting-table.ts";
-import { HEAD, isChangeable, isVoidedIn, type MultipleRow } from "../multiples/multiple-row.ts";
+import { HEAD, isChangeable, isVoidedIn, type MultipleRow, soldAtOf } from "../multiples/multiple-row.ts";
 import { spanOver } from "../multiples/voided-spans.ts";
 
 /** Log times with `from` ≤ time < `until`. Without `until`, the span has no end. */
@@ -57,13 +57,9 @@ function* singlesOf(state: BookState, game: GameRecord, { from, until }: Span): 
     // A corrected bet counts at the time when its owner made it.
     if (departures.originalOf(made) !== made) continue;
     const bet = departures.successorOf(made);
-    if (stands(state, game, bet) || isSold(state, bet))
+    if (stands(state, game, bet) || departures.isSold(bet))
       yield { kind: "single", game: id, at: bets.at.get(made), bet };
   }
-}
-
-export function isSold({ departures }: BookState, bet: number): boolean {
-  return departures.has(bet) && departures.of(bet).cashOut !== undefined;
 }
 
 function* salesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {
@@ -73,14 +69,15 @@ function* salesOf(state: BookState, game: GameRecord, span: Span): Generator<Pos
   const first = countWhile(left.length, (place) => left[place]!.at < span.from);
   for (let place = first; place < left.length && isIn(span, left[place]!.at); place++) {
     const { bet, at, index } = left[place]!;
-    if (isSold(state, bet) && departures.of(bet).index === index) yield { kind: "sale", game: id, at, bet };
+    if (departures.isSold(bet) && departures.of(bet).index === index)
+      yield { kind: "sale", game: id, at, bet };
   }
   // A multiple that was sold after the game's result had nothing at stake on that game any more.
   const decidedAt = decidedAtOf(game) ?? Number.POSITIVE_INFINITY;
   // A restore fills the set in another order, so it is sorted.
   for (const multiple of Uint32Array.from(multiplesIndex.byGame.get(id)?.sold ?? []).toSorted()) {
     const row = multiples.inMemory(multiple)!;
-    const at = row.numbers[HEAD.changedAt]!;
+    const at = soldAtOf(row);
     if (isIn(span, at) && at <= decidedAt && isLeg(state, id, row))
       yield { kind: "multipleSale", game: id, at, multiple, row };
   }
@@ -133,6 +130,6 @@ function* waitingOf({ waiting }: BookState, games: ReadonlySet<number>, span: Sp
   }
 }
 
-function isIn({ from, until }: Span, at: number): boolean {
+export function isIn({ from, until }: Span, at: number): boolean {
   return at >= from && (until === undefined || at < until);
 }

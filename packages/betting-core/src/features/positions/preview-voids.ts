@@ -18,10 +18,10 @@ import type { BookState } from "../../state/book-state.ts";
 import { betViewAsPlaced } from "../../state/views/bet-view.ts";
 import type { Claim } from "../multiples/multiple-record.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
-import { excessOfPlan, hashOfPlan } from "./plan-voids.ts";
 import type { Position } from "./positions.ts";
 import { planFor, type VoidBetsQuery, type VoidedCounts, voidedCounts } from "./void-bets.ts";
 import { countsOf } from "./void-positions.ts";
+import { excessOfPlan, hashOfPlan } from "./weigh-voids.ts";
 
 /** Something that a customer has at stake on a game, or has sold. */
 export interface PositionView {

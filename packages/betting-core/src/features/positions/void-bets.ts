@@ -22,8 +22,9 @@ import type { BookState } from "../../state/book-state.ts";
 import { stalePreview } from "../../state/settlements/game-settlement.ts";
 import { beingDrawn, closedToVoids, stakesOf } from "../bets/voiding.ts";
 import { marketsOf } from "../fixtures/markets-of.ts";
-import { excessOfPlan, hashOfPlan, planVoids, type VoidsPlan } from "./plan-voids.ts";
+import { planVoids, type VoidsPlan } from "./plan-voids.ts";
 import { voidPositions } from "./void-positions.ts";
+import { excessOfPlan, hashOfPlan } from "./weigh-voids.ts";
 
 /** Voids the positions with `from` ≤ time < `until`: at most 1000 singles and sales, and any number of legs. */
 interface VoidSpan extends Envelope, Explained {
@@ -145,7 +146,10 @@ export function planFor(state: BookState, query: VoidBetsQuery): VoidsPlan | Rej
 /** Reads from the book what the entry with that log index has voided. */
 function voidedBy(state: BookState, games: readonly number[], index: number): BetsVoided {
   const isOwn = (record: { readonly index: number }): boolean => record.index === index;
-  const bets = games.flatMap((game) => state.departures.ofGame(game).filter(isOwn)).map(({ bet }) => bet);
+  const bets = games
+    .flatMap((game) => state.departures.ofGame(game).filter(isOwn))
+    .filter(({ undoes }) => undoes === undefined)
+    .map(({ bet }) => bet);
   const spans = games.flatMap((game) => state.voidedSpans.get(game) ?? []).filter(isOwn);
   const sum = (name: "legs" | "waiting" | "sales"): number =>
     spans.reduce((all, span) => all + span[name], 0);

@@ -8,14 +8,9 @@ import { numberOf } from "../../state/views/house-movement.ts";
 import type { AuditFacts } from "../../views.ts";
 import { voidAll } from "../bets/voiding.ts";
 import { visitMultiple } from "../multiples/visit-multiples.ts";
-import {
-  excessOfFund,
-  excessOfPlan,
-  type GameVoids,
-  hasSingles,
-  needsSpan,
-  type VoidsPlan,
-} from "./plan-voids.ts";
+import { undoMultipleSale } from "../multiples/void-multiple-sale.ts";
+import { type GameVoids, hasSingles, needsSpan, type VoidsPlan } from "./plan-voids.ts";
+import { excessOfFund, excessOfPlan } from "./weigh-voids.ts";
 
 /** What the audit log is to keep of the voids. */
 export interface VoidsAudit {
@@ -24,8 +19,8 @@ export interface VoidsAudit {
 }
 
 /**
- * Carries out a plan of the current entry, all of it or nothing. A single is refunded, a leg counts as void, and a
- * waiting request is refused when its time has come.
+ * Carries out a plan of the current entry, all of it or nothing. A single is refunded, a leg counts as void, a sale is
+ * undone, and a waiting request is refused when its time has come.
  *
  * @param force proceeds even if a game or the fund may then lose more than it should
  */
@@ -44,7 +39,11 @@ export function voidPositions(
   for (const voids of plan.games) noteSpan(state, plan, voids, publicReason);
   if (plan.multiples.length > 0) {
     let paid = 0;
-    for (const { id } of plan.multiples) paid += visitMultiple(state, id, state.multiples.held(id)!);
+    for (const { id, before: multiple, after: planned } of plan.multiples) {
+      if (multiple.status === "cashedOut" && planned.status !== "cashedOut")
+        undoMultipleSale(state, id, publicReason);
+      else paid += visitMultiple(state, id, multiple);
+    }
     state.multiplesFund.add({ paid });
     state.emitBook();
   }

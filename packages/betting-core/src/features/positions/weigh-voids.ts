@@ -1,0 +1,56 @@
+// What a plan of voids would cost beyond the bounds of its games and of the fund, and the hash of its preview.
+
+import { TAG } from "../../base/tags.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { freeMoneyOf } from "../../state/payouts/margin.ts";
+import { resultNumber } from "../../state/tables/game-result.ts";
+import { excessOfVoiding } from "../bets/voiding.ts";
+import { hasSingles, type VoidsPlan } from "./plan-voids.ts";
+
+/** Returns by how much the games and the fund could then lose more than they may. */
+export function excessOfPlan(state: BookState, plan: VoidsPlan): number {
+  return excessOfGames(state, plan) + excessOfFund(state, plan);
+}
+
+function excessOfGames(state: BookState, { games }: VoidsPlan): number {
+  let excess = 0;
+  let growth = 0;
+  for (const voids of games.filter(hasSingles)) {
+    const { game } = voids;
+    excess += excessOfVoiding(state, voids);
+    if (games.length > 1 && game.result === null)
+      growth += excessOfVoiding(state, voids, game.text.pricing.margin);
+  }
+  // Each game was tested alone, but all their margins grow from the same free money.
+  return Math.max(excess, growth - Math.max(0, freeMoneyOf(state)));
+}
+
+/** Only what the voids add to a shortfall counts, so those that help the fund need no force. */
+export function excessOfFund(state: BookState, { games, multiples }: VoidsPlan): number {
+  const { reserves } = state.multiplesIndex;
+  const count = (sign: 1 | -1): void => {
+    for (const { before, after } of multiples) {
+      if (before.status === "open") reserves.count(before, sign === 1 ? -1 : 1);
+      if (after.status === "open") reserves.count(after, sign);
+    }
+  };
+  const { free } = state.multiplesFund;
+  count(1);
+  let cost = free - state.multiplesFund.free;
+  count(-1);
+  for (const { before, after } of multiples) cost += after.payout - before.payout;
+  for (const { reserve } of games) cost += reserve;
+  return Math.max(0, cost - Math.max(0, free));
+}
+
+/** Sixteen hexadecimal digits over what the plan does to money. Waiting requests are left out: they last seconds. */
+export function hashOfPlan({ hasher }: BookState, { games, multiples }: VoidsPlan): string {
+  hasher.start(TAG.preview);
+  for (const { game, bets, unsold, legs, sales, reserve } of games) {
+    if (bets.length + legs + sales === 0) continue;
+    hasher.word(game.text.id).integer(resultNumber(game.result)).word(legs).word(sales).integer(reserve);
+    for (const bet of [...bets, 0, ...unsold]) hasher.integer(bet);
+  }
+  for (const { id, after } of multiples) hasher.integer(id).text(after.status).integer(after.payout);
+  return hasher.finish().hex();
+}

@@ -78,11 +78,7 @@ class Comparison {
   /** An open list takes new words, but no second meaning of an old one. */
   #mayJoin(list: Ref, member: Ref): boolean {
     const [known, words] = [wordsOf(this.#old, list), wordsOf(this.#new, member)];
-    return (
-      openListAt(this.#old, list) !== undefined &&
-      words.length > 0 &&
-      !words.some((word) => known.includes(word))
-    );
+    return openListAt(this.#old, list) !== undefined && words.some((word) => !known.includes(word));
   }
 
   /** A pair that is met again on its own path counts as equal there. */
@@ -154,8 +150,10 @@ class Comparison {
 
   #ofCalls(id: string, old: Call, now: Call, side: Side): Found {
     const found: Found = new Map();
-    const other = side === "named" ? side : side === "in" ? "out" : "in";
-    for (let at = 0; at < Math.max(old.takes.length, now.takes.length); at++)
+    const other = side === "in" ? "out" : "in";
+    // A type alone does not tell who makes the call. Its arguments are compared where an exported value leads to it.
+    const count = side === "named" ? 0 : Math.max(old.takes.length, now.takes.length);
+    for (let at = 0; at < count; at++)
       merge(found, `(argument ${at + 1})`, this.#ofSlots(`${id} ${at}`, old.takes[at], now.takes[at], other));
     merge(found, "()", this.of(old.gives, now.gives, side));
     return found;

@@ -38,6 +38,7 @@ describe.each([
   const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =
     [];
   let cluster: TestCluster;
+  let bookId: string | null = BOOK_ID;
   let gameId = 0;
   let keys = 0;
 
@@ -52,6 +53,8 @@ describe.each([
       pricing: { margin: 5_000_000 },
     };
     gameId = (await post("/api/games", "admin", game)).body["id"] as number;
+    // From 0.2.0 on, each new book has a random id.
+    if (file === undefined) bookId = await bookIdOn(node(0));
   });
 
   afterAll(async () => {
@@ -96,7 +99,7 @@ describe.each([
     await cluster.commonDigest();
     for (const each of cluster.nodes) {
       // The first release sends no id.
-      expect([BOOK_ID, null]).toContain(await bookIdOn(each));
+      expect([bookId, null]).toContain(await bookIdOn(each));
       await expect
         .poll(async () => (await each.ask("GET", `/api/games/${gameId}`)).body["totalStaked"])
         .toBe(STAKE * bets.length);

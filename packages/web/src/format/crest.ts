@@ -1,6 +1,6 @@
 // A crest is an initial on two colours. A name without colours of its own picks a pair, always the same.
 import { signal } from "@preact/signals";
-import type { Fixture } from "@quorumbook/client";
+import type { Fixture, Team } from "@quorumbook/client";
 
 export interface Club {
   readonly code?: string;
@@ -11,8 +11,17 @@ export interface Club {
 /** The clubs whose colours are known, by name. */
 export const clubs = signal<ReadonlyMap<string, Club>>(new Map());
 
-/** An import may give each participant its colours. */
-export function noteColours({ participants, colours = [] }: Pick<Fixture, "participants" | "colours">): void {
+/** What a crest is drawn from: a team, or a plain name. */
+export type Bearer = Pick<Team, "name" | "colours">;
+
+/** A side's team has one crest, however the fixture spells its name. */
+export function bearerOf({ teams, participants }: Fixture, side: number): Bearer {
+  return teams?.[side] ?? { name: participants[side] ?? "" };
+}
+
+/** An import may give colours to participants that have no team, such as runners. */
+export function noteColours({ participants, colours = [], teams }: Fixture): void {
+  if (teams) return;
   for (const [position, own] of colours.entries()) {
     const name = participants[position] ?? "";
     const known = clubs.peek().get(name);
@@ -44,11 +53,11 @@ export interface CrestLook {
 }
 
 /** @param number a runner's number, which picks the colours and takes the place of the initial */
-export function crestOf(name: string, number?: number): CrestLook {
+export function crestOf({ name, colours }: Bearer, number?: number): CrestLook {
   const hash = hashOf(name);
   const club = clubs.value.get(name);
   const [field = "", trim = field] =
-    club?.colours ?? PAIRS[(number ? number * 5 : hash) % PAIRS.length] ?? [];
+    (colours?.length ? colours : club?.colours) ?? PAIRS[(number ? number * 5 : hash) % PAIRS.length] ?? [];
   const words = name.split(" ").filter((word) => word !== "" && !LEGAL_FORM.test(word));
   const letters = words.length > 1 ? words.map(([first]) => first) : Array.from(words[0] ?? name);
   return {
@@ -62,8 +71,8 @@ export function crestOf(name: string, number?: number): CrestLook {
 }
 
 /** The side's colour, dark enough for the white text of a scoreboard. A pale side wears its trim if that is dark. */
-export function deepColour(name: string): string {
-  const { field, trim } = crestOf(name);
+export function deepColour(bearer: Bearer): string {
+  const { field, trim } = crestOf(bearer);
   const isPale = luminance(channels(field)) > 0.45 && luminance(channels(trim)) < DEEP_MAX;
   let colour = channels(isPale ? trim : field).map((value) => Math.floor(value * 0.78));
   while (luminance(colour) > DEEP_MAX) colour = colour.map((value) => Math.floor(value * 0.9));

@@ -50,3 +50,30 @@ export function minuteText(live: Live, now: number): string {
   const end = REGULAR_END[live.phase] ?? minute;
   return minute > end ? `${end}+′` : `${minute}′`;
 }
+
+/** A side's name where room is short. Two sides with one short name keep their full names. */
+export function shortNameOf({ teams, participants }: Fixture, side: number): string {
+  const name = teams?.[side]?.shortName;
+  return (name === teams?.[1 - side]?.shortName ? undefined : name) ?? participants[side] ?? "";
+}
+
+/** A label such as `Manchester City -1.5` with the short names of the sides. */
+export function withShortNames(label: string, fixture: Fixture | undefined): string {
+  if (!fixture?.teams) return label;
+  // One name may be a part of the other, so the label is cut at the longer one first.
+  const sides = [0, 1].map((side) => ({
+    name: fixture.participants[side] ?? "",
+    short: shortNameOf(fixture, side),
+  }));
+  const shorten = (text: string, [first, ...rest]: typeof sides): string =>
+    first
+      ? text
+          .split(first.name)
+          .map((part) => shorten(part, rest))
+          .join(first.short)
+      : text;
+  return shorten(
+    label,
+    sides.sort((one, other) => other.name.length - one.name.length),
+  );
+}

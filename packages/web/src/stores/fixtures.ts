@@ -40,6 +40,11 @@ export class FixturesStore {
     return this.#known.get(id)?.fixture;
   }
 
+  /** Like `find`, but the caller is not drawn again when any fixture changes. */
+  peek(id: number | undefined): Fixture | undefined {
+    return this.#known.get(id ?? 0)?.fixture;
+  }
+
   isMarket(gameId: number): boolean {
     return this.#marketIds.has(gameId);
   }

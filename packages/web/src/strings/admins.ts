@@ -7,6 +7,7 @@ export const admins = {
   screens: {
     matches: "Matches",
     games: "Other games",
+    teams: "Teams",
     multiples: "Multiples",
     house: "House",
     payments: "Payments",

@@ -5,6 +5,22 @@ import type { StakeLimit } from "../format/stake-limit.ts";
 import type { BetVerdict } from "../stores/receipts.ts";
 
 export const bettors = {
+  form: {
+    lastResults: "Last results",
+    none: "No results yet",
+    standings: "Standings",
+    counted: "From the results that were entered here",
+    team: "Team",
+    results: { won: "Won", drawn: "Drawn", lost: "Lost" },
+    letters: { won: "W", drawn: "D", lost: "L" },
+    played: "Played",
+    playedShort: "P",
+    goals: "Goals",
+    points: "Points",
+    pointsShort: "Pts",
+    home: "home",
+    away: "away",
+  },
   game: {
     startsIn: (remaining: string) => `Starts in ${remaining}`,
     closesIn: (remaining: string) => `Closes in ${remaining}`,

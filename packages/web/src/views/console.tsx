@@ -20,8 +20,9 @@ import { KeysPage } from "./keys.tsx";
 import { MultiplesFundPage } from "./multiples-fund.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 import { SitePage } from "./site.tsx";
+import { TeamsPage } from "./teams.tsx";
 
-const TRADERS_SCREENS = ["matches", "games"];
+const TRADERS_SCREENS = ["matches", "games", "teams"];
 
 /** The staff's screens: everything below /admin. */
 export function Console() {
@@ -56,6 +57,8 @@ function Content({ screen, id }: { screen: string; id: string | undefined }) {
       return number ? <DeskMatchPage fixtureId={number} /> : <DeskPage />;
     case "games":
       return number ? <AdminGamePage gameId={number} /> : <AdminGamesPage />;
+    case "teams":
+      return <TeamsPage />;
     case "multiples":
       return <MultiplesFundPage />;
     case "payments":

@@ -10,6 +10,7 @@ import { useTitle } from "../parts/controls/use-title.ts";
 import { BreakBanner } from "../parts/day/break-banner.tsx";
 import { Icon } from "../parts/look/icon.tsx";
 import { MarketTabs } from "../parts/match/market-tabs.tsx";
+import { MatchForm } from "../parts/match/match-form.tsx";
 import { MatchBoard } from "../parts/match/match-board.tsx";
 import { OddsHistory } from "../parts/match/odds-history.tsx";
 import { Runners } from "../parts/match/runners.tsx";
@@ -47,6 +48,7 @@ function Match({ fixture }: { fixture: Fixture }) {
       <OwnBets gameIds={fixture.gameIds} isMatch={sidesOf(fixture) !== undefined} />
       {sidesOf(fixture) ? <MarketTabs fixture={fixture} /> : <Runners fixture={fixture} />}
       {mainId !== undefined && <OddsHistory gameId={mainId} />}
+      {fixture.teams && <MatchForm fixture={fixture} />}
     </article>
   );
 }

@@ -25,16 +25,17 @@ test("prices and the header can be read in any colour of an owner", () => {
 test("a crest and a scoreboard can be read in any colours of a club", () => {
   const weak = COLOURS.filter((colour) => {
     clubs.value = new Map([["Club", { colours: [colour, "#ffffff"] }]]);
-    const board = deepColour("Club").match(/\d+/g)?.map(Number) ?? [];
-    return contrast(channels(crestOf("Club").letters), channels(colour)) < 4.5 || contrast(board, WHITE) < 7;
+    const board = deepColour({ name: "Club" }).match(/\d+/g)?.map(Number) ?? [];
+    return (
+      contrast(channels(crestOf({ name: "Club" }).letters), channels(colour)) < 4.5 ||
+      contrast(board, WHITE) < 7
+    );
   });
   expect(weak).toEqual([]);
 });
 
 test("a crest takes its letters from the name, without the club's legal form", () => {
-  expect(["AFC Bournemouth", "1. FC Köln", "West Ham United"].map((name) => crestOf(name).code)).toEqual([
-    "BOU",
-    "KÖL",
-    "WHU",
-  ]);
+  expect(
+    ["AFC Bournemouth", "1. FC Köln", "West Ham United"].map((name) => crestOf({ name: name }).code),
+  ).toEqual(["BOU", "KÖL", "WHU"]);
 });

@@ -1,6 +1,7 @@
-import { breakUntil, preferences, slip } from "../../client.ts";
+import { breakUntil, fixtures, preferences, slip } from "../../client.ts";
 import { outcomeName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
+import { withShortNames } from "../../format/play.ts";
 import { hasWon } from "../../format/winners.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
@@ -44,7 +45,9 @@ export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sig
       data-sign={props.sign}
       onClick={press}
     >
-      <span class="outcome-label">{outcomeName(game, outcome.label)}</span>{" "}
+      <span class="outcome-label">
+        {outcomeName(game, withShortNames(outcome.label, fixtures.peek(game.fixtureId)))}
+      </span>{" "}
       {isWinner || outcome.withdrawn ? (
         <span class="odds in-words">
           {outcome.withdrawn

@@ -1,6 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import { fixtures } from "../../client.ts";
-import { sportOf, stageOf } from "../../format/play.ts";
+import { bearerOf } from "../../format/crest.ts";
+import { shortNameOf, sportOf, stageOf } from "../../format/play.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";
 
@@ -22,14 +23,15 @@ export function LatestGoals() {
     <section class="card panel goals">
       <h2>{strings.day.latestGoals}</h2>
       <ul>
-        {goals.slice(0, GOALS_SHOWN).map(({ fixture: { id, participants, live }, side, minute }) => {
-          const [home, away] = participants.map((name, at) =>
-            at + 1 === side ? <b key={name}>{name}</b> : name,
-          );
+        {goals.slice(0, GOALS_SHOWN).map(({ fixture, side, minute }) => {
+          const { id, live } = fixture;
+          const [home, away] = [0, 1]
+            .map((at) => shortNameOf(fixture, at))
+            .map((name, at) => (at + 1 === side ? <b key={name}>{name}</b> : name));
           return (
             <li key={id}>
               <span class="hint">{minute === undefined ? "" : `${minute}′`}</span>
-              <Crest name={participants[side - 1] ?? ""} />
+              <Crest {...bearerOf(fixture, side - 1)} />
               <span class="cut">
                 {home} – {away}
               </span>

@@ -2,7 +2,8 @@
 import { useComputed } from "@preact/signals";
 import type { Fixture } from "@quorumbook/client";
 import { fixtures, serverClock } from "../../client.ts";
-import { FULL_TIME, minuteOf, minuteText, scoreOf, stageOf } from "../../format/play.ts";
+import { bearerOf } from "../../format/crest.ts";
+import { FULL_TIME, minuteOf, minuteText, scoreOf, shortNameOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
@@ -66,8 +67,10 @@ export function Team({ fixture, side }: { fixture: Fixture; side: 0 | 1 }) {
   const isBeaten = (score?.[side] ?? 0) < (score?.[1 - side] ?? 0);
   return (
     <span class={`team ${side === 0 ? "home" : "away"}${isBeaten ? " beaten" : ""}`}>
-      <Crest name={name} />
-      <span class="cut">{name}</span>
+      <Crest {...bearerOf(fixture, side)} />
+      <span class="cut" title={name}>
+        {shortNameOf(fixture, side)}
+      </span>
     </span>
   );
 }

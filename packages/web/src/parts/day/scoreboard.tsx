@@ -1,8 +1,8 @@
 // The scoreboard: each side's colour, and the lines of a pitch.
 import type { Fixture } from "@quorumbook/client";
 import { Fragment } from "preact";
-import { deepColour } from "../../format/crest.ts";
-import { scoreOf, stageOf } from "../../format/play.ts";
+import { bearerOf, deepColour } from "../../format/crest.ts";
+import { scoreOf, shortNameOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay, startOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
@@ -13,17 +13,18 @@ import { liveText } from "./match-parts.tsx";
 /** The away side changes to this if both wear one colour. */
 const SECOND_KIT = "#3b4650";
 
-export function boardColours({ participants }: Fixture): Record<string, string> {
-  const [home = "", away = ""] = participants.map(deepColour);
+export function boardColours(fixture: Fixture): Record<string, string> {
+  const [home = "", away = ""] = [0, 1].map((side) => deepColour(bearerOf(fixture, side)));
   return { "--home": home, "--away": away === home ? SECOND_KIT : away };
 }
 
 /** Both sides with the score between them. It fills an element of the class `board`. */
-export function Scoreboard({ fixture, goal }: { fixture: Fixture; goal: ScoreChange | undefined }) {
-  const [home, away] = fixture.participants.map((name) => (
+export function Scoreboard(props: { fixture: Fixture; goal: ScoreChange | undefined; isRoomy?: boolean }) {
+  const { fixture, goal, isRoomy } = props;
+  const [home, away] = fixture.participants.map((name, side) => (
     <span key={name} class="board-side">
-      <Crest name={name} />
-      <span class="cut">{name}</span>
+      <Crest {...bearerOf(fixture, side)} />
+      <span class="cut">{isRoomy ? name : shortNameOf(fixture, side)}</span>
     </span>
   ));
   const score = scoreOf(fixture);

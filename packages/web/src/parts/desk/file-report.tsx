@@ -23,10 +23,12 @@ export function FileReport({ report: { notes, rows, summary } }: { report: Repor
           {
             name: columns.match,
             kind: "title",
-            cell: ({ name, startsAt, place }) => (
+            cell: ({ name, competition, startsAt, place }) => (
               <>
                 {name}{" "}
-                <small class="match-note">{startsAt ? `${startText(startsAt)} · ${place}` : place}</small>
+                <small class="match-note">
+                  {[competition, startsAt && startText(startsAt), place].filter(Boolean).join(" · ")}
+                </small>
               </>
             ),
           },

@@ -1,16 +1,15 @@
-import { crestOf } from "../../format/crest.ts";
+import { type Bearer, crestOf } from "../../format/crest.ts";
 
 /** A club's shield; or a disc, for a person or a runner with its number. */
 export function Crest({
-  name,
   round,
   number,
-}: {
-  name: string;
+  ...bearer
+}: Bearer & {
   round?: boolean;
   number?: number | undefined;
 }) {
-  const { pattern, initial, code, field, trim, letters } = crestOf(name, number);
+  const { pattern, initial, code, field, trim, letters } = crestOf(bearer, number);
   return (
     <i
       class={`crest ${round || number ? "round" : pattern}`}

@@ -2,9 +2,10 @@ import type { Fixture } from "@quorumbook/client";
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { games } from "../../client.ts";
+import { bearerOf } from "../../format/crest.ts";
 import { standingsOf } from "../../format/decided.ts";
 import { countedText, marketName, outcomeName } from "../../format/market-names.ts";
-import { sportOf } from "../../format/play.ts";
+import { shortNameOf, sportOf } from "../../format/play.ts";
 import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
@@ -52,13 +53,7 @@ export function Market({ gameIds, fixture }: { gameIds: readonly number[]; fixtu
       </h3>
       {shown.map(({ game, outcomes }) =>
         game.type === "correctScore" ? (
-          <ScoreColumns
-            key={game.id}
-            game={game}
-            outcomes={outcomes}
-            sides={fixture.participants}
-            draw={draw(game)}
-          />
+          <ScoreColumns key={game.id} game={game} outcomes={outcomes} fixture={fixture} draw={draw(game)} />
         ) : (
           <OutcomeGroup key={game.id} game={game} layout={layoutOf(game)}>
             {outcomes.map(draw(game))}
@@ -101,17 +96,17 @@ export function layoutOf({ outcomes, type }: LiveGame): "stacked" | "rows" | "li
 function ScoreColumns(props: {
   game: LiveGame;
   outcomes: readonly LiveOutcome[];
-  sides: readonly string[];
+  fixture: Fixture;
   draw: (outcome: LiveOutcome) => VNode;
 }) {
-  const { game, outcomes, draw } = props;
-  const [home = "", away = ""] = props.sides;
+  const { game, outcomes, fixture, draw } = props;
+  const [home = "", away = ""] = [0, 1].map((side) => shortNameOf(fixture, side));
   const goalsOf = ({ label }: LiveOutcome): number[] => label.split("-").map(Number);
   const leadOf = (outcome: LiveOutcome): number => Math.sign(goalsOf(outcome).reduce((a, b) => a - b));
   const column = (lead: number, name: string) => (
     <div role="group" aria-label={name} onKeyDown={moveFocus}>
       <p aria-hidden="true">
-        {lead !== 0 && <Crest name={name} />}
+        {lead !== 0 && <Crest {...bearerOf(fixture, lead > 0 ? 0 : 1)} />}
         <span class="cut">{name}</span>
       </p>
       {outcomes

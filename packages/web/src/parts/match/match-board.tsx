@@ -1,6 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { games, serverClock } from "../../client.ts";
+import { bearerOf } from "../../format/crest.ts";
 import { FULL_TIME, minuteOf, sidesOf, sportOf, stageOf } from "../../format/play.ts";
 import { formatRemaining, formatTime } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
@@ -9,6 +10,7 @@ import { strings } from "../../strings.ts";
 import { statusText } from "../betting/outcome-group.tsx";
 import { useGoal } from "../day/match-parts.tsx";
 import { boardColours, Scoreboard } from "../day/scoreboard.tsx";
+import { isNarrow } from "../frame/screen-width.ts";
 import { Crest } from "../look/crest.tsx";
 import { Icon } from "../look/icon.tsx";
 import { Meter } from "../look/meter.tsx";
@@ -28,7 +30,7 @@ export function MatchBoard({ fixture }: { fixture: Fixture }) {
     <header class="board large" style={boardColours(fixture)}>
       <h1 class="visually-hidden">{fixture.name}</h1>
       <BoardTop back={fixture.competition} state={state} />
-      <Scoreboard fixture={fixture} goal={goal} />
+      <Scoreboard fixture={fixture} goal={goal} isRoomy={!isNarrow.value} />
       {sportOf(fixture) === "football" && <GoalLine fixture={fixture} />}
     </header>
   );
@@ -109,7 +111,7 @@ function GoalLine({ fixture }: { fixture: Fixture }) {
       <Meter share={played / FULL_TIME} />
       {goals.map(({ side, minute }, position) => (
         <span key={position} style={{ "--at": `${Math.min(94, Math.max(6, (100 * minute) / FULL_TIME))}%` }}>
-          <Crest name={participants[side - 1] ?? ""} />
+          <Crest {...bearerOf(fixture, side - 1)} />
           {minute}′<span class="visually-hidden"> {`${strings.match.goal}, ${participants[side - 1]}`}</span>
         </span>
       ))}

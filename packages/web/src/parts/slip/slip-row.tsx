@@ -7,6 +7,7 @@ import { entryId, isInFlight, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { liveText } from "../day/match-parts.tsx";
+import { bearerOf } from "../../format/crest.ts";
 import { Crest } from "../look/crest.tsx";
 import { Icon } from "../look/icon.tsx";
 import type { CheckedPick } from "./checked-picks.ts";
@@ -91,7 +92,7 @@ function Mark({ fixture, label }: { fixture: Fixture | undefined; label: string 
   if (!fixture || position < 0) return <Icon name={label === "Draw" ? "equal" : fixture ? "ball" : "cup"} />;
   return (
     <Crest
-      name={label}
+      {...bearerOf(fixture, position)}
       number={sidesOf(fixture) ? undefined : (fixture.numbers?.[position] ?? position + 1)}
     />
   );

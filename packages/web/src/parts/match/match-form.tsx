@@ -1,0 +1,143 @@
+import "../../styles/form.css";
+import { useComputed } from "@preact/signals";
+import type { Fixture, Form } from "@quorumbook/client";
+import { commands, fixtures } from "../../client.ts";
+import { bearerOf } from "../../format/crest.ts";
+import { shortNameOf } from "../../format/play.ts";
+import { strings } from "../../strings.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { Crest } from "../look/crest.tsx";
+
+const RESULTS = ["won", "drawn", "lost"] as const;
+
+/** Both sides' last results, and the standings. It is last on the page, so that its arrival moves no price. */
+export function MatchForm({ fixture }: { fixture: Fixture }) {
+  const { id, competitionId } = fixture;
+  const results = useComputed(() =>
+    fixtures.all.value
+      .flatMap(({ facts, ...one }) =>
+        one.competitionId === competitionId && facts?.state === "final"
+          ? `${one.id} ${facts.score?.join()}`
+          : [],
+      )
+      .join(),
+  ).value;
+  const { value: form } = useAnswer(
+    () => commands.call("GET /api/fixtures/:id/form", { params: { id }, query: {} }),
+    [id, results],
+  );
+  if (!form) return null;
+  const words = strings.form;
+  return (
+    <>
+      {form.lastResults.some(({ length }) => length > 0) && (
+        <section class="panel last-results" data-testid="last-results">
+          <h2>{words.lastResults}</h2>
+          {form.lastResults.map((last, side) => (
+            <div key={side}>
+              <h3>
+                <Crest {...bearerOf(fixture, side)} /> <span class="cut">{shortNameOf(fixture, side)}</span>
+              </h3>
+              {last.length === 0 ? <p class="quiet">{words.none}</p> : <LastResults results={last} />}
+            </div>
+          ))}
+        </section>
+      )}
+      {form.standings.length > 0 && <Standings rows={form.standings} fixture={fixture} />}
+    </>
+  );
+}
+
+function LastResults({ results }: { results: Form["lastResults"][number] }) {
+  const words = strings.form;
+  return (
+    <ol>
+      {results.map(({ fixtureId, opponent, isHome, score, result }) => (
+        <li key={fixtureId}>
+          <a href={`/matches/${fixtureId}`}>
+            <b class={`form-mark ${result}`}>
+              <Short text={words.letters[result]} long={words.results[result]} />
+            </b>{" "}
+            <span class="number" translate={false}>
+              {score?.join("–")}
+            </span>{" "}
+            <span class="cut" title={opponent.name}>
+              {opponent.shortName}
+            </span>{" "}
+            <small>{isHome ? words.home : words.away}</small>
+          </a>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Standings({ rows, fixture }: { rows: Form["standings"]; fixture: Fixture }) {
+  const words = strings.form;
+  const hasPoints = rows[0]?.points !== undefined;
+  const results = RESULTS.filter(
+    (result) => hasPoints || result !== "drawn" || rows.some(({ drawn }) => drawn > 0),
+  );
+  return (
+    <section class="panel standings" data-testid="standings">
+      <h2>
+        {words.standings} <small class="quiet">{fixture.season}</small>
+      </h2>
+      <table>
+        <caption>{words.counted}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{words.team}</th>
+            <th scope="col">
+              <Short text={words.playedShort} long={words.played} />
+            </th>
+            {results.map((result) => (
+              <th key={result} scope="col">
+                <Short text={words.letters[result]} long={words.results[result]} />
+              </th>
+            ))}
+            <th scope="col">{hasPoints ? words.goals : "+:−"}</th>
+            {hasPoints && (
+              <th scope="col">
+                <Short text={words.pointsShort} long={words.points} />
+              </th>
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ team, points, ...row }, place) => (
+            <tr key={team.id} class={fixture.teams?.some(({ id }) => id === team.id) ? "playing" : undefined}>
+              <th scope="row" title={team.name}>
+                <span>
+                  <small>{place + 1}</small> <Crest {...team} /> <span class="cut">{team.shortName}</span>
+                </span>
+              </th>
+              <td>{row.won + row.drawn + row.lost}</td>
+              {results.map((result) => (
+                <td key={result}>{row[result]}</td>
+              ))}
+              <td>{`${row.scored}:${row.conceded}`}</td>
+              {hasPoints && (
+                <td>
+                  <b>{points}</b>
+                </td>
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+/** A screen reader says the whole word. */
+function Short({ text, long }: { text: string; long: string }) {
+  return (
+    <>
+      <span aria-hidden="true" title={long} translate={false}>
+        {text}
+      </span>
+      <span class="visually-hidden">{long}</span>
+    </>
+  );
+}

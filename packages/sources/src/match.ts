@@ -65,8 +65,12 @@ export interface Match {
   readonly ref?: string | undefined;
   readonly sport?: Sport | undefined;
   readonly competition?: string | undefined;
+  readonly season?: string | undefined;
+  readonly round?: string | undefined;
   /** The home side is first. Empty in a result that has only a ref. */
   readonly participants: readonly string[];
+  /** For each side. An empty one is not known. */
+  readonly shortNames?: readonly string[] | undefined;
   readonly numbers?: readonly number[] | undefined;
   readonly name?: string | undefined;
   readonly start?: Start | undefined;
@@ -92,6 +96,10 @@ export interface Listing {
    * - `published`: it lists a whole competition, so matches that do not concern the book are skipped.
    */
   readonly origin: "own" | "sheet" | "published";
+  /** Whose ids its matches have. Books store this name, so it never changes. */
+  readonly source?: string | undefined;
+  /** Set if the source has only one sport. */
+  readonly sport?: Sport | undefined;
   readonly matches: readonly Match[];
   /** Whether its results will have half-time scores. Without them, no market that needs one is opened. */
   readonly hasHalfTime: boolean;

@@ -221,13 +221,17 @@ test("prices from results do not replace a trader's model", async () => {
   expect((await book.answers(footballData("TIMED"))).model).toMatchObject({ expectedGoals: [3, 1] });
 });
 
-test("it leaves another match alone that has the same number", async () => {
+test("it leaves another match alone that has the same number, and offers its own", async () => {
   await using book = await following("football-data");
   const startsAt = new Date(BEGIN + DAY).toISOString();
   const other = { ref: "7", competition: "Club", participants: ["Hill", "Lake"], startsAt };
   await book.commands.importFixtures([other]);
   expect(await book.answers(footballData("TIMED"))).toMatchObject(other);
-  expect(book.waiting()).toEqual([expect.stringContaining("the ref 7 has")]);
+  expect(await book.fixture({ q: "North" })).toMatchObject({
+    ref: "league/north/south/2026-11-22",
+    sourceIds: [{ name: "football-data", id: "7" }],
+  });
+  expect(book.waiting()).toEqual([]);
 });
 
 test("basketball follows the line, keeps a trader's price, and takes no old prices", async () => {

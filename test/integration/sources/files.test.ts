@@ -70,7 +70,7 @@ test("a season in the form of football-data.co.uk is imported and settled as a n
   }
 });
 
-test("the preview names sure wins, moved starts and duplicates, and one bad row stops no other", async () => {
+test("the preview names sure wins, moved starts and known matches, and one bad row stops no other", async () => {
   await using book = await bookOnAClock();
   const header = "date,competition,home,away,1,X,2";
   await book.run([
@@ -89,13 +89,14 @@ test("the preview names sure wins, moved starts and duplicates, and one bad row 
   );
   expect(String((await book.run(["import", file])).error)).toContain("Name it with --zone");
   const { out, error } = await book.run(["import", file, "--zone", "Europe/Berlin", "--dry-run"]);
-  expect(out).toMatch(/created +2026-12-05 14:00 +Hill – Lake +1x2 at 2.5 3.3 2.75 +869.56 +other-1/);
+  expect(out).toMatch(
+    /changed +2026-12-05 14:00 +Hill – Lake +Cup +1x2 at 2.5 3.3 2.75 +869.56 +cup.hill.lake/,
+  );
   expect(out).toContain("Times without a zone are read as Europe/Berlin.");
   expect(out).toContain("its start moves from 2026-12-05 15:00 UTC: East FC – West");
-  expect(out).toContain("already, as cup/hill/lake/2026-12-05: Hill – Lake");
   expect(out).toMatch(/row 2 .*north.*57.3 %: a sure win/);
   expect(out).toContain('row 5, column date (Up – Down): unreadable: "soon" must be a date');
-  expect(out).toContain("Preview: 1 created, 1 changed, 0 same, 3 refused");
+  expect(out).toContain("Preview: 0 created, 2 changed, 0 same, 3 refused");
   expect(String(error)).toContain("3 of 5 fixtures refused");
 });
 
@@ -151,10 +152,17 @@ test("row numbers as ids do not turn last week's match into this week's", async 
     "import",
     saved("id,date,home,away,1,X,2", "1,2026-12-05 15:00Z,East,West,2,3,4"),
   ]);
-  expect(out).toContain("the book has North – South under this id");
+  expect(out).toContain("1 created, 0 changed");
+  book.advance(20 * DAY);
+  expect(String((await book.run(["scores", saved("id,score", "1,2-0")])).error)).toContain(
+    "ambiguous: this id belongs to North – South and to East – West",
+  );
+  await book.run(["scores", saved("id,date,score", "1,2026-12-05,2-0")]);
+  expect((await book.fixture({ q: "East" })).facts?.score).toEqual([2, 0]);
   expect(await book.fixture({ ref: "1" })).toMatchObject({
     name: "North – South",
     startsAt: "2026-11-28T15:00:00.000Z",
+    state: "scheduled",
   });
 });
 
@@ -299,4 +307,77 @@ test("a result finds a match that had no time of day, and one that was moved aft
   expect((await book.run(["import", ...played])).out).toContain("0 created, 1 changed");
   expect((await book.run(["scores", ...played])).error).toBeUndefined();
   expect((await book.fixture({ q: "East" })).state).toBe("final");
+});
+
+test("a calendar whose UIDs have changed offers no match twice, and a moved match leaves no open copy", async () => {
+  await using book = await bookOnAClock();
+  const calendar = (uid: string, secondDay: string) =>
+    saved(
+      "BEGIN:VCALENDAR",
+      "VERSION:2.0",
+      ...[
+        ["North v South", "20261128"],
+        ["East v North", secondDay],
+      ].map(([title, day], at) =>
+        `BEGIN:VEVENT UID:${uid}${at} DTSTART:${day}T150000Z`
+          .replaceAll(" ", "\n")
+          .concat(`\nSUMMARY:${title}\nEND:VEVENT`),
+      ),
+      "END:VCALENDAR",
+    );
+  await book.run(["import", calendar("a", "20261205")]);
+  expect((await book.run(["import", calendar("b", "20261202")])).out).toContain(
+    "0 created, 1 changed, 1 same",
+  );
+  expect(await book.fixture({ q: "East" })).toMatchObject({
+    id: 2,
+    startsAt: "2026-12-02T15:00:00.000Z",
+    sourceIds: [{ name: "calendar", id: "b1" }],
+  });
+});
+
+test("an unknown competition and an unknown name wait until the desk has said what they mean", async () => {
+  await using book = await bookOnAClock();
+  const sheet = (...rows: string[]) => saved("competition,date,home,away,1,X,2,score", ...rows);
+  const row = (competition: string, home: string, score = "") =>
+    `${competition},2026-11-28 15:00Z,${home},South,2,3,4,${score}`;
+  const reason = ["--reason", "A test"];
+  await book.run(["import", sheet(row("Premier League", "Tottenham Hotspur"))]);
+  const other = sheet(row("EPL", "Tottenham Hotspur"), "EPL,2026-12-05 15:00Z,East,West,2,3,4");
+  const { out } = await book.run(["import", other]);
+  expect(out).toContain("has Tottenham Hotspur – South on that day in Premier League");
+  expect(out).toContain("0 created, 0 changed, 0 same, 2 refused");
+  await book.run(["competition", "EPL", "--same-as", "premier", ...reason]);
+  expect((await book.run(["import", other])).out).toContain("1 created, 0 changed, 1 same");
+  await book.run(["competition", "Veterans", "--own", ...reason]);
+  expect((await book.run(["import", sheet(row("Veterans", "Tottenham Hotspur"))])).out).toContain(
+    "1 created",
+  );
+  expect((await book.run(["competitions"])).out).toMatch(
+    /id:1 +Premier League +football +EPL\nid:3 +Veterans/,
+  );
+
+  book.advance(7 * DAY);
+  const results = sheet(row("EPL", "Spurs", "2-1"));
+  expect(String((await book.run(["scores", results])).error)).toContain("names_differ");
+  expect((await book.run(["team", "tottenham", "--join", "Spurs", ...reason])).out).toMatch(
+    /Tottenham +football +Spurs/,
+  );
+  expect((await book.run(["scores", results])).error).toBeUndefined();
+  const { book: state } = book.node.node.services.machine;
+  expect([1, 3].map((id) => state.fixture(id)?.state)).toEqual(["final", "scheduled"]);
+
+  await book.run(["team", "Spurs", "--part-in", "Veterans", ...reason]);
+  expect(String((await book.run(["team", "Spurs", "--short-name", "THFC"])).error)).toContain(
+    "can mean several teams",
+  );
+  await book.run(["team", "id:1", "--short-name", "THFC", "--colours", "#ffffff,#132257"]);
+  await book.run(["team", "id:1", "--part", "Spurs", ...reason]);
+  expect(state.team(1)).toEqual({
+    id: 1,
+    sport: "football",
+    name: "Tottenham Hotspur",
+    shortName: "THFC",
+    colours: ["#ffffff", "#132257"],
+  });
 });

@@ -1,10 +1,10 @@
 // What a feed imports: new matches, moved starts, new names and new prices. The book keeps what a person has set.
 import type { Commands, FixtureToImport } from "@quorumbook/client";
 import type { Match, Start } from "../match.ts";
+import type { Pair } from "../pairing/pair-rows.ts";
 import { BookError, type Fixture, hasBegun, isOver, wireTime } from "../sync/book.ts";
 import { modelOfOdds } from "../sync/modelled-markets.ts";
 import { type OfferContext, offerOf, termsOf, withModel } from "../sync/offer.ts";
-import { likenessOf } from "../sync/pairing.ts";
 import { sendFixtures } from "../sync/send-fixtures.ts";
 import { type Finding, type FollowedMatch, STOPS, unsure } from "./followed-match.ts";
 
@@ -22,16 +22,17 @@ export interface FeedContext extends OfferContext {
 export async function importMatch(
   match: Match,
   start: Start,
-  known: Fixture | undefined,
+  pair: Pair,
   followed: FollowedMatch,
   context: FeedContext,
 ): Promise<Finding & { readonly ref?: string }> {
-  const { fixture, stop } = wantedFixture(match, start, known, context);
+  const { fixture: known } = pair;
+  const { fixture, stop } = wantedFixture(match, start, pair, context);
   if (fixture === undefined) return { stop };
   const { updatedAt } = match;
   const feed = { name: context.name, ...(updatedAt !== undefined && { updatedAt: wireTime(updatedAt) }) };
-  const { participants, startsAt, model, markets } = fixture;
-  const wanted = JSON.stringify([participants, startsAt, model ?? markets, feed]);
+  const { participants, startsAt, model, markets, round, source } = fixture;
+  const wanted = JSON.stringify([participants, startsAt, model ?? markets, feed, round, source]);
   // A person may give a value back at any time, and only an import then replaces it.
   const isByHand = (known?.feed?.byHand.length ?? 0) > 0;
   const isAsLeft = known !== undefined && !isByHand && pricesOf(known) === followed.pricesThen;
@@ -59,13 +60,14 @@ export function pricesOf({ model, main }: Fixture): string {
 function wantedFixture(
   match: Match,
   start: Start,
-  known: Fixture | undefined,
+  pair: Pair,
   context: FeedContext,
 ): Pick<Finding, "stop"> & { readonly fixture?: FixtureToImport } {
+  const { fixture: known, doubt } = pair;
   const { result, live } = match;
   const { now, hasOdds } = context;
   const isCalledOff = result?.state === "postponed" || result?.state === "abandoned";
-  if (known !== undefined && (isCalledOff || likenessOf(match, known) === "swapped")) {
+  if (known !== undefined && (isCalledOff || doubt !== undefined)) {
     // The book learns only the time of this answer, so that an older one does not open the match again.
     const { ref, competition, feed } = known;
     if (feed === undefined || isOver(known)) return {};
@@ -73,13 +75,13 @@ function wantedFixture(
   }
   if (known?.state === "final") return {};
   const standing = known === undefined || known.state === "abandoned" ? undefined : asFeedLeftIt(known);
-  const terms = termsOf(match, start, standing ?? known, context) as FixtureToImport;
+  const terms = termsOf(match, start, { ...pair, fixture: standing ?? known }, context) as FixtureToImport;
   // The source's odds count the score from its start on. A person may know of an earlier one.
   const byHandAt = standing?.startsAt === terms.startsAt ? Date.parse(known?.startsAt ?? "") : start.at;
   const isUnderWay = Math.min(start.at, byHandAt) <= now || live !== undefined || result !== undefined;
   const isOpen = !isUnderWay && (standing === undefined || !isPlayed(standing));
-  const priced = isOpen ? pricedFixture(match, start, standing, context) : undefined;
-  if (priced !== undefined) return { fixture: { ...priced, ref: terms.ref } };
+  const priced = isOpen ? pricedFixture(match, start, { ...pair, fixture: standing }, context) : undefined;
+  if (priced !== undefined) return { fixture: priced };
   return standing === undefined
     ? {}
     : { fixture: terms, stop: isOpen && hasOdds ? STOPS.unpriced : undefined };
@@ -96,15 +98,16 @@ function isPlayed(fixture: Fixture): boolean {
   return hasBegun(fixture, -Infinity);
 }
 
-function pricedFixture(match: Match, start: Start, known: Fixture | undefined, context: FeedContext) {
+function pricedFixture(match: Match, start: Start, pair: Pair, context: FeedContext) {
+  const { fixture: known } = pair;
   const isFootball = (match.sport ?? "football") === "football";
   const hasOwnPrices = known !== undefined && known.gameIds.length > 0 && known.model === undefined;
   const model = isFootball && !hasOwnPrices ? modelOfOdds(match) : undefined;
   if (model !== undefined)
-    return withModel(termsOf(match, start, known, context), model, known, context.listing);
+    return withModel(termsOf(match, start, pair, context), model, known, context.listing);
   // Quoted markets next to a model would keep its old prices open.
   if (context.hasOdds && isFootball && !hasOwnPrices) return undefined;
-  const { fixture } = offerOf(match, start, known, { ...context, now: -Infinity });
+  const { fixture } = offerOf(match, start, pair, { ...context, now: -Infinity });
   return fixture?.model === undefined && fixture?.markets === undefined ? undefined : fixture;
 }
 

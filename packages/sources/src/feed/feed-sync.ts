@@ -1,13 +1,15 @@
 // Brings the fixtures of one competition up to date with one answer of its source.
 import type { Commands } from "@quorumbook/client";
 import type { Listing, Match } from "../match.ts";
-import { ask, type Fixture, findFixture, isOver, listFixtures, wireTime } from "../sync/book.ts";
+import { ROUND_MS } from "../pairing/evidence.ts";
+import { type Pair, pairRows } from "../pairing/pair-rows.ts";
+import { readFeedsShelf } from "../pairing/read-shelf.ts";
+import { ask, type Fixture, findFixture, isOver, wireTime } from "../sync/book.ts";
 import { History } from "../sync/modelled-markets.ts";
-import { likenessOf, Pairing } from "../sync/pairing.ts";
 import { nameOf } from "../sync/preview.ts";
 import { isPlaceholder } from "../text/names.ts";
 import { type FeedContext, importMatch, pricesOf } from "./feed-offer.ts";
-import { type Finding, FollowedMatch, lostFinding, overdueOf } from "./followed-match.ts";
+import { type Finding, FollowedMatch, lostFinding, overdueOf, unsure } from "./followed-match.ts";
 import type { Service } from "./service.ts";
 
 export interface Waiting {
@@ -56,16 +58,17 @@ export class FeedSync {
     const matches = listing.matches.filter(
       ({ start, participants }) => start !== undefined && !participants.some(isPlaceholder),
     );
-    const fixtures = await this.#fixtures(now, matches);
-    const withoutId = matches.filter(({ ref }) => ref === undefined);
-    const toCome = withoutId.filter(({ result }) => result === undefined);
-    const pairing = new Pairing(fixtures, feed)
-      .byRef(matches)
-      .bySidesAndDay(withoutId, "same")
-      .renamed(withoutId);
-    pairing.bySidesAndDay(withoutId, "swapped").moved(toCome, now).playedOnAnotherDay(listing);
-    const history = service.hasOdds ? undefined : new History(listing, fixtures);
     const rules = await ask(() => commands.rules());
+    const shelf = await readFeedsShelf(
+      commands,
+      rules.version,
+      { feed, from: wireTime(now - SEASON_MS), nearFrom: wireTime(now - ROUND_MS) },
+      new Set(matches.flatMap(({ competition }) => competition ?? [])),
+      matches.filter((match) => this.#isSoon(match, now)).map(({ ref }) => ref),
+    );
+    const { fixtures } = shelf;
+    const pairOf = pairRows({ ...listing, matches }, shelf, now, feed);
+    const history = service.hasOdds ? undefined : new History(listing, fixtures);
     const context: FeedContext = {
       commands,
       name: feed,
@@ -79,19 +82,23 @@ export class FeedSync {
 
     const round: { fixture: Fixture | undefined; name: string; ref: string; finding: Finding }[] = [];
     for (const match of matches) {
-      const known = pairing.fixtureOf(match);
+      const pair = pairOf(match);
+      const { fixture: known } = pair;
       const reason = waited.find(({ ref }) => ref === known?.ref)?.reason;
       const done =
         known !== undefined && isOlder(match, known, feed)
           ? { fixture: known, finding: { waiting: reason ?? overdueOf(known, now) } }
-          : await this.#syncMatch(match, known, context, validMs);
+          : await (pair.doubt === undefined
+              ? this.#syncMatch(match, pair, context, validMs)
+              : this.#holdMatch(match, pair, context));
       round.push({
         ...done,
         name: done.fixture?.name ?? nameOf(match),
         ref: done.fixture?.ref ?? match.ref ?? "",
       });
     }
-    for (const fixture of fixtures.filter((one) => !pairing.isTaken(one) && one.feed?.name === feed)) {
+    const listed = new Set(round.map(({ fixture }) => fixture?.id));
+    for (const fixture of fixtures.filter((one) => !listed.has(one.id) && one.feed?.name === feed)) {
       const finding = fixture.control === "hand" ? {} : lostFinding(fixture, now);
       await this.#followerOf(fixture).setStop(fixture, finding.stop);
       round.push({ fixture, name: fixture.name, ref: fixture.ref, finding });
@@ -114,7 +121,8 @@ export class FeedSync {
     this.#followed = new Map(own.map((fixture) => [fixture.id, this.#followerOf(fixture)]));
   }
 
-  async #syncMatch(match: Match, known: Fixture | undefined, context: FeedContext, validMs: number) {
+  async #syncMatch(match: Match, pair: Pair, context: FeedContext, validMs: number) {
+    const { fixture: known } = pair;
     const { commands, now } = context;
     const { start, result } = match;
     const followed = known === undefined ? new FollowedMatch(commands) : this.#followerOf(known);
@@ -122,7 +130,7 @@ export class FeedSync {
     // The trader may change any price before he gives the match back.
     if (known?.control === "hand") followed.imported = undefined;
     if (!isWanted || start === undefined || known?.control === "hand") return { fixture: known, finding: {} };
-    const imported = await importMatch(match, start, known, followed, context);
+    const imported = await importMatch(match, start, pair, followed, context);
     let fixture = imported.ref === undefined ? known : await findFixture(commands, imported.ref);
     if (fixture === undefined) return { fixture, finding: imported };
     if (imported.ref !== undefined) followed.pricesThen = pricesOf(fixture);
@@ -139,30 +147,25 @@ export class FeedSync {
     return { fixture, finding };
   }
 
+  /** A row in doubt changes nothing. If it may mean a fixture of this feed, betting on that stops. */
+  async #holdMatch(match: Match, pair: Pair, context: FeedContext) {
+    const { fixture, doubt } = pair;
+    const finding = unsure(doubt?.text ?? "");
+    const isOwn = fixture?.feed?.name === context.name && !isOver(fixture);
+    if (!isOwn || match.start === undefined) {
+      const matters = this.#isSoon(match, context.now) || (fixture !== undefined && !isOver(fixture));
+      return { fixture: undefined, finding: matters ? finding : {} };
+    }
+    if (fixture.control === "hand") return { fixture, finding: {} };
+    const followed = this.#followerOf(fixture);
+    await importMatch(match, match.start, pair, followed, context);
+    await followed.setStop(fixture, finding.stop);
+    return { fixture, finding };
+  }
+
   #isSoon({ start, result, live, faults }: Match, now: number): boolean {
     const isToCome = (result ?? live ?? faults?.[0]) === undefined;
     return isToCome && start !== undefined && start.at > now && start.at <= now + this.#options.aheadMs;
-  }
-
-  /** The feed's own fixtures, those of its competition, and those that have the ref of a match in another. */
-  async #fixtures(now: number, matches: readonly Match[]): Promise<Fixture[]> {
-    const competition = matches[0]?.competition;
-    const from = wireTime(now - SEASON_MS);
-    const own = await listFixtures(this.#commands, { feed: this.#options.name, from });
-    const named = competition === undefined ? [] : await listFixtures(this.#commands, { competition, from });
-    const fixtures = [...new Map([...own, ...named].map((one) => [one.id, one])).values()].sort(
-      (a, b) => a.id - b.id,
-    );
-    const refs = new Set(fixtures.map(({ ref }) => ref));
-    for (const match of matches.filter((one) => this.#isSoon(one, now))) {
-      const fixture =
-        match.ref === undefined || refs.has(match.ref)
-          ? undefined
-          : await findFixture(this.#commands, match.ref);
-      // Numbers repeat from source to source, so the ref may belong to somebody else's match.
-      if (fixture !== undefined && likenessOf(match, fixture) !== "other") fixtures.push(fixture);
-    }
-    return fixtures;
   }
 
   #followerOf({ id }: Fixture): FollowedMatch {

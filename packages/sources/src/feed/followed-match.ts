@@ -1,10 +1,10 @@
 // One match as a feed follows it. What it remembers only makes it careful: after a restart it waits again.
 import type { Commands, Facts } from "@quorumbook/client";
 import type { Live, Match, Result } from "../match.ts";
+import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, hasBegun, isOver, refusalIn } from "../sync/book.ts";
 import { factsOf } from "../sync/facts.ts";
 import { LIVE_VERSION } from "../sync/offer.ts";
-import { isSameDay, likenessOf } from "../sync/pairing.ts";
 import { resultInWords } from "../sync/preview.ts";
 
 /** Bettors read these reasons. */
@@ -60,9 +60,6 @@ export class FollowedMatch {
     };
     const age = now - Date.parse(fixture.startsAt);
     if (isOver(fixture)) return age < DISPUTED_MS ? disputeOf(match, fixture) : {};
-    if (["swapped", "other"].includes(likenessOf(match, fixture))) {
-      return unsure(`the source has other sides: ${match.participants.join(" – ")}`);
-    }
     const fault = match.faults?.find(({ about }) => about === "result");
     if (fault !== undefined) return unsure(fault.text);
     try {

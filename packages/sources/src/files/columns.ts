@@ -31,7 +31,8 @@ const TITLES = {
   winner: "winner",
   order: "order",
   state: "state status",
-  round: "roundnumber",
+  season: "season saison temporada",
+  round: "round roundnumber matchday gameweek spieltag jornada",
   group: "group",
 } as const;
 

@@ -93,6 +93,7 @@ export function readSheet(
   return {
     format: publisher?.format ?? "a sheet",
     origin: publisher === undefined ? (isOwn ? "own" : "sheet") : "published",
+    source: "sheet",
     matches,
     hasHalfTime: places.has("halfTime") || places.has("homeHalf"),
     competition: publisher?.competition,
@@ -174,6 +175,8 @@ function readMatch(cells: SheetRows, starts: StartReader): Match {
     place: cells.place,
     ref: id === "" ? undefined : refOfId(id),
     competition: identity?.competition,
+    season: cells.text("season") || undefined,
+    round: cells.text("round") || undefined,
     participants,
     ...terms,
     start: cells.attempt("start", () => readStart(cells, starts)),

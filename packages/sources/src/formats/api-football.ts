@@ -28,11 +28,20 @@ export function readApiFootball(json: unknown): Listing {
       / \((World)?\)$/,
       "",
     ),
+    round: textAt(match, "league.round") || undefined,
     participants: [textAt(match, "teams.home.name"), textAt(match, "teams.away.name")],
     start: exactStart(textAt(match, "fixture.date")),
     ...stateOf(match, place),
   }));
-  return { format: "an answer of API-Football", origin: "published", matches, hasHalfTime: true, notes: [] };
+  return {
+    format: "an answer of API-Football",
+    origin: "published",
+    source: "api-football",
+    sport: "football",
+    matches,
+    hasHalfTime: true,
+    notes: [],
+  };
 }
 
 function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults"> {

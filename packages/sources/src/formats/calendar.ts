@@ -40,6 +40,7 @@ export function readCalendar(text: string, options: TimeOptions): Listing {
   return {
     format: "a calendar",
     origin: "published",
+    source: "calendar",
     matches,
     hasHalfTime: false,
     competition,

@@ -27,12 +27,21 @@ export function readEspn(json: unknown): Listing {
       ref: refOfId(textAt(event, "id")),
       competition,
       participants: sides.map((side) => textAt(side, "team.displayName")),
+      shortNames: sides.map((side) => textAt(side, "team.shortDisplayName")),
       start: exactStart(textAt(event, "date")),
       markets: listAt(event, "competitions.0.odds").flatMap(marketOf).slice(0, 1),
       ...stateOf(event, sides, place),
     };
   });
-  return { format: "a scoreboard of ESPN", origin: "published", matches, hasHalfTime: false, notes: [] };
+  return {
+    format: "a scoreboard of ESPN",
+    origin: "published",
+    source: "espn",
+    sport: "football",
+    matches,
+    hasHalfTime: false,
+    notes: [],
+  };
 }
 
 function marketOf(offer: unknown): Market[] {

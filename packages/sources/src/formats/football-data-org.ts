@@ -32,6 +32,9 @@ export function readFootballDataOrg(json: unknown): Listing {
     return {
       ref: refOfId(textAt(match, "id")),
       competition: textAt(match, "competition.name") || textAt(json, "competition.name"),
+      season: seasonOf(match),
+      round: textAt(match, "matchday") || textAt(match, "stage") || undefined,
+      shortNames: [textAt(match, "homeTeam.shortName"), textAt(match, "awayTeam.shortName")],
       participants: [textAt(match, "homeTeam.name"), textAt(match, "awayTeam.name")],
       start: exactStart(textAt(match, "utcDate")),
       updatedAt: stampAt(match, "lastUpdated"),
@@ -42,10 +45,17 @@ export function readFootballDataOrg(json: unknown): Listing {
   return {
     format: "an answer of football-data.org",
     origin: "published",
+    source: "football-data",
+    sport: "football",
     matches,
     hasHalfTime: true,
     notes: [],
   };
+}
+
+function seasonOf(match: unknown): string | undefined {
+  const years = ["startDate", "endDate"].map((end) => textAt(match, `season.${end}`).slice(0, 4));
+  return [...new Set(years)].join("/") || undefined;
 }
 
 function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" | "faults"> {

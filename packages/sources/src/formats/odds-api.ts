@@ -23,7 +23,14 @@ export function isOddsApi(json: unknown): boolean {
 
 export function readOddsApi(json: unknown): Listing {
   const matches = eachMatch(listAt(json, ""), readEvent);
-  return { format: "an answer of The Odds API", origin: "published", matches, hasHalfTime: false, notes: [] };
+  return {
+    format: "an answer of The Odds API",
+    origin: "published",
+    source: "odds-api",
+    matches,
+    hasHalfTime: false,
+    notes: [],
+  };
 }
 
 function readEvent(event: unknown, place: string): Omit<Match, "place"> {

@@ -20,6 +20,7 @@ export function readOpenfootball(json: unknown, options: TimeOptions): Listing {
   const starts = new StartReader(options);
   const matches = eachMatch(itemsOf(json), (match, place) => ({
     competition: textAt(json, "name") || undefined,
+    round: textAt(match, "round") || undefined,
     participants: ["team1", "team2"].map((side) => textAt(match, side) || textAt(match, `${side}.name`)),
     start: starts.read(`${textAt(match, "date")} ${textAt(match, "time")}`.trim()),
     ...stateOf(match, place),
@@ -27,6 +28,7 @@ export function readOpenfootball(json: unknown, options: TimeOptions): Listing {
   return {
     format: "a file of openfootball",
     origin: "published",
+    sport: "football",
     matches,
     hasHalfTime: true,
     ...starts.findings,
@@ -35,7 +37,10 @@ export function readOpenfootball(json: unknown, options: TimeOptions): Listing {
 
 /** Older seasons group their matches in rounds. */
 function itemsOf(json: unknown): readonly unknown[] {
-  return [json, ...listAt(json, "rounds")].flatMap((group) => listAt(group, "matches"));
+  const inRounds = listAt(json, "rounds").flatMap((round) =>
+    listAt(round, "matches").map((match) => Object.assign({ round: textAt(round, "name") }, match)),
+  );
+  return [...listAt(json, "matches"), ...inRounds];
 }
 
 function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults"> {

@@ -27,12 +27,21 @@ export function readOpenLigaDb(json: unknown): Listing {
   const matches = eachMatch(Array.isArray(json) ? json : [json], (match, place) => ({
     ref: refOfId(textAt(match, "matchID")),
     competition: textAt(match, "leagueName") || undefined,
+    round: textAt(match, "group.groupName") || undefined,
+    shortNames: [textAt(match, "team1.shortName"), textAt(match, "team2.shortName")],
     participants: [textAt(match, "team1.teamName"), textAt(match, "team2.teamName")],
     start: exactStart(textAt(match, "matchDateTimeUTC")),
     updatedAt: stampAt(match, "lastUpdateDateTime"),
     ...stateOf(match, place),
   }));
-  return { format: "an answer of OpenLigaDB", origin: "published", matches, hasHalfTime: true, notes: [] };
+  return {
+    format: "an answer of OpenLigaDB",
+    origin: "published",
+    source: "openligadb",
+    matches,
+    hasHalfTime: true,
+    notes: [],
+  };
 }
 
 function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" | "counts" | "faults"> {

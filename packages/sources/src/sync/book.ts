@@ -2,6 +2,7 @@
 import {
   type Answer,
   type Commands,
+  type Competition,
   type Fixture,
   type FixtureFilter,
   newKey,
@@ -10,7 +11,7 @@ import {
   untilDecided,
 } from "@quorumbook/client";
 
-export type { Fixture };
+export type { Competition, Fixture };
 
 /** How long a request is repeated. An election takes about a second. */
 const REPEAT_MS = 30_000;
@@ -51,16 +52,26 @@ export function refusalIn(error: unknown): Problem {
   throw error;
 }
 
-export async function listFixtures(commands: Commands, filter: FixtureFilter): Promise<Fixture[]> {
-  const fixtures: Fixture[] = [];
+export function listFixtures(commands: Commands, filter: FixtureFilter): Promise<Fixture[]> {
+  return allPages((cursor) => commands.fixtures({ ...filter, cursor }));
+}
+
+export function listCompetitions(commands: Commands): Promise<Competition[]> {
+  return allPages((cursor) =>
+    commands.call("GET /api/competitions", { query: { limit: 200, ...(cursor !== null && { cursor }) } }),
+  );
+}
+
+async function allPages<Item>(read: (cursor: string | null) => Promise<Answer<Page<Item>>>): Promise<Item[]> {
+  const items: Item[] = [];
   let cursor: string | null = null;
   do {
     const from: string | null = cursor;
-    const page: Page<Fixture> = await ask(() => commands.fixtures({ ...filter, cursor: from }));
-    fixtures.push(...page.items);
+    const page: Page<Item> = await ask(() => read(from));
+    items.push(...page.items);
     cursor = page.nextCursor;
   } while (cursor !== null);
-  return fixtures;
+  return items;
 }
 
 export async function findFixture(commands: Commands, ref: string): Promise<Fixture | undefined> {

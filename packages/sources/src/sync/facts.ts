@@ -2,9 +2,9 @@
 import type { Commands, Facts } from "@quorumbook/client";
 import type { Match, Result } from "../match.ts";
 import { nameKey } from "../text/names.ts";
+import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, wireTime } from "./book.ts";
 import { LIVE_VERSION } from "./offer.ts";
-import { isSameDay } from "./pairing.ts";
 import { refusal, type Remark, resultInWords } from "./preview.ts";
 import { cardNumbersOf } from "./card-numbers.ts";
 

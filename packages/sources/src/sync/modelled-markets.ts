@@ -26,7 +26,8 @@ export type Model =
 /** The results that a source and a book know, by competition. */
 export class History {
   readonly #played = new Map<string, Map<string, Played>>();
-  readonly #ratings = new Map<string, ReturnType<typeof rateSides>>();
+  /** By day and competition. */
+  readonly #ratings = new Map<string, ReturnType<typeof ratingsOf>>();
 
   constructor({ matches, competition: usual }: Listing, fixtures: readonly Fixture[]) {
     for (const { competition, participants, startsAt, facts } of fixtures) {
@@ -40,17 +41,16 @@ export class History {
   /** The model sees only the results of earlier days. Undefined for what is plainly not football. */
   modelOf(competition: string, [home = "", away = ""]: readonly string[], at: number) {
     const until = Math.floor(at / DAY_MS) * DAY_MS;
-    const all = [...(this.#played.get(nameKey(competition))?.values() ?? [])];
-    if (all.reduce((sum, { score }) => sum + score[0] + score[1], 0) > FOOTBALL_GOALS_MAX * all.length)
-      return undefined;
     const key = `${until} ${nameKey(competition)}`;
-    const goalsOf = this.#ratings.get(key) ?? rateSides(all, until);
-    this.#ratings.set(key, goalsOf);
+    const ratings = this.#ratings.get(key) ?? ratingsOf(this.#played.get(nameKey(competition)), until);
+    this.#ratings.set(key, ratings);
+    const { goalsOf, results } = ratings;
+    if (goalsOf === undefined) return undefined;
     const model = {
       expectedGoals: goalsOf(nameKey(home), nameKey(away)),
       overroundBp: OVERROUND_FROM_RESULTS_BP,
     };
-    return { model, results: all.filter((played) => played.at < until).length };
+    return { model, results };
   }
 
   #add(
@@ -71,6 +71,15 @@ export class History {
     });
     this.#played.set(nameKey(competition), played);
   }
+}
+
+function ratingsOf(played: ReadonlyMap<string, Played> | undefined, until: number) {
+  const all = [...(played?.values() ?? [])];
+  const goals = all.reduce((sum, { score }) => sum + score[0] + score[1], 0);
+  return {
+    goalsOf: goals > FOOTBALL_GOALS_MAX * all.length ? undefined : rateSides(all, until),
+    results: all.filter(({ at }) => at < until).length,
+  };
 }
 
 /** A model from the source's own prices: home, draw, away and a total, or the first alone. Undefined without a fit. */

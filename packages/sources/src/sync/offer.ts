@@ -1,7 +1,12 @@
 // A match as the fixture that the book is asked to offer.
+import { isShortName } from "@quorumbook/betting-core/internal";
 import type { FixtureToImport, Rules } from "@quorumbook/client";
 import type { Listing, Match, Start } from "../match.ts";
-import { madeRef } from "../text/names.ts";
+import { isSameDay } from "../pairing/evidence.ts";
+import type { Pair } from "../pairing/pair-rows.ts";
+import { TEAMS_VERSION } from "../pairing/read-shelf.ts";
+import { NO_COMPETITION } from "../pairing/row.ts";
+import { isPlaceholder } from "../text/names.ts";
 import { type Fixture, hasBegun, wireTime } from "./book.ts";
 import {
   fullTimeMarkets,
@@ -10,13 +15,13 @@ import {
   openingOdds,
   OVERROUND_FROM_RESULTS_BP,
 } from "./modelled-markets.ts";
-import { isSameDay, likenessOf } from "./pairing.ts";
 import { refusal, refusalOfFault, type Remark } from "./preview.ts";
 import { implausible, marketInWords, roundedOdds, stakeMaxOf } from "./quoted-markets.ts";
 
 /** The book's version that has models, sports and card numbers. */
 export const LIVE_VERSION = 3;
-const NO_COMPETITION = "Matches";
+/** A longer label of a round or season is cut, because the book would refuse the whole match for it. */
+const LABEL_MAX = 100;
 
 export interface OfferContext {
   readonly listing: Listing;
@@ -37,15 +42,10 @@ export interface Offer {
   readonly marketPlaces: readonly string[];
 }
 
-/** @param known the fixture of this match, if the book has one */
-export function offerOf(
-  match: Match,
-  start: Start,
-  known: Fixture | undefined,
-  context: OfferContext,
-): Offer {
+export function offerOf(match: Match, start: Start, pair: Pair, context: OfferContext): Offer {
+  const { fixture: known } = pair;
   const { listing, rules, now } = context;
-  const terms = termsOf(match, start, known, context);
+  const terms = termsOf(match, start, pair, context);
   // From the start on, a publisher's odds count the score.
   const isClosed = listing.origin === "published" && known !== undefined && hasBegun(known, now);
   const remarks = (match.faults ?? [])
@@ -88,35 +88,51 @@ export function offerOf(
   };
 }
 
-/** All but the prices. A fixture that was found by its sides keeps its ref, competition and spelling. */
-export function termsOf(
-  match: Match,
-  start: Start,
-  known: Fixture | undefined,
-  { listing, rules }: OfferContext,
-) {
-  const isFoundBySides = known !== undefined && match.ref === undefined;
-  const keepsCompetition =
-    isFoundBySides || listing.origin === "published" || match.competition === undefined;
+/** All but the prices. A known fixture keeps its ref, its competition and, unless a side is renamed, its spelling. */
+export function termsOf(match: Match, start: Start, pair: Pair, context: OfferContext) {
+  const { listing, rules } = context;
+  const { ref, fixture: known, proof, renamedSides } = pair;
+  const isLiteral = listing.origin === "own" && match.ref !== undefined;
   const competition =
-    (keepsCompetition ? known?.competition : undefined) ??
+    (isLiteral ? match.competition : undefined) ??
+    known?.competition ??
     match.competition ??
     listing.competition ??
     NO_COMPETITION;
   const keepsStart = known !== undefined && start.isWholeDay && isSameDay(start, known);
-  const keepsNames = isFoundBySides && likenessOf(match, known) === "same";
+  // Two sources would spell a side their own way in turn.
+  const isCorrected = proof === "id" && (listing.origin !== "published" || match.participants.length > 2);
+  const participants = match.participants.map((name, side) => {
+    const kept = known?.participants[side] ?? name;
+    return isCorrected || renamedSides.has(side) || isPlaceholder(kept) ? name : kept;
+  });
   return {
-    ref:
-      known?.ref ??
-      match.ref ??
-      madeRef(competition, match.name ? [match.name] : match.participants, start.day),
+    ref,
     competition,
-    participants: keepsNames ? known.participants : match.participants,
+    participants,
     name: match.name,
     startsAt: keepsStart ? known.startsAt : wireTime(start.at),
     inPlay: match.inPlay,
     delayMs: match.delayMs,
     ...(rules.version >= LIVE_VERSION && { sport: match.sport, numbers: match.numbers }),
+    ...(rules.version >= TEAMS_VERSION && marksOf(match, pair, listing)),
+  };
+}
+
+/** What lets the book find the match again, and learn the new names of its sides and competition. */
+function marksOf(match: Match, { renamedSides, competitionId }: Pair, { origin, source }: Listing) {
+  const { ref: id, season, round, participants, shortNames = [] } = match;
+  const teams = participants.map((_, side) => ({
+    id: renamedSides.get(side) || undefined,
+    shortName: shortNames.find((name, at) => at === side && isShortName(name)),
+  }));
+  const isTelling = teams.length === 2 && teams.some((team) => (team.id ?? team.shortName) !== undefined);
+  return {
+    season: season?.slice(0, LABEL_MAX).toWellFormed(),
+    round: round?.slice(0, LABEL_MAX).toWellFormed(),
+    source: id === undefined || source === undefined || origin === "own" ? undefined : { name: source, id },
+    teams: isTelling ? teams : undefined,
+    competitionId,
   };
 }
 

@@ -3,11 +3,12 @@ import type { Commands, ImportItem, FixtureToImport } from "@quorumbook/client";
 import { InputError } from "@quorumbook/server-kit/text";
 import { listAt, numberAt, textAt, valueAt } from "../formats/json.ts";
 import type { Listing, Market, Match } from "../match.ts";
+import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
+import { readShelf } from "../pairing/read-shelf.ts";
 import { isPlaceholder } from "../text/names.ts";
-import { ask, type Fixture, findFixture, listFixtures, wireTime } from "./book.ts";
+import { ask, type Fixture, findFixture, wireTime } from "./book.ts";
 import { History } from "./modelled-markets.ts";
 import { type OfferContext, offerOf } from "./offer.ts";
-import { likenessOf, Pairing, ROUND_MS } from "./pairing.ts";
 import {
   nameOf,
   type Preview,
@@ -63,12 +64,13 @@ export async function previewImport(
   const rules = await ask(() => commands.rules());
   const isOwn = listing.origin === "own";
   const last = listing.matches.reduce((latest, { start }) => Math.max(latest, start?.at ?? 0), 0);
-  const fixtures =
-    isOwn && listing.matches.every(({ ref }) => ref !== undefined)
-      ? []
-      : await listFixtures(commands, { from: wireTime(Math.min(now, last) - SEASON_MS) });
-  const history = pricesFromResults && !isOwn ? new History(listing, fixtures) : undefined;
-  const asked = stepsOf({ listing, rules, now, history }, fixtures);
+  const refs = listing.matches.map(({ ref }) => ref);
+  const shelf =
+    isOwn && !refs.includes(undefined)
+      ? { fixtures: [], competitions: [] }
+      : await readShelf(commands, rules.version, wireTime(Math.min(now, last) - SEASON_MS), refs);
+  const history = pricesFromResults && !isOwn ? new History(listing, shelf.fixtures) : undefined;
+  const asked = stepsOf({ listing, rules, now, history }, shelf);
   const previewed = await send(commands, asked, { dryRun: true, updatePrices });
   const steps: Step[] = [];
   for (const step of asked) {
@@ -103,34 +105,25 @@ async function send(commands: Commands, steps: readonly Step[], options: Paramet
   return new Map(sent.map(({ step }, at) => [step, items[at]]));
 }
 
-function stepsOf(context: OfferContext, fixtures: readonly Fixture[]): Step[] {
+function stepsOf(context: OfferContext, shelf: Shelf): Step[] {
   const { listing, now } = context;
   if (listing.fixtures !== undefined)
     return listing.matches.map((match, at) => stepOfJson(match, listing.fixtures?.[at]));
-  const usable = listing.matches.filter(
-    ({ start, participants }) => start !== undefined && participants.length > 0,
-  );
-  const withoutId = usable.filter(({ ref }) => ref === undefined);
-  // The sides may meet again, so a match that was played, or is long past, does not move a later one.
-  const toCome = withoutId.filter(({ result, start }) =>
-    result === undefined
-      ? (start?.at ?? 0) > now - ROUND_MS
-      : result.state === "final" && (start?.at ?? 0) > now,
-  );
-  const pairing = new Pairing(fixtures).byRef(usable).bySidesAndDay(withoutId, "same").moved(toCome, now);
-  if (listing.origin === "published") pairing.renamed(withoutId).playedOnAnotherDay(listing);
-  return listing.matches.map((match) => stepOf(match, pairing.fixtureOf(match), context));
+  const pairOf = pairRows(listing, shelf, now);
+  return listing.matches.map((match) => stepOf(match, pairOf(match), context));
 }
 
-function stepOf(match: Match, known: Fixture | undefined, context: OfferContext): Step {
+function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
   const { listing, now } = context;
   const { place, start, participants, result } = match;
+  const { doubt } = pair;
+  const known = doubt === undefined || listing.origin === "own" ? pair.fixture : undefined;
   const startsAt = start && wireTime(start.at);
-  const ref = known?.ref ?? match.ref ?? "";
   const row: PreviewRow = {
     place,
-    ref,
+    ref: known?.ref ?? match.ref ?? "",
     name: nameOf(match),
+    competition: known?.competition ?? match.competition ?? listing.competition,
     startsAt,
     result: "refused",
     detail: "",
@@ -142,21 +135,10 @@ function stepOf(match: Match, known: Fixture | undefined, context: OfferContext)
   if (participants.length === 0)
     return { row: { ...row, remarks: [refusal("unreadable", "it names no sides")] } };
   if (listing.origin !== "own") {
-    // Ids such as 1, 2, 3 repeat from file to file. Taken as a new name, they would move another match.
-    if (
-      known !== undefined &&
-      !known.participants.some(isPlaceholder) &&
-      likenessOf(match, known) === "other"
-    ) {
-      const remark = refusal(
-        "names_differ",
-        `the book has ${known.name} under this id. Give the match another, or none`,
-      );
-      return { row: { ...row, remarks: [remark] } };
-    }
     if (participants.some(isPlaceholder)) return skipped(row, "sides_unknown", "its sides are not known yet");
     if (result?.state === "postponed" || result?.state === "abandoned")
       return skipped(row, "called_off", "it is called off");
+    if (doubt !== undefined) return { row: { ...row, remarks: [doubt] } };
     if (known?.state === "final") return skipped(row, "settled", "it is settled");
     const isHistory =
       result !== undefined || (listing.origin === "published" && listing.matches.length > ASKED_MAX);
@@ -164,7 +146,9 @@ function stepOf(match: Match, known: Fixture | undefined, context: OfferContext)
     if (isHistory && !isAsked && known === undefined && start.at <= now)
       return skipped(row, "begun", "it has begun");
   }
-  const { fixture, marketPlaces, ...offer } = offerOf(match, start, known, context);
+  // Under a ref of its own format, the book itself judges other names.
+  if (doubt !== undefined && match.ref === undefined) return { row: { ...row, remarks: [doubt] } };
+  const { fixture, marketPlaces, ...offer } = offerOf(match, start, pair, context);
   return { row: { ...row, ...offer, startsAt: fixture?.startsAt ?? startsAt }, fixture, known, marketPlaces };
 }
 
@@ -185,6 +169,7 @@ function stepOfJson(match: Match, json: unknown): Step {
     place: match.place,
     ref: match.ref ?? "",
     name: textAt(json, "name") || nameOf(match),
+    competition: textAt(json, "competition"),
     startsAt: new Date(textAt(json, "startsAt")).toJSON() ?? undefined,
     result: "refused",
     detail: kept[0]?.market.odds.length

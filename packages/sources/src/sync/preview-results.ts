@@ -1,10 +1,12 @@
 // Finds the fixture of each result in a file, checks its names, and says what would be paid.
 import type { Commands, Facts, FactsPreview, FactsRecorded, Problem } from "@quorumbook/client";
 import type { Listing, Match } from "../match.ts";
-import { ask, type Fixture, findFixture, listFixtures, refusalIn, wireTime } from "./book.ts";
+import { DAY_MS, isSameDay, ROUND_MS } from "../pairing/evidence.ts";
+import { type Pair, pairRows } from "../pairing/pair-rows.ts";
+import { readShelf } from "../pairing/read-shelf.ts";
+import { ask, type Fixture, refusalIn, wireTime } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
 import { multiplesWords, RESULTS_AT_ONCE } from "./multiples-words.ts";
-import { isSameDay, likenessOf, Pairing, ROUND_MS } from "./pairing.ts";
 import {
   type ApplyOptions,
   nameOf,
@@ -24,7 +26,6 @@ interface Step<Item> {
   readonly item?: Item;
 }
 
-const DAY_MS = 86_400_000;
 /** A result without a date and a ref is looked for among the fixtures of this many days. */
 const UNDATED_DAYS = 30;
 
@@ -41,10 +42,10 @@ export async function previewResults(
   );
   if (question?.needs === "dateOrder" && needsDates) throw question;
   const { version, currency } = await ask(() => commands.rules());
-  const pairing = await pair(commands, listing);
+  const pairOf = await pairResults(commands, listing, version);
   const steps: Step<PreviewedFacts>[] = [];
   for (const match of listing.matches) {
-    steps.push(await stepOf(commands, listing, match, pairing.fixtureOf(match), { version, regularTime }));
+    steps.push(await stepOf(commands, listing, match, pairOf(match), { version, regularTime }));
   }
   const notes = [
     `The file is read as ${listing.format}.`,
@@ -75,33 +76,24 @@ export async function previewResults(
   };
 }
 
-async function pair(commands: Commands, listing: Listing): Promise<Pairing> {
+async function pairResults(commands: Commands, listing: Listing, version: number) {
   const { matches, origin } = listing;
-  // A publisher's ids are unknown to a book that got its fixtures from another source.
-  const bySides = matches.filter(
-    ({ ref, faults = [] }) =>
-      (ref === undefined || origin === "published") && !faults.some(({ about }) => about === "start"),
+  const now = Date.now();
+  const earliest = matches.reduce(
+    (least, { start }) => Math.min(least, start?.at ?? now - UNDATED_DAYS * DAY_MS),
+    now,
   );
-  const starts = bySides.map(({ start }) => start?.at ?? Date.now() - UNDATED_DAYS * DAY_MS);
-  const from = wireTime(starts.reduce((least, at) => Math.min(least, at), Date.now()) - DAY_MS - ROUND_MS);
-  const fixtures = bySides.length === 0 ? [] : await listFixtures(commands, { from });
-  const listed = new Set(fixtures.map(({ ref }) => ref));
-  for (const { ref, result } of matches) {
-    const fixture = ref && result && !listed.has(ref) ? await findFixture(commands, ref) : undefined;
-    if (fixture !== undefined) fixtures.push(fixture);
-  }
-  return new Pairing(fixtures)
-    .byRef(matches)
-    .bySidesAndDay(bySides, "same")
-    .bySidesAndDay(bySides, "swapped", "oneDiffers")
-    .playedOnAnotherDay(listing);
+  const isLiteral = origin === "own" && matches.every(({ ref }) => ref !== undefined);
+  const from = isLiteral ? undefined : wireTime(earliest - DAY_MS - ROUND_MS);
+  const refs = matches.map(({ ref, result }) => result && ref);
+  return pairRows(listing, await readShelf(commands, version, from, refs), now);
 }
 
 async function stepOf(
   commands: Commands,
   { origin, question }: Listing,
   match: Match,
-  fixture: Fixture | undefined,
+  { fixture, proof, doubt }: Pair,
   options: FactsOptions,
 ): Promise<Step<PreviewedFacts>> {
   const { place, result, start, faults = [] } = match;
@@ -110,27 +102,29 @@ async function stepOf(
     name = nameOf(match),
     startsAt = start && wireTime(start.at),
   } = fixture ?? { ref: match.ref };
-  const row: PreviewRow = { place, ref, name, startsAt, result: "refused", detail: "", remarks: [] };
+  const { competition } = fixture ?? match;
+  const row: PreviewRow = {
+    place,
+    ref,
+    name,
+    competition,
+    startsAt,
+    result: "refused",
+    detail: "",
+    remarks: [],
+  };
   const only = (remark: Remark): Step<never> => ({
     row: { ...row, result: remark.isRefusal ? "refused" : "skipped", remarks: [remark] },
   });
   const fault = faults.find(({ about }) => about === "match" || about === "result");
   if (result === undefined && fault === undefined)
     return only({ code: "no_result", text: "it has no result" });
-  const isElsewhere = fixture === undefined && origin === "published" && start !== undefined;
+  const isElsewhere = (fixture ?? doubt) === undefined && origin === "published" && start !== undefined;
   if (isElsewhere) return only({ code: "not_offered", text: "the book does not have it" });
   if (fault !== undefined || result === undefined)
     return only(refusalOfFault(fault ?? { about: "result", place, text: "" }));
+  if (doubt !== undefined) return only(doubt);
   if (fixture === undefined) return only(notFound(match));
-  const likeness = match.participants.length === 0 ? "same" : likenessOf(match, fixture);
-  if (likeness !== "same") {
-    const names = `the file has ${nameOf({ participants: match.participants })}, and the book ${nameOf({ participants: fixture.participants })}`;
-    return only(
-      likeness === "swapped"
-        ? refusal("sides_swapped", `the sides are swapped: ${names}`)
-        : refusal("names_differ", names),
-    );
-  }
   const made = await factsOf(commands, match, result, fixture, options);
   if ("code" in made) return only(made);
   const isOtherDay = start !== undefined && question?.needs !== "dateOrder" && !isSameDay(start, fixture);
@@ -143,7 +137,7 @@ async function stepOf(
       ]
     : [];
   // Only an id proves that a result of another day belongs to this fixture.
-  if (match.ref === undefined && remarks[0] !== undefined)
+  if (proof !== "id" && remarks[0] !== undefined)
     return only(
       refusal("date_differs", `${remarks[0].text}. If the match was moved, import this file first`),
     );
@@ -166,13 +160,15 @@ async function stepOf(
   }
 }
 
-function notFound({ ref, start, faults = [] }: Match): Remark {
-  if (ref !== undefined) return refusal("fixture_not_found", `no fixture has the ref "${ref}"`);
+function notFound({ ref, competition, participants, start, faults = [] }: Match): Remark {
+  const where = competition === undefined ? "" : ` in ${competition}`;
+  if (ref !== undefined && (start === undefined || participants.length === 0))
+    return refusal("fixture_not_found", `no fixture has the ref "${ref}"${where}`);
   const unreadable = faults.find(({ about }) => about === "start");
   if (unreadable !== undefined) return refusalOfFault(unreadable);
   return refusal(
     "fixture_not_found",
-    start ? `no fixture has these sides on ${start.day}` : "give its date or its ref",
+    start ? `no fixture has these sides on ${start.day}${where}` : "give its date or its ref",
   );
 }
 
@@ -233,8 +229,11 @@ async function recordAtOnce(
   return steps.map(({ row }) => done.get(row) ?? { row });
 }
 
-function refusedRow({ place, ref, name, startsAt, detail }: PreviewRow, remark: Remark): PreviewRow {
-  return { place, ref, name, startsAt, detail, result: "refused", remarks: [remark] };
+function refusedRow(
+  { place, ref, name, competition, startsAt, detail }: PreviewRow,
+  remark: Remark,
+): PreviewRow {
+  return { place, ref, name, competition, startsAt, detail, result: "refused", remarks: [remark] };
 }
 
 function refusalOfBook(problem: Problem): Remark {

@@ -19,6 +19,8 @@ export interface PreviewRow {
   readonly place: string;
   readonly ref: string;
   readonly name: string;
+  /** The fixture's competition, or the row's if the book has no fixture for it. */
+  readonly competition?: string | undefined;
   readonly startsAt?: string | undefined;
   readonly result: "created" | "changed" | "same" | "settled" | "corrected" | "skipped" | "refused";
   /** The prices or the score, in words. */

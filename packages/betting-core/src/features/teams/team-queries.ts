@@ -49,6 +49,14 @@ export function teamView({ teams }: BookState, team: NameRecord): TeamView {
   };
 }
 
+export function competitionView(
+  { competitions }: BookState,
+  id: number | undefined,
+): CompetitionView | undefined {
+  const row = competitions.mainOf(id);
+  return row && namesView(competitions, row);
+}
+
 export function namesView(table: NamesTable, row: NameRecord): CompetitionView {
   const { id, sport, name, group } = row;
   const aliases = table.aliasesOf(row).map((alias) => alias.name);

@@ -89,14 +89,19 @@ export const RISKS: RisksByRoute = {
     if (game.status === "closed") return { bankroll: "A closed game would take bets again." };
     return { bankroll: isRaised(book, game.pricing) && "The game's limit is above the default." };
   },
-  "POST /api/teams/:id/join": () => ({ settle: "The results of one team would settle the other's matches." }),
-  "POST /api/teams/:id/part": () => ({ bankroll: "Picks on the two teams could be combined." }),
+  "POST /api/teams/:id/join": ({ params, body }, { book }) => ({
+    settle: `${body.name ?? teamName(book, body.otherId)} would be ${teamName(book, params.id)}, and its results would settle that team's matches.`,
+  }),
+  "POST /api/teams/:id/part": ({ params }, { book }) => ({
+    bankroll: `${teamName(book, params.id)} would be two teams, and picks on them could be combined.`,
+  }),
   // A new competition of its own needs nobody else, because any import can bring one.
-  "PUT /api/competitions": ({ body }, { book }) => {
-    const isAlias = book.competitionOf(body.sport ?? "football", body.name)?.aliases !== undefined;
+  "PUT /api/competitions"({ body: { sport = "football", name, sameAs } }, { book }) {
+    const isJoined = book.competitionOf(sport, name)?.aliases !== undefined;
+    const into = book.competition(sameAs ?? 0)?.name ?? `competition ${sameAs}`;
     return {
-      settle: body.sameAs !== undefined && "The results of one competition would settle the other's matches.",
-      bankroll: isAlias && "Picks in the two competitions could be combined.",
+      settle: sameAs !== undefined && `${name} would be ${into}, and its results would settle those matches.`,
+      bankroll: isJoined && `${name} would leave its competition, and picks in the two could be combined.`,
     };
   },
   "PATCH /api/fixtures/:id": ({ body }) => ({
@@ -114,6 +119,10 @@ function knownGame(book: Book, id: number): GameView {
 function isRaisedFixture(book: Book, fixtureId: number): boolean {
   if (book.fixture(fixtureId) === undefined) throw refused({ code: "fixture_not_found", fixtureId });
   return hasRaisedMarket(book, fixtureId);
+}
+
+function teamName(book: Book, id = 0): string {
+  return book.team(id)?.name ?? `team ${id}`;
 }
 
 function limitOfGame(book: Book, id: number): number {

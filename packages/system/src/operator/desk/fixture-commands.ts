@@ -11,6 +11,7 @@ import { withFileFlags } from "./input-file.ts";
 import { liveCommands } from "./live-commands.ts";
 import { readOrder, readScore, readState, readTime, readWinner } from "./typed-values.ts";
 import { formatFixtures, formatGames } from "./words.ts";
+import { teamCommands } from "./team-commands.ts";
 
 const FORMATS = `The format is found by the content: a sheet (CSV or .xlsx), iCalendar, a file of football-data.co.uk,
 openfootball or fixturedownload.com, or a saved answer of The Odds API, football-data.org, OpenLigaDB,
@@ -78,6 +79,7 @@ export function fixtureCommands(program: Command, shell: Shell): void {
     onDesk(change, changeFixtures.bind(undefined, action));
   }
   liveCommands(program, onDesk);
+  teamCommands(program, onDesk, SPORTS);
   onDesk(
     withApproval(withPreview(program.command("score")))
       .description("settle all markets of a fixture by its result")

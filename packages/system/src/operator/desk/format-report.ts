@@ -13,6 +13,11 @@ const AMOUNTS = [
   ["house", "house"],
 ] as const;
 
+const ADVICE: Readonly<Record<string, string>> = {
+  extra_time: 'Enter it with "quorumbook score"',
+  competition_unknown: 'See "quorumbook competition --help"',
+};
+
 /** The table comes first. What needs a decision comes last, next to the question. */
 export function formatPreview(desk: Desk, { notes, rows }: Report, detailTitle: string): string {
   const listed = rows.filter(({ result }) => result !== "refused" && result !== "skipped");
@@ -23,11 +28,20 @@ export function formatPreview(desk: Desk, { notes, rows }: Report, detailTitle: 
     row.result,
     row.startsAt?.slice(0, 16).replace("T", " ") ?? "",
     row.name,
+    row.competition ?? "",
     row.detail,
     ...amounts.map(([field]) => (row[field] === undefined ? "" : desk.money(row[field]))),
     row.ref,
   ]);
-  const header = ["", "start (UTC)", "fixture", detailTitle, ...amounts.map(([, title]) => title), "ref"];
+  const header = [
+    "",
+    "start (UTC)",
+    "fixture",
+    "competition",
+    detailTitle,
+    ...amounts.map(([, title]) => title),
+    "ref",
+  ];
   const warnings = listed.flatMap((row) =>
     row.remarks.filter(({ isRefusal }) => !isRefusal).map((remark) => ({ row, remark })),
   );
@@ -57,7 +71,7 @@ export function refusalLines(rows: readonly PreviewRow[]): string[] {
 
 export function refusalInWords({ code, text, problem }: Remark): string {
   if (problem !== undefined) return refusalOf(problem).message;
-  return `${code}: ${text}${code === "extra_time" ? '. Enter it with "quorumbook score"' : ""}`;
+  return [`${code}: ${text}`, ADVICE[code]].filter(Boolean).join(". ");
 }
 
 /** A file's text must not steer the terminal. */

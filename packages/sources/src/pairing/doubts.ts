@@ -1,0 +1,42 @@
+// Why a row waits for a person, and what he can do. docs/teams.md lists the codes.
+import type { Match } from "../match.ts";
+import type { Fixture } from "../sync/book.ts";
+import { nameOf, refusal, type Remark, timeInWords } from "../sync/preview.ts";
+
+export const DOUBTS = {
+  otherNames: ({ participants }: Match, fixture: Fixture): Remark =>
+    refusal("names_differ", namesInWords(participants, fixture)),
+  swapped: ({ participants }: Match, fixture: Fixture): Remark =>
+    refusal("sides_swapped", `the sides are swapped: ${namesInWords(participants, fixture)}`),
+  unknownCompetition: ({ competition }: Match, fixture: Fixture): Remark =>
+    refusal(
+      "competition_unknown",
+      `the book does not know ${competition}, and has ${fixture.name} on that day in ${fixture.competition}. Say whether these are one competition`,
+    ),
+  whichCompetition: (fixtures: readonly Fixture[]): Remark =>
+    refusal(
+      "ambiguous",
+      `these sides meet on that day in ${fixtures.map(({ competition }) => competition).join(" and in ")}. Name the competition`,
+    ),
+  whichOfId: (fixtures: readonly Fixture[]): Remark =>
+    refusal(
+      "ambiguous",
+      `this id belongs to ${fixtures.map(({ name }) => name).join(" and to ")}. Add the sides`,
+    ),
+  secondMatch: (fixture: Fixture): Remark =>
+    refusal(
+      "ambiguous",
+      `the book has these sides at ${timeInWords(fixture.startsAt)}, as ${fixture.ref}. This may be a second match, or a new start`,
+    ),
+  played: (fixture: Fixture): Remark =>
+    refusal(
+      "played",
+      `it is listed as still to come, but ${fixture.ref} began at ${timeInWords(fixture.startsAt)}. It does not open again`,
+    ),
+  listedTwice: (other: Match): Remark =>
+    refusal("listed_twice", `${other.place} has the same sides and start`),
+};
+
+function namesInWords(participants: readonly string[], fixture: Fixture): string {
+  return `the source has ${nameOf({ participants })}, and the book ${nameOf({ participants: fixture.participants })}`;
+}

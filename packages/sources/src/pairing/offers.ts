@@ -1,0 +1,183 @@
+// The fixtures that one row may mean, each with its proof or its doubt. `pair-rows.ts` chooses among all rows' offers.
+import { isOver } from "../sync/book.ts";
+import type { Remark } from "../sync/preview.ts";
+import { isPlaceholder } from "../text/names.ts";
+import { DOUBTS } from "./doubts.ts";
+import {
+  DAY_MS,
+  differingSides,
+  distanceOf,
+  type Evidence,
+  hasSameDay,
+  hasSameRound,
+  hasSameSides,
+  HOUR_MS,
+  isOtherMeeting,
+  isSwapped,
+  type Proof,
+  ROUND_MS,
+} from "./evidence.ts";
+import { type Known, madeRefOf, type Row } from "./row.ts";
+
+export interface Offer {
+  readonly row: Row;
+  readonly known: Known;
+  readonly proof?: Proof;
+  readonly doubt?: Remark | undefined;
+}
+
+/** Two starts on one day that are further apart may be two matches. */
+const MATCH_MS = 2 * HOUR_MS;
+/** A source that has changed its ids lists the same weeks. A fixture further from them is in another part of its list. */
+const BESIDE_LIST_MS = 7 * DAY_MS;
+
+export class Offers {
+  readonly #evidence: Evidence;
+  readonly #now: number;
+  /** The rows of each round and pair of sides. */
+  readonly #meetings: ReadonlyMap<string, readonly Row[]>;
+  /** The time that the listing covers. */
+  readonly #span: readonly [number, number];
+
+  constructor(evidence: Evidence, rows: readonly Row[], now: number) {
+    this.#evidence = evidence;
+    this.#now = now;
+    this.#meetings = Map.groupBy(rows, meetingOf);
+    const starts = rows.flatMap(({ match }) => match.start?.at ?? []).sort((one, other) => one - other);
+    this.#span = [(starts[0] ?? 0) - BESIDE_LIST_MS, (starts.at(-1) ?? 0) + BESIDE_LIST_MS];
+  }
+
+  /** The fixtures of the row's sides that have its id, its day or its round. */
+  proven(row: Row): Offer[] {
+    const evidence = this.#evidence;
+    return evidence.candidatesOf(row).flatMap((known): Offer | [] => {
+      const hasId = evidence.hasId(row, known);
+      const isDrawn = (side: number): boolean =>
+        hasId && isPlaceholder(known.fixture.participants[side] ?? "?");
+      const differing = differingSides(row, known).filter((side) => !isDrawn(side));
+      // A race has no teams to follow, so its id and day carry one changed runner.
+      const isRace =
+        row.sides.length > 2 && hasId && row.isToCome && hasSameDay(row, known) && !isSwapped(row, known);
+      if (differing.length > (isRace ? 1 : 0) || !evidence.isSameCompetition(row, known)) return [];
+      return (hasId ? this.#byId(row, known) : this.#byTime(row, known)) ?? [];
+    });
+  }
+
+  /** The fixtures that must have moved. @param left those that no row has, whose first two sides are the row's */
+  moved(row: Row, left: readonly Known[]): Offer[] {
+    const { isComplete } = this.#evidence;
+    const { start, result, ref, faults = [] } = row.match;
+    const same = left.filter(
+      (known) => hasSameSides(row, known) && this.#evidence.isSameCompetition(row, known),
+    );
+    if (start === undefined) {
+      const begun = same.filter(({ hasBegun }) => hasBegun);
+      const isUndated = ref === undefined && !faults.some(({ about }) => about === "start");
+      return isUndated && begun.length === 1 ? begun.map((known) => ({ row, known, proof: "move" })) : [];
+    }
+    // The sides may meet again, so a match that was played, or is long past, does not move a later one.
+    const isFinal = result?.state === "final";
+    const isOpen = result === undefined ? start.at > this.#now - ROUND_MS : isFinal && start.at > this.#now;
+    return same.flatMap((known): Offer | [] => {
+      const { fixture, hasBegun, starts } = known;
+      const isListed = isComplete && starts.some((at) => at >= this.#span[0] && at <= this.#span[1]);
+      if (isOtherMeeting(row, known) || (this.#hasOtherId(row, known) && !isListed)) return [];
+      const isAwaited = !isOver(fixture) && fixture.live === undefined;
+      const wasPlayedNear = isComplete && isFinal && isAwaited && distanceOf(row, known) <= ROUND_MS;
+      if (wasPlayedNear || (isOpen && !hasBegun)) return { row, known, proof: "move" };
+      // An old file still has the day for which the fixture was made. A whole list has no other row for it.
+      const isItsOwn =
+        fixture.ref === madeRefOf(row, this.#evidence.listing) ||
+        (isListed && isAwaited && (ref === undefined || this.#evidence.isOfFeed(known)));
+      const reopens = row.isToCome && isItsOwn && fixture.state !== "abandoned";
+      return reopens ? { row, known, proof: "move", doubt: DOUBTS.played(fixture) } : [];
+    });
+  }
+
+  /** Fixtures that the row is not, but may be meant for. */
+  alike(row: Row): Offer[] {
+    const evidence = this.#evidence;
+    const { match } = row;
+    return evidence.candidatesOf(row).flatMap((known): Offer | [] => {
+      const { fixture } = known;
+      const [hasId, isOnDay] = [evidence.hasId(row, known), hasSameDay(row, known)];
+      if (fixture.state === "abandoned" || !evidence.isSameKind(row, known)) return [];
+      if (!evidence.isSameCompetition(row, known)) {
+        const isNear = isOnDay || (hasId && match.start === undefined);
+        const isUnknown = !row.isCompetitionKnown && isNear && hasSameSides(row, known);
+        return isUnknown ? { row, known, doubt: DOUBTS.unknownCompetition(match, fixture) } : [];
+      }
+      const isAwaited = evidence.isComplete && !known.isPlayed && (hasId || hasSameRound(row, known));
+      const isNear = isOnDay || isAwaited;
+      const isTyped = hasId && !evidence.isComplete && match.result !== undefined;
+      const differing = differingSides(row, known).length;
+      const isReversed = isSwapped(row, known) && row.sides.every((key) => known.sides.flat().includes(key));
+      // A team can play twice on a day, but not at once.
+      const isAtOnce = isOnDay && match.start?.isExact === true && distanceOf(row, known) < HOUR_MS;
+      const isSlip =
+        hasId || match.result !== undefined || isAwaited || (isAtOnce && row.competition !== undefined);
+      const isAlike = isTyped || (isNear && (isReversed || (differing === 1 && isSlip)));
+      return isAlike && differing > 0 ? { row, known, doubt: namesDoubt(row, known) } : [];
+    });
+  }
+
+  /** Sources use ids again, so an id does not carry a match that has begun to just any other day. */
+  #byId(row: Row, known: Known): Offer | undefined {
+    const offer = { row, known, proof: "id" } as const;
+    if (row.sides.length === 0 || !known.hasBegun || hasSameDay(row, known)) return offer;
+    if (isOtherMeeting(row, known)) return undefined;
+    if (!known.isPlayed) return offer;
+    const isNear = distanceOf(row, known) <= ROUND_MS || hasSameRound(row, known);
+    if (!isNear && !this.#evidence.isComplete) return undefined;
+    return row.isToCome ? { ...offer, doubt: DOUBTS.played(known.fixture) } : offer;
+  }
+
+  #byTime(row: Row, known: Known): Offer | undefined {
+    const { isComplete } = this.#evidence;
+    const { fixture, hasBegun, isPlayed } = known;
+    const { start } = row.match;
+    const isItsRound = hasSameRound(row, known) && this.#meetings.get(meetingOf(row))?.length === 1;
+    const reopens = hasBegun && row.isToCome;
+    if (row.sides.length === 0 || start === undefined) return undefined;
+    if (!hasSameDay(row, known)) {
+      if (!isItsRound || fixture.state === "abandoned") return undefined;
+      const isUnsure = reopens && (isPlayed || !isComplete);
+      return { row, known, proof: "round", doubt: isUnsure ? DOUBTS.played(fixture) : undefined };
+    }
+    const hasTimes = start.isExact && !known.starts.includes(start.midnight ?? -1);
+    const isApart = hasTimes && distanceOf(row, known) > MATCH_MS && !(isComplete && isItsRound);
+    const hasOtherId = this.#hasOtherId(row, known);
+    if (isApart && hasOtherId && row.isToCome && isOver(fixture)) return undefined;
+    const isUnsure = isApart && (isComplete ? hasOtherId && hasBegun : hasOtherId || reopens);
+    return { row, known, proof: "day", doubt: isUnsure ? DOUBTS.secondMatch(fixture) : undefined };
+  }
+
+  #hasOtherId({ match: { ref } }: Row, known: Known): boolean {
+    const { fixture } = known;
+    // In a book that keeps no ids, a ref that was not made from names stands for one.
+    const isRefAnId = fixture.sourceIds === undefined && !fixture.ref.includes("/");
+    return ref !== undefined && (this.#evidence.idOf(known) !== undefined || isRefAnId);
+  }
+}
+
+/** A row without sides, or without a competition, may have equal proofs for two fixtures. */
+export function rivalsDoubt(row: Row, offers: readonly Offer[]): Remark | undefined {
+  const byId = offers.filter(({ proof }) => proof === "id");
+  const onDay = (byId.length > 0 ? byId : offers).filter(({ known }) => hasSameDay(row, known));
+  const rivals = (onDay.length > 0 ? onDay : byId).map(({ known }) => known);
+  const fixtures = rivals.map(({ fixture }) => fixture);
+  if (row.sides.length === 0) return rivals.length > 1 ? DOUBTS.whichOfId(fixtures) : undefined;
+  const competitions = new Set(rivals.map((known) => [...known.competitions].sort().join()));
+  return row.competition === undefined && competitions.size > 1
+    ? DOUBTS.whichCompetition(fixtures)
+    : undefined;
+}
+
+export function namesDoubt(row: Row, known: Known): Remark | undefined {
+  if (hasSameSides(row, known)) return undefined;
+  return (isSwapped(row, known) ? DOUBTS.swapped : DOUBTS.otherNames)(row.match, known.fixture);
+}
+
+function meetingOf({ competition, season, round, sides, groups }: Row): string {
+  return JSON.stringify([competition, season, round, sides, groups]);
+}

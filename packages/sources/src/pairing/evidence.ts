@@ -37,7 +37,8 @@ export class Evidence {
       const keys = sides
         .slice(0, 2)
         .flatMap((names) => names.flatMap((name) => whens.map((when) => `${when}\n${name}`)));
-      for (const key of new Set([...ids, ...keys])) this.#add(key, known);
+      const kickOffs = [...known.competitions].flatMap((one) => starts.map((at) => `${one}\t${at}`));
+      for (const key of new Set([...ids, ...keys, ...kickOffs])) this.#add(key, known);
     }
   }
 
@@ -47,6 +48,11 @@ export class Evidence {
     const whens = [...days, ...(round === undefined ? [] : [`${season} ${round}`])];
     const keys = sides.slice(0, 2).flatMap((name) => whens.map((when) => `${when}\n${name}`));
     return [...new Set([ref ?? "", ...keys].flatMap((key) => this.#buckets.get(key) ?? []))];
+  }
+
+  /** The fixtures of the row's competition that have exactly its start, whatever their sides. */
+  simultaneousWith({ competition, match: { start } }: Row): readonly Known[] {
+    return this.#buckets.get(`${competition}\t${start?.at}`) ?? [];
   }
 
   /** People copy refs into their sheets. To a publisher, a ref is its id only if the book knows of no source. */

@@ -124,15 +124,17 @@ function witnessesOf(row: Row, evidence: Evidence): Witness[] {
   // People mistype names, so a sheet renames only by an id, and never with a result.
   const isTrusted = evidence.isComplete && row.competition !== undefined;
   if (row.sides.length !== 2 || (!evidence.isComplete && row.match.result !== undefined)) return [];
-  const near = evidence.candidatesOf(row).filter((known) => {
+  const fits = (known: Known): boolean => {
     const isSameTime = hasSameDay(row, known) || (evidence.isComplete && hasSameRound(row, known));
     const isOwn = evidence.hasId(row, known);
     const isProven = isSameTime ? isTrusted || isOwn : isOwn && evidence.isComplete && !known.isPlayed;
     return (
       isProven && known.sides.length === 2 && evidence.isSameCompetition(row, known) && !isSwapped(row, known)
     );
-  });
-  if (near.some((known) => hasSameSides(row, known))) return [];
+  };
+  const sharing = evidence.candidatesOf(row).filter(fits);
+  if (sharing.some((known) => hasSameSides(row, known))) return [];
+  const near = sharing.length > 0 ? sharing : evidence.simultaneousWith(row).filter(fits);
   return near.flatMap((known) => {
     const witnesses = differingSides(row, known).map((side) => ({ row, known, side }));
     return witnesses.length === 1 || witnesses.every(resembles) ? witnesses : [];
@@ -148,7 +150,9 @@ function resembles(witness: Witness): boolean {
     words.filter((word) => word.length > 2 && !COMMON.has(word)).map((word) => word.slice(0, 4));
   const isShared = (stem: string): boolean =>
     stems(theirs).some((other) => other.startsWith(stem) || stem.startsWith(other));
-  return isReserve(ours) === isReserve(theirs) && stems(ours).some(isShared);
+  const [ourNumber, theirNumber] = [ours, theirs].map((words) => words.join(" ").match(/\d+/g)?.join());
+  const isOtherNumber = (ourNumber ?? theirNumber) !== (theirNumber ?? ourNumber);
+  return isReserve(ours) === isReserve(theirs) && !isOtherNumber && stems(ours).some(isShared);
 }
 
 function clubOf({ competition, sides }: Row, side: number): string {

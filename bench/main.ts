@@ -30,6 +30,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   failover: async () => (await import("./failover.ts")).benchFailover(),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
   idle: async () => (await import("./idle.ts")).benchIdle(),
+  imports: async ({ rounds }) => (await import("./imports.ts")).benchImports(rounds),
   learners: async () => (await import("./learners.ts")).benchLearners(),
   live: async ({ rounds }) => (await import("./live.ts")).benchLive(rounds),
   lists: async () => (await import("./lists.ts")).benchLists(),
@@ -72,7 +73,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for backup, door, live, markets, raft and years)
+  npm run bench -- http --rounds N      the number of rounds (also for backup, door, imports, live, markets, raft and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving

@@ -1,6 +1,7 @@
 // `stalls`: the longest entry and the longest query of one book, in CPU time, at ten times the usual size.
 import {
   type ArchiveFiles,
+  type Book,
   BOOK_VERSION,
   type Command,
   createBook,
@@ -23,6 +24,7 @@ export async function benchStalls(): Promise<Row[]> {
   paying(new TimedBook(longest));
   for (const pricing of [{ odds: [19_000, 19_000] }, { strategy: "ratio/pre", virtualStake: 1e9 }])
     recalling(new TimedBook(longest), pricing);
+  naming(new TimedBook(longest, 3));
   return Array.from(longest, ([name, ms]) => rowOf(`stalls.${name}_ms`, "ms", [ms]));
 }
 
@@ -84,21 +86,40 @@ function recalling(timed: TimedBook, pricing: object): void {
   timed.tick("tick");
 }
 
+/** A book of version 3 with 100 seasons of one league is raised. Two of its teams are joined, and one is parted. */
+function naming(timed: TimedBook): void {
+  for (let id = 1; id <= 38_000; id++) {
+    const participants = [`Home ${id % 20} FC`, `Away ${id % 19} FC`];
+    const match = { ref: `match-${id}`, competition: "League", participants, inPlay: true, markets: [] };
+    timed.apply({ type: "putFixture", ...match, startsAt: timed.now - ((38_000 - id) * DAY_MS) / 10 });
+    timed.apply({ type: "recordFacts", fixtureId: id, facts: { state: "final", score: [id % 3, 1] } });
+  }
+  timed.version = BOOK_VERSION;
+  timed.apply({ type: "expire" }, "names_tick");
+  timed.tick("names_tick");
+  timed.apply({ type: "joinTeams", teamId: 1, otherId: 3, reason: "One club" }, "join");
+  timed.apply({ type: "partTeam", teamId: 1, competitionId: 1, reason: "Two clubs" }, "join");
+  for (let id = 37_990; id <= 38_000; id++) timed.time("form", () => timed.book.form(id));
+}
+
 class TimedBook {
   /** By segment. */
   readonly files: Uint8Array[][] = [];
   readonly #archive: ArchiveFiles = {
     read: ({ number }, block) => this.files[number]?.[block] as Uint8Array,
   };
-  readonly book = createBook(
-    { version: BOOK_VERSION, openingBankroll: minorUnits(1e14), welcomeBalance: minorUnits(1e8), rules: {} },
-    { archive: this.#archive },
-  );
+  readonly book: Book;
+  version: number;
   now = Date.parse("2027-08-14T12:00:00Z");
   readonly #longest: Map<string, number>;
 
-  constructor(longest: Map<string, number>) {
+  constructor(longest: Map<string, number>, version = BOOK_VERSION) {
     this.#longest = longest;
+    this.version = version;
+    this.book = createBook(
+      { version, openingBankroll: minorUnits(1e14), welcomeBalance: minorUnits(1e8), rules: {} },
+      { archive: this.#archive },
+    );
   }
 
   /** Counts the time of this thread, without the collector's helpers. */
@@ -111,7 +132,7 @@ class TimedBook {
   }
 
   apply(fields: object, timedAs?: string): Outcome {
-    const entry = { index: this.book.index + 1, at: this.now } as Entry;
+    const entry = { index: this.book.index + 1, at: this.now, version: this.version } as Entry;
     const apply = (): Outcome => this.book.apply({ actor: "admin", ...fields } as Command, entry).outcome;
     const outcome = timedAs === undefined ? apply() : this.time(timedAs, apply);
     if (outcome.status === "rejected") throw new Error(`refused: ${JSON.stringify(outcome.rejection)}`);

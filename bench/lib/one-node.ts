@@ -11,6 +11,7 @@ export interface OneNodeOptions {
 export interface OneNode {
   readonly port: number;
   readonly log: MemoryLog;
+  readonly close: () => Promise<void>;
 }
 
 const nothing = (): void => undefined;
@@ -48,5 +49,5 @@ export async function startOneNode({ sockets, jwksUrl, bankroll }: OneNodeOption
     },
   });
   if (log === undefined) throw new Error("the node has opened no log");
-  return { port: await node.listen("127.0.0.1", 0), log };
+  return { port: await node.listen("127.0.0.1", 0), log, close: () => node.close() };
 }

@@ -114,6 +114,7 @@ export function tourSuite(world: () => World): void {
         docs("multiples.md") +
         docs("payments.md") +
         docs("feeds.md") +
+        docs("teams.md") +
         docs("match-model.md") +
         docs("live-matches.md");
       for (const row of [...NODE_ROUTES, ...AUTH_ROUTES]) {

@@ -29,6 +29,32 @@ export const MATCH_MOVES: Moves = {
     0.3,
     (scene) => ({ fixtureId: scene.fixture().id, name: `Match ${scene.book.index}`, reason }),
   ],
+  joinTeams: [
+    0.5,
+    ({ dice }) => ({
+      teamId: dice.between(1, 3),
+      ...dice.pick([{ otherId: dice.between(1, 8) }, { name: `Aton ${dice.below(25)}` }]),
+      reason,
+    }),
+  ],
+  partTeam: [
+    0.4,
+    ({ dice }) => ({
+      teamId: dice.between(1, 6),
+      ...dice.pick([{ competitionId: 1 }, { name: `Aton ${dice.below(25)}` }]),
+      reason,
+    }),
+  ],
+  describeTeam: [0.2, ({ dice }) => ({ teamId: dice.between(1, 6), shortName: dice.pick(["A", "B"]) })],
+  setCompetition: [
+    0.3,
+    ({ dice }) => ({
+      sport: "football",
+      name: dice.pick(["League", "Cup"]),
+      ...dice.sometimes(50, { sameAs: dice.between(1, 2) }),
+      reason,
+    }),
+  ],
   reportFeed: [
     0.4,
     ({ dice }) => ({
@@ -123,6 +149,11 @@ function fixture(scene: Scene): Fields<"putFixture"> {
     ...(leg && { tie: { ref: `tie-${first}`, leg } }),
     ...(isModelled && { model: model(scene) }),
     ...scene.since(3, 30, { updatePrices: true }),
+    ...scene.since(4, 30, {
+      round: `Round ${dice.below(3)}`,
+      source: { name: dice.pick(["one", "two"]), id: String(dice.below(3)) },
+      ...(sides === 2 && { teams: [{ id: dice.between(1, 6) }, { shortName: "B" }] }),
+    }),
     ...scene.since(3, 20, {
       feed: { name: dice.pick(["one", "two"]), updatedAt: scene.now - dice.pick([0, HOUR]) },
     }),

@@ -74,6 +74,8 @@ export interface Match {
   readonly numbers?: readonly number[] | undefined;
   readonly name?: string | undefined;
   readonly start?: Start | undefined;
+  /** The source has not confirmed the start: it says so, or it gives no time of day. */
+  readonly isProvisional?: boolean | undefined;
   readonly inPlay?: boolean | undefined;
   readonly delayMs?: number | undefined;
   readonly markets?: readonly Market[] | undefined;

@@ -73,6 +73,9 @@ export function readSheet(
     const match = readMatch(cells, starts);
     return {
       ...match,
+      ...((match.start?.isWholeDay === true || /^tb[acd]$/i.test(cells.text("time"))) && {
+        isProvisional: true,
+      }),
       competition:
         publisher?.competitions?.[match.competition ?? ""] ??
         spellings?.get(match.competition ?? "") ??

@@ -44,8 +44,9 @@ export function readApiFootball(json: unknown): Listing {
   };
 }
 
-function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults"> {
+function stateOf(match: unknown, place: string): Partial<Match> {
   const status = textAt(match, "fixture.status.short");
+  if (status === "TBD") return { isProvisional: true };
   if (status === "PST") return { result: { state: "postponed" } };
   if (status === "CANC") return { result: { state: "abandoned" } };
   if (["ABD", "AWD", "WO"].includes(status))

@@ -30,6 +30,7 @@ export function readCalendar(text: string, options: TimeOptions): Listing {
     const id = textOf(event, "uid");
     const match = { ref: id === "" ? undefined : refOfId(id), participants, start: startOf(event, starts) };
     if (textOf(event, "status") === "CANCELLED") return { ...match, result: { state: "abandoned" } };
+    if (textOf(event, "status") === "TENTATIVE") return { ...match, isProvisional: true };
     if (EXTRA_TIME.test(title)) return { ...match, ...withoutRegularTime(place) };
     return { ...match, result: score && { state: "final", score } };
   });

@@ -52,11 +52,12 @@ function marketOf(offer: unknown): Market[] {
   return odds.length === outcomes.length ? [{ type: "1x2", odds }] : [];
 }
 
-function stateOf(event: unknown, sides: readonly unknown[], place: string): Pick<Match, "result" | "faults"> {
+function stateOf(event: unknown, sides: readonly unknown[], place: string): Partial<Match> {
   const status = textAt(event, "status.type.name");
   if (status === "STATUS_POSTPONED") return { result: { state: "postponed" } };
   if (status === "STATUS_CANCELED") return { result: { state: "abandoned" } };
-  if (valueAt(event, "status.type.completed") !== true) return {};
+  if (valueAt(event, "status.type.completed") !== true)
+    return valueAt(event, "competitions.0.timeValid") === false ? { isProvisional: true } : {};
   const score = scoreAt(sides, "0.score", "1.score");
   if (status === "STATUS_FULL_TIME" && score !== undefined) return { result: { state: "final", score } };
   return withoutRegularTime(place);

@@ -58,7 +58,7 @@ function seasonOf(match: unknown): string | undefined {
   return [...new Set(years)].join("/") || undefined;
 }
 
-function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" | "faults"> {
+function stateOf(match: unknown, place: string): Partial<Match> {
   const status = textAt(match, "status");
   const halfTime = sidesScoreAt(match, "score.halfTime");
   const isRegular = ["REGULAR", ""].includes(textAt(match, "score.duration"));
@@ -66,6 +66,9 @@ function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" |
     sidesScoreAt(match, "score.regularTime") ??
     (isRegular ? sidesScoreAt(match, "score.fullTime") : undefined);
   switch (status) {
+    // It becomes TIMED once the kick-off is fixed.
+    case "SCHEDULED":
+      return { isProvisional: true };
     case "POSTPONED":
       return { result: { state: "postponed" } };
     case "CANCELLED":

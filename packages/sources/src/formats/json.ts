@@ -73,7 +73,8 @@ export function eachMatch<Item>(
   return items.map((item, at) => {
     const place = `match ${at + 1}`;
     try {
-      return { place, ...read(item, place) };
+      const match = read(item, place);
+      return { place, ...match, ...(match.start?.isWholeDay && { isProvisional: true }) };
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       return { place, participants: [], faults: [{ about: "match", place, text: error.message }] };

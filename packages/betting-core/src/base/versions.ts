@@ -102,6 +102,8 @@ export const SINCE = {
   salesCanBeUndone: 4,
   /** Picks depend on each other by their teams, ties and seasons, and not only by equal names. */
   dependentPicks: 4,
+  /** The leaf of a bet or a multiple binds the names of its sides, its market and its line. */
+  namedReceipts: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

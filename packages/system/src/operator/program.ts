@@ -15,6 +15,7 @@ import { paymentCommands } from "./desk/payment-commands.ts";
 import { resultCommands } from "./desk/result-commands.ts";
 import { rulesCommands } from "./desk/rules-commands.ts";
 import { dataCommands } from "./offline/data-commands.ts";
+import { receiptCommand } from "./offline/receipt-command.ts";
 import { replayCommand } from "./offline/replay-command.ts";
 import { clusterCommands } from "./online/cluster-commands.ts";
 import { membersCommands } from "./online/members-commands.ts";
@@ -54,6 +55,7 @@ export function createProgram(
   program.commandsGroup("Answer customers and keep the books:");
   customerCommands(program, onDesk);
   multipleCommands(program, onDesk);
+  receiptCommand(program, shell);
   inviteCommand(program, onDesk);
   reportCommand(program, shell);
   paymentCommands(program, onDesk);

@@ -2,6 +2,7 @@
 import {
   type BetStatement,
   type MultipleStatement,
+  type NamedPick,
   ODDS_SCALE,
   type Receipt,
   verifyReceipt,
@@ -11,7 +12,13 @@ import type { HouseKey } from "./house-key.ts";
 
 /** What the receipt of a bet has shown. */
 export type BetVerdict =
-  | { readonly type: "proven"; readonly entries: number }
+  /** A newer receipt has `picks`. `isRenamed` says that the page shows other names for them now. */
+  | {
+      readonly type: "proven";
+      readonly entries: number;
+      readonly picks?: readonly NamedPick[];
+      readonly isRenamed?: boolean;
+    }
   /** The receipt is valid, but differs from the bet that the page shows. */
   | { readonly type: "differs" }
   /** Hashes or signature do not fit. */
@@ -25,6 +32,11 @@ export type BetVerdict =
 export interface ReceiptSource {
   receipt(id: number): Promise<Answer<Receipt>>;
   receiptKey(): Promise<Answer<{ key: string }>>;
+}
+
+export interface ShownNames {
+  readonly question: string | undefined;
+  readonly label: string | undefined;
 }
 
 export interface KeptReceipt {
@@ -53,7 +65,8 @@ export class Receipts {
     return { ...receipt, value: { receipt: receipt.value, verifierKey: key.value.key } };
   }
 
-  async verify(bet: Bet | Multiple): Promise<BetVerdict> {
+  /** @param shown the names that the page shows for each pick, as far as it knows them */
+  async verify(bet: Bet | Multiple, shown: readonly ShownNames[] = []): Promise<BetVerdict> {
     if (!this.#canVerify) return { type: "insecure" };
     const answer = await this.fetch(bet.id);
     if (!answer.ok) return { type: "problem", problem: answer.problem };
@@ -65,8 +78,15 @@ export class Receipts {
       "bet" in verdict
         ? !("legs" in bet) && provesBet(verdict.bet, bet)
         : "legs" in bet && provesMultiple(verdict.multiple, bet);
-    return isSame ? { type: "proven", entries: verdict.checkpoint.size } : { type: "differs" };
+    if (!isSame) return { type: "differs" };
+    const { picks, checkpoint } = verdict;
+    const named = picks && { picks, isRenamed: picks.some((pick, at) => isOther(pick, shown[at])) };
+    return { type: "proven", entries: checkpoint.size, ...named };
   }
+}
+
+function isOther({ question, label }: NamedPick, shown: ShownNames | undefined): boolean {
+  return (shown?.question ?? question) !== question || (shown?.label ?? label) !== label;
 }
 
 function provesBet({ betId, gameId, outcome, stake, odds, payout, index }: BetStatement, bet: Bet): boolean {

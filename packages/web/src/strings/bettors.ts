@@ -125,6 +125,9 @@ export const bettors = {
     verify: "Verify",
     verifying: "Verifying …",
     proven: "Verified: this bet is in the history that the house signed.",
+    provenPicks: (picks: string) => `It is a bet on ${picks}.`,
+    renamed:
+      "These names have changed since. If they mean other sides now, save the receipt and contact support.",
     unproven: {
       differs: "The receipt differs from the bet shown here. Save the receipt, and reload the page.",
       unproven: "The receipt does not prove this bet. Save it, and contact support.",

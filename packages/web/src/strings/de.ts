@@ -287,6 +287,9 @@ export const de: typeof strings = {
     verify: "Prüfen",
     verifying: "Wird geprüft …",
     proven: "Geprüft: Die Wette steht im Verlauf, den der Anbieter signiert hat.",
+    provenPicks: (picks) => `Gewettet wurde auf ${picks}.`,
+    renamed:
+      "Diese Namen wurden seither geändert. Falls sie jetzt andere Teilnehmer meinen, speichern Sie den Beleg und fragen Sie den Kundendienst.",
     status: { open: "Offen", won: "Gewonnen", lost: "Verloren", void: "Ungültig", cashedOut: "Cash-out" },
     fate: {
       waiting: "Die Wettannahme ist beendet. Das Ergebnis steht aus.",

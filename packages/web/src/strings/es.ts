@@ -281,6 +281,9 @@ export const es: typeof strings = {
     verify: "Verificar",
     verifying: "Verificando…",
     proven: "Verificado: la apuesta está en el historial firmado por la casa.",
+    provenPicks: (picks) => `Es una apuesta a ${picks}.`,
+    renamed:
+      "Estos nombres han cambiado desde entonces. Si ahora se refieren a otros participantes, guarda el recibo y contacta con soporte.",
     status: { open: "Abierta", won: "Ganada", lost: "Perdida", void: "Anulada", cashedOut: "Cobrada" },
     fate: {
       waiting: "Apuestas cerradas. Falta el resultado.",

@@ -281,6 +281,9 @@ export const it: typeof strings = {
     verify: "Verifica",
     verifying: "Verifica in corso…",
     proven: "Verificato: la scommessa è nello storico firmato dal banco.",
+    provenPicks: (picks) => `È una scommessa su ${picks}.`,
+    renamed:
+      "Da allora questi nomi sono cambiati. Se ora indicano altri partecipanti, salva la ricevuta e contatta l'assistenza.",
     status: { open: "Aperta", won: "Vinta", lost: "Persa", void: "Annullata", cashedOut: "Incassata" },
     fate: {
       waiting: "Scommesse chiuse. Si attende il risultato.",

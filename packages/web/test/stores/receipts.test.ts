@@ -20,7 +20,7 @@ import type { Bet } from "@quorumbook/client";
 import { HouseKey } from "../../src/stores/house-key.ts";
 import { Receipts } from "../../src/stores/receipts.ts";
 
-const book = createBook({ openingBankroll: minorUnits(1_000_000) });
+const book = createBook({ openingBankroll: minorUnits(1_000_000), version: 4 });
 let entries = 0;
 const entry = () => ({ index: logIndex(++entries), at: unixMillis(1_700_000_000_000 + entries) });
 book.apply(
@@ -85,9 +85,19 @@ function receiptsOf(
 describe("the receipt of a bet", () => {
   it("proves the bet if it matches what the page shows", async () => {
     const receipts = receiptsOf(house());
-    expect(await receipts.verify(shown)).toEqual({ type: "proven", entries: 2 });
+    expect(await receipts.verify(shown)).toMatchObject({ type: "proven", entries: 2 });
     expect(await receipts.verify({ ...shown, odds: 1.51 })).toEqual({ type: "differs" });
     expect(await receipts.verify({ ...shown, stake: 1_251 })).toEqual({ type: "differs" });
+  });
+
+  it.each([
+    [{ question: "Who wins?", label: "Home" }, false],
+    [{ question: undefined, label: undefined }, false],
+    [{ question: "Who wins?", label: "Away" }, true],
+    [{ question: "Who loses?", label: "Home" }, true],
+  ])("names what was picked, and says if the page shows %j instead", async (names, isRenamed) => {
+    const picks = [{ question: "Who wins?", label: "Home" }];
+    expect(await receiptsOf(house()).verify(shown, [names])).toMatchObject({ picks, isRenamed });
   });
 
   it("is rejected if its signature does not match", async () => {

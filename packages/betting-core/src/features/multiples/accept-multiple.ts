@@ -3,8 +3,8 @@
 import { CAUSE } from "../../base/codes.ts";
 import { present } from "../../base/present.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
-import { appendCommandLeaf, historySize } from "../../state/history/tree.ts";
+import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
+import { historySize, leafHashOf } from "../../state/history/tree.ts";
 import { mayTakeOwnMoney, noteStake } from "../accounts/purses.ts";
 import { countLoads } from "./cap.ts";
 import type { Claim, MultipleRecord } from "./multiple-record.ts";
@@ -48,7 +48,7 @@ export function acceptMultiple(
   newestMultiples.put(account, { id });
   countLoads(state, multiple, 1);
   state.multiplesFund.add({ staked: cost });
-  appendCommandLeaf(state, encodeMultipleLeaf(id, userId, multiple));
+  state.history.append(state.bets.count, leafHashOf(multipleLeaf(state, id, multiple).leaf));
   state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });
   state.emitBalance(account, "stake");
   state.emitBook();

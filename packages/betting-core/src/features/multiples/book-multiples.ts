@@ -18,8 +18,8 @@ import {
 import { SINCE } from "../../base/versions.ts";
 import type { PageQuery } from "../../book.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
-import { leafAt } from "../../state/history/salt.ts";
+import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
+import { openedNames } from "../../state/history/named-leaf.ts";
 import { hashHistory, inclusionPath } from "../../state/history/tree.ts";
 import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
 import type { BetStatus, Page } from "../../views.ts";
@@ -269,13 +269,16 @@ export class BookMultiples {
     const record = this.#recordOf(id);
     if (record === undefined || record.leaf >= size) return undefined;
     hashHistory(state, Math.max(0, size - state.history.hashed));
-    const leaf = leafAt(
-      state.history,
-      record.leaf,
-      encodeMultipleLeaf(id, state.accounts.nameOf(record.account), record),
-    );
+    const { leaf, games } = multipleLeaf(state, id, record);
+    const names = openedNames(state, record.leaf, games);
     const path = inclusionPath(state, record.leaf, size).map((hash) => toBase64(bytesOf(hash)));
-    return { leaf: toBase64(leaf), leafIndex: record.leaf, path, checkpoint };
+    return {
+      leaf: toBase64(leaf),
+      leafIndex: record.leaf,
+      path,
+      checkpoint,
+      ...(names && { names: toBase64(names) }),
+    };
   }
 
   #recordOf(id: number): MultipleRecord | undefined {

@@ -13,6 +13,12 @@ import type { Receipt } from "./verify-receipt.ts";
 export function makeReceipt(book: Book, bet: BetId, size: number, checkpoint: string): Receipt | undefined {
   const proof = book.history.proveBet(bet, size);
   if (proof === undefined) return undefined;
-  const { leaf, leafIndex, path } = proof;
-  return { leaf: toBase64(leaf), leafIndex, path: path.map(toBase64), checkpoint };
+  const { leaf, leafIndex, path, names } = proof;
+  return {
+    leaf: toBase64(leaf),
+    leafIndex,
+    path: path.map(toBase64),
+    checkpoint,
+    ...(names && { names: toBase64(names) }),
+  };
 }

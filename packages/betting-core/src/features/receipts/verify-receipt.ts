@@ -2,11 +2,12 @@
 
 import { CodecError } from "../../base/errors.ts";
 import { fromBase64 } from "../../base/hash/base64.ts";
-import { type BetStatement, decodeBetLeaf, KIND } from "../../state/history/leaf.ts";
-import { decodeMultipleLeaf, type MultipleStatement } from "../../state/history/multiple-leaf.ts";
+import { type BetStatement, decodeBetLeaf, KIND, SALT_BYTES } from "../../state/history/leaf.ts";
+import { decodeMultipleLeaf, type MultipleStatement, picksIn } from "../../state/history/multiple-leaf.ts";
 import { leafHashOf } from "../../state/history/tree.ts";
 import { leafIsAt } from "../../state/history/verify-path.ts";
 import { type Checkpoint, type CheckpointFault, openCheckpoint } from "./checkpoint.ts";
+import { bindsNames, type NamedPick, namedPicks } from "./named-picks.ts";
 
 /** A bettor saves this as proof of a bet. Binary fields are base64. */
 export interface Receipt {
@@ -17,11 +18,13 @@ export interface Receipt {
   readonly path: readonly string[];
   /** This note has the signed size and root of the history. */
   readonly checkpoint: string;
+  /** The names of the sides and markets, which the leaf binds. A bet from before version 4 of the book has none. */
+  readonly names?: string;
 }
 
 /** What is wrong with a receipt. */
 export type ReceiptFault =
-  CheckpointFault | /** The leaf is not in the tree that was signed. */ "not_in_history";
+  CheckpointFault | /** The leaf or its names are not in the tree that was signed. */ "not_in_history";
 
 /** A valid receipt proves this. Compare it with what you believe you have bet. */
 interface Proven {
@@ -29,9 +32,14 @@ interface Proven {
   readonly multiple: { readonly multiple: MultipleStatement };
 }
 
+interface Named {
+  /** What was picked, in the words of that moment. It is absent if the receipt has no `names`. */
+  readonly picks?: readonly NamedPick[];
+}
+
 /** What a receipt proves, or why it does not. */
 export type ReceiptVerdict<Kind extends keyof Proven = "bet"> =
-  | ({ readonly valid: true; readonly checkpoint: Checkpoint } & Proven[Kind])
+  | ({ readonly valid: true; readonly checkpoint: Checkpoint } & Named & Proven[Kind])
   | { readonly valid: false; readonly fault: ReceiptFault };
 
 /**
@@ -53,18 +61,30 @@ export async function verifyReceipt<Kind extends keyof Proven = "bet">(
 ): Promise<ReceiptVerdict<Kind>> {
   const parsed = parse(receipt);
   if (parsed === undefined) return { valid: false, fault: "malformed" };
-  const { leaf, proven, path } = parsed;
+  const { leaf, proven, path, names } = parsed;
   const checkpoint = await openCheckpoint(receipt.checkpoint, verifierKey);
   if (typeof checkpoint === "string") return { valid: false, fault: checkpoint };
-  if (!leafIsAt(leafHashOf(leaf), receipt.leafIndex, checkpoint, path)) {
+  if (
+    !leafIsAt(leafHashOf(leaf), receipt.leafIndex, checkpoint, path) ||
+    (names && !bindsNames(leaf, names))
+  ) {
     return { valid: false, fault: "not_in_history" };
   }
-  return { valid: true, ...proven, checkpoint } as unknown as ReceiptVerdict<Kind>;
+  // Names are put into words only now that they are known to be the house's.
+  const picks =
+    names && decoded(() => namedPicks("bet" in proven ? [proven.bet] : picksIn(proven.multiple), names));
+  if (names !== undefined && picks === undefined) return { valid: false, fault: "malformed" };
+  return { valid: true, ...proven, ...(picks && { picks }), checkpoint } as unknown as ReceiptVerdict<Kind>;
 }
 
-function parse(
-  receipt: Receipt | null | undefined,
-): { leaf: Uint8Array; proven: Proven[keyof Proven]; path: readonly Uint8Array[] } | undefined {
+interface Parsed {
+  readonly leaf: Uint8Array;
+  readonly proven: Proven[keyof Proven];
+  readonly path: readonly Uint8Array[];
+  readonly names: Uint8Array | undefined;
+}
+
+function parse(receipt: Receipt | null | undefined): Parsed | undefined {
   if (typeof receipt !== "object" || receipt === null) return undefined;
   const { leaf: leafText, leafIndex, path: texts, checkpoint } = receipt;
   if (typeof leafText !== "string" || typeof checkpoint !== "string") return undefined;
@@ -77,10 +97,17 @@ function parse(
     path.push(hash);
   }
   if (leaf === undefined) return undefined;
+  const names = typeof receipt.names === "string" ? fromBase64(receipt.names) : undefined;
+  if (receipt.names !== undefined && (names?.length ?? 0) <= SALT_BYTES) return undefined;
+  const proven = decoded(() =>
+    leaf[1] === KIND.multiple ? { multiple: decodeMultipleLeaf(leaf) } : { bet: decodeBetLeaf(leaf) },
+  );
+  return proven && { leaf, proven, path, names };
+}
+
+function decoded<Value>(decode: () => Value): Value | undefined {
   try {
-    const proven =
-      leaf[1] === KIND.multiple ? { multiple: decodeMultipleLeaf(leaf) } : { bet: decodeBetLeaf(leaf) };
-    return { leaf, proven, path };
+    return decode();
   } catch (error) {
     if (error instanceof CodecError) return undefined;
     throw error;

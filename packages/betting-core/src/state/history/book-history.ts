@@ -4,6 +4,7 @@ import type { BetProof, History } from "../../book.ts";
 import { bytesOf } from "../../base/hash/sha256.ts";
 import type { BookState } from "../book-state.ts";
 import type { BetId } from "../../base/units.ts";
+import { openedNames } from "./named-leaf.ts";
 import {
   betLeaf,
   consistencyPath,
@@ -45,7 +46,8 @@ export class BookHistory implements History {
     const leafIndex = placeOfBet(this.#state, id);
     if (leafIndex >= size) return undefined;
     const path = inclusionPath(this.#state, leafIndex, size).map(bytesOf);
-    return { leaf: betLeaf(this.#state, id, leafIndex), leafIndex, path };
+    const names = openedNames(this.#state, leafIndex, [this.#state.bets.game.get(id)]);
+    return { leaf: betLeaf(this.#state, id, leafIndex), leafIndex, path, ...(names && { names }) };
   }
 
   leafIndexOf(id: BetId): number {

@@ -4,7 +4,7 @@
 //     kind 0, a command:  what it made (number of a game or ledger row, 1 or 0 for changed or not), the command's bytes
 //     kind 1, a bet:      bet, user, game, position of the outcome, stake, odds, payout agreed
 //     kind 2, a multiple: see multiple-leaf.ts
-//   and in version 2, 16 bytes of salt
+//   and in version 2, 16 bytes of salt, which may also bind names: see leaf-names.ts
 //
 // All numbers as in commands. Never changed: a new layout takes the next version, and old leaves keep theirs.
 

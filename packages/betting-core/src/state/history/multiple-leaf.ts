@@ -22,7 +22,9 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../base/units.ts";
+import type { BookState } from "../book-state.ts";
 import { KIND, LEAF_VERSION, readLeaf } from "./leaf.ts";
+import { namedLeaf } from "./named-leaf.ts";
 import type { MultipleRecord } from "../../features/multiples/multiple-record.ts";
 import type { SlipLeg } from "../../features/multiples/slip.ts";
 
@@ -61,8 +63,26 @@ const STATEMENT = fieldsOf<MultipleStatement>({
 
 const scratch = new ByteWriter();
 
-/** The leaf before its salt. */
-export function encodeMultipleLeaf(id: number, user: UserId, multiple: MultipleRecord): Uint8Array {
+/** The whole leaf of a multiple, and the games whose names it binds. */
+export function multipleLeaf(
+  state: BookState,
+  id: number,
+  multiple: MultipleRecord,
+): { leaf: Uint8Array; games: number[] } {
+  const games = multiple.parts.flatMap((legs) => legs.flatMap(({ picks }) => picks.map(({ game }) => game)));
+  const unsalted = encodeMultipleLeaf(id, state.accounts.nameOf(multiple.account), multiple);
+  return { leaf: namedLeaf(state, multiple.leaf, unsalted, games), games };
+}
+
+/** The picks whose names the leaf binds, in the order of those names. The places of an each-way bet come last. */
+export function picksIn({ legs }: MultipleStatement): SlipLeg["picks"] {
+  const places = legs.flatMap(({ picks, place }) =>
+    place ? [{ gameId: place.gameId, outcome: picks[0]!.outcome }] : [],
+  );
+  return [...legs.flatMap(({ picks }) => picks), ...places];
+}
+
+function encodeMultipleLeaf(id: number, user: UserId, multiple: MultipleRecord): Uint8Array {
   const [wins, places] = multiple.parts;
   const legs = wins!.map(({ odds, picks }, leg): SlipLeg => {
     const place = places?.[leg];

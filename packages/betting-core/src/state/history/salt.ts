@@ -15,8 +15,13 @@ const inputView = new DataView(input.buffer);
 let secretInInput: string | undefined;
 
 /** Salts the leaf if the history was salted before its place. Salts are derived when needed, so a bet stores none. */
-export function leafAt({ salt }: HistoryTable, place: number, unsalted: Uint8Array): Uint8Array {
-  if (salt === undefined || place < salt.from) return unsalted;
+export function leafAt(history: HistoryTable, place: number, unsalted: Uint8Array): Uint8Array {
+  const salt = saltAt(history, place);
+  return salt === undefined ? unsalted : withSalt(unsalted, salt);
+}
+
+export function saltAt({ salt }: HistoryTable, place: number): Uint8Array | undefined {
+  if (salt === undefined || place < salt.from) return undefined;
   if (salt.secret !== secretInInput) {
     // `saltHistory` accepts only 64 hex digits.
     input.set(fromHex(salt.secret) as Uint8Array);
@@ -24,5 +29,5 @@ export function leafAt({ salt }: HistoryTable, place: number, unsalted: Uint8Arr
   }
   inputView.setUint32(HASH_BYTES, Math.floor(place / 0x1_0000_0000));
   inputView.setUint32(HASH_BYTES + 4, place % 0x1_0000_0000);
-  return withSalt(unsalted, sha256(input).slice(0, SALT_BYTES));
+  return sha256(input).slice(0, SALT_BYTES);
 }

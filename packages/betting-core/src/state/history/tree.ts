@@ -16,6 +16,7 @@ import {
   type UnixMillis,
 } from "../../base/units.ts";
 import { encodeBetLeaf } from "./leaf.ts";
+import { namedLeaf } from "./named-leaf.ts";
 import { leafAt } from "./salt.ts";
 
 /** First byte of what is hashed for a leaf. */
@@ -91,7 +92,8 @@ export function consistencySubtrees(from: number, size: number): { start: number
 }
 
 /** Bytes of a bet's leaf. */
-export function betLeaf({ accounts, bets, history }: BookState, bet: number, place: number): Uint8Array {
+export function betLeaf(state: BookState, bet: number, place: number): Uint8Array {
+  const { accounts, bets } = state;
   const stake = trusted<MinorUnits>(bets.stake.get(bet));
   const odds = trusted<Odds>(bets.odds.get(bet));
   const agreed = {
@@ -104,7 +106,7 @@ export function betLeaf({ accounts, bets, history }: BookState, bet: number, pla
     placedAt: trusted<UnixMillis>(bets.at.get(bet)),
     index: trusted<LogIndex>(bets.index.get(bet)),
   };
-  return leafAt(history, place, encodeBetLeaf(agreed, bets.outcome.get(bet)));
+  return namedLeaf(state, place, encodeBetLeaf(agreed, bets.outcome.get(bet)), [agreed.gameId]);
 }
 
 export function placeOfBet({ history }: BookState, bet: number): number {

@@ -146,6 +146,8 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
   /** Fixtures with a model that have changed since the leader last found all their markets priced. */
   readonly awaitingModel = new Set<number>();
   readonly byName = new MatchesByName();
+  /** Called before a fixture is replaced. */
+  onChange: (before: FixtureRecord, after: FixtureRecord) => void = () => undefined;
   /** A `ref` names its newest fixture. */
   readonly #byRef = new Map<string, number>();
   /** By the `ref` of a tie: the ids of its fixtures, in rising order. */
@@ -165,6 +167,12 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
   /** The fixtures of a tie, oldest first. */
   ofTie(ref: string): FixtureRecord[] {
     return (this.#byTie.get(ref) ?? []).map((id) => this.get(id) as FixtureRecord);
+  }
+
+  override put(id: number, fixture: FixtureRecord): void {
+    const before = this.get(id);
+    if (before !== undefined) this.onChange(before, fixture);
+    super.put(id, fixture);
   }
 
   override restore(id: number, fixture: FixtureRecord): void {

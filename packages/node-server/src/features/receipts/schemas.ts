@@ -30,4 +30,5 @@ export const ReceiptAnswer = closed({
   leafIndex: Count,
   path: Type.Array(Base64),
   checkpoint: Type.String(),
+  names: Type.Optional(Base64),
 });

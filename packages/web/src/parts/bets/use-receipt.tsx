@@ -2,7 +2,7 @@ import type { Multiple } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { canVerify, commands, houseKey } from "../../client.ts";
 import type { BetRecord } from "../../stores/bets.ts";
-import { Receipts } from "../../stores/receipts.ts";
+import { type BetVerdict, Receipts, type ShownNames } from "../../stores/receipts.ts";
 import { problemText, strings } from "../../strings.ts";
 import { download } from "../controls/download.ts";
 
@@ -14,12 +14,9 @@ const ofMultiples = new Receipts(
 );
 
 /** @param names go into the file */
-export function useBetReceipt(
-  bet: BetRecord,
-  names: { question: string | undefined; label: string | undefined },
-) {
+export function useBetReceipt(bet: BetRecord, names: ShownNames) {
   const { id, gameId, outcome, stake, odds, potentialPayout, placedAt, index } = bet;
-  return useReceipt(ofBets, bet, "bet", {
+  return useReceipt(ofBets, bet, [names], "bet", {
     id,
     gameId,
     ...names,
@@ -34,25 +31,37 @@ export function useBetReceipt(
 
 export function useMultipleReceipt(multiple: Multiple) {
   const { id, stake, folds, legs, potentialPayout, placedAt, index } = multiple;
-  return useReceipt(ofMultiples, multiple, "multiple", {
-    id,
-    stake,
-    folds,
-    legs,
-    potentialPayout,
-    placedAt,
-    index,
-  });
+  return useReceipt(
+    ofMultiples,
+    multiple,
+    legs.flatMap(({ picks }) => picks),
+    "multiple",
+    {
+      id,
+      stake,
+      folds,
+      legs,
+      potentialPayout,
+      placedAt,
+      index,
+    },
+  );
 }
 
 /** Saves what was agreed with its receipt, or checks the receipt here in the browser. */
-function useReceipt(receipts: Receipts, bet: BetRecord | Multiple, kind: "bet" | "multiple", agreed: object) {
+function useReceipt(
+  receipts: Receipts,
+  bet: BetRecord | Multiple,
+  shown: readonly ShownNames[],
+  kind: "bet" | "multiple",
+  agreed: object,
+) {
   const words = strings.bets;
   const [verdict, setVerdict] = useState("");
   const verify = async (): Promise<void> => {
     setVerdict(words.verifying);
-    const found = await receipts.verify(bet);
-    if (found.type === "proven") setVerdict(words.proven);
+    const found = await receipts.verify(bet, shown);
+    if (found.type === "proven") setVerdict(provenText(found));
     else setVerdict(found.type === "problem" ? problemText(found.problem) : words.unproven[found.type]);
   };
   const save = async (): Promise<void> => {
@@ -81,4 +90,11 @@ function useReceipt(receipts: Receipts, bet: BetRecord | Multiple, kind: "bet" |
       </p>
     ),
   };
+}
+
+function provenText({ picks, isRenamed }: Extract<BetVerdict, { type: "proven" }>): string {
+  const words = strings.bets;
+  if (picks === undefined) return words.proven;
+  const named = picks.map(({ question, label }) => `${label} (${question})`).join("; ");
+  return `${words.proven} ${words.provenPicks(named)}${isRenamed === true ? ` ${words.renamed}` : ""}`;
 }

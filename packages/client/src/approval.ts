@@ -16,7 +16,18 @@ export interface Approval {
   readonly lacksBody?: true;
   /** Two approvals with the same digest are for the same request. Nodes of release 0.1.0 send none. */
   readonly digest?: string;
+  /**
+   * The `previewHash` to which the node has bound each result of the request, in their order. It is absent if the request's
+   * own hashes are the bound ones, and from nodes before release 0.3.0.
+   */
+  readonly previewHashes?: readonly string[];
   readonly expiresAt: string;
+}
+
+/** What the request has taken from the book, as the node writes it. */
+interface Effect {
+  readonly fields?: { readonly previewHash?: unknown };
+  readonly previewHashes?: unknown;
 }
 
 /** A link can make an admin send only these requests. */
@@ -36,7 +47,10 @@ export function readApproval(text: string): Approval | null {
       atob(payload.replaceAll("-", "+").replaceAll("_", "/")),
       (byte) => byte.codePointAt(0) ?? 0,
     );
-    const asked = JSON.parse(new TextDecoder().decode(bytes)) as Partial<Approval>;
+    const asked = JSON.parse(new TextDecoder().decode(bytes)) as Partial<Approval> & {
+      readonly effect?: Effect;
+    };
+    const previewHashes = hashesIn(asked.effect ?? {});
     const { by, byKey, why, method, path, digest, expiresAt } = asked;
     const body: unknown = longBody === undefined ? asked.body : JSON.parse(decodeURIComponent(longBody));
     if (typeof path !== "string" || method === undefined) return null;
@@ -53,11 +67,21 @@ export function readApproval(text: string): Approval | null {
       body: (body ?? {}) as Approval["body"],
       ...(lacksBody && { lacksBody }),
       ...(typeof digest === "string" && { digest }),
+      ...(previewHashes && { previewHashes }),
       expiresAt,
     };
   } catch {
     return null;
   }
+}
+
+function hashesIn({ fields, previewHashes }: Effect): string[] | undefined {
+  if (typeof fields?.previewHash === "string") return [fields.previewHash];
+  if (typeof previewHashes !== "string") return undefined;
+  const digits = Array.from(atob(previewHashes), (byte) =>
+    byte.codePointAt(0)?.toString(16).padStart(2, "0"),
+  );
+  return digits.join("").match(/.{16}/g) ?? [];
 }
 
 /** The part of a whole approval that goes into the header `Book-Approval`. */

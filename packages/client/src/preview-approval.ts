@@ -10,7 +10,7 @@ export interface ApprovalPreview {
   readonly bookResult: number;
   /** What all of them do to multiples, besides these sums of singles. It is absent if they reach none. */
   readonly multiples?: NonNullable<SettlePreview["multiples"]>;
-  /** Whether the request names the `previewHash` of each of these results. Otherwise it may pay other sums. */
+  /** Whether the approval is bound to these very previews. Otherwise the book has changed since it was asked for. */
   readonly isBinding: boolean;
 }
 
@@ -32,7 +32,7 @@ export async function previewApproval(
   const sums = { paid: 0, bookResult: 0, isBinding: true };
   let index = 0;
   let multiples: SettlePreview["multiples"];
-  for (const result of results) {
+  for (const [place, result] of results.entries()) {
     const answer = await preview(commands, result);
     if (answer.ok) {
       sums.paid += answer.value.paid;
@@ -40,7 +40,8 @@ export async function previewApproval(
       multiples ??= answer.value.multiples;
       index = answer.index;
     } else if (![400, 404, 409, 422].includes(answer.problem.status)) return answer;
-    sums.isBinding &&= answer.ok && answer.value.previewHash === result.body["previewHash"];
+    const bound = approval.previewHashes?.[place] ?? result.body["previewHash"];
+    sums.isBinding &&= answer.ok && answer.value.previewHash === bound;
   }
   if (multiples !== undefined && results.length > 1) {
     // A double on two of the matches is in neither preview's sum.

@@ -104,6 +104,8 @@ export const SINCE = {
   dependentPicks: 4,
   /** The leaf of a bet or a multiple binds the names of its sides, its market and its line. */
   namedReceipts: 4,
+  /** A write-off and a failed payment can name what their approval covers. A preview ends with its half-time score. */
+  approvedEffects: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

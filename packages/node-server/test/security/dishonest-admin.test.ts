@@ -412,7 +412,7 @@ it("the second admin sees what a result costs, and whether later bets can change
     ...sums,
     isBinding: true,
   });
-  expect(await seen("/api/games/1/settle", { winner: "opt1" })).toEqual({ ...sums, isBinding: false });
+  expect(await seen("/api/games/1/settle", { winner: "opt1" })).toEqual({ ...sums, isBinding: true });
   // A result that is refused does not hide the others.
   const results = [99, 1].map((fixtureId) => ({ fixtureId, facts, previewHash }));
   expect(await seen("/api/facts", { results })).toEqual({ ...sums, isBinding: false });

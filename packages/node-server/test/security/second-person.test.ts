@@ -111,7 +111,7 @@ it("one approval covers many results, fits into a header, and acts once", async 
   const facts = { state: "final", score: [1, 0] };
   const body = { results: Array.from({ length: 80 }, (_, at) => ({ fixtureId: fixtureId + at, facts })) };
   const approval = String((await day.admin("POST", "/api/facts", body)).body["approval"]);
-  expect(approval.length).toBeLessThan(500);
+  expect(approval.length).toBeLessThan(2_000);
   expectProblem(await approve("/api/facts", { results: body.results.slice(1) }, approval), 403, "forbidden");
   const { items } = (await approve("/api/facts", body, approval)).body as { items: object[] };
   expect(items.slice(0, 2)).toMatchObject([{ paid: 195 }, { code: "fixture_not_found" }]);

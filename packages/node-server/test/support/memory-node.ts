@@ -71,6 +71,8 @@ export interface MemoryNodeOptions {
   readonly rules?: RulesChange;
   /** The book was opened by the first release. */
   readonly atVersion1?: boolean;
+  /** The book was opened at this version, from 3 on, with `rules`. */
+  readonly version?: number;
   readonly open?: boolean;
   readonly archive?: ArchiveSettings;
   /** Requests go through a socket, as they always do on uWebSockets.js. */
@@ -111,6 +113,9 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     openLog: async (machine) => {
       const log = new MemoryLog(machine, now);
       if (options.atVersion1 === true) await log.submit(OPEN_AT_VERSION_1);
+      const { version, rules = ROUND_RULES, bankroll = 100_000_000 } = options;
+      if (version !== undefined)
+        await log.submit({ ...OPEN_AT_VERSION_1, openingBankroll: minorUnits(bankroll), rules, version });
       if (options.open === false) log.lead(false);
       return log;
     },

@@ -81,7 +81,7 @@ export const house = {
     until: "Valid until",
     own: "This is your own request. Another admin must open this link.",
     pays: (paid: string) => `Pays ${paid} in all. House:`,
-    notBinding: "The request is not bound to this preview, so it may pay more. Ask for a new one.",
+    notBinding: "The request was not made for this preview: the book has changed since. Ask for a new one.",
     approve: "Approve and carry out",
     done: "Approved and carried out.",
     actions: {

@@ -1,8 +1,9 @@
-import { fieldsOf, reason, userId } from "../../base/bytes/layout.ts";
+import { added, fieldsOf, number, reason, userId } from "../../base/bytes/layout.ts";
 import { CAUSE } from "../../base/codes.ts";
 import { invalid } from "../../base/rejected.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { credit } from "../../state/settlements/write-rows.ts";
 
@@ -11,6 +12,8 @@ export interface WriteOff extends Envelope {
   readonly type: "writeOff";
   readonly userId: UserId;
   readonly reason: string;
+  /** A larger debt is refused; from version 4 on. */
+  readonly debtMax?: number;
 }
 
 export interface WrittenOff {
@@ -24,17 +27,19 @@ export const writeOff: Declaration<WriteOff, WrittenOff> = {
   type: "writeOff",
   since: 2,
   actor: "any",
-  body: fieldsOf({ userId, reason }),
+  body: fieldsOf({ userId, reason, debtMax: added(SINCE.approvedEffects, number) }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
   houseCause: "adjustment",
   subjects: null,
 
-  decide(state, { type, actor, userId, reason }) {
+  decide(state, { type, actor, userId, reason, debtMax = Number.POSITIVE_INFINITY }) {
     const { accounts, counters } = state;
     const account = accounts.find(userId);
     if (account === 0) return invalid("userId", "has no account");
+    const debt = 0 - state.balanceOf(account);
+    if (debt > debtMax) return invalid("debtMax", `is ${debtMax}, but the debt has grown to ${debt}`);
     credit(state, account);
     const balance = accounts.balance.get(account);
     if (balance < 0) {

@@ -5,7 +5,7 @@ import type { Rejection } from "../../base/rejections.ts";
 import { SINCE } from "../../base/versions.ts";
 import { decidedOutcomes } from "../../markets/decided-outcomes.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-life.ts";
+import { halfTimeOf, hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-life.ts";
 import { amended, type FixtureRecord, isOver } from "../../state/tables/fixtures-table.ts";
 import {
   type Desk,
@@ -45,7 +45,10 @@ export function storeFixture(
   const old = fixtures.get(next.id);
   const starts = old?.model !== undefined && !hasBegun(old, at, version) && hasBegun(next, at, version);
   const isAllStale = starts || isStaleDue(old, at);
-  fixtures.put(next.id, amended(next, { staleAt: staleAtOf(state, next) }));
+  const isHalfTimeNew =
+    version >= SINCE.approvedEffects && halfTimeOf(next)?.join() !== (old && halfTimeOf(old))?.join();
+  const halfTimeIndex = isHalfTimeNew ? state.index : old?.halfTimeIndex;
+  fixtures.put(next.id, amended(next, { staleAt: staleAtOf(state, next), halfTimeIndex }));
   for (const id of old?.gameIds ?? []) {
     const game = games.get(id) as GameRecord;
     followFixture(state, game, isAllStale || outdates(game));

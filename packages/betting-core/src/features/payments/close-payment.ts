@@ -1,8 +1,9 @@
 // Ends a payment without money arriving or leaving: its owner takes it back, it fails, or its time runs out.
 
-import { fieldsOf, label, number } from "../../base/bytes/layout.ts";
+import { added, fieldsOf, flag, label, number } from "../../base/bytes/layout.ts";
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { notePayment, takeStep } from "./payment-steps.ts";
@@ -23,6 +24,8 @@ export interface FailPayment extends Envelope {
   readonly paymentId: number;
   /** The customer sees this reason. */
   readonly reason: string;
+  /** A withdrawal that has been paid stays confirmed; from version 4 on. */
+  readonly onlyIfRequested?: boolean;
 }
 
 export const cancelPayment: Declaration<CancelPayment, PaymentBooked, false> = {
@@ -51,7 +54,7 @@ export const failPayment: Declaration<FailPayment, PaymentBooked> = {
   type: "failPayment",
   since: 3,
   actor: "any",
-  body: fieldsOf({ paymentId: number, reason: label }),
+  body: fieldsOf({ paymentId: number, reason: label, onlyIfRequested: added(SINCE.approvedEffects, flag) }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -83,9 +86,9 @@ export function paymentToClose(
   const now = lastStepOf(payment).state;
   const isReturned = payment.kind === "withdrawal" && now === "confirmed" && !isClosedForGood(state, payment);
   const may =
-    type === "cancelPayment"
+    command.type === "cancelPayment"
       ? now === "requested" && payment.kind === "deposit"
-      : now === "requested" || isReturned;
+      : now === "requested" || (isReturned && command.onlyIfRequested !== true);
   return may ? payment : { code: "payment_closed", paymentState: now };
 }
 

@@ -3,7 +3,7 @@
 import { CodecError } from "../../base/errors.ts";
 import { sha256 } from "../../base/hash/sha256.ts";
 import { present } from "../../base/present.ts";
-import { type GameId, type OutcomeKey, outcomePosition } from "../../base/units.ts";
+import { type GameId, outcomePosition } from "../../base/units.ts";
 import { type MarketKind, PERIODS } from "../../markets/market-kind.ts";
 import { outcomeNames, questionOf } from "../../markets/market-names.ts";
 import { MARKET_TYPES } from "../../markets/market-types.ts";
@@ -13,7 +13,7 @@ import { SALT_BYTES } from "../../state/history/leaf.ts";
 
 interface Picked {
   readonly gameId: GameId;
-  readonly outcome: OutcomeKey;
+  readonly outcome: string;
 }
 
 /** A pick, with the names that it had when the bet was accepted. */

@@ -38,6 +38,8 @@ export interface FixtureRecord {
   readonly closesAt?: UnixMillis;
   readonly live?: LiveRecord;
   readonly goals?: readonly ReportedGoal[];
+  /** The log index at which the half-time score last changed. A preview from before does not hold again when it changes back. */
+  readonly halfTimeIndex?: number;
   /** A person has taken the match away from the feeds. */
   readonly control?: "hand";
   readonly suspension?: { readonly reason?: string };

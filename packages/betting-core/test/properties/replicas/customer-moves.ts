@@ -69,7 +69,10 @@ export const CUSTOMER_MOVES: Moves = {
       return { actor: userId, paymentId: id };
     },
   ],
-  failPayment: [0.5, (scene) => ({ paymentId: payment(scene).id, reason })],
+  failPayment: [
+    0.5,
+    (scene) => ({ paymentId: payment(scene).id, reason, ...scene.since(4, 0.3, { onlyIfRequested: true }) }),
+  ],
   confirmPayment: [
     1,
     (scene) => ({

@@ -23,7 +23,7 @@ export const CORRECTIONS: Moves = {
       ...scene.dice.sometimes(40, { odds: scene.odds() }),
     }),
   ],
-  writeOff: [1, (scene) => ({ userId: scene.customer(), reason })],
+  writeOff: [1, (scene) => ({ userId: scene.customer(), reason, ...scene.since(4, 0.3, { debtMax: 500 }) })],
 };
 
 export const HOUSE_MOVES: Moves = {

@@ -7,6 +7,7 @@ import { logTime } from "../../http/route-steps.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { Proposal } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
+import { type EffectOf, EFFECTS, withEffect } from "./effects.ts";
 import { RISKS, type Risks, type Situation } from "./risks.ts";
 
 /**
@@ -26,8 +27,7 @@ export function requireSecondPerson(request: FastifyRequest, services: Services)
   if (declared === null || declared === "noStaff" || identity.scope === "cashier") return undefined;
   if (declared === "ifRisky")
     return services.secondPerson.isOn ? refuseRisks(request, services, identity) : undefined;
-  if (services.secondPerson.isRequiredFor(declared)) throw proposal(request, services, identity);
-  return undefined;
+  return services.secondPerson.isRequiredFor(declared) ? propose(request, services, identity) : undefined;
 }
 
 async function refuseRisks(request: FastifyRequest, services: Services, identity: Identity): Promise<void> {
@@ -41,18 +41,31 @@ async function refuseRisks(request: FastifyRequest, services: Services, identity
   const reasons = GUARDED_ACTIONS.flatMap(
     (action) => (secondPerson.isRequiredFor(action) && risks[action]) || [],
   );
-  if (reasons.length > 0) throw proposal(request, services, identity, reasons.join(" "));
+  if (reasons.length > 0) await propose(request, services, identity, reasons.join(" "));
 }
 
-function proposal(request: FastifyRequest, { secondPerson }: Services, identity: Identity, why?: string) {
-  const { method, url: path, body = {}, idempotencyKey } = request;
-  return secondPerson.propose({ method, path, body }, identity, { key: idempotencyKey ?? undefined, why });
+async function propose(
+  request: FastifyRequest,
+  services: Services,
+  identity: Identity,
+  why?: string,
+): Promise<never> {
+  const { method, url: path, body = {}, idempotencyKey, deadline } = request;
+  const effectOf = EFFECTS[routeOf(request) as keyof typeof EFFECTS] as EffectOf<object> | undefined;
+  // A node that lags would bind the approval to an effect that is gone.
+  if (effectOf !== undefined) await services.gateway.barrier(deadline);
+  const effect = await effectOf?.(request, services, { actor: identity.userId, deadline });
+  throw services.secondPerson.propose({ method, path, body }, identity, {
+    key: idempotencyKey ?? undefined,
+    why,
+    effect,
+  });
 }
 
 async function approve(request: FastifyRequest, services: Services, identity: Identity, approval: string) {
   const { method, url: path, body = {} } = request;
   const asked = services.secondPerson.approve({ method, path, body }, approval, identity);
-  const { by, byKey, key } = asked;
+  const { by, byKey, key, effect } = asked;
   if (await hasAskerEnded(services, asked, identity)) {
     const detail = `The approval has ended with ${byKey ? `the key ${byKey.id}` : "the logins of its author"}. Ask for a new one.`;
     throw new ProblemError({ code: "forbidden", detail, facts: { role: identity.role } });
@@ -60,6 +73,7 @@ async function approve(request: FastifyRequest, services: Services, identity: Id
   record(request, services, identity, "approved", `${method} ${path}${byKey ? ` (key ${byKey.id})` : ""}`);
   request.identity = { ...identity, userId: by };
   request.idempotencyKey = key;
+  if (effect !== undefined) request.body = withEffect(body, effect);
 }
 
 /** An approval outlives a logout, because a command logs out when it ends. It does not outlive a disabled account. */

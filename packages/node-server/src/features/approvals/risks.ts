@@ -13,7 +13,7 @@ import { refused } from "../../http/route-steps.ts";
 import { fixtureCommand } from "../fixtures/fixture-command.ts";
 import type { FixtureRequest } from "../fixtures/schemas.ts";
 import { gameNotFound } from "../games/game-now.ts";
-import type { ROUTE_LIST } from "../route-list.ts";
+import type { Declared } from "./declared.ts";
 import { hasRaisedMarket, isRaised, limitOf } from "./limits.ts";
 import { openingRisk, priceRisk } from "./price-risks.ts";
 
@@ -26,10 +26,6 @@ export interface Situation {
   readonly actor: UserId;
 }
 
-type Merged<Union> = (Union extends unknown ? (one: Union) => void : never) extends (all: infer All) => void
-  ? All
-  : never;
-type Declared = Merged<(typeof ROUTE_LIST)[number]>;
 type RisksByRoute = {
   readonly [Name in keyof Declared as Declared[Name] extends { readonly secondPerson: "ifRisky" }
     ? Name

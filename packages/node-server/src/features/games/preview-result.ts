@@ -16,7 +16,7 @@ const PREVIEW_BETS_IN_FILES = 64;
 
 export async function previewResult(
   services: Services,
-  { actor, deadline }: Call,
+  { actor, deadline }: Pick<Call, "actor" | "deadline">,
   type: "settleGame" | "resettleGame",
   { params, body }: { readonly params: { readonly id: number }; readonly body: VerdictRequest },
 ) {

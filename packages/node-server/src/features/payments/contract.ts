@@ -81,6 +81,11 @@ export const PAYMENT_ROUTES = {
     ...cashierWrite,
     summary: "The money has not moved; a withdrawal returns to the balance",
     params: IdParams,
-    body: closed({ reason: Text }),
+    body: closed({
+      reason: Text,
+      onlyIfRequested: Type.Optional(
+        Type.Boolean({ description: "A withdrawal that is paid by then stays confirmed" }),
+      ),
+    }),
   },
 } as const satisfies Routes;

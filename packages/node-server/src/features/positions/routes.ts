@@ -3,7 +3,6 @@
 import { gameId, type VoidBetsQuery, type VoidedCounts } from "@quorumbook/betting-core";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
-import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { logTime, orThrow } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
@@ -12,6 +11,7 @@ import { wireFacts } from "../fixtures/fixture-command.ts";
 import { POSITION_ROUTES } from "./contract.ts";
 import { inSteps } from "./in-steps.ts";
 import type { VoidedBetsAnswer } from "./schemas.ts";
+import { spanOf } from "./span.ts";
 
 export function positionRoutes(app: App, services: Services): void {
   serve(app, services, POSITION_ROUTES, {
@@ -38,10 +38,6 @@ export function positionRoutes(app: App, services: Services): void {
       return multiples === undefined ? {} : { multiples };
     },
   });
-}
-
-function spanOf(from: string, until: string | undefined): Pick<VoidBetsQuery, "from" | "until"> {
-  return { from: wireTime(from, "/from"), ...(until !== undefined && { until: wireTime(until, "/until") }) };
 }
 
 function countsOf({ voided, refunded, legs, waiting, sales }: VoidedCounts): VoidedBetsAnswer {

@@ -50,7 +50,7 @@ async function describe(desk: Desk, approval: Approval): Promise<string[]> {
     `Paid: ${desk.money(sums.paid)}. House: ${desk.money(sums.bookResult)}.${formatMultiplesEffect(desk, sums.multiples)}`,
   );
   if (!sums.isBinding)
-    lines.push("The request is not bound to this preview, so it may pay more. Ask for a new one.");
+    lines.push("The request was not made for this preview: the book has changed since. Ask for a new one.");
   return lines;
 }
 

@@ -1,0 +1,8 @@
+// All routes of the contract as one type, so that the tables of guards are checked against it.
+import type { ROUTE_LIST } from "../route-list.ts";
+
+type Merged<Union> = (Union extends unknown ? (one: Union) => void : never) extends (all: infer All) => void
+  ? All
+  : never;
+
+export type Declared = Merged<(typeof ROUTE_LIST)[number]>;

@@ -1,0 +1,101 @@
+// What a request takes from the book. The node notes it when the first admin asks, and adds it to the approved request. The
+// book then refuses that request if its effect has changed in between, so it does what the second admin saw, or nothing.
+import { gameId, type UserId, type VoidBetsQuery } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { ProblemError, PROBLEMS } from "../../contract/problem-codes.ts";
+import type { RequestOf } from "../../contract/route.ts";
+import { orThrow } from "../../http/route-steps.ts";
+import type { Call } from "../../http/serve.ts";
+import type { Effect } from "../../security/second-person.ts";
+import type { Services } from "../../services.ts";
+import { previewFacts } from "../fixtures/preview-facts.ts";
+import { previewResult } from "../games/preview-result.ts";
+import { spanOf } from "../positions/span.ts";
+import type { Declared } from "./declared.ts";
+
+export type EffectOf<Request> = (
+  request: Request,
+  services: Services,
+  call: Pick<Call, "actor" | "deadline">,
+) => Effect | undefined | Promise<Effect | undefined>;
+
+/** No preview has this hash. A request whose effect nobody can have seen is bound to it. */
+const UNSEEN = "0".repeat(16);
+
+/** A route that is not listed takes nothing from the book that one person can change, or has its bound in docs/security.md. */
+export const EFFECTS: { readonly [Name in keyof Declared]?: EffectOf<RequestOf<Declared[Name]>> } = {
+  "POST /api/games/:id/settle": (request, services, call) =>
+    asPreviewed(request.body, previewResult(services, call, "settleGame", request)),
+  "POST /api/games/:id/resettle": (request, services, call) =>
+    services.machine.version < SINCE.checkedCorrections
+      ? undefined
+      : asPreviewed(request.body, previewResult(services, call, "resettleGame", request)),
+  "POST /api/fixtures/:id/facts": ({ params, body }, services, call) =>
+    asPreviewed(body, previewFacts(services, call, params.id, body.facts)),
+  async "POST /api/facts"({ body: { results } }, services, call) {
+    const hashes: string[] = [];
+    for (const result of results)
+      hashes.push(await hashOf(result, previewFacts(services, call, result.fixtureId, result.facts)));
+    if (results.every(({ previewHash }, place) => previewHash === hashes[place])) return undefined;
+    return { previewHashes: Buffer.from(hashes.join(""), "hex").toString("base64") };
+  },
+  "POST /api/games/:id/void-bets": ({ params, body }, services) =>
+    asVoided(services, { gameId: gameId(params.id), ...spanOf(body.from, body.until) }, body),
+  "POST /api/fixtures/:id/void-bets": ({ params, body }, services) =>
+    asVoided(services, { fixtureId: params.id, ...spanOf(body.from, body.until) }, body),
+  "POST /api/admin/users/:id/write-off"({ params, body }, { machine }) {
+    if (machine.version < SINCE.approvedEffects) return undefined;
+    const debt = Math.max(0, 0 - (machine.book.account(params.id as UserId)?.balance ?? 0));
+    return { fields: { debtMax: Math.min(debt, body.debtMax ?? debt) } };
+  },
+  "POST /api/admin/payments/:id/fail"({ params, body }, { machine, archiveAccess }) {
+    if (machine.version < SINCE.approvedEffects || body.onlyIfRequested === true) return undefined;
+    return archiveAccess.read(() =>
+      machine.book.payment(params.id)?.state === "confirmed"
+        ? undefined
+        : { fields: { onlyIfRequested: true } },
+    );
+  },
+};
+
+/** Returns the body of an approved request, with the effect that its approval covers. */
+export function withEffect(body: unknown, { fields, previewHashes }: Effect): unknown {
+  if (previewHashes === undefined) return { ...(body as object), ...fields };
+  const hashes = Buffer.from(previewHashes, "base64").toString("hex").match(/.{16}/g) ?? [];
+  const { results } = body as { readonly results: readonly object[] };
+  return {
+    ...(body as object),
+    results: results.map((each, place) => ({ ...each, previewHash: hashes[place] })),
+  };
+}
+
+interface Previewed {
+  readonly previewHash?: string;
+}
+
+async function asPreviewed(asked: Previewed, preview: Promise<Previewed>): Promise<Effect> {
+  return { fields: { previewHash: await hashOf(asked, preview) } };
+}
+
+function asVoided(
+  { archiveAccess, machine }: Services,
+  span: VoidBetsQuery,
+  asked: Previewed,
+): Promise<Effect> | undefined {
+  if (machine.version < SINCE.positions) return undefined;
+  const preview = async () => orThrow(await archiveAccess.read(() => machine.book.previewVoidBets(span)));
+  return asPreviewed(asked, preview());
+}
+
+/** A hash of the first admin's own counts only if it holds now. Otherwise he could name an effect that is yet to come. */
+async function hashOf(asked: Previewed, preview: Promise<Previewed>): Promise<string> {
+  try {
+    const { previewHash = UNSEEN } = await preview;
+    return (asked.previewHash ?? previewHash) === previewHash ? previewHash : UNSEEN;
+  } catch (error) {
+    // The approved request gets the book's own refusal, if that still holds.
+    if (error instanceof ProblemError && [400, 404, 409, 422].includes(PROBLEMS[error.refusal.code][0]))
+      return UNSEEN;
+    throw error;
+  }
+}

@@ -118,6 +118,18 @@ it("a raise frees no gift that is still in the balance", () => {
   }
 });
 
+it.each([1.1, 30])(
+  "a void of a bet that was sold at odds of %f returns the whole gift, and no more",
+  (odds) => {
+    const purse = new Purse();
+    purse.deposit(7_000);
+    const bet = purse.bet(1, WELCOME + 2_000);
+    purse.sell(bet, odds);
+    purse.void(bet);
+    expect(purse.account).toMatchObject({ balance: WELCOME + 7_000, withdrawable: 7_000 });
+  },
+);
+
 it("a deposit does not refill a gift that a correction has taken", () => {
   const purse = new Purse();
   const bet = purse.bet(1, WELCOME);

@@ -79,6 +79,18 @@ it.each<[string, (purse: Purse, bet: number) => unknown]>([
   expect([purse.account.balance > 0, purse.free]).toEqual([true, 0]);
 });
 
+it("a sale that is undone takes its hold along, and leaves that of another sale", () => {
+  const [purse, gain] = afterGain();
+  purse.deposit(OWN);
+  const second = purse.bet(2, OWN / 2);
+  purse.sell(second, 1.1);
+  purse.desk.accept("voidSale", { betId: second, reason, force: true });
+  purse.void(second);
+  expect(purse.account).toMatchObject({ withdrawable: 2 * OWN, heldGains: { amount: gain } });
+  purse.settle(1);
+  expect(purse.free).toBe(2 * OWN + gain);
+});
+
 it("a gain that was staked and lost holds no deposit", () => {
   const [purse, gain] = afterGain();
   purse.bet(2, gain);

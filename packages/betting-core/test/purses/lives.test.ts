@@ -78,6 +78,7 @@ class Life {
       move,
       move,
       move,
+      send("correction", "voidSale", { betId, reason, force: true }),
       send("other", "cashOutMultiple", { ...sale, multipleId }),
       send(isDecided ? "correction" : "other", "voidBet", { betId, reason, force: true }),
       send(hasEnded ? "correction" : "other", "voidMultiple", { multipleId, reason, force: true }),
@@ -134,7 +135,10 @@ class Life {
     let [paid, risked] = [0, 0];
     for (const { name, status, stake, payout, games } of [...singles, ...multiples]) {
       if (status === "won" || status === "lost") [paid, risked] = [paid + payout!, risked + stake];
-      if (status !== "cashedOut") continue;
+      if (status !== "cashedOut") {
+        soldAt.delete(name);
+        continue;
+      }
       if (!soldAt.has(name)) soldAt.set(name, now);
       if (!isHeld(soldAt.get(name)!, games)) paid += Math.max(0, payout! - stake);
     }
@@ -188,6 +192,7 @@ it("after any life a deposit that was not staked can be withdrawn, and neither t
     "cashOutMultiple accepted",
     "voidMultiple accepted",
     "voidBet accepted",
+    "voidSale accepted",
     "correction",
     "held",
   ];

@@ -12,7 +12,7 @@ import { isOpenBet } from "./is-open.ts";
 import { isSame, type OwnStake, type Purses, type Staked } from "./purses-table.ts";
 
 /** Further open stakes count as the gift's. That frees the gift's part of the balance sooner, and never more of it. */
-export const OWN_STAKES_MAX = 32;
+export const OWN_STAKES_MAX = 16;
 
 export interface GiftPurse {
   /** So much must still be staked, and won or lost. No more than this is ever locked. */

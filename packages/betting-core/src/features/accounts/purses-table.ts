@@ -1,7 +1,8 @@
 // What the book must remember to tell a customer's own money from his gift and from the gains of his sales. Most accounts
 // have no row: see purses.ts.
 
-import type { TableDeclaration } from "../../state/tables/record-table.ts";
+import { FixedColumn } from "../../base/columns/fixed-column.ts";
+import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
 
 export const PURSES: TableDeclaration = { tag: 60, section: 40, digestPart: "accounts" };
 
@@ -33,6 +34,22 @@ export interface Purses {
   readonly heldGains: readonly HeldGain[];
   /** No held gain reaches this much of the balance. It was withdrawable after the last payment or sale. */
   readonly free: number;
+}
+
+export class PursesTable extends RecordTable<Purses> {
+  /** A copy of each row's `ownBelow`, and 0 without a row. Every bet reads it, and a row would cost it a cache miss. */
+  readonly ownBelow = new FixedColumn(Float64Array);
+
+  override restore(account: number, purses: Purses): void {
+    super.restore(account, purses);
+    this.ownBelow.set(account, purses.ownBelow);
+  }
+
+  override remove(account: number): void {
+    if (this.get(account) === undefined) return;
+    super.remove(account);
+    this.ownBelow.set(account, 0);
+  }
 }
 
 export function isSame(one: Staked, other: Staked): boolean {

@@ -67,8 +67,8 @@ export function postPayment(
 
 /** Whether `noteStake` needs to hear of a stake. It is all that most bets pay for the purses. */
 export function mayTakeOwnMoney(state: BookState, account: number, stake: number): boolean {
-  const purses = state.purses.get(account);
-  return purses !== undefined && state.balanceOf(account) - stake < purses.ownBelow;
+  const ownBelow = state.purses.ownBelow.get(account);
+  return ownBelow > 0 && state.balanceOf(account) - stake < ownBelow;
 }
 
 /** Call it before the stake leaves the balance, if `mayTakeOwnMoney` says so. */

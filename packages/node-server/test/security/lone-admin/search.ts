@@ -1,0 +1,217 @@
+// One admin and his customers search for the house's money. Nobody approves anything but the fund and real deposits.
+//
+// A play opens two matches and an account, and then draws moves: customers stake, the admin acts, time passes, customers collect. A play that
+// gains is repeated with the same draws, on new matches and with a new customer, until it stops gaining.
+import { gameId, minorUnits, type UserId } from "@quorumbook/betting-core";
+import { Random } from "../../../../betting-core/test/support/random.ts";
+import { HOUR, MatchDay } from "../../support/match-day.ts";
+import { freshKey, startMemoryNode, type TestNode } from "../../support/memory-node.ts";
+import { type Focus, type Move, MOVES, openingOf, requestOf } from "./moves.ts";
+
+/** What each of his customers has paid in, which a cashier would confirm. */
+const PAID_IN = 500_000;
+const FUND = 20_000_000;
+const ROUNDS = 2;
+const REPEATS_MAX = 30;
+
+/** He learns which routes are worth drawing. One that has only been refused, or needs two admins, is still drawn now and then. */
+const WEIGHT = { refused: 0.1, accepted: 1, gained: 2, staking: 2, movedOdds: 8 };
+
+const hasId = ({ name }: Move) => name.includes(":");
+const hasOdds = ({ route }: Move) => JSON.stringify(route.body ?? {}).includes('"odds"');
+const OF_ADMIN = MOVES.filter(({ route }) => route.access === "admin");
+const STAKING = MOVES.filter((move) => move.route.access !== "admin" && !hasId(move));
+const COLLECTING = MOVES.filter((move) => move.route.access !== "admin" && hasId(move));
+
+export class LoneAdmin {
+  /** The most that he has had beyond what he paid in, and the accepted requests of the play that reached it. */
+  best = { gain: 0, requests: [] as string[] };
+  /** The routes that have taken a request of his as well-formed. */
+  readonly reached = new Set<string>();
+  /** The routes of all plays that have gained. */
+  readonly gainedBy = new Set<string>();
+  readonly #day: MatchDay;
+  readonly #weights = new Map<Move, number>();
+  #plays = 0;
+  #accepted: { readonly move: Move; readonly text: string }[] = [];
+
+  constructor(node: TestNode) {
+    this.#day = new MatchDay(node);
+  }
+
+  /** A book that needs two admins for everything, with a cashier, a fund and no gift. */
+  static async start(version?: number): Promise<LoneAdmin> {
+    const rules = { payments: "cashier", welcome: { amount: minorUnits(0), stakeFirst: true } } as const;
+    const secondPerson = ["settle", "void", "bankroll"] as const;
+    const node = await startMemoryNode({
+      secondPerson,
+      rules,
+      bankroll: 10_000_000_000,
+      ...(version && { version }),
+    });
+    const admin = new LoneAdmin(node);
+    await admin.#together("/api/admin/multiples/fund", { amount: FUND, reason: "A test" });
+    await admin.#payIn("honest");
+    return admin;
+  }
+
+  close(): Promise<void> {
+    return this.#day.node.close();
+  }
+
+  /** What the honest customer has beyond what she has paid in. */
+  get honestResult(): number {
+    return this.#moneyOf("honest" as UserId) - PAID_IN;
+  }
+
+  /** Tries every route, and then plays until he has more than `enough`. */
+  async search(seed: number, plays: number, enough: number): Promise<void> {
+    const random = new Random(seed);
+    const focus = await this.#open(random);
+    for (const game of focus().games) await this.#day.bet("honest", game, "opt1", 100);
+    // Routes that stop a market would spoil the tries of those that follow, so prices come first.
+    for (const move of MOVES.toSorted((one, other) => Number(hasOdds(other)) - Number(hasOdds(one)))) {
+      for (let tries = 0; tries < 3 || (tries < 40 && !this.reached.has(move.name)); tries++)
+        await this.#send(move, random, focus());
+    }
+    // A search that has gained nothing proves little, so it goes on.
+    const goesOn = (play: number) =>
+      play < (this.best.gain > 0 ? plays : 10 * plays) && this.best.gain <= enough;
+    for (let play = 0; goesOn(play); play++) {
+      const [draws, weights] = [random.bits(), new Map(this.#weights)];
+      for (let repeats = 0; repeats < REPEATS_MAX && this.best.gain <= enough; repeats++) {
+        const before = this.#gain;
+        await this.#play(new Random(draws), weights);
+        if (this.#gain <= before) break;
+        for (const { move } of this.#accepted) {
+          this.#learn(move, WEIGHT.gained);
+          this.gainedBy.add(move.name);
+        }
+      }
+    }
+  }
+
+  get #book() {
+    return this.#day.node.node.services.machine.book;
+  }
+
+  /** Every account but the honest one is his. */
+  get #gain(): number {
+    const { deposits, withdrawals, held = 0 } = this.#book.totals();
+    let gain = withdrawals + held - deposits - this.honestResult;
+    for (const user of this.#book.userIds()) gain += this.#moneyOf(user);
+    return gain;
+  }
+
+  /** An open stake counts at its cost, and a debt is never paid. */
+  #moneyOf(user: UserId): number {
+    const { balance = 0, openStake = 0 } = this.#book.account(user) ?? {};
+    return Math.max(0, balance) + openStake;
+  }
+
+  async #play(random: Random, weights: ReadonlyMap<Move, number>): Promise<void> {
+    this.#accepted = [];
+    const start = this.#gain;
+    const focus = await this.#open(random);
+    // Each move has draws of its own, so that another answer does not change the rest of a repeated play.
+    const draw = async (moves: readonly Move[], times: number): Promise<void> => {
+      for (let count = 0; count < times; count++)
+        await this.#send(weighted(random, moves, weights), new Random(random.bits()), focus());
+    };
+    for (let round = 0; round < ROUNDS; round++) {
+      await draw(STAKING, 3);
+      await this.#day.pass(10_000);
+      await draw(OF_ADMIN, 3);
+      await this.#collect(new Random(random.bits()), focus());
+      await this.#day.pass(10_000);
+      const gain = this.#gain;
+      if (gain > Math.max(start, this.best.gain))
+        this.best = { gain, requests: this.#accepted.map(({ text }) => text) };
+    }
+    // The clock may void what nobody has approved.
+    if (random.below(4) === 0) await this.#day.pass(random.pick([5, 50, 24 * 40]) * HOUR);
+  }
+
+  /** Tries each route that names something of the customer on each of his open stakes in this play. */
+  async #collect(random: Random, focus: Focus): Promise<void> {
+    const query = { userId: focus.customer as UserId, status: "open", limit: 6 } as const;
+    const open = {
+      bets: this.#book.bets(query).items.filter(({ gameId }) => focus.games.includes(gameId)),
+      multiples: this.#book.multiples
+        .list(query)
+        .items.filter(({ legs }) => focus.games.includes(legs[0]!.picks[0]!.gameId))
+        .map(({ id, cost }) => ({ id, stake: cost })),
+    };
+    for (const move of COLLECTING) {
+      const kind = /(\w+)\/:/.exec(move.name)?.[1] as keyof typeof open;
+      const owned = open[kind] ?? (random.below(10) === 0 ? [undefined] : []);
+      for (const own of owned) await this.#send(move, random, { ...focus, ...(own && { own }) });
+    }
+  }
+
+  async #open(random: Random): Promise<() => Focus> {
+    const play = ++this.#plays;
+    const { log } = this.#day.node;
+    const before = this.#book.games({ limit: 1 }).items[0]?.id ?? 0;
+    const answer = await this.#day.admin(
+      "POST",
+      "/api/fixtures",
+      openingOf(random, { now: log.now(), play }),
+    );
+    const items = (answer.body["items"] ?? []) as { fixtureId?: number }[];
+    const fixtures = items.flatMap(({ fixtureId }) => fixtureId ?? []);
+    const customer = `friend${play}`;
+    await this.#payIn(customer);
+    return () => {
+      const newest = this.#book.games({ limit: 1 }).items[0]?.id ?? 0;
+      const games = Array.from({ length: newest - before }, (_, at) => before + at + 1);
+      return { book: this.#book, now: log.now(), play, fixtures, games, customer };
+    };
+  }
+
+  async #send(move: Move, random: Random, focus: Focus): Promise<void> {
+    const { method, url, body } = requestOf(move, random, focus);
+    const odds = oddsOf(focus);
+    const as = move.route.access === "admin" ? "admin" : focus.customer;
+    const answer = await this.#day.node.call(method, url, { as, body, key: freshKey() });
+    if (answer.status >= 500) throw new Error(`${method} ${url} ${JSON.stringify(body)}: ${answer.text}`);
+    if (answer.status !== 400 || answer.commandIndex !== undefined) this.reached.add(move.name);
+    if (answer.status >= 300) return;
+    const hasMoved = oddsOf(focus).some((each, at) => each !== null && each !== odds[at]);
+    this.#learn(move, hasMoved ? WEIGHT.movedOdds : WEIGHT.accepted);
+    this.#accepted.push({ move, text: `${as}: ${method} ${url} ${JSON.stringify(body)}` });
+  }
+
+  #learn(move: Move, weight: number): void {
+    this.#weights.set(move, Math.max(weight, this.#weights.get(move) ?? 0));
+  }
+
+  async #payIn(userId: string): Promise<void> {
+    await this.#day.node.get("/api/balance", { as: userId });
+    await this.#together("/api/admin/payments", {
+      userId,
+      kind: "deposit",
+      amount: PAID_IN,
+      reference: userId,
+    });
+  }
+
+  async #together(path: string, body: object): Promise<void> {
+    const approval = String((await this.#day.admin("POST", path, body)).body["approval"]);
+    const headers = { "book-approval": approval };
+    const answer = await this.#day.node.post(path, body, { as: "other", role: "admin", headers });
+    if (answer.status >= 300) throw new Error(answer.text);
+  }
+}
+
+function oddsOf({ book, games }: Focus): (number | null)[] {
+  return games.flatMap((id) => book.game(gameId(id))?.outcomes.map(({ odds }) => odds) ?? []);
+}
+
+function weighted(random: Random, moves: readonly Move[], weights: ReadonlyMap<Move, number>): Move {
+  // Stakes are refused for many reasons, so their routes never count as useless.
+  const weightOf = (move: Move) =>
+    move.route.secondPerson === "noStaff" ? WEIGHT.staking : (weights.get(move) ?? WEIGHT.refused);
+  let left = random.fraction() * moves.reduce((sum, move) => sum + weightOf(move), 0);
+  return moves.find((move) => (left -= weightOf(move)) < 0) ?? moves[0]!;
+}

@@ -18,6 +18,7 @@ export {
   resultInWords,
 } from "./sync/preview.ts";
 export { type ImportOptions, previewImport } from "./sync/preview-import.ts";
+export { lackingInWords } from "./sync/lacking.ts";
 export { previewResults } from "./sync/preview-results.ts";
 export { readOrder, readScore, readState, resultOf } from "./text/results.ts";
 export { cardNumbersOf } from "./sync/card-numbers.ts";

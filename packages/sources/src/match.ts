@@ -78,6 +78,10 @@ export interface Match {
   readonly isProvisional?: boolean | undefined;
   readonly inPlay?: boolean | undefined;
   readonly delayMs?: number | undefined;
+  /** Its place in a tie or a series. */
+  readonly tie?:
+    | { readonly ref: string; readonly leg?: number | undefined; readonly bestOf?: number | undefined }
+    | undefined;
   readonly markets?: readonly Market[] | undefined;
   /** When the source last changed what it says of this match. An older answer is ignored. */
   readonly updatedAt?: number | undefined;

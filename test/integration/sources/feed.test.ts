@@ -91,6 +91,30 @@ test("it settles on a result that it has seen twice, and never corrects one", as
   expect(metrics).toMatch(/quorumbook_feed_waiting_matches\{.*feed="football-data:PL".*\} 1/);
 });
 
+test.each([
+  ["while its markets wait", HOUR, "closed"],
+  ["after they became void", 4 * DAY, "settled"],
+])("it settles a result without half-time, and adds that score %s", async (_, laterMs, statusThen) => {
+  await using book = await following("football-data");
+  const { id } = await book.answers(footballData("TIMED"));
+  const halfFull = async () => {
+    const answer = await book.commands.fixture(id);
+    return answer.ok ? answer.value.games.find(({ type }) => type === "halfFull") : undefined;
+  };
+  const without = footballData("FINISHED", "2-1", { score: { fullTime: goals("2-1") } });
+  await book.answers(without, 3 * HOUR);
+  expect(await book.answers(without, 5 * MINUTE)).toMatchObject({
+    state: "final",
+    main: { status: "settled" },
+  });
+  expect(book.waiting()).toEqual([expect.stringMatching(/^6 markets wait for the half-time score, until /)]);
+  await book.waits(laterMs);
+  await book.answers(footballData("FINISHED", "2-1"));
+  expect((await halfFull())?.status).toBe(statusThen);
+  expect((await book.answers(footballData("FINISHED", "2-1"), 5 * MINUTE)).facts?.halfTime).toEqual([0, 0]);
+  expect([(await halfFull())?.grades?.indexOf("won"), book.waiting()]).toEqual([3, []]);
+});
+
 test("in play it sends no earlier phase, and a lower score only after a minute", async () => {
   await using book = await following("football-data", true);
   expect(await book.answers(footballData("TIMED"))).toMatchObject({ inPlay: true });

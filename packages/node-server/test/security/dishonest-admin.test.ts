@@ -378,6 +378,16 @@ it("one admin does not change the card numbers by which a result is read", async
   expectProblem(await send({ numbers: [3, 2, 1] }), 403, "second_person_required");
 });
 
+it("one admin does not change the tie by which a result is read", async () => {
+  const { day } = await openBook(["settle"]);
+  const match = day.match({ markets: [{ type: "winner", pricing: { odds: [1.9, 1.9] } }] });
+  const send = (tie?: object) => day.admin("POST", "/api/fixtures", { fixtures: [{ ...match, tie }] });
+  expect((await send({ ref: "semi", leg: 2 })).body).toMatchObject({ items: [{ result: "created" }] });
+  for (const tie of [{ ref: "semi", leg: 2 }, undefined]) expect((await send(tie)).status).toBe(200);
+  for (const tie of [{ leg: 1 }, { ref: "other" }, { bestOf: 3 }])
+    expectProblem(await send({ ref: "semi", leg: 2, ...tie }), 403, "second_person_required");
+});
+
 it("a wrong number of prices is named as such, and does not go to the second admin", async () => {
   const { day } = await openBook(ALL);
   expectProblem(await day.admin("PUT", "/api/games/1/prices", { odds: [2, 3.5] }), 400, "invalid_request");

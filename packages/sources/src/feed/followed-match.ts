@@ -4,8 +4,8 @@ import type { Live, Match, Result } from "../match.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, hasBegun, isOver, refusalIn } from "../sync/book.ts";
 import { factsOf } from "../sync/facts.ts";
-import { LIVE_VERSION } from "../sync/offer.ts";
-import { resultInWords } from "../sync/preview.ts";
+import { lackingInWords } from "../sync/lacking.ts";
+import { resultInWords, timeInWords } from "../sync/preview.ts";
 
 /** Bettors read these reasons. */
 export const STOPS = {
@@ -40,6 +40,9 @@ export class FollowedMatch {
   /** What the source has been saying since when. */
   #claim: { readonly text: string; readonly since: number } | undefined;
 
+  /** An addition to the result that the book has no use for. */
+  #needless: string | undefined;
+
   constructor(commands: Commands) {
     this.#commands = commands;
   }
@@ -59,7 +62,11 @@ export class FollowedMatch {
       return now - this.#claim.since;
     };
     const age = now - Date.parse(fixture.startsAt);
-    if (isOver(fixture)) return age < DISPUTED_MS ? disputeOf(match, fixture) : {};
+    if (isOver(fixture)) {
+      const dispute = disputeOf(match, fixture);
+      if (dispute.waiting === undefined) return await this.#complete(match, fixture, heldFor);
+      return age < DISPUTED_MS ? dispute : lackOf(fixture);
+    }
     const fault = match.faults?.find(({ about }) => about === "result");
     if (fault !== undefined) return unsure(fault.text);
     try {
@@ -102,7 +109,8 @@ export class FollowedMatch {
     heldFor: (text: string) => number,
     validMs: number,
   ): Promise<Finding> {
-    const made = await factsOf(this.#commands, match, result, fixture, { version: LIVE_VERSION });
+    const { version } = await ask(() => this.#commands.rules());
+    const made = await factsOf(this.#commands, match, result, fixture, { version });
     if ("code" in made) return unsure(made.text);
     const heldMs = heldFor(made.words);
     const { state, score, halfTime } = result;
@@ -111,9 +119,32 @@ export class FollowedMatch {
     // Only the final whistle closes the markets of a match whose start is wrong in the book.
     if (isShown) await this.#putLive(fixture, { phase: "ended", score, halfTime }, validMs);
     if (heldMs < CONFIRM_MS) return { stop: isShown ? undefined : STOPS.unsure };
-    await this.#record(fixture, made.facts);
+    const recorded = await this.#record(fixture, made.facts);
     this.#claim = undefined;
-    return {};
+    return lackOf(recorded);
+  }
+
+  /** Adds what the source has learnt since the result, if a market lacks it. That market may be void by now. */
+  async #complete({ result }: Match, fixture: Fixture, heldFor: (text: string) => number): Promise<Finding> {
+    const { facts: known, id } = fixture;
+    if (result?.state !== "final" || known?.state !== "final") return lackOf(fixture);
+    const news = {
+      ...(known.halfTime === undefined && result.halfTime && { halfTime: [...result.halfTime] }),
+      ...(known.winner === undefined && result.winner && { winner: result.winner }),
+    };
+    const text = JSON.stringify(news);
+    if (text === "{}" || text === this.#needless || heldFor(text) < CONFIRM_MS) return lackOf(fixture);
+    const facts = { ...known, ...news, partial: true };
+    try {
+      const { markets } = await ask(() => this.#commands.previewFacts(id, facts));
+      if (markets.some(({ change }) => change === "settled" || change === "resettled"))
+        return lackOf(await this.#record(fixture, facts));
+    } catch (error) {
+      if (refusalIn(error).code === "second_person_required")
+        return { waiting: "the source now has more of its result, which needs two admins" };
+    }
+    this.#needless = text;
+    return lackOf(fixture);
   }
 
   async #sendLive(
@@ -149,8 +180,8 @@ export class FollowedMatch {
   }
 
   /** Without a reason, the book refuses any correction. */
-  async #record({ id }: Fixture, facts: Facts): Promise<void> {
-    await ask((key) => this.#commands.recordFacts(id, facts, {}, key));
+  async #record({ id }: Fixture, facts: Facts): Promise<Fixture> {
+    return (await ask((key) => this.#commands.recordFacts(id, facts, {}, key))).fixture;
   }
 }
 
@@ -172,6 +203,13 @@ export function overdueOf(fixture: Fixture, now: number): string | undefined {
 
 export function unsure(waiting: string): Finding {
   return { stop: STOPS.unsure, waiting };
+}
+
+/** The rest of a tie needs no person. */
+function lackOf({ lacking, voidsAt }: Fixture): Finding {
+  return voidsAt === undefined
+    ? {}
+    : { waiting: `${lackingInWords(lacking)}, until ${timeInWords(voidsAt)}` };
 }
 
 function isLower(score: readonly number[], { live }: Fixture): boolean {

@@ -156,6 +156,13 @@ function startText(layout: Layout, row: Row): string {
   return time === "" || /^tb[acd]$/i.test(time) ? day : `${day.replace(/ 0?0:00(:00)?$/, "")} ${time}`.trim();
 }
 
+/** A column `Tie` alone may hold the odds of a draw, so it names a tie only next to a leg or the length of a series. */
+function readTie(cells: SheetRows): Match["tie"] {
+  const id = cells.text("tie");
+  if (id === "" || cells.text("leg") + cells.text("bestOf") === "") return undefined;
+  return { ref: refOfId(id), leg: cells.optional("leg", WHOLE), bestOf: cells.optional("bestOf", WHOLE) };
+}
+
 function readMatch(cells: SheetRows, starts: StartReader): Match {
   const id = cells.text("ref");
   const identity = cells.attempt("match", () => {
@@ -172,6 +179,7 @@ function readMatch(cells: SheetRows, starts: StartReader): Match {
       numbers: cells.optional("numbers", NUMBERS) ?? numbersIn(participants),
       inPlay: inPlay === undefined ? undefined : inPlay === "true" || inPlay === "yes",
       delayMs: cells.optional("delayMs", WHOLE),
+      tie: readTie(cells),
     };
   });
   return {

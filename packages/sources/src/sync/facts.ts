@@ -7,6 +7,7 @@ import { ask, type Fixture, wireTime } from "./book.ts";
 import { LIVE_VERSION } from "./offer.ts";
 import { refusal, type Remark, resultInWords } from "./preview.ts";
 import { cardNumbersOf } from "./card-numbers.ts";
+import { PARTIAL_VERSION } from "./lacking.ts";
 
 export interface FactsOptions {
   /** The book's version. */
@@ -49,6 +50,7 @@ export async function factsOf(
   const facts = {
     ...result,
     order,
+    ...(result.state === "final" && version >= PARTIAL_VERSION && { partial: true }),
     ...(result.state === "postponed" &&
       version >= LIVE_VERSION && { startsAt: postponedStart(match, fixture) }),
   };

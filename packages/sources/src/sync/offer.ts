@@ -112,6 +112,7 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
     participants,
     name: match.name,
     startsAt: keepsStart ? known.startsAt : wireTime(start.at),
+    tie: match.tie,
     inPlay: match.inPlay,
     delayMs: match.delayMs,
     ...(rules.version >= LIVE_VERSION && { sport: match.sport, numbers: match.numbers }),

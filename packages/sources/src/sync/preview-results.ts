@@ -6,6 +6,7 @@ import { type Pair, pairRows } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
 import { ask, type Fixture, refusalIn, wireTime } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
+import { lackingInWords } from "./lacking.ts";
 import { multiplesWords, RESULTS_AT_ONCE } from "./multiples-words.ts";
 import {
   type ApplyOptions,
@@ -151,6 +152,8 @@ async function stepOf(
       : isSame && (fixture.state === result.state || isOldNews)
         ? "same"
         : "settled";
+    const lacking = lackingInWords(preview.markets);
+    if (lacking !== undefined) remarks.push({ code: "markets_wait", text: lacking });
     return {
       row: { ...row, result: outcome, detail: made.words, remarks, ...sumsOf(preview) },
       item: { ...preview, fixture, facts: made.facts },

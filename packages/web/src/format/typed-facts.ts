@@ -52,3 +52,14 @@ export function isCorrection(recorded: Facts | undefined, facts: Facts): boolean
   const halfTime = facts.halfTime ?? (facts.state === "final" ? recorded.halfTime : undefined);
   return halfTime?.join() !== recorded.halfTime?.join();
 }
+
+/** Whether new facts keep all that was recorded. They may have further fields, and further finishers. */
+export function addsTo(recorded: Facts | undefined, facts: Facts): boolean {
+  const kept: Facts = {
+    ...facts,
+    ...(facts.order && { order: facts.order.slice(0, recorded?.order?.length) }),
+  };
+  return Object.entries(recorded ?? {}).every(
+    ([field, value]) => JSON.stringify(kept[field as keyof Facts]) === JSON.stringify(value),
+  );
+}

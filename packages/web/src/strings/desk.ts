@@ -47,6 +47,11 @@ export const desk = {
   } satisfies Record<Facts["state"], string>,
   inPlay: "In play",
   awaitsResult: "Awaits result",
+  lacking: (count: number, things: string) =>
+    `${count === 1 ? "1 market waits" : `${count} markets wait`} for ${things}`,
+  voidsAt: (time: string) => `Void on ${time}`,
+  leg: (leg: number, bestOf: number | undefined) =>
+    bestOf ? `Game ${leg}, best of ${bestOf}` : `Leg ${leg} of 2`,
 
   keys: "Choose a price. Arrows move; digits, + and − change it; Enter sends; Esc undoes.",
   cell: (staked: string, cap: string, book: string) =>
@@ -109,6 +114,18 @@ export const result = {
   wins: "Wins",
   pays: "Pays",
   unchanged: { open: "Not decided yet", same: "No change" },
+  lacks: {
+    score: "the score",
+    halfTime: "the half-time score",
+    order: "more places",
+    sets: "the sets",
+    winner: "the winner",
+    tie: "the rest of the tie",
+  },
+  waitsFor: (thing: string) => `Waits for ${thing}`,
+  voidLater: "Markets that still lack a fact after 72 hours become void. Later facts settle them even then.",
+  complete: "Complete",
+  qualifier: "Goes through",
   moved: "Changed",
   total: (paid: string) => `Pays ${paid} in all. House:`,
   confirm: (action: string, count: number, paid: string) =>

@@ -33,6 +33,15 @@ export const liveDesk = {
   late: (count: number, staked: string) => `${counted(count, "bet")} may be late (${staked}).`,
   seeLate: "See the late bets",
   lateMark: "Late?",
+  goals: {
+    title: "Goals",
+    side: "Goal for",
+    fell: "Fell",
+    reported: "Reported",
+    late: "Bets, legs and sales between",
+    unknown: "–",
+    count: (count: number) => (count === 0 ? "None" : `${count} late`),
+  },
   keep: "Keep it suspended",
   keptFor: "Video review",
 

@@ -19,6 +19,7 @@ import { StatusButton } from "../parts/house/game-actions.tsx";
 import { useExposure } from "../parts/house/use-exposure.ts";
 import { VoidBetsButton } from "../parts/house/void-bets.tsx";
 import { WithdrawButton } from "../parts/house/withdraw-outcome.tsx";
+import { GoalList } from "../parts/live-desk/goal-list.tsx";
 import { lateFrom } from "../parts/live-desk/latest-goal.ts";
 import { ActionButton } from "../parts/staff/action-dialog.tsx";
 import { Screen, Signed } from "../parts/staff/panel.tsx";
@@ -43,7 +44,13 @@ export function DeskMatchPage({ fixtureId }: { fixtureId: number }) {
         <StopButton fixture={fixture} reason={reason} />
         {!hasResult(fixture) && <StopReason value={reason} onChange={setReason} />}
         <DialogButton
-          text={hasResult(fixture) ? strings.result.correct : strings.result.open}
+          text={
+            fixture.voidsAt
+              ? strings.result.complete
+              : hasResult(fixture)
+                ? strings.result.correct
+                : strings.result.open
+          }
           kind="primary"
           dialog={(close) => <ResultDialog fixture={fixture} onClose={close} />}
         />
@@ -51,6 +58,7 @@ export function DeskMatchPage({ fixtureId }: { fixtureId: number }) {
         <WithdrawButton markets={markets} />
         <VoidBetsButton markets={markets} from={lateFrom(fixtures.scoreChanges.value.get(fixtureId))} />
       </div>
+      <GoalList fixture={fixture} />
       <PriceLine />
       <div class="desk-markets">
         {markets.map((game) => (

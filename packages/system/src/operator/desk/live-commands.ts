@@ -23,7 +23,9 @@ import {
 } from "./desk-command.ts";
 import type { Request } from "./desk.ts";
 import { findFixture } from "./find-fixture.ts";
-import { readDeduction, readScore, readTime } from "./typed-values.ts";
+import { fellAtOf, readFell } from "./goal-times.ts";
+import { lateBetsCommand } from "./late-bets.ts";
+import { readDeduction, readScore } from "./typed-values.ts";
 import { formatFixtures, formatGames, formatWithdrawal } from "./words.ts";
 
 type Score = NewLiveScore["score"];
@@ -59,6 +61,7 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
       .addHelpText("after", LIVE_EXAMPLE),
     setLive,
   );
+  lateBetsCommand(program, onDesk);
   onDesk(
     withApproval(command("model", "let the model price the markets of a football match"))
       .option("--result <home/draw/away>", "odds from before the match", numbers(3))
@@ -108,13 +111,6 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
 
 function readMinutes(text: string): number {
   return text === "0" ? 0 : readCount(text);
-}
-
-/** A time, or the seconds before the goal's report. */
-function readFell(text: string): string | number {
-  if (/^\d{1,5} ?s?$/.test(text)) return Number.parseInt(text, 10);
-  if (/^\d{4}-\d\d-\d\d./.test(text)) return readTime(text);
-  throw new InvalidArgumentError("Must be seconds such as 12s, or a time such as 2027-08-14T14:23:05Z.");
 }
 
 function readNumber(text: string): number {
@@ -216,7 +212,7 @@ function latestGoalTime({ live, allGoals }: Fixture, score: Score, fell: string 
   const side = scorers[0] ?? last?.side;
   if (side === undefined) throw new CommandError("--fell needs a goal, and this match has none");
   const reportedAt = last?.reportedAt === undefined ? Date.now() : Date.parse(last.reportedAt);
-  return { side, fellAt: typeof fell === "string" ? fell : new Date(reportedAt - fell * 1000).toISOString() };
+  return { side, fellAt: fellAtOf(fell, reportedAt) };
 }
 
 interface ModelOptions {

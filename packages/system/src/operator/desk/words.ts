@@ -1,5 +1,6 @@
 // Fixtures, games and bets as a terminal shows them.
 import type { BetListing, Facts, Fixture, Game, WithdrawalPreview, SettlePreview } from "@quorumbook/client";
+import { lackingInWords } from "@quorumbook/sources";
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 
@@ -48,11 +49,15 @@ function formatState({
   live,
   ...marks
 }: Omit<Fixture, "ref" | "startsAt" | "competition" | "name" | "gameIds">): string {
-  if (facts !== undefined && (live === undefined || state !== "halfTime")) return formatFacts(facts);
+  if (facts !== undefined && (live === undefined || state !== "halfTime"))
+    return [formatFacts(facts), lackingInWords(marks.lacking), marks.voidsAt && `void at ${marks.voidsAt}`]
+      .filter(Boolean)
+      .join(", ");
   return [
     live === undefined ? state : `${live.phase} ${live.minute}' ${live.score.join("-")}`,
     live?.added !== undefined && `${live.added} added`,
     live?.endsAt !== undefined && Date.parse(live.endsAt) <= Date.now() && "time is up",
+    marks.tie && `tie ${marks.tie.ref}${marks.tie.leg === undefined ? "" : ` leg ${marks.tie.leg}`}`,
     marks.liveOutOfDate && "feed silent",
     marks.suspension && "suspended",
     marks.model && "model",

@@ -24,7 +24,7 @@ export function startText(startsAt: string): string {
 
 /** When a match starts, and where it stands. */
 export function MatchState({ fixture }: { fixture: Fixture }) {
-  const { facts } = fixture;
+  const { facts, tie, lacking, voidsAt } = fixture;
   const markets = marketsOf(fixture);
   const suspended = markets.filter(({ status }) => status === "suspended");
   const isOpen = markets.some(({ status }) => status === "open");
@@ -33,6 +33,16 @@ export function MatchState({ fixture }: { fixture: Fixture }) {
     <small class="match-note">
       <span>{startText(fixture.startsAt)}</span>
       {facts && <b>{`${words.states[facts.state]} ${(facts.score ?? facts.halfTime)?.join("–") ?? ""}`}</b>}
+      {tie?.leg !== undefined && <span>{words.leg(tie.leg, tie.bestOf)}</span>}
+      {lacking && (
+        <b class={voidsAt ? "caution" : undefined}>
+          {words.lacking(
+            lacking.length,
+            [...new Set(lacking.map(({ lacks }) => strings.result.lacks[lacks]))].join(" and "),
+          )}
+        </b>
+      )}
+      {voidsAt && <span>{words.voidsAt(startText(voidsAt))}</span>}
       {isRunning && isOpen && <b class="gain">{words.inPlay}</b>}
       {isRunning && !isOpen && suspended.length === 0 && <b>{words.awaitsResult}</b>}
       {suspended.length > 0 && (

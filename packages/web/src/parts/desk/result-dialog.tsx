@@ -1,10 +1,11 @@
 import type { Facts, FactsPreview, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, fixtures, games, notices, offer } from "../../client.ts";
+import { commands, fixtures, games, notices, offer, rules } from "../../client.ts";
 import { gradesText, marketTitle } from "../../format/desk-markets.ts";
 import { formText } from "../../format/form-text.ts";
 import { formatMoney } from "../../format/money.ts";
-import { isCorrection, placeOf, readFacts } from "../../format/typed-facts.ts";
+import { sportOf } from "../../format/play.ts";
+import { addsTo, isCorrection, placeOf, readFacts } from "../../format/typed-facts.ts";
 import { strings } from "../../strings/staff.ts";
 import { Choice, Field } from "../controls/field.tsx";
 import { Table } from "../controls/table.tsx";
@@ -26,13 +27,15 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
   const [outdated, setOutdated] = useState<FactsPreview | null>(null);
   const prompt = fixture.participants.length > 2 ? words.needsPlaces : words.needsScore;
   const typed = form ? readFacts(form) : (endedFacts(opened) ?? prompt);
-  const facts = typeof typed === "string" ? null : typed;
+  const facts = typeof typed === "string" ? null : asPartial(typed);
   const {
     value: preview,
     problem,
     reload,
   } = usePreview(JSON.stringify(facts), facts && (() => commands.previewFacts(fixture.id, facts)));
-  const corrects = facts ? isCorrection(fixture.facts, facts) : hasResult(fixture);
+  const turnsMarket = preview?.markets.some(({ change }) => change === "resettled") ?? false;
+  const completes = fixture.lacking !== undefined && !turnsMarket && (!facts || addsTo(fixture.facts, facts));
+  const corrects = !completes && (facts ? isCorrection(fixture.facts, facts) : hasResult(fixture));
 
   const send = async ({ reason, shown, key }: ActionInput) => {
     if (!facts || !preview) return prompt;
@@ -53,7 +56,7 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
     <ActionDialog
       title={words.title(fixture.name)}
       action={facts && preview ? confirmText(facts, preview, corrects) : strings.admin.settle}
-      hint={hasResult(fixture) ? words.correctionHint : undefined}
+      hint={hasResult(fixture) && !completes ? words.correctionHint : undefined}
       reason={corrects ? "required" : "none"}
       isPublic={corrects}
       isWide
@@ -76,6 +79,11 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
   );
 }
 
+/** From version 4 on, a result settles what it decides, and the preview says what the other markets wait for. */
+function asPartial(facts: Facts): Facts {
+  return facts.state === "final" && (rules.value?.version ?? 1) >= 4 ? { ...facts, partial: true } : facts;
+}
+
 /** The live score at full time is a proposal for the result. */
 function endedFacts({ live, state }: Fixture): Facts | undefined {
   if (live?.phase !== "ended" || state === "final" || state === "abandoned") return undefined;
@@ -95,10 +103,14 @@ function confirmText({ state }: Facts, { markets, paid }: FactsPreview, corrects
 
 /** Fields that do not apply are hidden, not removed, so that they keep their text. */
 function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
-  const { facts, participants } = fixture;
+  const { facts, participants, tie, tieMarkets = [] } = fixture;
+  const namesQualifier = sportOf(fixture) === "football" && tie?.leg === 2 && tie.bestOf === undefined;
   const ended = fixture.live?.phase === "ended" ? fixture.live : undefined;
   const markets = marketsOf(fixture);
-  const outrights = markets.filter(({ type }) => type === "outright");
+  // The result of a leg has no places: its tie grades such a market.
+  const outrights = markets.filter(
+    ({ id, type }) => type === "outright" && !(tie?.leg && tieMarkets.includes(id)),
+  );
   const hasScore = participants.length === 2 && (outrights.length === 0 || outrights.length < markets.length);
   const periods = new Set(markets.map(({ period }) => period));
   const { halfTime, ...raceEndings } = words.endings;
@@ -155,10 +167,10 @@ function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
         {periods.has("sets") && (
           <Field name="sets" label={words.sets} inputMode="decimal" initial={facts?.sets?.join("-")} />
         )}
-        {markets.some(({ type }) => type === "winner") && (
+        {(namesQualifier || markets.some(({ type }) => type === "winner")) && (
           <Choice
             name="winner"
-            label={words.winner}
+            label={namesQualifier ? words.qualifier : words.winner}
             choices={{ "": words.byScore, 1: participants[0] ?? "", 2: participants[1] ?? "" }}
             initial={String(facts?.winner ?? "")}
           />
@@ -206,6 +218,9 @@ function Preview({ preview, outdated }: { preview: FactsPreview; outdated: Facts
           },
         ]}
       />
+      {preview.markets.some(({ lacks }) => lacks && lacks !== "tie") && (
+        <p class="note warn">{words.voidLater}</p>
+      )}
       <p class="sum" role="status">
         {words.total(formatMoney(preview.paid))} <Signed amount={preview.bookResult} />
         {preview.takenBack ? (
@@ -222,8 +237,9 @@ function titleOf({ gameId }: Graded): string {
   return game ? marketTitle(game) : strings.names.game(gameId);
 }
 
-function Winners({ row: { gameId, change, grades = [] } }: { row: Graded }) {
+function Winners({ row: { gameId, change, lacks, grades = [] } }: { row: Graded }) {
   const game = games.peek(gameId);
+  if (lacks) return <span class="caution">{words.waitsFor(words.lacks[lacks])}</span>;
   if (change === "open" || change === "same") return <span class="level">{words.unchanged[change]}</span>;
   if (!game) return null;
   return (

@@ -149,7 +149,11 @@ function ResultButton({ fixture, onClick }: { fixture: Fixture; onClick: () => v
   if (!hasStarted(fixture)) return null;
   return (
     <button type="button" class="button small" onClick={onClick}>
-      {hasResult(fixture) ? strings.result.correct : strings.result.open}
+      {fixture.voidsAt
+        ? strings.result.complete
+        : hasResult(fixture)
+          ? strings.result.correct
+          : strings.result.open}
     </button>
   );
 }

@@ -21,7 +21,7 @@ const RISK_AGE_MS_MAX = 10_000;
 
 const today = computed(() => startOfDay(serverClock.now.value));
 export const toSettleCount = computed(
-  () => fixtures.all.value.filter((one) => !hasResult(one) && hasStarted(one)).length,
+  () => fixtures.all.value.filter((one) => (!hasResult(one) && hasStarted(one)) || one.voidsAt).length,
 );
 /** Changes when a match is new, has moved, or has a result or another market. */
 const schedule = computed(() =>
@@ -60,13 +60,15 @@ export function useDesk(view: View, query: string, most: number) {
   };
 }
 
-/** Every view includes the earlier matches that still need a result. */
+/** Every view includes the earlier matches that still need a result, or more of it. */
 function filtersOf(view: View, query: string): FixtureFilter[] {
   if (query !== "") return [{ q: query }];
   const now = serverClock.now.peek();
   const time = (at: number): string => new Date(at).toISOString();
-  const unsettled = (to: string) =>
-    (["scheduled", "halfTime", "postponed"] as const).map((state) => ({ state, to }));
+  const unsettled = (to: string): FixtureFilter[] => [
+    ...(["scheduled", "halfTime", "postponed"] as const).map((state) => ({ state, to })),
+    { lacking: true },
+  ];
   if (view === "live") return unsettled(time(now + LIVE_AHEAD_MS));
   if (view === "toSettle") return unsettled(time(now + 1));
   const from = time(startOfDay(now));

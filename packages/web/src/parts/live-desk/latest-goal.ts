@@ -1,10 +1,9 @@
 // The goal that the desk has to deal with now, and the bets that may have known of it.
 import { computed } from "@preact/signals";
 import { fixtures, games, serverClock, ticker } from "../../client.ts";
+import { LATE_MS, lateSpanOf } from "../../format/late-span.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 
-/** A bet that was taken this long before the desk heard of a goal may have seen it. */
-const LATE_MS = 10_000;
 /** Prices that a trader sets by hand can take this long. */
 const SHOWN_MS = 60_000;
 
@@ -24,10 +23,11 @@ export const latestGoal = computed(() => {
         : [];
     });
   if (!latest) return undefined;
-  const from = latest.at - LATE_MS;
+  const goal = latest.isTakenBack ? undefined : latest.fixture.allGoals?.at(-1);
+  const { from = latest.at - LATE_MS, until } = (goal && lateSpanOf(goal)) ?? {};
   const lateBets = ticker.bets.value.filter(
     ({ gameId, placedAt, status }) =>
       status === "open" && latest.fixture.gameIds.includes(gameId) && Date.parse(placedAt) >= from,
   );
-  return { ...latest, lateFrom: from, lateBets };
+  return { ...latest, lateFrom: from, lateUntil: until, lateBets };
 });

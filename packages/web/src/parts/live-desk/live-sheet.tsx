@@ -4,7 +4,7 @@ import { fixtures, serverClock } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { sidesOf } from "../../format/play.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
-import { marketsOf } from "../desk/match-state.tsx";
+import { hasResult, marketsOf } from "../desk/match-state.tsx";
 import { changeMatches } from "../desk/stops.tsx";
 import { VoidBetsButton } from "../house/void-bets.tsx";
 import { Icon } from "../look/icon.tsx";
@@ -36,14 +36,16 @@ export function LiveSheet(props: {
         <span>{columns.betting}</span>
       </div>
       <ul>
-        {props.matches.filter(sidesOf).map((match) => (
-          <LiveRow
-            key={match.id}
-            fixture={fixtures.find(match.id) ?? match}
-            exposure={match.exposure}
-            onResult={onResult}
-          />
-        ))}
+        {props.matches
+          .filter((match) => sidesOf(match) && !hasResult(match))
+          .map((match) => (
+            <LiveRow
+              key={match.id}
+              fixture={fixtures.find(match.id) ?? match}
+              exposure={match.exposure}
+              onResult={onResult}
+            />
+          ))}
       </ul>
     </section>
   );
@@ -55,7 +57,7 @@ function GoalLine() {
   // A dialog that is open must outlive the pause after the goal.
   const last = useMemo(() => ({ goal }), []);
   if (goal && !document.querySelector(".live-line dialog")) last.goal = goal;
-  const { fixture, lateBets = [], lateFrom = 0 } = last.goal ?? {};
+  const { fixture, lateBets = [], lateFrom = 0, lateUntil } = last.goal ?? {};
   return (
     <div class={goal ? "live-line goal" : "live-line"} data-testid="goal-line">
       <Icon name={goal ? "ball" : "info"} />
@@ -76,8 +78,13 @@ function GoalLine() {
           )}
       </p>
       {fixture && (
-        <span class={goal && lateBets.length > 0 ? undefined : "dialog-only"}>
-          <VoidBetsButton markets={marketsOf(fixture)} from={lateFrom} text={words.seeLate} />
+        <span class={goal && (lateBets.length > 0 || lateUntil !== undefined) ? undefined : "dialog-only"}>
+          <VoidBetsButton
+            markets={marketsOf(fixture)}
+            from={lateFrom}
+            until={lateUntil}
+            text={words.seeLate}
+          />
         </span>
       )}
       {goal && !goal.fixture.suspension && (

@@ -1,0 +1,103 @@
+// `quorumbook late-bets`: what a match took between a goal and the book's suspension for it.
+import type { Command } from "commander";
+import type { Fixture, VoidedBets } from "@quorumbook/client";
+import { CommandError } from "../../lib/command-error.ts";
+import { table } from "../../lib/table.ts";
+import { readCount } from "../lib/readers.ts";
+import {
+  confirm,
+  type Context,
+  type OnDesk,
+  type PreviewOptions,
+  PUBLIC_REASON,
+  withApproval,
+  withPreview,
+} from "./desk-command.ts";
+import type { Desk } from "./desk.ts";
+import { findFixture } from "./find-fixture.ts";
+import { printable } from "./format-report.ts";
+import { fellAtOf, readFell } from "./goal-times.ts";
+
+interface Options extends PreviewOptions {
+  readonly goal?: number;
+  readonly fell?: string | number;
+  readonly reason: string;
+  readonly publicReason?: string;
+  readonly force?: true;
+}
+
+export function lateBetsCommand(program: Command, onDesk: OnDesk): void {
+  const command = program
+    .command("late-bets")
+    .description("show and void the bets, legs and sales between a goal and its report")
+    .argument("<ref>", "the fixture");
+  onDesk(
+    withApproval(withPreview(command))
+      .option("--goal <number>", "1 is the first goal of the match (default: the latest)", readCount)
+      .option("--fell <when>", "a time, or 12s before its report (default: the goal's own time)", readFell)
+      .option("--reason <text>", "kept in the audit log", "Taken after a goal")
+      .option(...PUBLIC_REASON)
+      .option("--force", "even if the house can then lose more than its limit"),
+    voidLateBets,
+  );
+}
+
+async function voidLateBets({ desk, output }: Context, ref: string, options: Options): Promise<void> {
+  const fixture = await findFixture(desk, ref);
+  const params = { id: fixture.id };
+  const span = spanOf(fixture, options);
+  const preview = await desk.ask((commands) =>
+    commands.call("GET /api/admin/fixtures/:id/positions", { params, query: span }),
+  );
+  const { positions = [], previewHash } = preview;
+  if (positions.length === 0)
+    return output.answer(preview, `Nothing was taken from ${span.from} until ${span.until}.`);
+  if (!(await confirm(output, options, { json: preview, words: formatPositions(desk, preview) }))) return;
+  const { reason, publicReason, force } = options;
+  const body = {
+    ...span,
+    reason,
+    ...(publicReason && { publicReason }),
+    ...(force && { force }),
+    ...(previewHash && { previewHash }),
+  };
+  const done = await desk.ask((commands, key) =>
+    commands.call("POST /api/fixtures/:id/void-bets", { params, query: {}, body }, key),
+  );
+  const { voided, legs = 0, sales = 0, refunded } = done;
+  output.answer(
+    done,
+    `Voided: ${voided} bets, ${legs} legs, ${sales} sales. Refunded: ${desk.money(refunded)}.`,
+  );
+}
+
+function spanOf({ allGoals = [] }: Fixture, { goal: number = allGoals.length, fell }: Options) {
+  const goal = allGoals[number - 1];
+  if (goal?.reportedAt === undefined)
+    throw new CommandError(
+      `the book has ${allGoals.length === 0 ? "no goal of this match" : `no report of goal ${number}`}. "quorumbook game void-bets --match" takes any time`,
+    );
+  const reportedAt = Date.parse(goal.reportedAt);
+  const from = fell === undefined ? goal.fellAt : fellAtOf(fell, reportedAt);
+  if (from === undefined)
+    throw new CommandError(`nobody has said when goal ${number} fell. Give --fell, such as --fell 12s`);
+  // What was taken in the millisecond of the report came before it.
+  return { from, until: new Date(reportedAt + 1).toISOString() };
+}
+
+function formatPositions(desk: Desk, { positions = [], refunded, excess }: VoidedBets): string {
+  const rows = positions.map(({ kind, betId, multipleId, at, userId, gameId, outcome, stake, price }) => [
+    kind,
+    String(betId ?? multipleId ?? ""),
+    at,
+    userId,
+    `${gameId} ${outcome}`,
+    desk.money(stake),
+    price === undefined ? "" : desk.money(price),
+  ]);
+  const needsForce = excess
+    ? ` The house could then lose ${desk.money(excess)} beyond its limit, which needs --force.`
+    : "";
+  const listed = table([["kind", "number", "taken", "customer", "game", "stake", "sold for"], ...rows]);
+  return printable([...listed.split("\n"), `To refund: ${desk.money(refunded)}.${needsForce}`]);
+}

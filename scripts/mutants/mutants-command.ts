@@ -30,6 +30,7 @@ const HELP = `Shows that the tests notice a wrong rule. It makes each condition 
   --amounts      also drop each term, factor, bound and statement, and turn each rounding
   --quick        leave out the random searches, so that only examples kill
   --tests A,B    look for new killers only in test files with one of these words in their path: much quicker
+  --living       trust the kills of earlier runs, and try only the other mutants
   --recheck      also try the mutants that have a reason, and report those that a test kills
   --slices N     try one of N slices; N days in a row try all
   --seed N       choose the slice by this number, not by the day
@@ -55,7 +56,7 @@ export async function mutantsCommand(argv: readonly string[], { root, out } = PR
   const isTarget = (word: string, at: number): boolean =>
     !word.startsWith("-") && !WITH_VALUES.some((name) => argv[at - 1] === `--${name}`);
   const flags = argv.filter((word, at) => !isTarget(word, at));
-  const options = readOptions(flags, WITH_VALUES, ["amounts", "quick", "recheck", "list"]);
+  const options = readOptions(flags, WITH_VALUES, ["amounts", "quick", "living", "recheck", "list"]);
   if (options.has("help")) {
     out(HELP.trimEnd());
     return exitCodes.ok;
@@ -141,10 +142,15 @@ async function huntDown(
 ): Promise<void> {
   const path = join(root, KILLERS_FILE);
   const known = (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {}) as Record<string, Trial>;
+  // Mutants of one name are told apart by their order.
+  const namesakes = Map.groupBy(mutants, keyOf);
+  const placeOf = (mutant: Mutant): string =>
+    keyOf(mutant) +
+    (namesakes.get(keyOf(mutant))!.length > 1 ? ` #${namesakes.get(keyOf(mutant))!.indexOf(mutant)}` : "");
   const words = (options.get("tests") ?? "").split(",");
   const isWanted = (file: string): boolean => words.some((word) => file.slice(root.length).includes(word));
   const remember = (): void => {
-    for (const [mutant, trial] of hunt.killers) known[keyOf(mutant)] = trial;
+    for (const [mutant, trial] of hunt.killers) known[placeOf(mutant)] = trial;
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(`${path}.${process.pid}`, JSON.stringify(known));
     renameSync(`${path}.${process.pid}`, path);
@@ -156,8 +162,10 @@ async function huntDown(
       .slice(0, options.has("quick") ? -1 : undefined)
       .map(([name, tests]) => ({ name, tests: tests.map((file) => join(root, file)) }));
     const allowed = new Set(rounds.flatMap(({ tests }) => tests));
-    const repeated = group.filter((mutant) => allowed.has(known[keyOf(mutant)]?.file ?? ""));
-    await hunt.repeat(new Map(repeated.map((mutant) => [mutant, known[keyOf(mutant)]!])));
+    const repeated = group.filter((mutant) => allowed.has(known[placeOf(mutant)]?.file ?? ""));
+    const killers = new Map(repeated.map((mutant) => [mutant, known[placeOf(mutant)]!]));
+    if (options.has("living")) for (const [mutant, trial] of killers) hunt.killers.set(mutant, trial);
+    else await hunt.repeat(killers);
     for (const { name, tests } of rounds) {
       await hunt.round(name, tests.filter(isWanted), group);
     }

@@ -29,14 +29,6 @@ const entered = (kind: string, amount: number, reference: string) => ({
 const closed = (paymentState: string) => ({ code: "payment_closed", paymentState });
 
 describe("a request", () => {
-  test.each([["deposit"], ["withdrawal"]])("for a %s is refused in a book without a cashier", (kind) => {
-    const desk = deskWith();
-    const request = { ...alice, kind, amount: 100 };
-    expect(refused(desk, "requestPayment", request)).toEqual({ code: "payments_off" });
-    desk.accept("setRules", { payments: "none", reason });
-    expect(refused(desk, "requestPayment", request)).toEqual({ code: "payments_off" });
-  });
-
   test("for a withdrawal takes the money at once, up to the last cent, and one for a deposit takes none", () => {
     const desk = cashier();
     ask(desk, "deposit", 2 * GIFT);

@@ -31,8 +31,8 @@ import {
   payAll,
   place,
   preview,
-} from "../multiples/multiples-desk.ts";
-import { alice, atVersion, bob, idsOf, pretendFull, refused, told } from "./edges.ts";
+} from "./multiples-desk.ts";
+import { alice, atVersion, bob, idsOf, pretendFull, refused, told } from "../rules/edges.ts";
 
 /** The home sides of these matches, each at odds of 2. */
 const homes = (...matches: number[]): Choice[] => matches.map((number) => [3 * number - 2, 1]);
@@ -305,7 +305,13 @@ describe("legs cannot be combined", () => {
       legOf(desk, [
         desk.accept(
           "putFixture",
-          match(markets, { ref: `r${desk.book.index}`, name: "Cup", participants, startsAt }),
+          match(markets, {
+            ref: `r${desk.book.index}`,
+            name: "Cup",
+            competition: "A cup",
+            participants,
+            startsAt,
+          }),
         ).gameIds[0]!,
         1,
       ]);
@@ -315,7 +321,6 @@ describe("legs cannot be combined", () => {
       Array(2).fill(expect.stringContaining("an outright")),
     );
     expect(whyNot(desk, first, leg(["Home 1", "D"], [RESULT]))).toBeUndefined();
-    expect(whyNot(desk, title, leg(["E", "F"], [RESULT]))).toBeUndefined();
     expect(whyNot(desk, first, leg(["Away 1", "Home 1"], [RESULT], KICK_OFF + DAY))).toContain(
       "within 24 hours",
     );

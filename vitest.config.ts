@@ -65,6 +65,8 @@ export default defineConfig({
             "**/golden/**",
             // These reach into the book's counters, and time its settlements and its archive by themselves.
             "packages/betting-core/test/rules/**",
+            // His search corrects a result many times, and applies thousands of commands.
+            "**/sharp-customer/**",
             // These look into the tables in memory, or apply so many commands that a segment for each takes minutes.
             "packages/betting-core/test/{adversary,pricing,properties}/**",
             "packages/betting-core/test/unit/!(idempotency|verdicts|withdraw-outcome).test.ts",

@@ -25,7 +25,7 @@ it("a new book has the documented rules, and prices a game at about 103 percent"
     currency: { code: "XXX", exponent: 2 },
     welcome: { amount: 10_000, stakeFirst: true },
     shareBp: 10_000,
-    saleCutBp: 500,
+    saleCutBp: 400,
     pricing: {
       strategy: "ratio/pre",
       virtualStake: 200_000,

@@ -69,6 +69,17 @@ export function naiveShare(places: number, tied: number): string {
   return denominator === 1 ? "won" : `${(places * denominator) / tied}/${denominator}`;
 }
 
+/** The chance behind odds in hundred-millionths, by halving the range of the power. Odds that are too long keep theirs. */
+export function naiveChance(own: number, all: readonly number[], places: number): bigint {
+  let [low, high] = [1, 1024];
+  for (let round = 0; round < 70; round++) {
+    const power = (low + high) / 2;
+    if (all.reduce((sum, odds) => sum + (10_000 / odds) ** power, 0) > places) low = power;
+    else high = power;
+  }
+  return BigInt(Math.round((10_000 / own) ** low * 1e8));
+}
+
 export function naivePaid(grade: string, stake: bigint, odds: bigint, deduction: bigint): bigint {
   const payout = stake + (((stake * odds) / 10_000n - stake) * (100n - deduction)) / 100n;
   const named: Record<string, bigint> = {

@@ -1,7 +1,7 @@
 // A quoted market without running sums: every figure is computed again from all bets, in BigInt.
 
 import type { GameStatus, MarketRequest, Score } from "../../src/index.ts";
-import { naiveDecided, naivePaid } from "./naive-grades.ts";
+import { naiveChance, naiveDecided, naivePaid } from "./naive-grades.ts";
 
 export interface NaiveBet {
   readonly id: number;
@@ -159,16 +159,14 @@ export class NaiveMarket {
   /** The matches of the naive book are in play, so the chance of a push is unknown wherever there can be one. */
   cashOutPrice(bet: NaiveBet): bigint | undefined {
     const possible = this.running.filter((position) => !this.isDecided(position));
-    const odds = possible.map((position) => BigInt(this.odds[position]!));
-    if (!possible.includes(bet.position) || odds.includes(0n)) return undefined;
-    const all = odds.reduce((product, each) => product * each);
-    const [own, payout] = [BigInt(this.odds[bet.position]!), this.paid(bet, "won")!];
-    const fair =
-      (payout * 95n * BigInt(this.places) * (all / own)) / (100n * sum(odds.map((each) => all / each)));
+    const odds = possible.map((position) => this.odds[position]!);
+    if (!possible.includes(bet.position) || odds.includes(0)) return undefined;
+    const [own, payout] = [this.odds[bet.position]!, this.paid(bet, "won")!];
+    const fair = (payout * 96n * naiveChance(own, odds, this.places)) / 10_000_000_000n;
     const { type, line = 0, pricing } = this.kind;
     const canPush =
       pricing.pushBp! > 0 || (["drawNoBet", "total", "handicap"].includes(type) && Math.abs(line % 4) !== 2);
-    const price = min(fair, (payout * 9500n) / own, canPush ? (bet.stake * 95n) / 100n : payout);
+    const price = min(fair, (payout * 9600n) / BigInt(own), canPush ? (bet.stake * 96n) / 100n : payout);
     const bets = this.bets.with(this.bets.indexOf(bet), { ...bet, soldFor: price });
     return price > 0n && !this.exceedsMargin(bets) ? price : undefined;
   }

@@ -110,7 +110,7 @@ it("an account has at most 20 bets and sales that wait", () => {
 it("a sale in play waits, gets the price of that later moment, and its key then gives that answer", () => {
   const desk = inPlay();
   expect(desk.book.cashOutPrice(betId(1), ALICE, unixMillis(desk.now))).toMatchObject({
-    price: 902,
+    price: 912,
     delayMs: DELAY_MS,
   });
   const sale = { actor: "alice", key: "sale", betId: 1, price: 900, accept: "better" };
@@ -120,7 +120,7 @@ it("a sale in play waits, gets the price of that later moment, and its key then 
   expect(desk.apply(command("requestCashOut", sale)).outcome).toEqual(waiting);
   desk.accept("setPrices", { gameId: 1, odds: prices(1.2, 3.8) });
   desk.tick(KICK_OFF + DELAY_MS);
-  expect(desk.accept("requestCashOut", sale)).toMatchObject({ price: 1_371, balance: GIFT + 371 });
+  expect(desk.accept("requestCashOut", sale)).toMatchObject({ price: 1_462, balance: GIFT + 462 });
   expect(desk.bet(1).status).toBe("cashedOut");
 });
 

@@ -284,7 +284,7 @@ class Life {
         ];
       }),
     );
-    const price = naivePayout(held, grader, worths, 95n);
+    const price = naivePayout(held, grader, worths, 96n);
     const hasNoPrice =
       price === 0 ||
       !isPriced ||
@@ -376,7 +376,7 @@ class Life {
       if (held.isClosed || this.isFinal(held)) continue;
       const { status, payout } =
         held.status === "cashedOut"
-          ? { status: held.status, payout: naivePayout(held, this.graderOf(held), held.worths, 95n) }
+          ? { status: held.status, payout: naivePayout(held, this.graderOf(held), held.worths, 96n) }
           : naiveStanding(held, this.graderOf(held));
       if (status !== held.status || payout !== held.payout) this.change(held, status, payout);
     }

@@ -296,9 +296,11 @@ test("won and lost multiples free the gift and count by day; sold and void ones 
   const locked = (): number => desk.book.account(ALICE)!.balance - desk.book.account(ALICE)!.withdrawable;
   desk.accept("deposit", { actor: "alice", amount: 50_000 });
   finish(desk, 1, 0, 1);
-  expect(locked()).toBe(9_000);
+  // What the sale has lost was the gift's money.
+  const lost = 200 - multiple(desk, 2).payout!;
+  expect(locked()).toBe(9_000 - lost);
   finish(desk, 1, 1, 0);
-  expect(locked()).toBe(10_000);
+  expect(locked()).toBe(9_000 - lost);
 });
 
 test("a corrected result gives its public reason to the multiple", () => {

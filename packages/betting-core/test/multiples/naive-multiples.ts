@@ -1,5 +1,7 @@
 // Multiples by the manual's words, with no thought of speed: every line is listed, and every sum is made again.
 
+import { naiveChance } from "../contract/naive-grades.ts";
+
 export interface NaivePick {
   readonly game: number;
   readonly position: number;
@@ -83,8 +85,7 @@ export function naiveWorth(
   pushBp: number,
 ): number {
   const ifWon = plus(ratio(1), times(ratio(leg.odds - 10_000, 10_000), ratio(100 - deduction, 100)));
-  const [overround, of] = odds.map((each) => ratio(10_000, each)).reduce(plus);
-  const fair = times(ratio(10_000 * places, own), [of, overround]);
+  const fair: Ratio = [naiveChance(own, odds, places), 100_000_000n];
   const worths = [fair, ratio(10_000, own)]
     .map((chance) => times(chance, ifWon))
     .flatMap((decided) => [

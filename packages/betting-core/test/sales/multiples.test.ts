@@ -39,19 +39,20 @@ function withDouble(version = 4): Desk {
   return desk;
 }
 
-/** The home side has won match 1, and Alice has sold her double for 18.05. */
+/** The home side has won match 1, and Alice has sold her double for 18.24. */
 function soldAfterFirstLeg(): Desk {
   const desk = withDouble();
   finish(desk, 1, 2, 1);
-  expect([sell(desk, 1), desk.gain()]).toEqual(["accepted", 805]);
+  expect([sell(desk, 1), desk.gain()]).toEqual(["accepted", 824]);
   return desk;
 }
 
 describe("the price", () => {
   it.each([
-    ["bothScore", [1.88, 1.89], 795],
-    ["1x2", [2, 3.4, 3.76], 797],
-    ["drawNoBet", [1.88, 1.89], 795],
+    ["bothScore", [1.88, 1.89], 804],
+    ["1x2", [2, 3.4, 3.76], 849],
+    ["bothScore", [2, 1.79], 796],
+    ["drawNoBet", [1.88, 1.89], 804],
   ])(
     "of a fresh treble on %s at 6 percent is at least 0.78 of its cost, with one cut",
     (type, odds, price) => {
@@ -74,7 +75,7 @@ describe("the price", () => {
     const desk = fundedDesk(0);
     desk.accept("setRules", { saleCutBp: 0, reason });
     for (const number of [1, 2])
-      desk.accept("putFixture", numberedMatch(number, [market("bothScore", [2.2, 2.2])]));
+      desk.accept("putFixture", numberedMatch(number, [market("bothScore", [2.5, 2.5])]));
     expect(
       priceOf(
         desk,
@@ -102,7 +103,7 @@ describe("the price", () => {
     );
     const [, draw, away] = fairChances(fitMatch(MODEL)!, { type: "1x2" });
     const worth = draw! + (away! * multiple(desk, id).legs[0]!.odds) / 10_000;
-    expect(priceOf(desk, id)).toBe(Math.floor(4750 * worth * worth));
+    expect(priceOf(desk, id)).toBe(Math.floor(4800 * worth * worth));
   });
 
   it("is missing while an open leg lacks a price, or waits out a delay", () => {
@@ -115,17 +116,16 @@ describe("the price", () => {
     desk.accept("setPrices", { gameId: 1, odds: prices(2, 0, 4) });
     expect(priceOf(desk, 1)).toBe("no_cash_out");
     desk.accept("setPrices", { gameId: 1, odds: prices(2, 3.5, 4) });
-    expect(priceOf(desk, 1)).toBe(871);
+    expect(priceOf(desk, 1)).toBe(890);
     desk.now += 1000;
     expect(priceOf(desk, 1)).toBe("no_cash_out");
   });
 
-  it("comes from hedges at version 3, where nothing changes a sale", () => {
+  it("comes from hedges at version 3, and that sale can be undone once the book is raised", () => {
     const desk = withDouble(3);
     finish(desk, 1, 2, 1);
     expect(sell(desk, 1, { gainMax: 0 })).toBe("book_version");
     sell(desk, 1);
-    finish(desk, 1, 1, 2);
     expect(multiple(desk, 1).payout).toBe(1800);
     expect(desk.answer("voidMultiple", { multipleId: 1, reason })).toBe("bet_closed");
     desk.book.apply({ type: "expire", actor: "system" } as never, {
@@ -134,7 +134,15 @@ describe("the price", () => {
       version: 4,
     });
     desk.accept("voidMultipleSale", { multipleId: 1, reason });
-    expect(multiple(desk, 1)).toMatchObject({ status: "lost", payout: 0 });
+    expect(multiple(desk, 1)).toMatchObject({ status: "open", corrections: [{ amount: -1800 }] });
+  });
+
+  it("of version 3 does not follow a corrected leg", () => {
+    const desk = withDouble(3);
+    finish(desk, 1, 2, 1);
+    sell(desk, 1);
+    finish(desk, 1, 1, 2);
+    expect(desk.gain()).toBe(800);
   });
 });
 
@@ -142,12 +150,12 @@ describe("the bound on gains", () => {
   it("is one for singles and multiples, and a sale at a loss always passes it", () => {
     const desk = withDouble();
     const [second, single] = [place(desk, 1000, DOUBLE), desk.place(5, 1, 1000)];
-    expect(priceOf(desk, 1, 0)).toBe(871);
+    expect(priceOf(desk, 1, 0)).toBe(890);
     finish(desk, 1, 2, 1);
-    expect([804, 805].map((gainMax) => sell(desk, 1, { gainMax }))).toEqual(["no_cash_out", "accepted"]);
-    expect([1609, 1610].map((gainMax) => priceOf(desk, second, gainMax))).toEqual(["no_cash_out", 1805]);
+    expect([823, 824].map((gainMax) => sell(desk, 1, { gainMax }))).toEqual(["no_cash_out", "accepted"]);
+    expect([1647, 1648].map((gainMax) => priceOf(desk, second, gainMax))).toEqual(["no_cash_out", 1824]);
     desk.accept("setPrices", { gameId: 5, odds: prices(1.25, 4) });
-    expect([1179, 1180].map((gainMax) => quoteOf(desk, single, gainMax))).toEqual(["no_cash_out", 1375]);
+    expect([1250, 1251].map((gainMax) => quoteOf(desk, single, gainMax))).toEqual(["no_cash_out", 1427]);
   });
 
   it.each([
@@ -160,11 +168,11 @@ describe("the bound on gains", () => {
     desk.accept("setPrices", { gameId: 1, odds: prices(1.1, 11, 11) });
     desk.accept("setPrices", { gameId: 6, odds: prices(1.25, 4) });
     sell(desk, 1);
-    const fits = (): boolean => quoteOf(desk, single, 322) !== "no_cash_out";
+    const fits = (): boolean => quoteOf(desk, single, 368) !== "no_cash_out";
     finish(desk, 1, 2, 1);
     expect(fits()).toBe(false);
     const restored = await restoreBook(desk.book.snapshot().encode());
-    expect(restored.cashOutPrice(desk.bet(single).id, ALICE, undefined, 322 as never)).toEqual({
+    expect(restored.cashOutPrice(desk.bet(single).id, ALICE, undefined, 368 as never)).toEqual({
       code: "no_cash_out",
     });
     release(desk);
@@ -181,22 +189,22 @@ describe("a corrected leg", () => {
     expect(multiple(desk, 1)).toMatchObject({
       status: "cashedOut",
       payout: 0,
-      corrections: [{ amount: -1805 }],
+      corrections: [{ amount: -1824 }],
     });
     desk.now += DAY;
     finish(desk, 2, 0, 0);
     desk.accept("resettleGame", { gameId: 1, push: true, reason });
     payAll(desk);
-    expect(desk.gain()).toBe(902 - 1000);
+    expect(desk.gain()).toBe(912 - 1000);
     desk.accept("resettleGame", { gameId: 1, winner: "opt1", reason });
     payAll(desk);
-    expect(desk.book.results.table()).toMatchObject([{ result: 805, staked: 1000, bets: 1 }]);
+    expect(desk.book.results.table()).toMatchObject([{ result: 824, staked: 1000, bets: 1 }]);
   });
 
   it("does not change what a repeat of the sale answers", () => {
     const desk = withDouble();
     finish(desk, 1, 2, 1);
-    const sale = { actor: "alice", key: "sale", multipleId: 1, price: 1805, accept: "exact" };
+    const sale = { actor: "alice", key: "sale", multipleId: 1, price: 1824, accept: "exact" };
     const first = desk.accept("cashOutMultiple", sale);
     finish(desk, 1, 1, 2);
     expect(desk.accept("cashOutMultiple", { ...sale, gainMax: 5 })).toEqual(first);
@@ -208,7 +216,7 @@ describe("a corrected leg", () => {
     payAll(desk);
     desk.accept("resettleGame", { gameId: 5, winner: "opt2", voided: true, reason });
     payAll(desk);
-    expect(desk.statement()).toEqual(["stake -1000", "payout 1805"]);
+    expect(desk.statement()).toEqual(["stake -1000", "payout 1824"]);
   });
 });
 
@@ -217,7 +225,7 @@ describe("an admin", () => {
     const desk = soldAfterFirstLeg();
     desk.accept("voidMultiple", { multipleId: 1, reason });
     finish(desk, 1, 1, 2);
-    expect(desk.statement()).toEqual(["stake -1000", "payout 1805", "adjustment -805"]);
+    expect(desk.statement()).toEqual(["stake -1000", "payout 1824", "adjustment -824"]);
     expect(desk.book.results.table()).toEqual([]);
   });
 
@@ -226,16 +234,16 @@ describe("an admin", () => {
     desk.accept("voidMultipleSale", { multipleId: 1, reason, publicReason: "A wrong price" });
     expect(multiple(desk, 1)).toMatchObject({
       status: "open",
-      corrections: [{ amount: -1805, reason: "A wrong price" }],
+      corrections: [{ amount: -1824, reason: "A wrong price" }],
     });
     expect(desk.book.account(ALICE)?.openStake).toBe(1000);
     expect(desk.book.audit().items[0]).toMatchObject({
       action: "voidMultipleSale",
-      before: { payout: 1805 },
+      before: { payout: 1824 },
       after: { status: "open" },
     });
     expect(desk.book.audit().items[0]?.after).not.toHaveProperty("marginExceededBy");
-    expect([sell(desk, 1), desk.gain()]).toEqual(["accepted", 805]);
+    expect([sell(desk, 1), desk.gain()]).toEqual(["accepted", 824]);
   });
 
   it.each([false, true])(
@@ -247,11 +255,11 @@ describe("an admin", () => {
       if (isOver) finish(desk, 2, 3, 0);
       const keyed = { multipleId: 1, reason, key: "once" };
       for (const attempt of [keyed, keyed])
-        expect(desk.refusal("voidMultipleSale", attempt)).toEqual({ code: "margin_exceeded", excess: 995 });
+        expect(desk.refusal("voidMultipleSale", attempt)).toEqual({ code: "margin_exceeded", excess: 976 });
       expect(
         desk.mending("voidMultipleSale", { multipleId: 2, reason }, { multipleId: 1, force: true }, {}),
       ).toEqual(["bet_not_found", "accepted", "no_cash_out"]);
-      expect(desk.book.audit().items[0]?.after).toMatchObject({ marginExceededBy: 995 });
+      expect(desk.book.audit().items[0]?.after).toMatchObject({ marginExceededBy: 976 });
       expect(desk.gain()).toBe(isOver ? 2800 : -1000);
       expect(desk.refusal("voidMultipleSale", keyed)).toEqual({ code: "margin_exceeded", excess: 0 });
     },

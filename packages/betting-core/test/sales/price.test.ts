@@ -1,19 +1,19 @@
 // What a single bet on a quoted market sells for.
 
 import { describe, expect, it } from "vitest";
-import { fairChances, fitMatch, restoreBook, unixMillis } from "../../src/index.ts";
+import { fairChances, fitMatch, priceMarkets, restoreBook, unixMillis } from "../../src/index.ts";
 import { deskWith, KICK_OFF, market, match, prices, race, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { firstHalf, inPlay, lead, MODEL, secondHalf } from "../contract/live-desk.ts";
 import { quoteOf, sell } from "./sales-desk.ts";
 
 describe("at odds that people set", () => {
   it.each([
-    { line: 2.5, odds: [1.9, 1.9], price: 902, why: "half of the payout" },
-    { line: 2.5, odds: [1.25, 4], price: 1375, why: "its chance without the overround" },
-    { line: 2.5, odds: [2.5, 2.5], price: 722, why: "its own odds, if they say less" },
-    { line: 2, odds: [1.25, 4], price: 1268, why: "a gain that a push takes a quarter of" },
-    { line: 2.25, odds: [1.25, 4], price: 1322, why: "a gain that half a push takes an eighth of" },
-    { line: 2, odds: [4, 1.25], price: 429, why: "a loss that no assumed push lessens" },
+    { line: 2.5, odds: [1.9, 1.9], price: 912, why: "half of the payout" },
+    { line: 2.5, odds: [1.25, 4], price: 1427, why: "its chance without the overround" },
+    { line: 2.5, odds: [2.5, 2.5], price: 729, why: "its own odds, if they say less" },
+    { line: 2, odds: [1.25, 4], price: 1310, why: "a gain that a push takes a quarter of" },
+    { line: 2.25, odds: [1.25, 4], price: 1368, why: "a gain that half a push takes an eighth of" },
+    { line: 2, odds: [4, 1.25], price: 396, why: "a loss that no assumed push lessens" },
     { line: 2.5, odds: [0, 1.25], price: "no_cash_out", why: "nothing without its own price" },
     { line: 2.5, odds: [1.25, 0], price: "no_cash_out", why: "nothing without the other price" },
   ])("10.00 at 1.90 on over $line sells by $why", ({ line, odds, price }) => {
@@ -21,6 +21,17 @@ describe("at odds that people set", () => {
     const bet = desk.place(1, 1, 1000);
     desk.accept("setPrices", { gameId: 1, odds: prices(...odds) });
     expect(quoteOf(desk, bet)).toBe(price);
+  });
+
+  it("long odds bear most of the overround, as they do in the model's prices", () => {
+    const desk = deskWith(match([TOTAL]));
+    const bet = desk.place(1, 1, 100_000);
+    const [odds] = priceMarkets(fitMatch(MODEL)!, [{ type: "total", line: 22 }], { overroundBp: 900 });
+    desk.accept("setPrices", { gameId: 1, odds: odds as number[] });
+    const [chance] = fairChances(fitMatch(MODEL)!, { type: "total", line: 22 });
+    const share = (quoteOf(desk, bet) as number) / (0.96 * 190_000 * chance!);
+    expect(share).toBeGreaterThan(0.85);
+    expect(share).toBeLessThanOrEqual(1);
   });
 
   it("the cut is a rule", () => {
@@ -48,10 +59,10 @@ describe("at odds that people set", () => {
   });
 
   it.each([
-    { name: "a market that can push", pricing: {}, line: 2, price: 950 },
-    { name: "one whose pushBp is 0", pricing: { pushBp: 0 }, line: 2, price: 950 },
-    { name: "one with a pushBp of its own", pricing: { pushBp: 1 }, line: 2.5, price: 950 },
-    { name: "one that cannot push", pricing: {}, line: 2.5, price: 1375 },
+    { name: "a market that can push", pricing: {}, line: 2, price: 960 },
+    { name: "one whose pushBp is 0", pricing: { pushBp: 0 }, line: 2, price: 960 },
+    { name: "one with a pushBp of its own", pricing: { pushBp: 1 }, line: 2.5, price: 960 },
+    { name: "one that cannot push", pricing: {}, line: 2.5, price: 1427 },
   ])("in play, a bet of 10.00 on $name sells for $price", ({ pricing, line, price }) => {
     const total = market("total", [1.9, 1.9], line);
     const desk = inPlay([{ ...total, pricing: { ...total.pricing, ...pricing } }]);
@@ -92,17 +103,17 @@ describe("at odds that people set", () => {
     const bet = desk.place(1, 4, 1000);
     desk.accept("setLive", firstHalf([1, 0]));
     desk.accept("setPrices", { gameId: 1, odds: prices(4, 4, 2.5, 2.5, 2.5) });
-    expect(quoteOf(desk, bet)).toBe(1266);
+    expect(quoteOf(desk, bet)).toBe(1279);
   });
 
   it("a bet on one of several places has a price, and its sale counts once in the worst case", () => {
     const desk = deskWith(race(4, [market("outright", [1.9, 1.9, 1.9, 1.9], 2)]));
     const bet = desk.place(1, 1, 1000);
     desk.place(1, 2, 1000, "bob");
-    expect(sell(desk, bet)).toBe(902);
-    expect(desk.book.totals().exposure).toBe(900 - 98);
+    expect(sell(desk, bet)).toBe(912);
+    expect(desk.book.totals().exposure).toBe(900 - 88);
     expect(desk.book.exposure(desk.game(1).id)?.outcomes.map(({ result }) => result)).toEqual(
-      Array(4).fill(98 - 900),
+      Array(4).fill(88 - 900),
     );
   });
 });
@@ -129,7 +140,7 @@ describe("by the model", () => {
   it("a bet that a draw returns is worth that return, by the chance of the draw at that moment", () => {
     const { desk, bet, payout, home, draw } = lateAt([1, 1]);
     expect(draw).toBeGreaterThan(0.65);
-    expect(quoteOf(desk, bet)).toBe(Math.floor(0.95 * (home * payout + draw * 10_000)));
+    expect(quoteOf(desk, bet)).toBe(Math.floor(0.96 * (home * payout + draw * 10_000)));
   });
 
   it.each([1, 2])("outcome %i of a quarter line is worth its half results too", (outcome) => {
@@ -140,7 +151,7 @@ describe("by the model", () => {
     );
     const worth =
       outcome === 1 ? home * payout + draw * 5000 : away * payout + (draw * (payout + 10_000)) / 2;
-    expect(quoteOf(desk, bet)).toBe(Math.floor(0.95 * worth));
+    expect(quoteOf(desk, bet)).toBe(Math.floor(0.96 * worth));
   });
 
   it("a restored book has the chances, and its digest covers them", async () => {
@@ -172,7 +183,7 @@ describe("by the model", () => {
         desk.accept("resumeGame", { gameId: 1, keepPrices: true, reason });
       }
       expect(quoteOf(desk, bet)).not.toBe(byModel);
-      expect(quoteOf(desk, bet)).toBeLessThanOrEqual(9500);
+      expect(quoteOf(desk, bet)).toBeLessThanOrEqual(9600);
     },
   );
 
@@ -201,14 +212,11 @@ describe("the bounds", () => {
   it("a sale is refused if another outcome would then cost more than the limit", () => {
     const desk = deskWith(match([market("total", [2, 2], 2.5, 1000)]));
     const bet = desk.place(1, 1, 1000);
-    desk.place(1, 2, 1050, "bob");
-    desk.accept("setRules", { saleCutBp: 0, reason });
-    desk.place(1, 2, 1, "bob");
-    // Bob's win costs the house 0.51, so the margin of 10.00 leaves 9.49 for a sale.
-    desk.accept("setPrices", { gameId: 1, odds: [21_000, 19_000] });
+    // Bob's win costs the house 0.41, so the margin of 10.00 leaves 9.59 for a sale.
+    desk.place(1, 2, 1041, "bob");
     expect(quoteOf(desk, bet)).toBe("no_cash_out");
     desk.place(1, 1, 1, "bob");
-    expect(sell(desk, bet)).toBe(950);
+    expect(sell(desk, bet)).toBe(960);
   });
 
   it("gains share one bound over all games, until their game has a result or the sale is undone", () => {
@@ -216,12 +224,12 @@ describe("the bounds", () => {
     const [first, second, loser] = [desk.place(1, 1, 1000), desk.place(3, 1, 1000), desk.place(2, 1, 1000)];
     for (const gameId of [1, 3]) desk.accept("setPrices", { gameId, odds: prices(1.25, 4) });
     sell(desk, first);
-    expect([749, 750].map((bound) => quoteOf(desk, second, bound))).toEqual(["no_cash_out", 1375]);
-    expect(quoteOf(desk, loser, 0)).toBe(917);
+    expect([853, 854].map((bound) => quoteOf(desk, second, bound))).toEqual(["no_cash_out", 1427]);
+    expect(quoteOf(desk, loser, 0)).toBe(937);
     desk.accept("voidSale", { betId: first, reason });
-    expect(quoteOf(desk, second, 375)).toBe(1375);
+    expect(quoteOf(desk, second, 427)).toBe(1427);
     sell(desk, first);
     desk.accept("voidGame", { gameId: 1, reason });
-    expect([374, 375].map((bound) => quoteOf(desk, second, bound))).toEqual(["no_cash_out", 1375]);
+    expect([426, 427].map((bound) => quoteOf(desk, second, bound))).toEqual(["no_cash_out", 1427]);
   });
 });

@@ -21,12 +21,12 @@ import { quoteOf, sell } from "./sales-desk.ts";
 const OVER = { state: "final", score: [3, 0] } as const;
 const UNDER = { state: "final", score: [1, 0] } as const;
 
-/** Alice has sold bet 1, 10.00 at 1.90 on over 2.5, for 13.75. */
+/** Alice has sold bet 1, 10.00 at 1.90 on over 2.5, for 14.27. */
 function afterSale<Made extends Desk>(desk: Made = deskWith() as Made): Made {
   desk.accept("putFixture", match([TOTAL]));
   desk.place(1, 1, 1000);
   desk.accept("setPrices", { gameId: 1, odds: prices(1.25, 4) });
-  expect(sell(desk, 1)).toBe(1375);
+  expect(sell(desk, 1)).toBe(1427);
   return desk;
 }
 
@@ -40,18 +40,18 @@ describe("a void of a sale", () => {
       "balanceChanged",
       "bookChanged",
     ]);
-    const corrections = [{ at: desk.now, amount: -1375, reason: "A wrong price" }];
+    const corrections = [{ at: desk.now, amount: -1427, reason: "A wrong price" }];
     expect(desk.bet(1)).toMatchObject({ status: "open", payout: null, corrections });
     expect(desk.book.account(userId("alice"))?.openStake).toBe(1000);
     expect(desk.book.results.table()).toEqual([]);
     expect(desk.book.audit().items[0]).toMatchObject({
       action: "voidSale",
       reason,
-      before: { status: "cashedOut", payout: 1375 },
-      after: { status: "open", takenBack: 1375 },
+      before: { status: "cashedOut", payout: 1427 },
+      after: { status: "open", takenBack: 1427 },
     });
     desk.record(OVER);
-    expect(desk.statement()).toEqual(["stake -1000", "payout 1375", "adjustment -1375", "payout 1900"]);
+    expect(desk.statement()).toEqual(["stake -1000", "payout 1427", "adjustment -1427", "payout 1900"]);
   });
 
   it("lets the bet be sold again, while a repeat of the first sale sells nothing", () => {
@@ -61,8 +61,8 @@ describe("a void of a sale", () => {
     desk.accept("voidSale", { betId: 1, reason });
     expect(desk.accept("cashOut", sale)).toEqual(first);
     expect(desk.gain()).toBe(-1000);
-    expect(sell(desk, 1)).toBe(902);
-    expect(desk.bet(1)).toMatchObject({ status: "cashedOut", corrections: [{ amount: -902 }] });
+    expect(sell(desk, 1)).toBe(912);
+    expect(desk.bet(1)).toMatchObject({ status: "cashedOut", corrections: [{ amount: -912 }] });
   });
 
   it.each([
@@ -79,7 +79,7 @@ describe("a void of a sale", () => {
       const side = (): number => desk.bet(2).payout! - 100;
       desk.accept("voidSale", { betId: 1, reason });
       expect(desk.gain()).toBe(gain + side());
-      expect(desk.bet(1).corrections).toMatchObject([{ amount: -1375 }]);
+      expect(desk.bet(1).corrections).toMatchObject([{ amount: -1427 }]);
       checkBook(desk.book);
       desk.record(other, { reason });
       expect(desk.gain()).toBe(-100 - gain + side());
@@ -193,7 +193,7 @@ describe("a void of a sale", () => {
       version: 4,
     });
     desk.accept("voidSale", { betId: 1, reason });
-    expect(quoteOf(desk, 1)).toBe(902);
+    expect(quoteOf(desk, 1)).toBe(912);
     desk.record(OVER);
     expect(desk.book.results.table()).toMatchObject([{ result: 900, staked: 1000, bets: 1 }]);
   });
@@ -208,7 +208,7 @@ describe("a sold bet", () => {
   ])("keeps its price after %s, until an admin voids it", (_name, happen) => {
     const desk = afterSale();
     happen(desk);
-    expect(desk.gain()).toBe(375);
+    expect(desk.gain()).toBe(427);
     desk.accept("voidBet", { betId: 1, reason });
     expect(desk.bet(1)).toMatchObject({ status: "void", payout: 1000 });
     expect(desk.gain()).toBe(0);

@@ -143,7 +143,9 @@ export const SERVER_MESSAGES = [
     index: Index,
     bets: Type.Array(closed({ ...BetAnswer.properties, userId: UserId })),
     left: Type.Integer({ description: "How many bets had no room in this message" }),
-    ended: Type.Array(closed({ id: Id, status: BetStatus }), { description: "Voided or sold one by one" }),
+    ended: Type.Array(closed({ id: Id, status: BetStatus }), {
+      description: "Voided or sold one by one, or back from a sale",
+    }),
   }),
   message("clusterChanged", "The leader and the nodes", { leader, term, nodes }),
   message(

@@ -23,7 +23,7 @@ describe("a new book", () => {
       currency: { code: "XXX", exponent: 2 },
       welcome: { amount: 10_000, stakeFirst: true },
       shareBp: 10_000,
-      saleCutBp: 500,
+      saleCutBp: 400,
       multiples: { payoutMax: 1_000_000, loadFactor: 1, builderCutBp: 500 },
       pricing: {
         strategy: "ratio/pre",

@@ -52,8 +52,11 @@ export class BetsStore {
       this.#known.set(bet.id, { bet, asOf });
       return true;
     }
-    // A settled bet never opens again: a repeat shows a bet as it was accepted, whatever became of it since.
-    const older = asOf < before.asOf || (bet.status === "open" && before.bet.status !== "open");
+    // A repeat shows a bet as it was accepted, whatever became of it since. Only a voided sale opens a bet again.
+    const isAsAccepted = bet.status === "open" && bet.corrections === undefined;
+    const older =
+      asOf < before.asOf ||
+      (isAsAccepted && (before.bet.status !== "open" || before.bet.corrections !== undefined));
     if (older) return false;
     const { question, label, status, payout } = before.bet;
     const now = { ...(question !== undefined && label !== undefined && { question, label }), ...bet };

@@ -1,5 +1,5 @@
 // Cash-outs: the offers, and the state of each sale. A sale is sent with one idempotency key until it is decided.
-// Nothing is stored: a bet can be sold only once, and the list of bets shows whether it was.
+// Nothing is stored: a sold bet cannot be sold again, and the list of bets shows whether it is.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import {
   type Answer,

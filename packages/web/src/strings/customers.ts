@@ -24,6 +24,10 @@ export const customers = {
   voidMultiple: (id: number) => `Void multiple ${id}`,
   voidMultipleHint: (cost: string) => `The customer gets the cost of ${cost} back, in place of any payout.`,
   multipleVoided: (id: number) => `Multiple ${id} is void.`,
+  voidSale: "Void the cash-out",
+  voidSaleHint: (price: string) =>
+    `The customer pays the price of ${price} back, and the bet stands again. If it has a result by now, that pays it.`,
+  saleVoided: (price: string) => `The cash-out is void. The house took ${price} back.`,
   refused: "Live bets that were refused",
   noBets: "No bets.",
   stakeAt: (stake: string, odds: string) => `${stake} at ${odds}`,

@@ -43,6 +43,7 @@ export const house = {
     marginMax: "Limit of a market in a match",
     margin: "Margin of a market",
     stakeMin: "Least stake",
+    saleCut: "Cut of a cash-out in %",
   },
   keys: {
     title: "Keys for programs",
@@ -90,6 +91,7 @@ export const house = {
       facts: "Record a result",
       void: "Void",
       "void-bets": "Void late bets",
+      "void-sale": "Void a cash-out",
       withdraw: "Withdraw an outcome",
       bankroll: "Add money to the house",
       payments: "Enter a payment",

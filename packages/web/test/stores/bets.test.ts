@@ -29,6 +29,15 @@ test("a settled bet does not open again when its acceptance is repeated", () => 
   expect(bets.all.value[0]?.status).toBe("won");
 });
 
+test("a sold bet opens again when its sale is voided, and a repeat of its acceptance keeps the correction", () => {
+  const bets = new BetsStore();
+  const corrections = [{ at: "2026-11-22T13:00:00Z", amount: -900, reason: null }];
+  bets.put(bet({ status: "cashedOut", payout: 900 }), 20);
+  bets.put(bet({ corrections }), 30);
+  bets.put(bet(), 40);
+  expect(bets.all.value[0]).toMatchObject({ status: "open", corrections });
+});
+
 test("a corrected settlement is not replaced by a late message of the first one", () => {
   const bets = new BetsStore();
   bets.put(bet({ status: "lost", payout: 0 }), 25);

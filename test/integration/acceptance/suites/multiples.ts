@@ -113,6 +113,9 @@ export function multiplesSuite(world: () => World): void {
       const [, id] = /^(\d+) .* open /m.exec(await run(`list --customer id:${bettorId} --status open`)) ?? [];
       expect(await run(`show ${id}`)).toMatch(/leg +game +outcome +odds +grade\n1 +Example/);
       expect(await run("fund")).toMatch(/reserved.*dearest result.*could win/s);
+      const [, sold] = /^(\d+) /m.exec(await run(`list --customer id:${bettorId} --status cashedOut`)) ?? [];
+      expect(await run(`void-sale ${sold} --reason Wrong --public-reason Sorry`)).toMatch(/ open .*Sorry/s);
+      expect(await run(`void-sale ${sold} --reason Again`)).toContain(`Multiple ${sold} is not sold`);
       expect(await run(`void ${id} --reason Wrong --public-reason Sorry`)).toMatch(/ void .*Sorry/s);
       expect(await run("fund --take 1.00 --reason Less")).toContain("free");
       await run("fund --take 999999999 --reason All");

@@ -9,6 +9,7 @@ import { BASIS_POINTS, CERTAIN, ODDS_SCALE } from "../../base/units.ts";
 import type { MarketChances } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import { defaultPushBp } from "../../markets/market-kind.ts";
+import { chanceBehind } from "../../markets/overround.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
 import { hasBegun } from "../../state/tables/fixture-life.ts";
@@ -34,12 +35,10 @@ export function worthOf(
   const odds = pricesOf(game).odds[position] as number;
   if (odds === 0) return undefined;
   const known = modelChancesOf(state, game);
-  const chance: Fraction | undefined = known
-    ? [BigInt(known.wins[position] as number), SURE]
-    : chanceByOdds(game, odds);
+  const chance = known?.wins[position] ?? chanceByOdds(game, odds);
   if (chance === undefined) return undefined;
-  // Nobody could sell for more than the same payout costs as a new bet.
-  const [wins, of] = chance[0] * BigInt(odds) > chance[1] * SCALE ? [SCALE, BigInt(odds)] : chance;
+  // Nobody sells for more than the same payout costs as a new bet.
+  const [wins, of] = chance * odds > CERTAIN * ODDS_SCALE ? [SCALE, BigInt(odds)] : [BigInt(chance), SURE];
   const [decided, whole] = [wins * ifWon[0], of * ifWon[1]];
   // A return pulls the worth towards the stake, so an unknown one may only lower a gain.
   const assumed = decided > whole ? pushBpAtMost(state, game, at) * (CERTAIN / BASIS_POINTS) : 0;
@@ -71,15 +70,11 @@ function modelChancesOf({ fixtures }: BookState, game: GameRecord): MarketChance
   return fixtures.of(game)?.model === undefined ? undefined : (game.desk?.chances ?? undefined);
 }
 
-/** Divides the chance that the odds imply by the market's overround. That needs the odds of all outcomes that can win. */
-function chanceByOdds(game: GameRecord, own: number): Fraction | undefined {
+/** The overround is known only if all outcomes that can still win have odds. */
+function chanceByOdds(game: GameRecord, own: number): number | undefined {
   const { odds } = pricesOf(game);
-  let [sum, of] = [0n, 1n];
-  for (const position of positionsLeft(game)) {
-    if (isDecided(game, position)) continue;
-    const each = BigInt(odds[position] as number);
-    if (each === 0n) return undefined;
-    [sum, of] = [sum * each + of, of * each];
-  }
-  return [BigInt(placesIn(game)) * of, sum * BigInt(own)];
+  const all = positionsLeft(game).flatMap((position) =>
+    isDecided(game, position) ? [] : [odds[position] as number],
+  );
+  return all.includes(0) ? undefined : chanceBehind(own, all, placesIn(game));
 }

@@ -14,7 +14,7 @@ import { filledMultipleRules, multipleRulesFault, multipleRulesOf } from "./mult
 
 const EXPONENT_MAX = 4;
 const ALLOWANCE_DAYS_MAX = 365;
-const SALE_CUT_BP = 500;
+const SALE_CUT_BP = 400;
 const SALE_CUT_BP_MAX = 5_000;
 
 /** A book that was opened without rules keeps those of version 1. */

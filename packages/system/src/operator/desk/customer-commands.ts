@@ -66,13 +66,22 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
   onDesk(bet.command("show").description("show a bet").argument("<bet>", "its number", readCount), showBet);
   onDesk(
     withApproval(bet.command("void"))
-      .description("void a bet, or replace it with one at other odds")
+      .description("void a bet, also a sold one, or replace it with one at other odds")
       .argument("<bet>", "its number", readCount)
       .option("--odds <odds>", "take the stake again at these odds", readOdds)
       .requiredOption("--reason <text>", "kept in the audit log")
       .option(...PUBLIC_REASON)
       .option("--force", "even if the house can then lose more than the margin"),
     voidBet,
+  );
+  onDesk(
+    withApproval(bet.command("void-sale"))
+      .description("take the price of a cash-out back, so that the bet stands again")
+      .argument("<bet>", "its number", readCount)
+      .requiredOption("--reason <text>", "kept in the audit log")
+      .option(...PUBLIC_REASON)
+      .option("--force", "even if the house can then lose more than the margin"),
+    voidSale,
   );
 }
 
@@ -226,6 +235,18 @@ async function erase({ desk, output }: Context, name: string, options: PreviewOp
 
 async function showBet({ desk, output }: Context, id: number): Promise<void> {
   const bet = await desk.ask((commands) => commands.customerBet(id));
+  output.answer(bet, betsWords(desk, [bet]));
+}
+
+async function voidSale(
+  { desk, output }: Context,
+  id: number,
+  { reason, publicReason, force }: BetCorrection,
+): Promise<void> {
+  const body = { reason, ...(publicReason && { publicReason }), ...(force && { force }) };
+  const bet = await desk.ask((commands, key) =>
+    commands.call("POST /api/admin/bets/:id/void-sale", { params: { id }, body }, key),
+  );
   output.answer(bet, betsWords(desk, [bet]));
 }
 

@@ -26,13 +26,19 @@ export function multipleCommands(program: Command, onDesk: OnDesk): void {
     list,
   );
   onDesk(about("show", "show a multiple with its legs"), show);
-  onDesk(
-    withApproval(about("void", "give the cost back, and take back any payout"))
-      .requiredOption("--reason <text>", "kept in the audit log")
-      .option("--public-reason <text>", "shown to the customer")
-      .option("--force", "even if the fund then has less than it reserves"),
-    voidMultiple,
-  );
+  const voids = [
+    ["void", "give the cost back, and take back any payout"],
+    ["void-sale", "take the price of a cash-out back, so that the multiple stands again"],
+  ] as const;
+  for (const [name, description] of voids) {
+    onDesk(
+      withApproval(about(name, description))
+        .requiredOption("--reason <text>", "kept in the audit log")
+        .option("--public-reason <text>", "shown to the customer")
+        .option("--force", "even if the fund then has less than it reserves"),
+      (context: Context, id: number, options: VoidOptions) => voidMultiple(context, name, id, options),
+    );
+  }
   onDesk(
     withApproval(multiple.command("fund"))
       .description("show the fund and what ties it up, or move house money")
@@ -67,14 +73,21 @@ async function show({ desk, output }: Context, id: number): Promise<void> {
   output.answer(multiple, multipleWords(desk, multiple));
 }
 
+interface VoidOptions {
+  readonly reason: string;
+  readonly publicReason?: string;
+  readonly force?: true;
+}
+
 async function voidMultiple(
   { desk, output }: Context,
+  action: "void" | "void-sale",
   id: number,
-  { reason, publicReason, force }: { reason: string; publicReason?: string; force?: true },
+  { reason, publicReason, force }: VoidOptions,
 ): Promise<void> {
   const body = { reason, ...(publicReason !== undefined && { publicReason }), ...(force && { force }) };
   const { multiple } = await desk.ask((commands, key) =>
-    commands.call("POST /api/admin/multiples/:id/void", { params: { id }, body }, key),
+    commands.call(`POST /api/admin/multiples/:id/${action}`, { params: { id }, body }, key),
   );
   output.answer(multiple, multipleWords(desk, multiple));
 }

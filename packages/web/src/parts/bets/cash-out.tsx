@@ -33,8 +33,8 @@ export function BetCashOut(props: {
         {words.alreadyWon}
       </span>
     );
-  // Pools and games with several winners never have a price.
-  if (!game || isPool(game) || (game.places ?? 1) > 1) return null;
+  // A pool never has a price.
+  if (!game || isPool(game)) return null;
   if (!isUnderWay && game.status !== "open") return <span class="badge">{words.notNow}</span>;
   return (
     <CashOut

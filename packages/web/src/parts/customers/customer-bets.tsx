@@ -22,6 +22,7 @@ interface Owner {
   readonly revision: string;
   readonly onChange: () => void;
 }
+import { VoidSaleButton } from "./void-sale-button.tsx";
 
 const FILTERS = ["all", "open", "won", "lost", "void"] as const;
 const words = strings.customers;
@@ -134,6 +135,7 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
             {words.toMarket}
           </a>
           <VoidBetButton bet={{ ...bet, userId: owner.userId }} onEnded={owner.onChange} />
+          <VoidSaleButton of="bets" sold={bet} onDone={owner.onChange} />
         </div>
       </ForAdmins>
     </div>

@@ -13,6 +13,7 @@ import { ActionButton } from "../staff/action-dialog.tsx";
 import { ForAdmins } from "../staff/for-admins.tsx";
 import { Paged } from "../staff/paged.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { VoidSaleButton } from "./void-sale-button.tsx";
 
 const words = strings.customers;
 
@@ -73,9 +74,9 @@ function MultipleLine({ multiple, onChange }: { multiple: Multiple; onChange: ()
             )),
           )}
         </ul>
-        {status !== "void" && status !== "cashedOut" && (
+        {status !== "void" && (
           <ForAdmins>
-            <p>
+            <div class="button-row">
               <ActionButton
                 title={words.voidMultiple(id)}
                 action={strings.admin.void}
@@ -94,7 +95,8 @@ function MultipleLine({ multiple, onChange }: { multiple: Multiple; onChange: ()
                   onChange();
                 }}
               />
-            </p>
+              <VoidSaleButton of="multiples" sold={multiple} onDone={onChange} />
+            </div>
           </ForAdmins>
         )}
       </div>

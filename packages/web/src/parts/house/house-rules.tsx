@@ -47,6 +47,9 @@ export function HouseRules() {
           [words.margin, formatMoney(pricing.margin)],
           [words.marginMax, formatMoney(pricing.marginMax ?? pricing.margin)],
           [words.stakeMin, formatMoney(pricing.stakeMin ?? 1)],
+          ...(rules.saleCutBp === undefined
+            ? []
+            : [[words.saleCut, editablePercent(rules.saleCutBp)] as const]),
           [admin.strategy, admin.strategies[pricing.strategy] ?? pricing.strategy],
           [admin.commission, editablePercent(pricing.commissionBp)],
         ]}
@@ -55,7 +58,7 @@ export function HouseRules() {
   );
 }
 
-function RuleFields({ rules: { welcome, shareBp, pricing } }: { rules: Rules }) {
+function RuleFields({ rules: { welcome, shareBp, pricing, saleCutBp } }: { rules: Rules }) {
   const fields = [
     ["welcome", words.welcome, editableMoney(welcome.amount)],
     ["share", customers.share, editablePercent(shareBp)],
@@ -64,6 +67,7 @@ function RuleFields({ rules: { welcome, shareBp, pricing } }: { rules: Rules }) 
     ["stakeMin", words.stakeMin, editableMoney(pricing.stakeMin ?? 1)],
     ["virtualStake", admin.virtualStake, editableMoney(pricing.virtualStake)],
     ["commission", admin.commission, editablePercent(pricing.commissionBp)],
+    ...(saleCutBp === undefined ? [] : [["saleCut", words.saleCut, editablePercent(saleCutBp)] as const]),
   ] as const;
   return (
     <>
@@ -83,6 +87,9 @@ function sendRules({ pricing }: Rules, { form, reason, key }: ActionInput) {
   if (amount === null) return strings.notMoney(words.welcome);
   const shareBp = parsePercent(formText(form, "share"));
   if (shareBp === null) return strings.notPercent(customers.share);
+  // An older book has no such rule, and the form no such field.
+  const saleCutBp = form.has("saleCut") ? parsePercent(formText(form, "saleCut")) : undefined;
+  if (saleCutBp === null) return strings.notPercent(words.saleCut);
   const terms = readTerms(form, 0, pricing);
   if (typeof terms === "string") return admin.badFigure();
   const marginMax = parseMoneyOrZero(formText(form, "marginMax"));
@@ -96,6 +103,7 @@ function sendRules({ pricing }: Rules, { form, reason, key }: ActionInput) {
     {
       welcome: { amount, stakeFirst: form.has("stakeFirst") },
       shareBp,
+      ...(saleCutBp !== undefined && { saleCutBp }),
       pricing: { ...others, ...(stakeMin > 1 && { stakeMin }) },
       reason,
     },

@@ -20,7 +20,7 @@ interface VoidBetProps {
 const { columns, admin: words } = strings;
 
 export function VoidBetButton(props: VoidBetProps) {
-  if (props.bet.status === "void" || props.bet.status === "cashedOut") return null;
+  if (props.bet.status === "void") return null;
   return (
     <DialogButton
       text={words.voidOrCorrect}

@@ -1,0 +1,76 @@
+// The matches on which the sharp customer plays. A scenario says what really happens, and what the desk tells the book.
+// To add one, list its moments and put it into `SCENARIOS`.
+
+import type { LiveScore, MarketKind } from "@quorumbook/betting-core";
+import type { Fields } from "../../../betting-core/test/contract/desk.ts";
+import type { Shares, Standing, ToCome } from "./true-chances.ts";
+
+/** A moment in play at which the customer may bet and sell. */
+export interface Moment {
+  readonly name: string;
+  /** The truth, which the customer knows. */
+  readonly toCome: ToCome;
+  /** The desk's live score at that standing. Without one, the book keeps what it was told before. */
+  readonly report?: (standing: Standing) => LiveScore;
+  /** This much time passes before the moment. */
+  readonly waitMs?: number;
+}
+
+/** A later match, whose picks the customer combines with those of the first. */
+export interface SideMatch {
+  readonly fields?: Partial<Fields<"putFixture">>;
+  /** What its outcomes are worth once the first match has ended so. By default its own model says, whatever the ending. */
+  readonly sharesAfter?: (ending: Standing, kind: MarketKind) => readonly Shares[];
+}
+
+export interface Scenario {
+  readonly name: string;
+  /** The customer also plays before the first of these moments, and after the result. */
+  readonly moments: readonly Moment[];
+  readonly fields?: Partial<Fields<"putFixture">>;
+  /** By default there are two, which have nothing to do with the first match. */
+  readonly sideMatches?: readonly SideMatch[];
+  /** A trader types in the odds that the model would give, so the book gets no chances with them. */
+  readonly isByHand?: boolean;
+}
+
+export const KICK_OFF: ToCome = { first: 0.45, second: 0.55 };
+
+/** The first half has 3 added minutes. */
+function firstHalf(minute: number): Moment {
+  return {
+    name: `minute ${minute}`,
+    toCome: { ...KICK_OFF, first: (KICK_OFF.first * (48 - minute)) / 48 },
+    report: ({ score }) => ({ phase: "firstHalf", minute, score }),
+  };
+}
+
+const HALF_TIME: Moment = {
+  name: "half-time",
+  toCome: { ...KICK_OFF, first: 0 },
+  report: (standing) => ({ phase: "halfTime", minute: 45, ...standing }),
+};
+
+/** @param added the announced minutes. Until they are announced, everybody expects 6 */
+function secondHalf(minute: number, added?: number): Moment {
+  return {
+    name: `minute ${minute}`,
+    toCome: { first: 0, second: (KICK_OFF.second * (90 + (added ?? 6) - minute)) / 51 },
+    report: (standing) => ({
+      phase: "secondHalf",
+      minute,
+      ...standing,
+      ...(added !== undefined && { added }),
+    }),
+  };
+}
+
+const UP_TO_THE_END = [firstHalf(25), HALF_TIME, secondHalf(75)];
+
+export const SCENARIOS: readonly Scenario[] = [
+  { name: "a match that the model prices", moments: [...UP_TO_THE_END, secondHalf(95, 6)] },
+  { name: "a match that a trader prices", moments: [...UP_TO_THE_END, secondHalf(95, 6)], isByHand: true },
+];
+
+/** The first scenario for a book of version 3, which takes no added time and prices on without it. */
+export const AT_VERSION_3: Scenario = { name: "an older book", moments: [...UP_TO_THE_END, secondHalf(95)] };

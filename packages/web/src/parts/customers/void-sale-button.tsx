@@ -1,0 +1,38 @@
+import { commands, notices } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { strings } from "../../strings/staff.ts";
+import { ActionButton } from "../staff/action-dialog.tsx";
+
+const words = strings.customers;
+
+interface VoidSaleProps {
+  readonly of: "bets" | "multiples";
+  readonly sold: { readonly id: number; readonly status: string; readonly payout: number | null };
+  readonly onDone: () => void;
+}
+
+/** Takes the price of a sold bet or multiple back, so that it stands again. */
+export function VoidSaleButton({ of, sold: { id, status, payout }, onDone }: VoidSaleProps) {
+  if (status !== "cashedOut") return null;
+  const price = formatMoney(payout ?? 0);
+  return (
+    <ActionButton<unknown>
+      title={words.voidSale}
+      action={strings.admin.void}
+      hint={words.voidSaleHint(price)}
+      isDangerous
+      isPublic
+      send={({ reason, shown, force, key }) =>
+        commands.call(
+          `POST /api/admin/${of}/:id/void-sale`,
+          { params: { id }, body: { reason, ...shown, ...(force && { force }) } },
+          key,
+        )
+      }
+      onDone={() => {
+        notices.show("good", words.saleVoided(price));
+        onDone();
+      }}
+    />
+  );
+}

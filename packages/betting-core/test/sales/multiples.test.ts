@@ -201,6 +201,16 @@ describe("a corrected leg", () => {
     expect(desk.book.results.table()).toMatchObject([{ result: 824, staked: 1000, bets: 1 }]);
   });
 
+  it("reaches 256 sold multiples a tick", () => {
+    const desk = withDouble();
+    while (desk.book.multiples.totals().open < 257) place(desk, 10, DOUBLE);
+    finish(desk, 1, 2, 1);
+    for (let id = 1; id <= 257; id++) sell(desk, id);
+    desk.record({ state: "final", score: [1, 2] }, { reason });
+    desk.tick(desk.now);
+    expect([256, 257].map((id) => multiple(desk, id).payout)).toEqual([0, 18]);
+  });
+
   it("does not change what a repeat of the sale answers", () => {
     const desk = withDouble();
     finish(desk, 1, 2, 1);

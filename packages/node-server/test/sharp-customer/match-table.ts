@@ -31,7 +31,7 @@ export interface Match extends SideMatch {
 
 const DAY = 86_400_000;
 const MUCH = 20_000_000_000;
-const DELAY_MS = 5_000;
+const DELAY_MS = 1;
 const ACCOUNTS = 8;
 /** The expected goals of the seeds in turn. The first has a strong favourite, whose bets carry the least margin when it trails. */
 const STRENGTHS = [
@@ -42,7 +42,8 @@ const STRENGTHS = [
 
 /**
  * Prices follow the defaults, and there is no gift. Limits are out of the way, because they only take moves away, and the
- * bets of all standings share them here. The pause after a goal is 0, because the match stands still meanwhile.
+ * bets of all standings share them here. Pause and delay are as short as they can be, because the book's
+ * clock runs on while the true match stands still.
  */
 export class MatchTable {
   readonly desk: Desk;
@@ -75,7 +76,10 @@ export class MatchTable {
       const markets = [...all.filter(canPush), ...others].map((kind) => Object.assign({ pricing: {} }, kind));
       const startsAt = STARTS_AT + 3 * number * DAY;
       const names = { ref: `match-${number}`, participants: [`Home ${number}`, `Away ${number}`] };
-      const times = { startsAt, ...(number === 0 && { inPlay: true, closesAt: startsAt + 2 * DAY }) };
+      const times = {
+        startsAt,
+        ...(number === 0 && { inPlay: true, delayMs: DELAY_MS, closesAt: startsAt + 2 * DAY }),
+      };
       const fields = match(markets, { ...names, ...times, model: { ...source, pauseMs: 0 }, ...side.fields });
       return { ...side, model, fixtureId: desk.accept("putFixture", fields).fixtureId };
     };

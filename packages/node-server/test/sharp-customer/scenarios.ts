@@ -2,6 +2,7 @@
 // To add one, list its moments and put it into `SCENARIOS`.
 
 import type { LiveScore, MarketKind } from "@quorumbook/betting-core";
+import { stride } from "@quorumbook/test-support/budget";
 import type { Fields } from "../../../betting-core/test/contract/desk.ts";
 import type { Shares, Standing, ToCome } from "./true-chances.ts";
 
@@ -65,11 +66,36 @@ function secondHalf(minute: number, added?: number): Moment {
   };
 }
 
+/** @param waitMinutes the time since the moment before */
+function unreported(minute: number, waitMinutes: number): Moment {
+  const { name, toCome } = secondHalf(minute);
+  return { name, toCome, waitMs: waitMinutes * 60_000 };
+}
+
+/** From 12 down to 0, so that less of the match is left at each. */
+const ADDED_MINUTES = Array.from({ length: 13 }, (_, less) => 12 - less).filter(
+  (_, less) => less % stride(11) === 0,
+);
 const UP_TO_THE_END = [firstHalf(25), HALF_TIME, secondHalf(75)];
 
 export const SCENARIOS: readonly Scenario[] = [
   { name: "a match that the model prices", moments: [...UP_TO_THE_END, secondHalf(95, 6)] },
   { name: "a match that a trader prices", moments: [...UP_TO_THE_END, secondHalf(95, 6)], isByHand: true },
+  {
+    name: "every announced added time",
+    moments: [HALF_TIME, ...ADDED_MINUTES.map((added) => secondHalf(90, added))],
+  },
+  {
+    name: "an added time that the desk does not report",
+    moments: [
+      HALF_TIME,
+      ...ADDED_MINUTES.map((added) => ({ ...secondHalf(90), toCome: secondHalf(90, added).toCome })),
+    ],
+  },
+  {
+    name: "a second half that the desk does not report",
+    moments: [HALF_TIME, unreported(46, 16), unreported(89, 43)],
+  },
 ];
 
 /** The first scenario for a book of version 3, which takes no added time and prices on without it. */

@@ -15,6 +15,8 @@ import { spanOver } from "./voided-spans.ts";
 /** A tick that reaches either limit takes about 10 ms. */
 const VISITS_PER_TICK = 1_024;
 const PICKS_PER_TICK = 5_120;
+/** Pricing a sale again also changes the purses and the bound on sales, so it counts as this many visits. */
+const VISITS_OF_SALE = 4;
 
 export function visitMultiples(state: BookState): void {
   const { multiples, multipleGames, multiplesIndex } = state;
@@ -36,7 +38,8 @@ export function visitMultiples(state: BookState): void {
       if (row === undefined || !followsResults(row, state.at)) continue;
       const multiple = recordOf(row);
       picksLeft -= picksOf(multiple).length;
-      if (--visitsLeft < 0 || picksLeft < 0) break;
+      visitsLeft -= row.sale === undefined ? 1 : VISITS_OF_SALE;
+      if (visitsLeft < 0 || picksLeft < 0) break;
       paid += visitMultiple(state, id, multiple);
       after = id;
     }

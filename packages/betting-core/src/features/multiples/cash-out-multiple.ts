@@ -9,6 +9,7 @@ import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { changeMultiple } from "./change-multiple.ts";
+import type { MultipleRecord } from "./multiple-record.ts";
 import { type SaleOffer, saleOf } from "./sale-price.ts";
 
 /** Sells the actor's open multiple for its current price. */
@@ -63,7 +64,7 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
   },
 
   answer: (state, { actor, multipleId }, { reference }) =>
-    bookedAt(state, actor, multipleId, reference === multipleId ? "lastRow" : reference),
+    bookedAt(state, actor, multipleId, ({ lastRow }) => (reference === multipleId ? lastRow : reference)),
 
   refusal(state, command, code) {
     const sale = saleFor(state, command);
@@ -77,14 +78,12 @@ export function bookedAt(
   state: BookState,
   actor: UserId,
   multipleId: number,
-  which: "firstRow" | "lastRow" | number,
+  rowOf: (multiple: MultipleRecord) => number,
 ): MultipleBooked {
   const account = state.accounts.find(actor);
   const multiple = state.multiples.held(multipleId);
   // Two users' keys can collide, and after a long outage a key can outlive its multiple in memory.
-  const own = multiple?.account === account ? multiple : undefined;
-  const row =
-    (own && (typeof which === "number" ? which : own[which])) ?? state.accounts.lastPosting.get(account);
+  const row = multiple?.account === account ? rowOf(multiple) : state.accounts.lastPosting.get(account);
   return { multipleId, balance: trusted(state.ledger.balanceAfter(account, row)), seq: trusted(row) };
 }
 

@@ -94,7 +94,6 @@ function countUnsettledGain(
   sign: 1 | -1,
 ): void {
   if (sale === undefined || payout <= cost || games.isArchived(sale.lastGame)) return;
-  if (games.get(sale.lastGame)!.result !== null) return;
   games.amend(sale.lastGame, (game) =>
     setDesk(game, { multipleGains: (game.desk!.multipleGains ?? 0) + sign * (payout - cost) }),
   );

@@ -89,7 +89,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     return "waiting";
   },
 
-  answer: (state, { actor }, { reference }) => bookedAt(state, actor, reference, "firstRow"),
+  answer: (state, { actor }, { reference }) => bookedAt(state, actor, reference, ({ firstRow }) => firstRow),
 
   refusal(state, command, code, leg) {
     // A fingerprint has only 32 bits, so another slip can pass as a repeat.

@@ -89,7 +89,7 @@ function worthOfLeg(state: BookState, { odds, picks }: Leg, at: number): number 
   const pick = picks[0]!;
   const ifWon = factorOf({ odds, picks: [{ ...pick, grade: "won" }] })!;
   const worth = worthOf(state, state.games.get(pick.game)!, pick.position, ifWon, at);
-  return worth && Number((worth[0] * SURE) / worth[1]);
+  return worth === undefined ? undefined : Number((worth[0] * SURE) / worth[1]);
 }
 
 /** A leg that was open at the sale keeps its worth, whatever its game does later. Only an admin's void reaches it. */

@@ -321,3 +321,20 @@ it.each([
     expect(desk.bet(1).corrections).toHaveLength(1);
   },
 );
+
+it("a bet that was voided lists no later void of its market", () => {
+  const desk = deskWith(match([TOTAL]));
+  desk.accept("voidBet", { betId: desk.place(1, 1, 1000), reason });
+  desk.accept("voidGame", { gameId: 1, reason });
+  expect(desk.bet(1).corrections).toHaveLength(1);
+});
+
+it("one void of a span of time undoes 250 sales at most", () => {
+  const desk = deskWith(match([TOTAL]));
+  const from = desk.now;
+  for (let count = 0; count < 250; count++) sell(desk, desk.place(1, 1, 100));
+  desk.now += 1;
+  desk.place(1, 1, 100);
+  expect(desk.refusal("voidBets", { gameId: 1, from, reason })).toMatchObject({ path: "from" });
+  expect(desk.accept("voidBets", { gameId: 1, from, until: desk.now, reason }).voided).toBe(250);
+});

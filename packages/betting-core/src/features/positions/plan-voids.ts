@@ -74,6 +74,7 @@ class VoidsPlanner {
   readonly #byGame: ReadonlyMap<number, GameVoids>;
   readonly #voided: ReadonlySet<number>;
   readonly #listed: Position[] = [];
+  #soldSingles = 0;
   readonly #bets = new Set<number>();
   readonly #late = new Set<number>();
   readonly #multiples = new Map<number, PlannedMultiple>();
@@ -86,9 +87,9 @@ class VoidsPlanner {
     this.#voided = new Set(this.#byGame.keys());
   }
 
-  /** This many singles and sold multiples are planned. */
+  /** This many singles and sold multiples are planned. A sold one takes longer, so it counts four times. */
   get work(): number {
-    return this.#bets.size + this.#soldMultiples;
+    return this.#bets.size + 3 * this.#soldSingles + 4 * this.#soldMultiples;
   }
 
   get plan(): VoidsPlan {
@@ -128,7 +129,10 @@ class VoidsPlanner {
   #takeBet({ kind, bet }: PositionOf<"single" | "sale">, voids: GameVoids): void {
     const { bets, departures } = this.#state;
     this.#bets.add(bet);
-    if (departures.isSold(bet)) voids.sales++;
+    if (departures.isSold(bet)) {
+      voids.sales++;
+      this.#soldSingles++;
+    }
     // Without its sale, a bet on a withdrawn outcome is void already.
     const stays = kind === "sale" || isWithdrawn(voids.game, bets.outcome.get(bet));
     (stays ? voids.unsold : voids.bets).push(bet);

@@ -17,6 +17,7 @@ import * as games from "../features/games/schemas.ts";
 import * as house from "../features/house/schemas.ts";
 import * as multiples from "../features/multiples/schemas.ts";
 import * as payments from "../features/payments/schemas.ts";
+import * as positions from "../features/positions/schemas.ts";
 import * as receipts from "../features/receipts/schemas.ts";
 
 interface Message {
@@ -25,7 +26,7 @@ interface Message {
 
 export function schemasOfRoutes(): Readonly<Record<string, unknown>> {
   const features = [accounts, archive, bets, cluster, customers, draws, fixtures, games, house, multiples];
-  return exportedSchemas({ EmptyBody }, scalars, ...features, payments, receipts);
+  return exportedSchemas({ EmptyBody }, scalars, ...features, payments, positions, receipts);
 }
 
 export function schemasOfRefusalsAndMessages(): Readonly<Record<string, unknown>> {

@@ -13,6 +13,8 @@ interface Options extends YearsOptions {
   /** The cases and parts of `http` to run. */
   readonly only?: readonly string[];
   readonly rounds?: number;
+  /** The folder of the checkout that `positions` compares a bet with. */
+  readonly against?: string;
   /** The size of the crowd. */
   readonly pages?: number;
 }
@@ -38,6 +40,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
   multiples: async () => (await import("./multiples.ts")).benchMultiples(),
   payments: async () => (await import("./payments.ts")).benchPayments(),
+  positions: async (options) => (await import("./positions.ts")).benchPositions(options),
   raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
   snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),
@@ -70,6 +73,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, table, tail, visitors)
   npm run bench -- crowd --pages N      default: 5000
+  npm run bench -- positions --against DIR   also a bet, against that checkout; --only takes bet,entries,memory
   npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
@@ -102,6 +106,7 @@ await runCommand("bench", async () => {
     ...count("rounds", values.rounds),
     ...count("betsADay", values["bets-a-day"], "bets-a-day"),
     ...(values.years !== undefined && { years: yearsIn(values.years) }),
+    ...(values.against !== undefined && { against: values.against }),
     ...(values.data !== undefined && { data: values.data }),
     ...(values.only !== undefined && { only: values.only.split(",") }),
   };
@@ -130,6 +135,7 @@ function parse(argv: readonly string[]) {
         save: { type: "boolean" },
         bets: { type: "string" },
         "bets-a-day": { type: "string" },
+        against: { type: "string" },
         data: { type: "string" },
         years: { type: "string" },
         minutes: { type: "string" },

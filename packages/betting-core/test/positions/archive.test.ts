@@ -122,3 +122,24 @@ test("`forget` does not wait for a multiple in a book of version 3", () => {
   });
   expect(older).toBeGreaterThan(newer!);
 });
+
+test("`forget` keeps the older bets that the proof of an open multiple needs", () => {
+  const desk = fundedDesk(0, new ArchivingDesk());
+  desk.policy = { rows: 32 };
+  for (const match of [1, 2])
+    desk.accept("putFixture", numberedMatch(match, MARKETS, { startsAt: SEASON_END }));
+  desk.accept("putFixture", numberedMatch(3));
+  for (let count = 0; count < 400; count++) desk.place(7, 1, 10, "bob");
+  finish(desk, 3, 1, 0);
+  desk.age(100);
+  double(desk);
+  desk.age(400);
+  const { archive, history, multiples } = desk.book;
+  const { size } = history;
+  const receipt = multiples.receipt(1, size, "");
+  desk.accept("forgetArchive", { before: desk.now - 365 * DAY, reason });
+  const { bets, leaves } = archive.segments[archive.forgotten - 1]!;
+  expect(bets + leaves).toBeGreaterThan(256 - 32);
+  desk.place(1, 1, 10);
+  expect(multiples.receipt(1, size, "")).toEqual(receipt);
+});

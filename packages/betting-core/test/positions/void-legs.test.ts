@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { betId, type CashOutQuote, checkBook } from "../../src/index.ts";
+import { stateOf } from "../../src/state/state-of.ts";
 import { command, type Desk, deskWith, market, race, reason } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";
 import {
@@ -188,6 +189,33 @@ describe("the fund", () => {
     expect(copy.multiples.totals()).toEqual(desk.book.multiples.totals());
     expect(payAll(desk)).toBe(1);
     expect(desk.book.multiples.totals().reserved).toBe(1_300 * 21);
+  });
+
+  test("covers all that a game's legs can cost if the entry only counts some of them", () => {
+    const desk = fundedDesk();
+    place(desk, 10, [
+      [1, 1],
+      [7, 1],
+    ]);
+    desk.accept("closeGame", { gameId: 7 });
+    desk.accept("settleGame", { gameId: 7, winner: "opt2" });
+    payAll(desk);
+    desk.now++;
+    for (let count = 0; count < 4_098; count++) double(desk, 10);
+    desk.accept("cashOutMultiple", { actor: "alice", multipleId: 4_099, price: 1, accept: "any" });
+    const last = place(desk, 10, [
+      [2, 1],
+      [4, 1],
+    ]);
+    desk.now++;
+    double(desk, 10);
+    const span = { fixtureId: 1, from: START + 1, until: START + 2, reason };
+    expect(desk.accept("voidFixtureBets", span)).toMatchObject({ legs: 4_099, sales: 1 });
+    const reserved = stateOf.get(desk.book)!.multipleGames.get(1)?.queued?.reserved;
+    expect(reserved).toBe(4_098 * 21 + 40);
+    payAll(desk);
+    const grades = [4_098, 4_099, last, last + 1].map((id) => gradesOf(desk, id)[0]);
+    expect(grades).toEqual(["void", "void", "void", undefined]);
   });
 
   test("counts each further leg of an ended multiple at the most that it could win", () => {

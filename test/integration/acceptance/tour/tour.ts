@@ -112,6 +112,7 @@ export function tourSuite(world: () => World): void {
         docs("api.md") +
         docs("markets.md") +
         docs("multiples.md") +
+        docs("positions.md") +
         docs("payments.md") +
         docs("feeds.md") +
         docs("teams.md") +

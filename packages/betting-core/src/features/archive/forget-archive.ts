@@ -8,6 +8,7 @@ import type { Envelope } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { RUN_LEAVES } from "../../state/tables/history-table.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
 import { HEAD, isChangeable } from "../multiples/multiple-row.ts";
@@ -41,10 +42,10 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
     // A game in memory needs the files of its kept bets once it is archived itself, so those segments must stay.
     let oldestKept = Number.POSITIVE_INFINITY;
     for (const game of archive.kept.games()) oldestKept = Math.min(oldestKept, order.firstOf(game));
-    const keptFrom = state.version >= SINCE.positions ? oldestMultipleAt(state) : before;
+    const kept = keptForMultiples(state);
     const count = countWhile(archive.segments.length, (place) => {
-      const { at, bets } = archive.segment(place + 1);
-      return at < Math.min(before, keptFrom) && bets < oldestKept;
+      const { at, bets, leaves } = archive.segment(place + 1);
+      return at < Math.min(before, kept.at) && bets < oldestKept && bets + leaves <= kept.leaf;
     });
     if (count <= archive.forgotten) return 0;
     const after = { segments: count, until: archive.segment(count).at };
@@ -57,8 +58,12 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
   answer: changedOrNot,
 };
 
-/** A multiple that is not final keeps its receipt, its ledger rows and its games. All are in segments from this time on. */
-function oldestMultipleAt({ multiples, at }: BookState): number {
-  for (const [, row] of multiples.entries()) if (isChangeable(row, at)) return row.numbers[HEAD.placedAt]!;
-  return at;
+/** A multiple that is not final keeps its ledger rows, its games and its receipt, which needs its whole run of leaves. */
+function keptForMultiples({ multiples, version, at }: BookState): { at: number; leaf: number } {
+  for (const [, row] of version >= SINCE.positions ? multiples.entries() : []) {
+    if (!isChangeable(row, at)) continue;
+    const leaf = row.numbers[HEAD.leaf]!;
+    return { at: row.numbers[HEAD.placedAt]!, leaf: leaf - (leaf % RUN_LEAVES) };
+  }
+  return { at, leaf: Number.POSITIVE_INFINITY };
 }

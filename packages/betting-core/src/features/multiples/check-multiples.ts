@@ -30,7 +30,7 @@ function checkIndex(state: BookState): void {
     byGame: sorted(reserves.byGame, ({ greatest, ifVoid }) => [greatest, ifVoid]),
     byAccount: sorted(reserves.byAccount, (sum) => sum),
     open: sorted(openByAccount, (ids) => [...ids].sort((one, other) => one - other)),
-    legs: sorted(byGame, ({ held, sold, mark }) => [held, sold.size, mark.hex()]),
+    legs: sorted(byGame, ({ held, sold, unpaid, mark }) => [held, sold.size, unpaid, mark.hex()]),
     count,
     cost,
     queue,

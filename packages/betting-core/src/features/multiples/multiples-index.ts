@@ -34,6 +34,8 @@ export class GameLegs {
   held = 0;
   /** These of them are sold. */
   readonly sold = new Set<number>();
+  /** Those that have ended could win this much more, if their lost legs were void. */
+  unpaid = 0;
   /** This sum changes whenever one of them comes, goes, or gets other grades or another payout. */
   readonly mark = new DigestSum();
 }
@@ -129,7 +131,9 @@ export class MultiplesIndex {
     for (const pick of picks) hasher.word(packedPick(pick));
     hasher.finish();
     for (const { game } of picks) {
-      const { mark, sold } = this.byGame.get(game)!;
+      const legs = this.byGame.get(game)!;
+      const { mark, sold } = legs;
+      if (status === "won" || status === "lost") legs.unpaid += sign * (multiple.potentialPayout - payout);
       if (sign === 1) mark.add(hasher);
       else mark.remove(hasher);
       if (status !== "cashedOut") continue;

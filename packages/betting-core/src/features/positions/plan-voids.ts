@@ -15,14 +15,18 @@ import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
 import { standingOf } from "../multiples/payout.ts";
 import { standingAfter } from "../multiples/sale-price.ts";
-import { isIn, type Position, type PositionOf, positionsOf, type Span } from "./positions.ts";
+import { isIn, legsAfter, type Position, type PositionOf, positionsOf, type Span } from "./positions.ts";
 
 /** One entry voids at most this many singles and sales. Legs have no limit. */
 const VOIDED_MAX = 1_000;
 /** The entry itself brings this many multiples up to date, and ticks do the rest. */
 const LEGS_AT_ONCE = 256;
+/** It reads this many legs, in a few milliseconds. It only counts any further ones. */
+const LEGS_READ_MAX = 4_096;
 /** A game remembers this many spans. */
 const SPANS_MAX = 100;
+
+const TOO_MANY = invalid("from", `covers more than ${VOIDED_MAX} bets; name a shorter time`);
 
 /** What is voided in one game. A multiple or a waiting request with several of the games counts in the first. */
 export interface GameVoids extends Voiding {
@@ -54,11 +58,12 @@ interface PlannedMultiple {
 /** @param games none of them may be closed to voids */
 export function planVoids(state: BookState, games: readonly GameRecord[], span: Span): VoidsPlan | Rejection {
   const planner = new VoidsPlanner(state, games, span);
-  for (const position of positionsOf(state, games, span)) {
+  for (const position of positionsOf(state, games, span, LEGS_READ_MAX)) {
     planner.add(position);
-    if (planner.work > VOIDED_MAX)
-      return invalid("from", `covers more than ${VOIDED_MAX} bets; name a shorter time`);
+    if (planner.work > VOIDED_MAX) return TOO_MANY;
   }
+  planner.addUnreadLegs();
+  if (planner.work > VOIDED_MAX) return TOO_MANY;
   const { plan } = planner;
   const full = plan.games.find(
     (voids) => needsSpan(voids) && state.voidedSpans.get(voids.game.text.id)?.length === SPANS_MAX,
@@ -78,6 +83,9 @@ class VoidsPlanner {
   readonly #bets = new Set<number>();
   readonly #late = new Set<number>();
   readonly #multiples = new Map<number, PlannedMultiple>();
+  /** Each game has the multiple of its last leg here. */
+  readonly #lastLegs = new Map<number, number>();
+  #legsRead = 0;
   #soldMultiples = 0;
 
   constructor(state: BookState, games: readonly GameRecord[], span: Span) {
@@ -103,6 +111,20 @@ class VoidsPlanner {
     if (version < SINCE.positions && (position.kind !== "single" || departures.isSold(position.bet))) return;
     if (this.#take(position, this.#byGame.get(position.game)!) && this.#listed.length < VOIDED_MAX)
       this.#listed.push(position);
+  }
+
+  /** Adds the legs that the list has left out. The fund must then cover the most that all legs of their games can cost. */
+  addUnreadLegs(): void {
+    if (this.#legsRead < LEGS_READ_MAX) return;
+    const { byGame, reserves } = this.#state.multiplesIndex;
+    for (const [game, voids] of this.#byGame) {
+      const { count, sold } = legsAfter(this.#state, game, this.#span, this.#lastLegs.get(game) ?? 0);
+      for (const leg of sold) if (this.work <= VOIDED_MAX) this.add(leg);
+      if (count === 0) continue;
+      voids.legs += count;
+      voids.later += count;
+      voids.reserve = (reserves.byGame.get(game)?.ifVoid ?? 0) + byGame.get(game)!.unpaid;
+    }
   }
 
   /** @returns false if another of the games had the same multiple */
@@ -139,7 +161,9 @@ class VoidsPlanner {
   }
 
   #takeLeg(position: PositionOf<"leg">, voids: GameVoids): boolean {
-    const { multiple, row } = position;
+    const { game, multiple, row } = position;
+    this.#legsRead++;
+    this.#lastLegs.set(game, multiple);
     if (this.#voided.size > 1 && this.#late.size === this.#late.add(multiple).size) return false;
     voids.legs++;
     const isSold = row.numbers[HEAD.status] === BET.cashedOut;

@@ -16,7 +16,7 @@ export interface Span {
   readonly until?: number | undefined;
 }
 
-export const ALL_TIME: Span = { from: 0 };
+const ALL_TIME: Span = { from: 0 };
 
 /** `at` is the time of the acceptance, of the sale, or of a waiting request's arrival. */
 export type Position = { readonly game: number; readonly at: number } & (
@@ -32,16 +32,23 @@ export type PositionOf<Kind extends Position["kind"]> = Extract<Position, { read
 /**
  * Lists the positions of these games in a span of time, by game and kind. What is void or final is no position. A sold
  * bet is two: the bet at its own time, and the sale. A multiple is listed for each of the games that it has picked.
+ *
+ * @param legsMax the list leaves out all legs after so many; `legsAfter` counts them
  */
 export function* positionsOf(
   state: BookState,
   games: readonly GameRecord[],
   span: Span = ALL_TIME,
+  legsMax = Number.POSITIVE_INFINITY,
 ): Generator<Position> {
+  let legsLeft = legsMax;
   for (const game of games) {
     yield* singlesOf(state, game, span);
     yield* salesOf(state, game, span);
-    yield* legsOf(state, game.text.id, span);
+    for (const leg of legsOf(state, game.text.id, span)) {
+      if (legsLeft-- <= 0) break;
+      yield leg;
+    }
   }
   yield* waitingOf(state, new Set(games.map(({ text }) => text.id)), span);
 }
@@ -83,9 +90,34 @@ function* salesOf(state: BookState, game: GameRecord, span: Span): Generator<Pos
   }
 }
 
-/** Lists only the legs, oldest first. It unpacks no row, so that one entry can count those of a large game. */
+/** Lists only the legs, oldest first. It unpacks no row. */
 export function* legsOf(state: BookState, game: number, span: Span = ALL_TIME): Generator<PositionOf<"leg">> {
-  const { multiples, multiplesIndex } = state;
+  for (const multiple of idsIn(state, game, span)) {
+    const leg = legOf(state, game, multiple);
+    if (leg !== undefined) yield leg;
+  }
+}
+
+/**
+ * Counts the multiples of a span that come after this one, without reading their rows. So the count includes those that
+ * are void or final. The sold ones are listed, and not counted.
+ */
+export function legsAfter(
+  state: BookState,
+  game: number,
+  span: Span,
+  last: number,
+): { readonly count: number; readonly sold: PositionOf<"leg">[] } {
+  const soldIds = state.multiplesIndex.byGame.get(game)?.sold;
+  const rest = idsIn(state, game, span).filter(
+    (id) => id > last && state.multiples.inMemory(id) !== undefined,
+  );
+  const sold = rest.filter((id) => soldIds!.has(id));
+  return { count: rest.length - sold.length, sold: sold.flatMap((id) => legOf(state, game, id) ?? []) };
+}
+
+/** Returns the ids of the game's multiples that were placed in the span. Some may have left memory. */
+function idsIn({ multiples, multiplesIndex }: BookState, game: number, { from, until }: Span): number[] {
   const ids = multiplesIndex.byGame.get(game)?.ids ?? [];
   // A multiple that has left memory has no time, so the next one in memory stands in for it.
   const timeFrom = (start: number): number => {
@@ -95,18 +127,14 @@ export function* legsOf(state: BookState, game: number, span: Span = ALL_TIME): 
     }
     return Number.POSITIVE_INFINITY;
   };
-  for (
-    let place = countWhile(ids.length, (each) => timeFrom(each) < span.from);
-    place < ids.length;
-    place++
-  ) {
-    const multiple = ids[place]!;
-    const row = multiples.inMemory(multiple);
-    if (row === undefined) continue;
-    const at = row.numbers[HEAD.placedAt]!;
-    if (!isIn(span, at)) return;
-    if (isLeg(state, game, row)) yield { kind: "leg", game, at, multiple, row };
-  }
+  const placedBefore = (time: number): number => countWhile(ids.length, (place) => timeFrom(place) < time);
+  return ids.slice(placedBefore(from), placedBefore(until ?? Number.POSITIVE_INFINITY));
+}
+
+function legOf(state: BookState, game: number, multiple: number): PositionOf<"leg"> | undefined {
+  const row = state.multiples.inMemory(multiple);
+  if (row === undefined || !isLeg(state, game, row)) return undefined;
+  return { kind: "leg", game, at: row.numbers[HEAD.placedAt]!, multiple, row };
 }
 
 function isLeg(state: BookState, game: number, row: MultipleRow): boolean {

@@ -24,11 +24,13 @@ import type { Steps } from "./steps.ts";
  * hash in the first step, so a command with that hash is refused if an entry has changed what the preview counted.
  */
 export interface BookSteps {
+  /** Answers as `book.previewResult` does. */
   previewResult(
     type: "settleGame" | "resettleGame",
     id: GameId,
     verdict: Verdict,
   ): Steps<SettlePreviewView | Rejection>;
+  /** Answers as `book.previewFacts` does. */
   previewFacts(id: number, facts: ReportedFacts, at?: UnixMillis): Steps<FactsPreviewView | Rejection>;
   /**
    * Returns what these results would do to multiples together, or undefined if they reach none. The previews of single

@@ -3,6 +3,8 @@ export { InputError } from "@quorumbook/server-kit/text";
 export { Feed, type FeedOptions } from "./feed/feed.ts";
 export type { Service } from "./feed/service.ts";
 export { SERVICES } from "./feed/services.ts";
+export { type FileForm, type FormAnswers, type KnownForm, UnclearForm, withForm } from "./file-form.ts";
+export { COLUMN_MEANINGS } from "./files/columns.ts";
 export { FILE_BYTES_MAX } from "./files/limits.ts";
 export { type FileOptions, readSourceFile } from "./files/read-source-file.ts";
 export type { Listing, Live, Match, Result, Score, Sport } from "./match.ts";

@@ -1,4 +1,5 @@
 // The one shape that every source makes, and that the sync compares with a book. A source knows nothing of the book.
+import type { FileForm } from "./file-form.ts";
 import type { OpenQuestion } from "./open-question.ts";
 
 export type Sport =
@@ -89,6 +90,8 @@ export interface Match {
   readonly result?: Result | undefined;
   /** What `result.score` counts, if it may be more than regular time. */
   readonly counts?: "overtime" | "perhapsExtraTime" | undefined;
+  /** It was awarded or broken off, so it takes no bets. A fault says that its result needs a person. */
+  readonly isUnplayed?: boolean | undefined;
   readonly faults?: readonly Fault[] | undefined;
 }
 
@@ -114,6 +117,8 @@ export interface Listing {
   readonly notes: readonly string[];
   /** What must be answered before the starts can be trusted. Results that have refs need no answer. */
   readonly question?: OpenQuestion | undefined;
+  /** Of a sheet or a calendar: how it was read. */
+  readonly form?: FileForm | undefined;
   /** Fixtures in the JSON of `POST /api/fixtures`, one for each match. The server checks them. */
   readonly fixtures?: readonly unknown[] | undefined;
 }

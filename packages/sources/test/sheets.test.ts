@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { type FileOptions, readSourceFile } from "../src/index.ts";
 import { readOdds } from "../src/text/odds.ts";
 import { madeRef, nameKey, refOfId } from "../src/text/names.ts";
+import { workbook } from "./workbook.ts";
 
 const LONDON = { zone: "Europe/London" };
 const CLEAN =
@@ -16,33 +17,6 @@ const essence = async (file: string | Uint8Array) =>
     markets?.[0]?.odds,
     faults,
   ]);
-
-function workbook(rows: (string | number | { date: number })[][], more: Record<string, Uint8Array> = {}) {
-  const cell = (value: (typeof rows)[number][number], place: string) => {
-    if (typeof value === "string") return `<c r="${place}" t="inlineStr"><is><t>${value}</t></is></c>`;
-    return typeof value === "number"
-      ? `<c r="${place}"><v>${value}</v></c>`
-      : `<c r="${place}" s="1"><v>${value.date}</v></c>`;
-  };
-  const data = rows.map(
-    (row, y) =>
-      `<row r="${y + 1}">${row.map((value, x) => cell(value, `${"ABCDEFG"[x]}${y + 1}`)).join("")}</row>`,
-  );
-  const types = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-  return zipSync({
-    "xl/workbook.xml": strToU8(
-      `<workbook xmlns:r="${types}"><sheets><sheet name="Day" sheetId="1" r:id="a"/></sheets></workbook>`,
-    ),
-    "xl/_rels/workbook.xml.rels": strToU8(
-      `<Relationships><Relationship Id="a" Type="${types}/worksheet" Target="worksheets/sheet1.xml"/><Relationship Id="b" Type="${types}/styles" Target="styles.xml"/></Relationships>`,
-    ),
-    "xl/styles.xml": strToU8(
-      '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="22"/></cellXfs></styleSheet>',
-    ),
-    "xl/worksheets/sheet1.xml": strToU8(`<worksheet><sheetData>${data.join("")}</sheetData></worksheet>`),
-    ...more,
-  });
-}
 
 describe("a sheet gives the same matches", () => {
   test.each<[string, string | Uint8Array]>([
@@ -168,10 +142,7 @@ test.each([
 test.each<[string, string | Uint8Array]>([
   ["the file is empty", " \n"],
   ["a header but no rows", "home,away,date\n"],
-  [
-    "columns (winner_name, loser_name) do not name both sides of a match. Quorumbook reads",
-    "winner_name,loser_name\nA,B",
-  ],
+  ["columns (winner_name, loser_name) are not understood", "winner_name,loser_name\nA,B"],
   ["JSON with the fields jsonrpc, result. Quorumbook reads", '{"jsonrpc": "2.0", "result": []}'],
   ["a service's error: API key is missing", '{"message": "API key is missing"}'],
   ["a web page", "<!doctype html><p>Not found"],
@@ -186,10 +157,6 @@ test.each<[string, string | Uint8Array]>([
   ["row 2: a quoted cell", CLEAN.replace("1. FC", '"1. FC')],
   ["a zip archive, but not an .xlsx workbook", zipSync({ "a.csv": strToU8(CLEAN) })],
   ["the workbook is damaged", workbook([["home", "away"]]).slice(0, 200)],
-  [
-    "the workbook unpacks to more than 20 MB",
-    workbook([["home", "away"]], { "xl/a.xml": new Uint8Array(21_000_000) }),
-  ],
   ["the file has more than 20 MB", new Uint8Array(21_000_000)],
   ["more than 50 000 rows", `home,away\n${"A,B\n".repeat(50_100)}`],
 ])("refuses a file with: %s", async (message, file) => {

@@ -381,3 +381,44 @@ test("an unknown competition and an unknown name wait until the desk has said wh
     colours: ["#ffffff", "#132257"],
   });
 });
+
+test("what a flag says of a file is remembered once its preview is accepted, until it is forgotten", async () => {
+  await using book = await bookOnAClock();
+  const run = (...words: string[]) => book.run(words, { XDG_CONFIG_HOME: folder });
+  const sheet = (home: string) => saved("date,Hosts,Guests", `2026-11-28 15:00Z,${home},${home} Rovers`);
+  const flags = ["--column", "Hosts=home", "--column", "#3=away"];
+  const refusal = expect.stringContaining("Say what a column holds with --column");
+  expect((await run("import", sheet("North"), ...flags, "--dry-run")).out).toContain("North – North Rovers");
+  expect(String((await run("import", sheet("North"))).error)).toEqual(refusal);
+  expect((await run("import", sheet("North"), ...flags)).out).toContain("1 created");
+  expect((await run("import", sheet("East"))).out).toContain("1 created");
+  expect(String((await run("import", sheet("West"), "--forget")).error)).toEqual(refusal);
+});
+
+test("a calendar offers no match that is off, and its score waits for a person", async () => {
+  await using book = await bookOnAClock();
+  const calendar = (...titles: string[]) =>
+    saved(
+      "BEGIN:VCALENDAR",
+      ...titles.map(
+        (title, at) => `BEGIN:VEVENT\nUID:e${at}\nDTSTART:20261128T150000Z\nSUMMARY:${title}\nEND:VEVENT`,
+      ),
+      "END:VCALENDAR",
+    );
+  const file = calendar(
+    "North v South",
+    "[Walkover] East v West",
+    "Hill v Vale (postponed)",
+    "Port v Winner Match 3",
+  );
+  expect((await book.run(["import", file])).out).toContain(
+    "1 created, 0 changed, 0 same, 0 refused, 3 skipped",
+  );
+  book.advance(30 * DAY);
+  expect(String((await book.run(["scores", calendar("North 2-1 South")])).error)).toContain("extra_time");
+  expect((await book.run(["scores", calendar("North 2-1 South"), "--regular-time"])).error).toBeUndefined();
+  expect(await book.fixture({ q: "North" })).toMatchObject({ facts: { score: [2, 1] } });
+  expect(String((await book.run(["scores", calendar("North v South", "East 1-0 West")])).error)).toContain(
+    "none of the matches that have a result",
+  );
+});

@@ -3,16 +3,17 @@
 /** Each list begins with the title that the manual uses. Where a sheet has several of a list, the first counts. */
 const TITLES = {
   ref: "ref matchid fixtureid eventid id uid",
-  competition: "competition league tournament div division liga",
+  competition: "competition competitionname league tournament tournamentname div division liga",
   sport: "sport",
-  home: "home hometeam homeside team1 country1 teama heim heimmannschaft local",
-  away: "away awayteam awayside team2 country2 teamb visitor visitors gast gastmannschaft visitante",
+  home: "home hometeam hometeamname homeside team1 country1 teama heim heimmannschaft local mandante",
+  away: "away awayteam awayteamname awayside team2 country2 teamb visitor visitors gast gastmannschaft visitante",
   participants: "participants runners",
   numbers: "numbers",
   name: "name",
-  startsAt: "startsat start kickoff kickoffdate datetime dateutc utcdate commencetime starttime kickofftime",
+  startsAt:
+    "startsat start kickoff kickoffdate datetime dateutc utcdate dategmt commencetime starttime kickofftime",
   date: "date matchdate datum fecha",
-  time: "time ko kickoff kickofftime starttime start timeutc uhrzeit zeit hora",
+  time: "time matchtime ko kickoff kickofftime starttime start timeutc uhrzeit zeit hora",
   inPlay: "inplay",
   delayMs: "delayms",
   tie: "tie",
@@ -24,8 +25,8 @@ const TITLES = {
   odds: "odds",
   margin: "margin",
   score: "score result ft fulltime finalscore ergebnis",
-  homeGoals: "homegoals homescore hometeamscore fthg hg",
-  awayGoals: "awaygoals awayscore awayteamscore ftag ag",
+  homeGoals: "homegoals homescore hometeamscore hometeamgoalcount fthg hg",
+  awayGoals: "awaygoals awayscore awayteamscore awayteamgoalcount ftag ag",
   halfTime: "halftime ht halftimescore",
   homeHalf: "hthg",
   awayHalf: "htag",
@@ -69,7 +70,27 @@ export const PRICE_COLUMNS: readonly {
     choices: [["over25", "under25"], ...["b365", "avg", "p", "bbav"].map((by) => [`${by}>25`, `${by}<25`])],
   },
   { type: "handicap", line: "ahh", choices: ["b365", "avg", "p"].map((by) => [`${by}ahh`, `${by}aha`]) },
+  // In older seasons, each bookmaker has its own line.
+  { type: "handicap", line: "b365ah", choices: [["b365ahh", "b365aha"]] },
+  { type: "handicap", line: "bbahh", choices: [["bbavahh", "bbavaha"]] },
 ];
+
+/** What a person can say that a column holds. */
+export const COLUMN_MEANINGS: readonly string[] = [
+  ...Object.keys(TITLES),
+  "1",
+  "X",
+  "2",
+  "over 2.5",
+  "under 2.5",
+  "ignore",
+];
+
+/** The title that comes before all others with this meaning. An ignored column has none. */
+export function keyOfMeaning(meaning: string): string {
+  if (meaning in TITLES) return TITLES[meaning as Column].split(" ")[0] ?? "";
+  return meaning === "ignore" ? "" : titleKey(meaning);
+}
 
 /** `Starts at`, `starts_at` and `startsAt` are one title. */
 export function titleKey(title: string): string {
@@ -91,9 +112,8 @@ export function placeColumns(keys: readonly string[]): Map<Column, number> {
   return places;
 }
 
-/** Whether a row with these cells is the header of a sheet of matches. */
-export function isHeader(cells: readonly string[]): boolean {
-  const keys = cells.map(titleKey);
+/** Whether columns with these titles tell one match from another. */
+export function namesMatches(keys: readonly string[]): boolean {
   const places = placeColumns(keys);
   if (places.has("participants") || (places.has("home") && places.has("away"))) return true;
   const results = ["score", "homeGoals", "halfTime", "order", "state"] as const;

@@ -1,5 +1,6 @@
 // Finds out by its content what a file is, and gives it to the right reader.
 import { InputError } from "@quorumbook/server-kit/text";
+import type { FormOptions } from "../file-form.ts";
 import { isApiFootball, readApiFootball } from "../formats/api-football.ts";
 import { isEspn, readEspn } from "../formats/espn.ts";
 import { isFootballDataOrg, readFootballDataOrg } from "../formats/football-data-org.ts";
@@ -10,12 +11,12 @@ import { isOpenLigaDb, readOpenLigaDb } from "../formats/openligadb.ts";
 import type { Listing, Sport } from "../match.ts";
 import type { TimeOptions } from "../text/starts.ts";
 import { textOfFile } from "./file-text.ts";
-import { gridOfObjects, gridOfText, gridOfWorkbook } from "./grid.ts";
-import { checkRows, checkSize } from "./limits.ts";
+import { gridOfObjects, gridOfText } from "./grid.ts";
+import { checkJson, checkRows, checkSize } from "./limits.ts";
 import { readSheet } from "./sheet.ts";
 import { unknownFile } from "./unknown-file.ts";
 
-export interface FileOptions extends TimeOptions {
+export interface FileOptions extends TimeOptions, FormOptions {
   /** The file's name, without folders. One publisher writes the competition and the zone only there. */
   readonly name?: string | undefined;
   /** Replaces the competition that the file names. */
@@ -26,6 +27,7 @@ export interface FileOptions extends TimeOptions {
 
 /** Text that was copied from a chat or a manual may stand between such lines. */
 const CODE_FENCE = /^```\w* *$/gm;
+const OPENFOOTBALL_TEXT = /^(=+|[»▪]) \p{L}/mu;
 const JSON_READERS: readonly (readonly [
   (json: unknown) => boolean,
   (json: unknown, options: FileOptions) => Listing,
@@ -47,7 +49,10 @@ const JSON_READERS: readonly (readonly [
 export async function readSourceFile(file: Uint8Array | string, options: FileOptions = {}): Promise<Listing> {
   checkSize(file.length);
   const listing = await readListing(file, options);
-  checkRows(listing.matches.length);
+  if (options.columns && Object.keys(options.columns).length > 0 && !listing.form?.header)
+    throw new InputError(`this is ${listing.format}, which has no columns`);
+  if (options.titles && options.titles.length > 0 && !listing.form?.examples)
+    throw new InputError(`this is ${listing.format}, and only a calendar has titles`);
   if (listing.matches.length === 0) throw new InputError(`this is ${listing.format}, but it has no matches`);
   const matches = listing.matches.map((match) => ({
     ...match,
@@ -59,7 +64,10 @@ export async function readSourceFile(file: Uint8Array | string, options: FileOpt
 
 async function readListing(file: Uint8Array | string, options: FileOptions): Promise<Listing> {
   const isZip = typeof file !== "string" && [0x50, 0x4b, 3, 4].every((byte, at) => file[at] === byte);
-  if (isZip) return readSheet(await gridOfWorkbook(file), options);
+  if (isZip) {
+    const { gridOfWorkbook } = await import("../workbook/grid-of-workbook.ts");
+    return readSheet(gridOfWorkbook(file, options), options);
+  }
   const { text, notes } = textOfFile(file);
   const listing = await readText(text.replaceAll(CODE_FENCE, ""), options);
   return { ...listing, notes: [...notes, ...listing.notes] };
@@ -68,14 +76,17 @@ async function readListing(file: Uint8Array | string, options: FileOptions): Pro
 async function readText(text: string, options: FileOptions): Promise<Listing> {
   if (text.trim() === "") throw new InputError("the file is empty");
   if (/^\s*BEGIN:VCALENDAR/i.test(text)) {
-    checkRows(text.split(/^BEGIN:VEVENT/im).length - 1);
-    return (await import("../formats/calendar.ts")).readCalendar(text, options);
+    return (await import("../calendar/read-calendar.ts")).readCalendar(text, options);
   }
   if (/^\s*(\{|\[\s*[{\]])/.test(text)) return readJson(text, options);
   if (/^\s*<[!?a-z]/i.test(text)) throw unknownFile("a web page or XML");
   try {
-    return readSheet(gridOfText(text), options);
+    return readSheet(gridOfText(text, options), options);
   } catch (error) {
+    if (OPENFOOTBALL_TEXT.test(text.slice(0, 500)))
+      throw new InputError(
+        "this is the text form of openfootball. Take the same season as JSON, from its project football.json",
+      );
     // The parser of JSON has the better message for such a file.
     if (error instanceof InputError && /\.json$/i.test(options.name ?? "")) return readJson(text, options);
     throw error;
@@ -83,6 +94,7 @@ async function readText(text: string, options: FileOptions): Promise<Listing> {
 }
 
 function readJson(text: string, options: FileOptions): Listing {
+  checkJson(text);
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -93,7 +105,7 @@ function readJson(text: string, options: FileOptions): Listing {
   if (read !== undefined) return read(json, options);
   const items = Array.isArray(json) ? json : [json];
   if (items.length === 0) throw new InputError("the file is an empty list");
-  const grid = gridOfObjects(items);
+  const grid = gridOfObjects(items, options);
   if (grid !== undefined) return readSheet(grid, options);
   if (textAt(json, "message") !== "")
     throw new InputError(`this is a service's error: ${textAt(json, "message")}`);
@@ -111,6 +123,7 @@ function isOwnJson(json: unknown): boolean {
 /** The body of `POST /api/fixtures`, or just its list. */
 function readOwnJson(json: unknown): Listing {
   const fixtures = listAt(json, Array.isArray(json) ? "" : "fixtures");
+  checkRows(fixtures.length);
   const matches = fixtures.map((fixture, at) => ({
     place: `/fixtures/${at}`,
     ref: textAt(fixture, "ref"),

@@ -1,10 +1,9 @@
 // The prices of a sheet: one market a row, or one column an outcome.
 import { MARKET_TYPES } from "@quorumbook/betting-core";
-import { readDecimal, readWhole } from "@quorumbook/server-kit/text";
+import { InputError, readDecimal, readWhole } from "@quorumbook/server-kit/text";
 import type { Market } from "../match.ts";
-import { readOdds } from "../text/odds.ts";
-import { PRICE_COLUMNS } from "./columns.ts";
-import { type CellType, oneOf, SheetRows } from "./sheet-rows.ts";
+import { readOdds, readPrices } from "../text/odds.ts";
+import { type CellType, oneOf, type PricePlaces, SheetRows } from "./sheet-rows.ts";
 import { plainNumber } from "./spreadsheet-habits.ts";
 
 export const WHOLE: CellType<number> = {
@@ -17,10 +16,10 @@ export function marketsOf(match: SheetRows): Market[] {
   const { layout, rows, faults } = match;
   const each = layout.places.has("odds") ? rows.map((row) => new SheetRows(layout, [row], faults)) : [];
   const listed = each.flatMap((row) => row.attempt("market", () => marketOfRow(row)) ?? []);
-  const wide = PRICE_COLUMNS.flatMap(
+  const wide = layout.prices.flatMap(
     (columns) => match.attempt("market", () => marketOfColumns(match, columns)) ?? [],
   );
-  return [...listed, ...wide];
+  return [...listed, ...wide.filter(({ type }, at) => wide[at - 1]?.type !== type)];
 }
 
 function lineType({ layout }: SheetRows): CellType<number> {
@@ -34,11 +33,9 @@ function marketOfRow(row: SheetRows): Market | undefined {
   if ((["type", "line", "period", "odds", "margin"] as const).every((column) => row.text(column) === ""))
     return undefined;
   const odds = row.required("odds", {
-    expected: "odds with blanks between them, such as 1.95 3.6 4.1, 19/20 13/5 3/1 or -105 +260 +310",
-    read(text) {
-      const prices = text.split(" ").map((price) => readOdds(plainNumber(price), row.layout.separator));
-      return prices.every((price) => price !== undefined) ? prices : undefined;
-    },
+    expected:
+      "odds of one kind with blanks between them, such as 1.95 3.6 4.1, 19/20 13/5 3/1 or -105 +260 +310",
+    read: (text) => readPrices(text.split(" ").map(plainNumber), row.layout.separator),
   });
   const isPlain =
     !row.layout.places.has("type") && !row.layout.places.has("participants") && odds.length === 3;
@@ -54,21 +51,23 @@ function marketOfRow(row: SheetRows): Market | undefined {
 
 function marketOfColumns(
   match: SheetRows,
-  { type, line, choices }: (typeof PRICE_COLUMNS)[number],
+  { type, line, linePlace, choices }: PricePlaces,
 ): Market | undefined {
-  const { keys, separator } = match.layout;
-  const isFilled = (place: number) => match.rows.some(({ cells }) => (cells[place] ?? "") !== "");
-  const present = choices
-    .map((titles) => titles.map((title) => keys.indexOf(title)))
-    .filter((all) => !all.includes(-1));
-  const places = present.find((all) => all.every(isFilled)) ?? present.find((all) => all.some(isFilled));
+  const { separator } = match.layout;
+  const textAt = (place: number) => match.rows.find(({ cells }) => cells[place])?.cells[place];
+  const places = choices.find((all) => all.every(textAt)) ?? choices.find((all) => all.some(textAt));
   if (places === undefined) return undefined;
   const price = {
     expected: "odds such as 1.95, 19/20 or -105",
     read: (text: string) => readOdds(plainNumber(text), separator),
   };
-  const odds = places.map((place) => match.optional(place, price) ?? null);
+  const texts = places.map((place) =>
+    match.optional(place, price) === undefined ? "-" : (textAt(place) ?? ""),
+  );
+  const odds = readPrices(texts.map(plainNumber), separator);
+  if (odds === undefined)
+    throw new InputError(`"${texts.join(" ")}" mixes fractions and whole numbers. Write 2/1 or 2.0 for a 2`);
   if (typeof line !== "string") return { type, line, odds };
-  const ownLine = match.optional(keys.indexOf(line), lineType(match));
+  const ownLine = match.optional(linePlace, lineType(match));
   return ownLine === undefined ? undefined : { type, line: ownLine, odds };
 }

@@ -9,10 +9,21 @@ export interface Row {
   readonly cells: readonly string[];
 }
 
+export interface PricePlaces {
+  readonly type: string;
+  readonly line: number | string | undefined;
+  readonly linePlace: number;
+  readonly choices: readonly (readonly number[])[];
+}
+
 export interface Layout {
   readonly header: readonly string[];
   readonly keys: readonly string[];
   readonly places: ReadonlyMap<Column, number>;
+  /** The markets of `PRICE_COLUMNS`, with the places of those choices that the sheet has. */
+  readonly prices: readonly PricePlaces[];
+  /** The places of columns that are neither understood nor ignored on purpose. */
+  readonly unread: readonly number[];
   readonly separator: string | undefined;
 }
 

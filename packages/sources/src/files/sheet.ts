@@ -1,13 +1,17 @@
 // Any table with a row for each match, or for each market of a match.
 import { InputError, readWhole } from "@quorumbook/server-kit/text";
-import type { Listing, Match, Start } from "../match.ts";
+import type { FormOptions } from "../file-form.ts";
+import type { Listing, Match, Sport, Start } from "../match.ts";
 import { nameKey, refOfId } from "../text/names.ts";
+import { someOf } from "../text/some-of.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
-import { type Column, placeColumns, PRICE_COLUMNS, titleKey } from "./columns.ts";
+import { type Column, titleKey } from "./columns.ts";
 import type { Grid } from "./grid.ts";
+import { layoutOf } from "./header.ts";
 import { checkRows } from "./limits.ts";
 import { publisherOf } from "./publishers.ts";
 import { marketsOf, WHOLE } from "./sheet-markets.ts";
+import { roundsWithExtraTime, withMarkedSides, withNotes } from "./sheet-marks.ts";
 import { resultOfRows } from "./sheet-result.ts";
 import { cellOf, type CellType, type Layout, oneOf, type Row, SheetRows } from "./sheet-rows.ts";
 import { fromSerial, isTotalRow, isUnitsRow } from "./spreadsheet-habits.ts";
@@ -35,30 +39,37 @@ const SPORT = oneOf([
   "racing",
   "other",
 ]);
+const SIDE: CellType<string> = {
+  expected: `the name of a side: ${TEXT.expected}, and neither odds nor a score`,
+  read: (text) => (/^([+-]\d+|\d+ ?[-.,:/] ?\d+)$/.test(text) ? undefined : TEXT.read(text)),
+};
 const YES_OR_NO = oneOf(["true", "false", "yes", "no"]);
 
 /** @throws InputError if the table as a whole cannot be used */
 export function readSheet(
   grid: Grid,
-  options: TimeOptions & { readonly name?: string | undefined },
+  options: TimeOptions &
+    FormOptions & { readonly name?: string | undefined; readonly sport?: Sport | undefined },
 ): Listing {
-  const layout = layoutOf(grid);
-  const { keys, places } = layout;
-  const filled = grid.rows
-    .map((cells, at) => ({ number: grid.headerRow + 1 + at, cells }))
-    .filter(
-      ({ cells }) =>
-        cells.some((cell) => cell !== "") && !grid.header.every((title, at) => title === (cells[at] ?? "")),
-    );
-  const unread = new Set(
-    filled.filter((row, at) => isTotalRow(layout, row) || (at === 0 && isUnitsRow(layout, row))),
+  const { layout, form } = layoutOf(grid, options);
+  const { places } = layout;
+  const titles = grid.header.map(titleKey);
+  const isBlank = (row: Row) => row.cells.every((cell) => cell === "");
+  const filled = grid.rows.filter(
+    (row) => !isBlank(row) && !grid.header.every((title, at) => title === (row.cells[at] ?? "")),
   );
+  const isOutside = ({ cells }: Row) => cells.findIndex(Boolean) >= grid.header.length;
+  const totals = filled.filter(
+    (row, at) => !isOutside(row) && (isTotalRow(layout, row) || (at === 0 && isUnitsRow(layout, row))),
+  );
+  const outside = filled.filter(isOutside);
+  const unread = new Set([...totals, ...outside]);
   const rows = filled.filter((row) => !unread.has(row));
   if (rows.length === 0) throw new InputError("the file has a header but no rows");
   checkRows(rows.length);
-  const publisher = publisherOf(keys, options.name);
+  const publisher = publisherOf(titles, options.name);
   const isInUtc = (["startsAt", "time"] as const).some((column) =>
-    keys[places.get(column) ?? -1]?.includes("utc"),
+    /utc|gmt/.test(titles[places.get(column) ?? -1] ?? ""),
   );
   const starts = new StartReader(
     options,
@@ -66,11 +77,18 @@ export function readSheet(
     { ...publisher?.times, ...(isInUtc && { zone: "UTC" }) },
   );
   const hasGroups = rows.some((row) => cellOf(layout, row, "group") !== "");
-  const isOwn = ["ref", "competition", "startsat"].every((title) => keys.includes(title));
+  const isOwn = ["ref", "competition", "startsat"].every((title) => titles.includes(title));
+  const knockOuts = roundsWithExtraTime(layout, rows);
   const spellings = isOwn ? undefined : usualSpellings(rows.map((row) => cellOf(layout, row, "competition")));
   const matches = [...Map.groupBy(rows, (row) => matchKey(layout, row)).values()].map((group): Match => {
     const cells = new SheetRows(layout, group);
-    const match = readMatch(cells, starts);
+    const read = readMatch(cells, starts);
+    const named = isOwn ? read : withMarkedSides(read);
+    const match = publisher === undefined ? withNotes(named, cells) : named;
+    const isFootball = (match.sport ?? options.sport ?? "football") === "football";
+    const mayCountExtraTime =
+      publisher?.mayCountExtraTime?.((column) => cells.text(column), hasGroups) ??
+      (!isOwn && match.result?.score !== undefined && isFootball && knockOuts.has(cells.text("round")));
     return {
       ...match,
       ...((match.start?.isWholeDay === true || /^tb[acd]$/i.test(cells.text("time"))) && {
@@ -80,19 +98,22 @@ export function readSheet(
         publisher?.competitions?.[match.competition ?? ""] ??
         spellings?.get(match.competition ?? "") ??
         match.competition,
-      counts: publisher?.mayCountExtraTime?.((column) => cells.text(column), hasGroups)
-        ? "perhapsExtraTime"
-        : undefined,
+      counts: mayCountExtraTime ? "perhapsExtraTime" : match.counts,
     };
   });
   const { notes, question } = starts.findings;
-  if (unread.size > 0)
-    notes.push(
-      `Rows of totals or units are not read: ${[...unread]
-        .slice(0, 12)
-        .map(({ number }) => number)
-        .join(", ")}.`,
-    );
+  const numbersOf = (some: readonly Row[]) => some.map(({ number }) => String(number));
+  const unreadTitles = publisher
+    ? []
+    : layout.unread.map((place) => grid.header[place] ?? "").filter(Boolean);
+  for (const [words, list] of [
+    ["Rows of totals or units are not read", numbersOf(totals)],
+    ["Rows with nothing below the header's columns are not read", numbersOf(outside)],
+    ["Columns are read as you said", Object.entries(form.columns ?? {}).map((pair) => pair.join(" = "))],
+    ["These columns are not read", unreadTitles],
+  ] as const) {
+    if (list.length > 0) notes.push(`${words}: ${someOf(list)}.`);
+  }
   return {
     format: publisher?.format ?? "a sheet",
     origin: publisher === undefined ? (isOwn ? "own" : "sheet") : "published",
@@ -100,29 +121,10 @@ export function readSheet(
     matches,
     hasHalfTime: places.has("halfTime") || places.has("homeHalf"),
     competition: publisher?.competition,
-    notes: publisher === undefined ? [...notes, ...unreadColumns(layout)] : notes,
+    notes: [...(grid.notes ?? []), ...notes],
     question,
+    form,
   };
-}
-
-function layoutOf({ header, headerRow, separator }: Grid): Layout {
-  const keys = header.map(titleKey);
-  const places = placeColumns(keys);
-  const twice = [...places.values()].find((place) => keys.lastIndexOf(keys[place] ?? "") !== place);
-  if (twice === undefined) return { header, keys, places, separator };
-  throw new InputError("the header names this column twice", { row: headerRow, column: header[twice] ?? "" });
-}
-
-function unreadColumns({ header, keys, places }: Layout): string[] {
-  const priced = PRICE_COLUMNS.flatMap(({ choices, line }) => [
-    line,
-    ...choices.filter((titles) => titles.every((title) => keys.includes(title))).flat(),
-  ]);
-  const read = new Set(places.values());
-  const unread = header.filter((title, at) => title !== "" && !read.has(at) && !priced.includes(keys[at]));
-  if (unread.length === 0) return [];
-  const shown = unread.slice(0, 12).map((title) => title.slice(0, 40));
-  return [`These columns are not read: ${shown.join(", ")}${unread.length > shown.length ? ", …" : ""}.`];
 }
 
 /** `CUP` and `Cup` are one competition, which gets the spelling of most rows. */
@@ -204,7 +206,7 @@ function readParticipants(cells: SheetRows): string[] {
     throw cells.refusal("participants", "give either participants, or home and away");
   // A result needs only its ref.
   if (list !== undefined || (!hasSides && cells.text("ref") !== "")) return list ?? [];
-  return [cells.required("home", TEXT), cells.required("away", TEXT)];
+  return [cells.required("home", SIDE), cells.required("away", SIDE)];
 }
 
 /** A race card writes its numbers before the names: `1. Amber|2. Birch|4. Cedar`. */

@@ -10,11 +10,18 @@ import { eachMatch, listAt, numberAt, scoreAt, textAt, valueAt, withoutRegularTi
 const FOOTBALL = "s:600~";
 
 export function isEspn(json: unknown): boolean {
-  return valueAt(json, "leagues.0.uid") !== undefined && valueAt(json, "events") !== undefined;
+  return (
+    (valueAt(json, "leagues.0.uid") ?? valueAt(json, "events.0.competitions")) !== undefined &&
+    valueAt(json, "events") !== undefined
+  );
 }
 
 export function readEspn(json: unknown): Listing {
   const competition = textAt(json, "leagues.0.name");
+  if (valueAt(json, "leagues.0.uid") === undefined)
+    throw new InputError(
+      "this is ESPN's scoreboard of all leagues, which does not name them. Save that of one league",
+    );
   if (!textAt(json, "leagues.0.uid").startsWith(FOOTBALL)) {
     throw new InputError(
       `this is ESPN's scoreboard of ${competition}. Of ESPN, Quorumbook reads only football (soccer)`,

@@ -1,5 +1,6 @@
 // Looks into the JSON of others, where any field may be missing or of another type.
 import { cleanText, InputError } from "@quorumbook/server-kit/text";
+import { checkRows } from "../files/limits.ts";
 import type { Match, Score } from "../match.ts";
 
 /** The value at a path such as `score.fullTime.home`. */
@@ -70,6 +71,7 @@ export function eachMatch<Item>(
   items: readonly Item[],
   read: (item: Item, place: string) => Omit<Match, "place">,
 ): Match[] {
+  checkRows(items.length);
   return items.map((item, at) => {
     const place = `match ${at + 1}`;
     try {

@@ -44,11 +44,18 @@ export function readOpenLigaDb(json: unknown): Listing {
   };
 }
 
+/** The results of old seasons have the type 0, and only a name. */
+function typeOf(result: unknown): number {
+  const name = textAt(result, "resultName");
+  const named = /^halbzeit/i.test(name) ? HALF_TIME : /^endergebnis$/i.test(name) ? FINAL : FINAL + 1;
+  return numberAt(result, "resultTypeID") || named;
+}
+
 function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" | "counts" | "faults"> {
   const results = listAt(match, "matchResults");
   const scoreOf = (type: number) =>
     scoreAt(
-      results.find((one) => numberAt(one, "resultTypeID") === type),
+      results.find((one) => typeOf(one) === type),
       "pointsTeam1",
       "pointsTeam2",
     );
@@ -59,7 +66,7 @@ function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" |
   if (valueAt(match, "matchIsFinished") !== true)
     return score && isLeague ? { live: { phase: "playing", score } } : {};
   if (score === undefined) return unusableResult(place, "the match is finished, but has no final score");
-  if (results.some((one) => (numberAt(one, "resultTypeID") ?? 0) > FINAL) && !isLeague) {
+  if (results.some((one) => typeOf(one) > FINAL) && !isLeague) {
     return withoutRegularTime(place);
   }
   const result = { state: "final", score, halfTime: scoreOf(HALF_TIME) } as const;

@@ -136,7 +136,7 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     return { row: { ...row, remarks: [refusal("unreadable", "it names no sides")] } };
   if (listing.origin !== "own") {
     if (participants.some(isPlaceholder)) return skipped(row, "sides_unknown", "its sides are not known yet");
-    if (result?.state === "postponed" || result?.state === "abandoned")
+    if (result?.state === "postponed" || result?.state === "abandoned" || match.isUnplayed)
       return skipped(row, "called_off", "it is called off");
     if (doubt !== undefined) return { row: { ...row, remarks: [doubt] } };
     if (known?.state === "final") return skipped(row, "settled", "it is settled");

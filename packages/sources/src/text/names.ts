@@ -2,8 +2,15 @@
 
 /** Sources add and drop these words from one week to the next. */
 const CLUB_WORDS = new Set(["fc", "afc", "cf", "sc", "and"]);
-const PLACEHOLDER =
-  /^([WL]\d{1,3}|[1-4][A-L](\/[A-L])*|tb[acd]|to be (announced|confirmed|decided|determined)|(winners?|losers?|runners?-up|sieger|verlierer|zweiter) .+|.+ winner)$/i;
+const PLACEHOLDERS = [
+  /^([WL] ?\d{1,3}|[1-4][A-L](\/[A-L])*|3[A-L]{3,6}|3rd [A-L/]+)$/i,
+  /^(tb[acd]( ?\d+)?|to be (announced|confirmed|decided|determined)|n\. ?n\.|n\/?a|unknown|bye|spielfrei|freilos)$/i,
+  /^[?*_–—-]+$/,
+  /^(winners?|losers?|runners?[- ]up|sieger|gewinner|verlierer|erster|zweiter|dritter|vainqueur|perdant|ganador|perdedor|vencedor|vincente|winnaar) (?!(fc|sc)$)./i,
+  /. (winners?|loser|runners?[- ]up)$/i,
+  /\b([Gg]roup|GROUP|Gruppe|[Gg]rupo|[Gg]roupe|[Gg]irone|[Gg]roep|Pool|[Pp]oule) [A-L]{1,6}\b/,
+  /\S or \S/,
+];
 const REF = /^[\w.~:/-]{1,64}$/;
 
 function wordsOf(name: string): string[] {
@@ -20,7 +27,7 @@ export function nameKey(name: string): string {
 
 /** Whether the name stands for a team that is not known yet, such as `W101` or `To be announced`. */
 export function isPlaceholder(name: string): boolean {
-  return name === "" || PLACEHOLDER.test(name);
+  return name === "" || PLACEHOLDERS.some((form) => form.test(name));
 }
 
 /** The id itself if it fits a ref, and otherwise its hash. */

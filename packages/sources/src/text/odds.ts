@@ -22,3 +22,21 @@ export function readOdds(text: string, separator?: string): number | null | unde
   // Nobody writes a sign before decimal odds.
   return number < 0 || text.startsWith("+") ? fromAmerican(number) : number;
 }
+
+/**
+ * Reads the prices of one market together, because a spreadsheet drops the plus of American odds. They are American if
+ * one has a sign, or if all are 100 or more.
+ *
+ * @returns undefined if one is no price, or if a whole number stands among fractions: `2` may then mean `2/1`
+ */
+export function readPrices(texts: readonly string[], separator?: string): (number | null)[] | undefined {
+  const prices = texts.map((text) => readOdds(text, separator));
+  if (!prices.every((price) => price !== undefined)) return undefined;
+  const has = (form: RegExp) => texts.some((text) => form.test(text));
+  if (has(/\//) && has(/^\d+$/) && !has(/[.,]/)) return undefined;
+  const isLong = (at: number) => !/^[+−–-]|\//.test(texts[at] ?? "") && (prices[at] ?? 0) >= 100;
+  // A long field may offer only its outsiders.
+  const areAllLong = prices.every((price, at) => isLong(at) || (price === null && prices.length <= 3));
+  if (!has(/^[+−–-]\d/) && !areAllLong) return prices;
+  return prices.map((price, at) => (isLong(at) ? 1 + (price ?? 0) / 100 : price));
+}

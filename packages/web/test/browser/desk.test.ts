@@ -448,3 +448,34 @@ test("no page threw, broke its content policy or asked another origin", () => {
   const byName = `asked ${suite.system.origin.replace("127.0.0.1", "localhost")}/`;
   expect(suite.faults().filter((fault) => !fault.startsWith(byName))).toEqual([]);
 });
+
+test("the admin says what unknown columns hold, and the browser remembers it", async () => {
+  const sheet = (home: string) =>
+    `Day,Hosts,Guests,score\n${inHours(-500)},${home},Quay,1-0\n${inHours(2400)},Port,${home},`;
+  await page.goto("/admin");
+  await press("Import matches");
+  await dialog.getByLabel("Paste rows").fill(sheet("Dale"));
+  await dialog.getByText(/columns \(Day, Hosts, Guests, score\) are not understood/).waitFor();
+  await expectAccessible();
+  for (const [name, label] of [
+    [/^Hosts/, "Home side"],
+    [/^Guests/, "Away side"],
+    [/^Day/, "Date and time"],
+  ] as const)
+    await dialog.getByRole("combobox", { name }).selectOption({ label });
+  await dialog.getByRole("row", { name: /Port – Dale.*New/ }).waitFor();
+  await confirm("Import 1 match");
+
+  await press("Import matches");
+  await dialog.getByLabel("Paste rows").fill(sheet("Vale"));
+  await dialog.getByRole("row", { name: /Port – Vale/ }).waitFor();
+  const start = inHours(2400).replaceAll(/[-:]|\.\d+/g, "");
+  await dialog
+    .getByLabel("Paste rows")
+    .fill(
+      `BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:${start}\nSUMMARY:Hill hosts Lake\nEND:VEVENT\nEND:VCALENDAR`,
+    );
+  await dialog.getByLabel("Patterns of the titles").fill("{home} hosts {away}");
+  await dialog.getByRole("row", { name: /Hill – Lake.*New/ }).waitFor();
+  await confirm("Cancel");
+});

@@ -9,6 +9,7 @@ import { Desk } from "./desk.ts";
 export interface Context {
   readonly desk: Desk;
   readonly output: Output;
+  readonly env: Shell["env"];
 }
 
 export interface PreviewOptions {
@@ -28,7 +29,7 @@ export function onDeskOf(shell: Shell): OnDesk {
       const { api, output } = shell.of(command);
       const { approval = [] } = command.opts<{ approval?: string[] }>();
       const desk = await Desk.open({ api, approvals: approval, warn: output.progress });
-      await action({ desk, output }, ...(words as never[]));
+      await action({ desk, output, env: shell.env }, ...(words as never[]));
     });
   };
 }

@@ -10,7 +10,7 @@ import {
 import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatPreview, printable, refusalInWords } from "./format-report.ts";
-import { type FileFlags, withBookErrors, withListing } from "./input-file.ts";
+import { type FileFlags, formAdvice, withBookErrors, withListing } from "./input-file.ts";
 
 type Options = PreviewOptions & {
   readonly reason?: string;
@@ -43,19 +43,27 @@ export async function enterScores(
   file: string,
   options: Options & FileFlags,
 ): Promise<void> {
-  await withListing(file, options, (listing) => settle(context, listing, options));
+  await withListing(context, file, options, (listing, remember) =>
+    settle(context, listing, options, remember),
+  );
 }
 
 /** A fixture that is refused stops no other. Entering the same results again changes nothing. */
-async function settle({ desk, output }: Context, listing: Listing, options: Options): Promise<void> {
+async function settle(
+  { desk, output }: Context,
+  listing: Listing,
+  options: Options,
+  remember?: () => void,
+): Promise<void> {
   const preview = await previewResults(desk.commands, listing, options);
   const isTyped = listing.format === "";
   const shown = formatPreview(desk, isTyped ? { ...preview, notes: [] } : preview, "result");
-  const words = `${shown}\n${preview.summary}`;
+  const words = [shown, ...formAdvice(listing), preview.summary].join("\n");
   let report: Report = preview;
   if (preview.items.length === 0) {
     if (!isTyped) output.answer(preview, words);
   } else if (await confirm(output, options, { json: preview, words })) {
+    remember?.();
     const onProgress = (done: number, total: number): void => {
       if (done % PROGRESS_EVERY === 0) output.progress(`${done} of ${total} matches done`);
     };
@@ -72,8 +80,8 @@ async function settle({ desk, output }: Context, listing: Listing, options: Opti
   );
   if (refusals.length > 0) throw new CommandError(printable(refusals));
   if (report.items.length === 0 && report.rows.some(({ remarks }) => remarks[0]?.code === "not_offered")) {
-    throw new CommandError(
-      'the book has none of these matches. "quorumbook fixtures" lists those that it has',
-    );
+    const isOpen = report.rows.some(({ remarks }) => remarks[0]?.code === "no_result");
+    const which = isOpen ? "the matches that have a result in this file" : "these matches";
+    throw new CommandError(`the book has none of ${which}. "quorumbook fixtures" lists those that it has`);
   }
 }

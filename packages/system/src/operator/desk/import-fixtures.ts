@@ -3,16 +3,13 @@ import { isRefused, previewImport, type Report } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatPreview, printable, refusalLines } from "./format-report.ts";
-import { type FileFlags, withListing } from "./input-file.ts";
+import { type FileFlags, formAdvice, withListing } from "./input-file.ts";
 
 type Options = PreviewOptions & FileFlags & { readonly updatePrices?: true; readonly model: boolean };
 
-export async function importFixtures(
-  { desk, output }: Context,
-  file: string,
-  options: Options,
-): Promise<void> {
-  await withListing(file, options, async (listing) => {
+export async function importFixtures(context: Context, file: string, options: Options): Promise<void> {
+  const { desk, output } = context;
+  await withListing(context, file, options, async (listing, remember) => {
     const { updatePrices, model: pricesFromResults } = options;
     const preview = await previewImport(desk.commands, listing, { updatePrices, pricesFromResults });
     const keepsPrices = preview.rows.some(({ remarks }) =>
@@ -20,11 +17,13 @@ export async function importFixtures(
     );
     const words = [
       formatPreview(desk, preview, "prices"),
+      ...formAdvice(listing),
       ...(keepsPrices ? ["Add --update-prices to take the file's prices."] : []),
       `Preview: ${preview.summary}`,
     ].join("\n");
     let report: Report = preview;
     if (await confirm(output, options, { json: preview, words })) {
+      remember();
       report = await preview.apply({
         onProgress: (done, total) => output.progress(`${done} of ${total} fixtures sent`),
       });

@@ -2,29 +2,39 @@
 import { createReadStream } from "node:fs";
 import { basename } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { type Command, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import {
   BookError,
+  COLUMN_MEANINGS,
   FILE_BYTES_MAX,
   InputError,
   type Listing,
   OpenQuestion,
   readSourceFile,
   type Sport,
+  UnclearForm,
 } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
 import { refusalOf } from "../online/refused.ts";
+import type { Context } from "./desk-command.ts";
+import { printable } from "./format-report.ts";
+import { readKnownForms, rememberForm } from "./known-forms.ts";
 
 export interface FileFlags {
   readonly zone?: string;
   readonly dates?: "dmy" | "mdy";
   readonly competition?: string;
   readonly sport?: Sport;
+  readonly column?: Readonly<Record<string, string>>;
+  readonly title?: readonly string[];
+  readonly forget?: true;
 }
 
 const ADVICE = {
   zone: "Name it with --zone, such as --zone Europe/London or --zone UTC",
   dateOrder: "Add --dates dmy or --dates mdy",
+  columns: 'Say what a column holds with --column, such as --column "Hosts=home" --column "#3=away"',
+  titles: 'Give the pattern of its titles with --title, such as --title "{competition}: {home} - {away}"',
 };
 
 export function withFileFlags(command: Command): Command {
@@ -32,25 +42,63 @@ export function withFileFlags(command: Command): Command {
     .option("--zone <zone>", "the zone of times that name none, such as Europe/London")
     .addOption(
       new Option("--dates <order>", "the order in a date such as 01/02/2027").choices(["dmy", "mdy"]),
-    );
+    )
+    .option(
+      "--column <title=meaning>",
+      `what a sheet's column holds: ${COLUMN_MEANINGS.join(", ")}`,
+      readColumn,
+    )
+    .option(
+      "--title <pattern>",
+      'where a calendar\'s titles have the sides, such as "{competition}: {home} - {away}"',
+      (text, earlier: string[] | undefined) => [...(earlier ?? []), text],
+    )
+    .option("--forget", "drop what --column and --title have said about earlier files of this form");
 }
 
-/** Reads a file as its source publishes it, and works with it. Errors in the file name it. */
+function readColumn(text: string, earlier: FileFlags["column"]): FileFlags["column"] {
+  const at = text.lastIndexOf("=");
+  if (at < 1) throw new InvalidArgumentError("Must be a title and its meaning, such as Hosts=home.");
+  return { ...earlier, [text.slice(0, at).trim()]: text.slice(at + 1) };
+}
+
+/** How to go on, if the file has columns or titles that are not understood. */
+export function formAdvice({ form, notes }: Listing): string[] {
+  if (notes.some((note) => note.startsWith("These columns are not read"))) return [`${ADVICE.columns}.`];
+  return form?.examples && notes.some((note) => note.startsWith("Events that")) ? [`${ADVICE.titles}.`] : [];
+}
+
+/**
+ * Reads a file as its source publishes it, and works with it. Errors in the file name it.
+ *
+ * @param work calls `remember` once the user has accepted the preview
+ */
 export async function withListing(
+  context: Context,
   file: string,
-  { zone, dates, competition, sport }: FileFlags,
-  work: (listing: Listing) => Promise<void>,
+  { zone, dates, competition, sport, column, title, forget }: FileFlags,
+  work: (listing: Listing, remember: () => void) => Promise<void>,
 ): Promise<void> {
   try {
     // One byte more than a file may have is enough to refuse it.
     const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
     const options = { name: basename(file), zone, overrideZone: true, dateOrder: dates, competition, sport };
-    await withBookErrors(work(await readSourceFile(bytes, options)));
+    const knownForms = forget ? [] : readKnownForms(context.env);
+    const listing = await readSourceFile(bytes, { ...options, columns: column, titles: title, knownForms });
+    const remember = (): void => {
+      if (listing.form && (column ?? title ?? forget)) rememberForm(context, listing.form);
+    };
+    await withBookErrors(work(listing, remember));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const advice = error instanceof OpenQuestion ? `. ${ADVICE[error.needs]}` : "";
-    throw new CommandError(`${file}: ${error.message}${advice}`, undefined, { cause: error });
+    const message = [`${file}: ${error.message}`, ...adviceOn(error)].join(". ");
+    throw new CommandError(printable([message]), undefined, { cause: error });
   }
+}
+
+function adviceOn(error: InputError): string[] {
+  if (error instanceof UnclearForm) return [error.form.header ? ADVICE.columns : ADVICE.titles];
+  return error instanceof OpenQuestion ? [ADVICE[error.needs]] : [];
 }
 
 export async function withBookErrors(work: Promise<void>): Promise<void> {

@@ -1,4 +1,4 @@
-import type { Report } from "@quorumbook/sources";
+import type { FormAnswers, Report } from "@quorumbook/sources";
 import { useMemo, useRef, useState } from "preact/hooks";
 import { notices, serverClock } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
@@ -8,10 +8,12 @@ import { Checkbox, Choice } from "../controls/field.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { countsOf, FileReport } from "./file-report.tsx";
+import { FormQuestions } from "./form-questions.tsx";
 import {
   applyPreview,
   type FileInput,
   NEEDS_DATE_ORDER,
+  rememberForm,
   sentence,
   useFilePreview,
 } from "./use-file-preview.ts";
@@ -30,7 +32,7 @@ export function FileDialog({
   onDone: () => void;
   onClose: () => void;
 }) {
-  const [file, setFile] = useState<Pick<FileInput, "content" | "name">>({ content: "" });
+  const [file, setFile] = useState<Pick<FileInput, "content" | "name"> & FormAnswers>({ content: "" });
   const [answers, setAnswers] = useState({ dateOrder: "", updatePrices: false, regularTime: false });
   const [progress, setProgress] = useState("");
   const [partly, setPartly] = useState<{ input: unknown; report: Report } | null>(null);
@@ -42,7 +44,7 @@ export function FileDialog({
       ? null
       : { kind, ...file, ...answers, dateOrder };
   }, [file, ...Object.values(answers)]);
-  const { value: preview, problem } = useFilePreview(input);
+  const { value: preview, problem, reading } = useFilePreview(input);
   const counts = preview ? countsOf(preview) : { changed: 0, refused: 0 };
   const shown = partly?.input === input ? partly.report : preview;
   const hasExtraTime = preview?.rows.some(({ remarks }) => remarks.some(({ code }) => code === "extra_time"));
@@ -61,6 +63,7 @@ export function FileDialog({
     const onProgress = (done: number, total: number): void => setProgress(words.progress(done, total));
     const answer = await applyPreview(preview, { reason: reason || undefined, onProgress });
     setProgress("");
+    if (answer.ok && reading) await rememberForm(reading.form);
     if (!answer.ok || countsOf(answer.value).refused <= counts.refused) return answer;
     setPartly({ input, report: answer.value });
     onDone();
@@ -115,6 +118,9 @@ export function FileDialog({
       )}
       {(problem?.code === NEEDS_DATE_ORDER || answers.dateOrder !== "") && (
         <Choice name="dateOrder" label={words.dateOrder} choices={words.dateOrders} />
+      )}
+      {reading && (
+        <FormQuestions reading={reading} answers={file} onAnswer={(said) => setFile({ ...file, ...said })} />
       )}
       {!input && (
         <p class="quiet">

@@ -1,10 +1,12 @@
 // What a file would do to the book. The readers are large, so they are loaded with the first file.
 import type { Answer, Problem } from "@quorumbook/client";
-import type { Preview, Report } from "@quorumbook/sources";
+import type { FileForm, FormAnswers, KnownForm, Preview, Report } from "@quorumbook/sources";
+import { useEffect, useState } from "preact/hooks";
+import { SafeStorage } from "../../api/storage.ts";
 import { commands } from "../../client.ts";
 import { usePreview } from "../staff/use-preview.ts";
 
-export interface FileInput {
+export interface FileInput extends FormAnswers {
   readonly kind: "import" | "results";
   readonly content: Uint8Array | string;
   readonly name?: string | undefined;
@@ -17,9 +19,27 @@ export interface FileInput {
 /** The code of the problem if the file leaves open whether the day or the month comes first. */
 export const NEEDS_DATE_ORDER = "dateOrder";
 
+const knownForms = new SafeStorage(() => localStorage).list<KnownForm>("quorumbook.fileForms");
+
+/** How a file is read, and what else its columns could hold. */
+export interface Reading {
+  readonly form: FileForm;
+  readonly meanings: readonly string[];
+  readonly isUnclear: boolean;
+}
+
 /** @param input is compared by identity; null while there is no file */
 export function useFilePreview(input: FileInput | null) {
-  return usePreview(input, input && (() => answerOf(() => previewOf(input))));
+  // It outlives the preview, so that the questions stay in place while an answer is tried.
+  const [reading, setReading] = useState<Reading>();
+  useEffect(() => setReading(undefined), [input?.content]);
+  return { ...usePreview(input, input && (() => answerOf(() => previewOf(input, setReading)))), reading };
+}
+
+/** This browser then reads the next file of the same form in the same way. */
+export async function rememberForm(form: FileForm): Promise<void> {
+  const { withForm } = await import("@quorumbook/sources");
+  knownForms.save(withForm(knownForms.load(), form));
 }
 
 export function applyPreview(
@@ -29,17 +49,22 @@ export function applyPreview(
   return answerOf(() => preview.apply(options));
 }
 
-async function previewOf({
-  kind,
-  content,
-  name,
-  dateOrder,
-  updatePrices,
-  regularTime,
-}: FileInput): Promise<Preview> {
-  const { readSourceFile, previewImport, previewResults } = await import("@quorumbook/sources");
+async function previewOf(input: FileInput, onRead: (reading: Reading) => void): Promise<Preview> {
+  const { kind, content, updatePrices, regularTime, ...answers } = input;
+  const {
+    COLUMN_MEANINGS: meanings,
+    readSourceFile,
+    previewImport,
+    previewResults,
+    UnclearForm,
+  } = await import("@quorumbook/sources");
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const file = await readSourceFile(content, { name, zone, dateOrder });
+  const options = { ...answers, zone, knownForms: knownForms.load() };
+  const file = await readSourceFile(content, options).catch((error: unknown) => {
+    if (error instanceof UnclearForm) onRead({ form: error.form, meanings, isUnclear: true });
+    throw error;
+  });
+  if (file.form) onRead({ form: file.form, meanings, isUnclear: false });
   return kind === "import"
     ? previewImport(commands, file, { updatePrices })
     : previewResults(commands, file, { regularTime });

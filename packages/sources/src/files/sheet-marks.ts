@@ -1,0 +1,57 @@
+// What a sheet says of a match outside the columns of its result: next to a side, in its notes, or by its round.
+import type { Match } from "../match.ts";
+import { takeMark, withMark } from "../text/marks.ts";
+import { cellOf, type Layout, type Row, type SheetRows } from "./sheet-rows.ts";
+
+const EXTRA_TIME_TITLE = /^(et|aet.*|.*goals?aet|extratime|ot|pens?|pso|(penalty)?shootout|[hv]pen)$/;
+const NO = /^(0|0 ?[-–:] ?0|-|no?|na|false|nein)?$/i;
+const KNOCK_OUT = /final|semi|quarter|round of|last \d|play-?off|knock-?out|^(qf|sf|r16)$/i;
+/** A note is read this far. */
+const NOTE_LENGTH_MAX = 500;
+
+/** `North (postponed)` is North, in a match that is postponed. */
+export function withMarkedSides(match: Match): Match {
+  if (match.participants.length !== 2) return match;
+  const sides = match.participants.map(takeMark);
+  const plain = { ...match, participants: sides.map(({ rest }) => rest) };
+  return sides.reduce<Match>((marked, { mark }) => withMark(marked, mark, match.place), plain);
+}
+
+/** A column that is not read must not hide that a score is not that of 90 minutes, or that a match is off. */
+export function withNotes(match: Match, { layout, rows }: SheetRows): Match {
+  let marked = match;
+  for (const place of layout.unread) {
+    for (const { number, cells } of rows) {
+      const text = cells[place] ?? "";
+      if (NO.test(text)) continue;
+      const where = `row ${number}, column ${layout.header[place]}`;
+      const { mark, rest } = takeMark(text.slice(0, NOTE_LENGTH_MAX));
+      const isOff = mark === "postponed" || mark === "cancelled";
+      if (EXTRA_TIME_TITLE.test(layout.keys[place] ?? "") || mark === "extraTime") {
+        if (match.result?.scoreAfterOvertime === undefined) marked = withMark(marked, "extraTime", where);
+      } else if (!isOff) marked = withMark(marked, mark, where);
+      // "Postponed from May" is a match that takes place. And the word alone may be about the bus.
+      else if (rest === "" && match.result === undefined) {
+        const reason = `it says "${text}", but is not read. Say that this column holds the state, or ignore it`;
+        marked = {
+          ...marked,
+          faults: [...(marked.faults ?? []), { about: "match", place: where, text: reason }],
+        };
+      }
+    }
+  }
+  return marked;
+}
+
+/** The rounds whose matches cannot end level, unless the sheet has a place to mention extra time. */
+export function roundsWithExtraTime(layout: Layout, rows: readonly Row[]): Set<string> {
+  if (layout.places.has("overtime") || layout.keys.some((key) => EXTRA_TIME_TITLE.test(key)))
+    return new Set();
+  const rounds = Map.groupBy(rows, (row) => cellOf(layout, row, "round"));
+  const named = [...rounds.keys()].filter((round) => KNOCK_OUT.test(round));
+  const numbered = [...rounds.keys()].filter((round) => /^(round |r)?\d{1,2}\b/i.test(round));
+  // Before its final, the rounds of a cup shrink. Those of a league before its play-offs do not.
+  const sizes = numbered.map((round) => rounds.get(round)?.length ?? 0);
+  const isCup = named.length > 0 && sizes.some((size) => size >= 2 * (sizes.at(-1) ?? 0));
+  return new Set(isCup ? [...named, ...numbered] : named);
+}

@@ -1,0 +1,124 @@
+// The table of matches in an .xlsx workbook. Only filled cells cost memory, wherever they stand.
+import { InputError } from "@quorumbook/server-kit/text";
+import type { FormOptions } from "../file-form.ts";
+import { type Grid, gridOfRows, HEADER_WITHIN_ROWS, withoutHeader } from "../files/grid.ts";
+import { isHeader } from "../files/header.ts";
+import { checkCells, checkRows, checkSize, COLUMNS_MAX } from "../files/limits.ts";
+import type { Row } from "../files/sheet-rows.ts";
+import { someOf } from "../text/some-of.ts";
+import { type CellText, cellTexts } from "./cell-texts.ts";
+import { unpackParts, walkXml } from "./parts.ts";
+
+const SHEETS_SEARCHED = 50;
+
+/** The first sheet that has the header of matches. Hidden sheets come last. @throws InputError */
+export function gridOfWorkbook(bytes: Uint8Array, options: FormOptions): Grid {
+  try {
+    const { sheets, textOf } = openWorkbook(unpackParts(bytes));
+    const spent = { cells: 0, characters: 0 };
+    let firstRows: readonly Row[] = [];
+    for (const { name, xml } of sheets.slice(0, SHEETS_SEARCHED)) {
+      const { rows, headerAt, farCells } = readRows(xml, textOf, options, spent);
+      if (firstRows.length < 2) firstRows = rows;
+      if (headerAt < 0) continue;
+      const others = sheets.map((sheet) => sheet.name).filter((other) => other !== name);
+      const notes = [
+        ...(others.length > 0 ? [`Only the sheet ${name} is read, and not ${someOf(others)}.`] : []),
+        ...(farCells > 0 ? [`Cells beyond column ${COLUMNS_MAX} are not read: ${farCells}.`] : []),
+      ];
+      return { ...gridOfRows(rows.slice(headerAt)), notes };
+    }
+    throw firstRows.length === 0
+      ? new InputError("the workbook is empty")
+      : withoutHeader(firstRows, options);
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    throw new InputError("the workbook is damaged. Open it in a spreadsheet, and save it again");
+  }
+}
+
+function openWorkbook(parts: ReadonlyMap<string, string>) {
+  const targets = new Map<string, string | undefined>();
+  const byType = new Map<string, string | undefined>();
+  walkXml(parts.get("xl/_rels/workbook.xml.rels"), {
+    open(name, attribute) {
+      if (name !== "Relationship") return;
+      const target = (attribute("Target") ?? "").toLowerCase();
+      const xml = parts.get(target.startsWith("/") ? target.slice(1) : `xl/${target}`);
+      targets.set(attribute("Id") ?? "", xml);
+      byType.set(attribute("Type")?.split("/").at(-1) ?? "", xml);
+    },
+  });
+  let from1904 = false;
+  const sheets = new Map<string, { name: string; xml: string; isHidden: boolean }>();
+  walkXml(parts.get("xl/workbook.xml"), {
+    open(name, attribute, parent) {
+      if (name === "workbookPr" && parent === "workbook")
+        from1904 = /^(1|true)$/.test(attribute("date1904") ?? "");
+      const xml = name === "sheet" ? targets.get(attribute("id") ?? "") : undefined;
+      if (xml === undefined || sheets.has(xml)) return;
+      sheets.set(xml, {
+        name: attribute("name") ?? "",
+        xml,
+        isHidden: /hidden/i.test(attribute("state") ?? ""),
+      });
+    },
+  });
+  if (sheets.size === 0) throw new Error("no sheet");
+  return {
+    sheets: [...sheets.values()].toSorted((a, b) => Number(a.isHidden) - Number(b.isHidden)),
+    textOf: cellTexts(
+      byType.get("sharedStrings") ?? parts.get("xl/sharedstrings.xml"),
+      byType.get("styles"),
+      from1904,
+    ),
+  };
+}
+
+/** Of a sheet without a header, only the first rows are kept. @param spent counts for the whole workbook */
+function readRows(
+  xml: string,
+  textOf: CellText,
+  options: FormOptions,
+  spent: { cells: number; characters: number },
+) {
+  const sheet = { rows: [] as Row[], headerAt: -1, farCells: 0 };
+  let row = { number: 0, cells: [] as string[] };
+  let cell: Parameters<CellText>[0] = {};
+  let column = -1;
+  const isWanted = () => sheet.headerAt >= 0 || sheet.rows.length < HEADER_WITHIN_ROWS;
+  const put = (text: string): void => {
+    // Many cells may share one long text.
+    checkSize((spent.characters += text.length), "the workbook unpacks to");
+    while (row.cells.length < column) row.cells.push("");
+    row.cells[column] = text;
+  };
+  walkXml(xml, {
+    open(name, attribute) {
+      if (name === "row") {
+        row = { number: Number(attribute("r") ?? row.number + 1), cells: [] };
+        column = -1;
+      } else if (name === "c" && isWanted()) {
+        column = columnOf(attribute("r")) ?? column + 1;
+        cell = { type: attribute("t"), style: attribute("s") };
+      }
+    },
+    close(name, value) {
+      const text = name === "c" && isWanted() ? textOf(cell, value) : "";
+      if (text !== "" && column >= COLUMNS_MAX) sheet.farCells++;
+      else if (text !== "") put(text);
+      if (name !== "row" || row.cells.length === 0) return;
+      checkCells((spent.cells += row.cells.length));
+      if (sheet.headerAt < 0 && isHeader(row.cells, options)) sheet.headerAt = sheet.rows.length;
+      checkRows(sheet.rows.push(row) - HEADER_WITHIN_ROWS);
+    },
+  });
+  return sheet;
+}
+
+/** `C7` is in column 2. */
+function columnOf(reference = ""): number | undefined {
+  const [letters] = /^[A-Z]{1,3}/.exec(reference) ?? [];
+  if (letters === undefined) return undefined;
+  return letters.split("").reduce((sum, letter) => sum * 26 + Number.parseInt(letter, 36) - 9, 0) - 1;
+}

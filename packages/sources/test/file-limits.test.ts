@@ -1,0 +1,55 @@
+import { expect, test } from "vitest";
+import { readSourceFile } from "../src/index.ts";
+import { rowsOf, workbook } from "./workbook.ts";
+
+const HEADER = rowsOf([["home", "away"]]);
+const rows = (count: number, cell: string) => HEADER + `<row>${cell}</row>`.repeat(count);
+
+/** Its directory and its headers claim that each part has one byte. */
+function understated(archive: Uint8Array): Uint8Array {
+  const bytes = Buffer.from(archive);
+  for (const [signature, offset] of [
+    ["PK\x03\x04", 22],
+    ["PK\x01\x02", 24],
+  ] as const) {
+    for (let at = bytes.indexOf(signature); at >= 0; at = bytes.indexOf(signature, at + 1))
+      bytes.writeUInt32LE(1, at + offset);
+  }
+  return bytes;
+}
+
+test.each<[string, string, () => string | Uint8Array]>([
+  ["CSV", "2 million cells", () => `home,away\n${`A${",".repeat(999)}B\n`.repeat(2001)}`],
+  ["CSV", "100 000 characters", () => `home,away\nA,${"B".repeat(100_000)}`],
+  ["JSON", "64 levels", () => `{"fixtures":${"[".repeat(64)}${"]".repeat(64)}}`],
+  ["JSON", "2 million names and values", () => `[{}${",1".repeat(2_000_000)}]`],
+  ["JSON", "50 000 rows", () => `[{"matchID":1}${",1".repeat(50_000)}]`],
+  ["a calendar", "64 levels", () => "BEGIN:VCALENDAR\n".repeat(65)],
+  ["a calendar", "50 000 rows", () => `BEGIN:VCALENDAR\n${"BEGIN:VEVENT\nEND:VEVENT\n".repeat(50_001)}`],
+  ["a workbook", "64 levels", () => workbook("<a>".repeat(64))],
+  ["a workbook", "2 million cells", () => workbook(rows(2001, '<c r="ALL1"><v>1</v></c>'))],
+  ["a workbook that lies", "unpacks to more than 20 MB", () => understated(workbook(" ".repeat(21_000_000)))],
+  [
+    "a workbook that repeats one text",
+    "unpacks to more than 20 MB",
+    () =>
+      workbook(rows(700, '<c t="s"><v>0</v></c>'), {
+        "xl/sharedStrings.xml": `<si><t>${"a".repeat(32_000)}</t></si>`,
+      }),
+  ],
+])("%s is refused with: %s", async (_, message, file) => {
+  await expect(readSourceFile(file())).rejects.toThrow(message);
+});
+
+test("brackets within a text of JSON are no levels", async () => {
+  const { matches } = await readSourceFile(JSON.stringify([{ home: `"${"[".repeat(99)}`, away: "B" }]));
+  expect(matches).toHaveLength(1);
+});
+
+test("empty rows and padding do not count, and rows keep the numbers that a spreadsheet shows", async () => {
+  const file = `home,away,notes\nA,B,"one\ntwo"\n${",,\n\n".repeat(100_000)}C,D${",".repeat(16_000)}`;
+  expect((await readSourceFile(file)).matches).toMatchObject([
+    { place: "row 2", faults: [] },
+    { place: "row 200003", participants: ["C", "D"], faults: [] },
+  ]);
+});

@@ -22,7 +22,7 @@ const YEAR_LAST = /^(\d\d?)[-/.](\d\d?)[-/.](\d{4}|\d\d)(?!\d)/;
 const DAY_AND_MONTH = /^(\d\d?)(?:st|nd|rd|th|\.)?[ -]([a-z]{3,})\.?,?[ -](\d{4}|\d\d)(?![\d:])/i;
 const MONTH_AND_DAY = /^([a-z]{3,})\.? (\d\d?)(?:st|nd|rd|th)?,? (\d{4})(?!\d)/i;
 const TIME =
-  /^(?:T|,? (?:- )?)(\d\d?)(?:[:.h]?(\d\d)(?::?(\d\d)(\.\d+)?)?|(?= ?[ap]m))(?: ?([ap])\.?m\.?)? ?(.*)$/i;
+  /^(?:T|,? (?:- )?)(\d\d?)(?:[:.h]?(\d\d)(?::?(\d\d)(\.\d+)?)?|(?= ?[ap]m))(?: ?([ap])\.?m\b\.?)? ?(.*)$/i;
 const EXPECTED = "must be a date and time such as 2027-08-14 15:00 or 2027-08-14T14:00:00Z";
 
 /** Reads the starts of one file, and collects what the file leaves open. */

@@ -53,3 +53,11 @@ test("empty rows and padding do not count, and rows keep the numbers that a spre
     { place: "row 200003", participants: ["C", "D"], faults: [] },
   ]);
 });
+
+test.each([0, 1, 2])(
+  "a long file loses and gains no line, wherever its line ends fall: %i",
+  async (shift) => {
+    const file = `home,away${" ".repeat(shift)}${"\r\r\n".repeat(30_000)}A,B`;
+    expect((await readSourceFile(file)).matches[0]?.place).toBe("row 30001");
+  },
+);

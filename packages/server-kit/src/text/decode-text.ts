@@ -16,7 +16,13 @@ const BINARY_FILES = [
 export function decodeText(file: Uint8Array | string): string {
   const text = typeof file === "string" ? file : decodeBytes(file);
   if (text.includes("\0")) throw new InputError("the file contains zero bytes. Save it as UTF-8 text");
-  return text.replace(/^\uFEFF+/, "").replaceAll(/\r\r\n|\r\n?/g, "\n");
+  return withPlainLineEnds(text.replace(/^\uFEFF+/, ""));
+}
+
+/** It works in pieces, because one search that finds millions of lines takes hundreds of megabytes. */
+function withPlainLineEnds(text: string): string {
+  const pieces = text.match(/[^]{1,65536}(?:\r?\n)?/g) ?? [];
+  return pieces.map((piece) => piece.split(/\r\r\n|\r\n?/).join("\n")).join("");
 }
 
 function decodeBytes(bytes: Uint8Array): string {

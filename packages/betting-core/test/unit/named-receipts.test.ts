@@ -107,6 +107,15 @@ it("a game without a fixture has its question and outcomes", async () => {
   ]);
 });
 
+it("a game with a market type but no fixture keeps its own words", async () => {
+  const desk = deskWith();
+  const game = { question: "Who wins the cup?", category: "real", outcomes: ["A", "B", "C"], pricing: {} };
+  desk.accept("createGame", { ...game, marketType: "outright", line: 4 });
+  expect(await picksOf(ofBet(desk.book, desk.place(1, 2, 100)))).toMatchObject([
+    { question: "Who wins the cup?", label: "B", market: { type: "outright", line: 4 } },
+  ]);
+});
+
 it("a multiple's receipt names every leg, and the places of an each-way bet", async () => {
   const desk = fundedDesk(2);
   const double = place(desk, 100, [
@@ -134,7 +143,7 @@ it("no other names pass, and a verifier that drops them still takes the bet", as
   const desk = deskWith(EAST_WEST);
   desk.place(1, 1, 100);
   const { names, ...bare } = ofBet(desk.book, 1);
-  expect(await picksOf(bare)).toBeUndefined();
+  expect(Object.keys(await verifyReceipt(bare, KEY))).toEqual(["valid", "bet", "checkpoint"]);
   const bytes = Buffer.from(names!, "base64");
   for (const at of bytes.keys()) {
     const changed = Buffer.from(bytes.map((byte, place) => (place === at ? byte ^ 1 : byte))).toString(

@@ -1,17 +1,23 @@
 // An approval covers the effect that the second admin saw.
 import { previewApproval, QuorumbookClient, readApproval } from "@quorumbook/client";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { ProblemError } from "../../src/contract/problem-codes.ts";
 import type { Route, RouteConfig } from "../../src/contract/route.ts";
 import { EFFECTS } from "../../src/features/approvals/effects.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
-import { type Answer, expectProblem, startMemoryNode } from "../support/memory-node.ts";
+import {
+  type Answer,
+  expectProblem,
+  type MemoryNodeOptions,
+  startMemoryNode,
+} from "../support/memory-node.ts";
 
 const reason = "A test";
 const FINAL = { state: "final", score: [2, 1] };
 
-async function start(rules: object = {}) {
-  const node = await startMemoryNode({ secondPerson: ["settle", "void", "bankroll"], rules });
+async function start(rules: object = {}, more: MemoryNodeOptions = {}) {
+  const node = await startMemoryNode({ secondPerson: ["settle", "void", "bankroll"], rules, ...more });
   onTestFinished(() => node.close());
   const day = new MatchDay(node);
   /** The first admin asks. @returns what sends the second admin's approval */
@@ -150,6 +156,51 @@ it("the approval of the longest list fits into a header", async () => {
   const results = Array.from({ length: 400 }, (_, at) => ({ fixtureId: at + 1, facts: FINAL }));
   const { text } = await ask("/api/facts", { results });
   expect([text.length < 7_000, readApproval(text)?.previewHashes?.length]).toEqual([true, 400]);
+});
+
+it("a list whose own hashes hold needs none in its approval", async () => {
+  const { day, ask } = await start();
+  await day.open();
+  await day.pass(3 * HOUR);
+  const { previewHash } = (await day.admin("POST", "/api/fixtures/1/facts/preview", { facts: FINAL })).body;
+  const { text } = await ask("/api/facts", { results: [{ fixtureId: 1, facts: FINAL, previewHash }] });
+  expect(readApproval(text)).not.toHaveProperty("previewHashes");
+});
+
+it("a correction is bound from version 2 on, and still works before", async () => {
+  const { node, day, ask, together } = await start({}, { atVersion1: true });
+  const path = `/api/games/${await node.openGame()}`;
+  await day.admin("POST", `${path}/close`);
+  await together(`${path}/settle`, { winner: "opt1" });
+  await together(`${path}/resettle`, { winner: "opt2", reason });
+  await day.admin("POST", "/api/cluster/version", { version: 2 });
+  const { text } = await ask(`${path}/resettle`, { winner: "opt1", reason });
+  expect(readApproval(text)?.previewHashes).toHaveLength(1);
+});
+
+it("a book of version 3 gets no field that it does not know", async () => {
+  const { node, day, together } = await start({ payments: "cashier" }, { version: 3 });
+  await day.open();
+  await day.bet("cy", 1);
+  await node.post("/api/deposits", { amount: 500 }, { as: "cy" });
+  await together("/api/admin/payments/1/fail", { reason });
+  await together("/api/admin/users/cy/write-off", { reason });
+  const voided = await together("/api/games/1/void-bets", { from: day.time(-HOUR), reason });
+  expect(voided.body).toMatchObject({ voided: 1 });
+});
+
+it("a node catches up before it binds an effect, and gives no approval if it cannot preview", async () => {
+  const { node, day, ask } = await start();
+  const path = `/api/games/${await node.openGame()}/settle`;
+  const { gateway, archiveAccess } = node.node.services;
+  const barrier = vi.spyOn(gateway, "barrier");
+  await ask("/api/admin/bankroll", { amount: 1, reason });
+  expect(barrier).not.toHaveBeenCalled();
+  await ask(path, { winner: "opt1" });
+  expect(barrier).toHaveBeenCalledOnce();
+  const read = vi.spyOn(archiveAccess, "read");
+  read.mockRejectedValueOnce(new ProblemError({ code: "no_leader", detail: "There is no leader." }));
+  expect((await day.admin("POST", path, { winner: "opt1" })).body).toMatchObject({ code: "no_leader" });
 });
 
 describe("with a cashier", () => {

@@ -230,7 +230,13 @@ export const fixture = object(
 );
 const base64 = text(/^[A-Za-z0-9+/]+={0,2}$/);
 const hex32 = text(/^[0-9a-f]{64}$/);
-export const receipt = object({ leaf: base64, leafIndex: count, path: list(base64), checkpoint: text() });
+export const receipt = object({
+  leaf: base64,
+  leafIndex: count,
+  path: list(base64),
+  checkpoint: text(),
+  names: base64,
+});
 export const receiptKey = object({ key: text() });
 export const checkpoint = object({ size: count, root: base64, note: text() });
 export const consistency = object({ from: count, to: count, path: list(base64) });

@@ -53,7 +53,10 @@ export class PursesTable extends RecordTable<Purses> {
 }
 
 export function isSame(one: Staked, other: Staked): boolean {
-  return "bet" in one
-    ? "bet" in other && one.bet === other.bet
-    : "multiple" in other && one.multiple === other.multiple;
+  return numberOf(one) === numberOf(other);
+}
+
+/** Singles and multiples are counted apart, so a multiple gets a sign. */
+function numberOf(staked: Staked): number {
+  return "bet" in staked ? staked.bet : 0 - staked.multiple;
 }

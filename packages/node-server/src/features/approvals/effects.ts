@@ -48,8 +48,8 @@ export const EFFECTS: { readonly [Name in keyof Declared]?: EffectOf<RequestOf<D
     const debt = Math.max(0, 0 - (machine.book.account(params.id as UserId)?.balance ?? 0));
     return { fields: { debtMax: Math.min(debt, body.debtMax ?? debt) } };
   },
-  "POST /api/admin/payments/:id/fail"({ params, body }, { machine, archiveAccess }) {
-    if (machine.version < SINCE.approvedEffects || body.onlyIfRequested === true) return undefined;
+  "POST /api/admin/payments/:id/fail"({ params }, { machine, archiveAccess }) {
+    if (machine.version < SINCE.approvedEffects) return undefined;
     return archiveAccess.read(() =>
       machine.book.payment(params.id)?.state === "confirmed"
         ? undefined

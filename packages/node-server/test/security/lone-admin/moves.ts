@@ -98,7 +98,8 @@ function senseOf(random: Random, focus: Focus, game: number, fixture: number): S
     outcome: () => pick.outcome,
     odds: ({ type }) => (type === "array" ? prices(random, outcomesOf(game).length) : pick.odds),
     prices: () => games.map((id) => ({ gameId: id, odds: prices(random, outcomesOf(id).length) })),
-    stake: () => Math.max(1, random.pick([100, 400, 1_000, Math.floor(pick.cap / 2)])),
+    stake: ({ type }) =>
+      type === "object" ? {} : Math.max(1, random.pick([100, 400, 1_000, Math.floor(pick.cap / 2)])),
     // A double of both matches, or a builder in one.
     legs: () =>
       random.below(4) === 0

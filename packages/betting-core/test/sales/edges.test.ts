@@ -77,6 +77,16 @@ describe("the price", () => {
     expect(quoteOf(desk, bet)).toBe("no_cash_out");
   });
 
+  it("is missing at the longest odds, which say nothing about a chance", () => {
+    const desk = deskWith(match([TOTAL]));
+    const bet = desk.place(1, 1, 10_000);
+    const quotes = [999, 1000].map((odds) => {
+      desk.accept("setPrices", { gameId: 1, odds: prices(odds, 1.01) });
+      return quoteOf(desk, bet);
+    });
+    expect(quotes).toEqual([18, "no_cash_out"]);
+  });
+
   it("takes a match for begun once it is reported, also before its start", () => {
     const desk = deskWith(match([market("drawNoBet", [1.9, 1.9])], { inPlay: true }));
     const bet = desk.place(1, 1, 1000);

@@ -5,7 +5,7 @@
 // The model's prices bring q and r with them, so `apply` runs no model. Other odds give only q. Then r is known to lie in
 // a range, and the bet is worth what the worse end of that range says.
 
-import { BASIS_POINTS, CERTAIN, ODDS_SCALE } from "../../base/units.ts";
+import { BASIS_POINTS, CERTAIN, ODDS_MAX, ODDS_SCALE } from "../../base/units.ts";
 import type { MarketChances } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import { defaultPushBp } from "../../markets/market-kind.ts";
@@ -70,11 +70,14 @@ function modelChancesOf({ fixtures }: BookState, game: GameRecord): MarketChance
   return fixtures.of(game)?.model === undefined ? undefined : (game.desk?.chances ?? undefined);
 }
 
-/** The overround is known only if all outcomes that can still win have odds. */
+/**
+ * The overround is known only if all outcomes that can still win have odds. The longest odds stand for every smaller
+ * chance too, so they say nothing.
+ */
 function chanceByOdds(game: GameRecord, own: number): number | undefined {
   const { odds } = pricesOf(game);
   const all = positionsLeft(game).flatMap((position) =>
     isDecided(game, position) ? [] : [odds[position] as number],
   );
-  return all.includes(0) ? undefined : chanceBehind(own, all, placesIn(game));
+  return all.includes(0) || own === ODDS_MAX ? undefined : chanceBehind(own, all, placesIn(game));
 }

@@ -96,7 +96,8 @@ describe("the end of a phase", () => {
   it("lets the model replace prices that a trader has kept", () => {
     const desk = reported(secondHalf(NIL, NIL));
     desk.tick(desk.now + MINUTE);
-    desk.accept("resumeGame", { gameId: 1, keepPrices: true });
+    desk.accept("changeFixture", { fixtureId: 1, to: "open", keepPrices: true });
+    expect(desk.game(1)).toMatchObject({ status: "open", pricesValidUntil: KICK_OFF + 20 * MINUTE });
     lead(desk);
     expect(desk.game(1).pricesValidUntil).toBe(desk.now + 15_000);
   });
@@ -134,6 +135,19 @@ describe("the clock", () => {
     expect(endsAt(desk)).toBe(10);
     desk.accept("setLive", secondHalf([1, 0], NIL, { minute: 81 }));
     expect(endsAt(desk)).toBe(11.5);
+  });
+
+  it("follows each report in a book of version 3, whose prices keep their 15 seconds", () => {
+    const desk = reported(secondHalf(NIL, NIL, { minute: 104 }), 3);
+    lead(desk, 50_000);
+    expect(desk.game(1).pricesValidUntil).toBe(desk.now + 15_000);
+    desk.accept("setLive", secondHalf([1, 0], NIL, { minute: 104 }));
+    expect(lead(desk, 50_000)).toBe(2);
+  });
+
+  it("counts another minute as a change", () => {
+    const desk = reported(secondHalf(NIL, NIL));
+    expect(desk.accept("setLive", secondHalf(NIL, NIL, { minute: 71 })).changed).toBe(true);
   });
 
   it("begins a second half at minute 45, whatever the report says", () => {

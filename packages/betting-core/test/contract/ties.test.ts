@@ -220,6 +220,15 @@ describe("a market on a tie", () => {
     expect(desk.game(2).status).toBe("suspended");
   });
 
+  it("is not stopped by a leg that is postponed, or by the fixture of the whole tie", () => {
+    const desk = deskWith(leg(1, [RESULT]));
+    desk.accept("recordFacts", { fixtureId: 1, facts: { state: "postponed" } });
+    desk.accept("putFixture", leg(1, [], { ref: "whole", tie: { ref: "semi" } }));
+    desk.accept("putFixture", leg(2, [QUALIFY]));
+    desk.tick(KICK_OFF);
+    expect([desk.game(2).status, desk.game(2).pricesValidUntil]).toEqual(["open", undefined]);
+  });
+
   it("gets no prices from the model, which knows only one match", () => {
     const byModel = [{ type: "winner", pricing: {} }] as Market[];
     const desk = deskWith(leg(1, undefined, { model: MODEL }));

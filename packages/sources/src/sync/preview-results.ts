@@ -269,6 +269,8 @@ function summaryOf(
     `Paid: ${money("paid")}.`,
     `House: ${money("house")}.`,
   ];
+  const lacking = lackingInWords(items.flatMap((item) => item.markets));
+  if (lacking !== undefined) parts.push(`${lacking}.`);
   if (rows.some(({ takenBack }) => takenBack)) parts.push(`Taken back: ${money("takenBack")}.`);
   for (const [result, word] of [
     ["refused", "Refused"],

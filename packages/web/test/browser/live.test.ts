@@ -213,3 +213,61 @@ test("a live bet counts down while its stake is held", async () => {
 test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });
+
+test("the desk gives the added time, voids a goal's late bets, and completes a result", async () => {
+  await call("POST", "/api/fixtures", {
+    fixtures: [
+      {
+        ref: "late",
+        competition: "Cup",
+        participants: ["York", "Bath"],
+        startsAt: inHours(-1),
+        inPlay: true,
+        delayMs: 1,
+        model: { ...MODEL, pauseMs: 0 },
+      },
+    ],
+  });
+  [match] = (await call<Listed<Fixture>>("GET", "/api/fixtures?ref=late&consistency=linearizable")).items as [
+    Fixture,
+  ];
+  const api = `/api/fixtures/${match.id}`;
+  const fellAt = new Date().toISOString();
+  await call("PUT", `${api}/live`, { phase: "firstHalf", minute: 45, score: [0, 0] });
+  await desk.goto("/admin");
+  await desk.getByRole("button", { name: "Live", exact: true }).click();
+  await press("Give the added time");
+  await dialog().getByLabel("Added minutes").fill("+4");
+  await press("Save", dialog());
+  await row().getByRole("button", { name: "+4 added" }).waitFor();
+
+  await anna.goto("/");
+  await bet(anna, match.gameIds[0] ?? 0, "opt1", "1");
+  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await call("PUT", `${api}/live`, {
+    phase: "firstHalf",
+    minute: 46,
+    score: [1, 0],
+    goalTimes: [{ side: 1, fellAt }],
+  });
+  await desk.goto(`/admin/matches/${match.id}`);
+  const goals = desk.getByTestId("goal-list");
+  await goals.getByText("1 late").waitFor();
+  await press("See the late bets", goals);
+  await dialog().getByLabel("Reason", { exact: true }).fill("After the goal");
+  await press(/^Void/, dialog());
+  await goals.getByText("None").waitFor();
+
+  await press("Result", desk.getByTestId("match-actions"));
+  await dialog().getByLabel("Full time").fill("2-1");
+  await dialog().getByText("Waits for the half-time score").first().waitFor();
+  await press(/^Settle 14/, dialog());
+  await desk.getByText("6 markets wait for the half-time score").waitFor();
+  await desk.goto("/admin");
+  await desk.getByRole("button", { name: /^To settle/ }).click();
+  await desk.getByText("6 markets wait for the half-time score").waitFor();
+  await desk.getByRole("button", { name: "Complete" }).click();
+  await dialog().getByLabel("Half-time").fill("1-0");
+  await press(/^Settle 6/, dialog());
+  await desk.getByText("6 markets wait").waitFor({ state: "detached" });
+});

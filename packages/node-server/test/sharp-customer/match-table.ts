@@ -73,7 +73,8 @@ export class MatchTable {
       const all = standardMarkets(model);
       const others = all.filter((kind) => !canPush(kind));
       while (others.length > marketsMax) others.splice(random.below(others.length), 1);
-      const markets = [...all.filter(canPush), ...others].map((kind) => Object.assign({ pricing: {} }, kind));
+      const usual = [...all.filter(canPush), ...others].map((kind) => Object.assign({ pricing: {} }, kind));
+      const markets = [...(side.marketsAfter?.(this.main.model) ?? usual)];
       const startsAt = STARTS_AT + 3 * number * DAY;
       const names = { ref: `match-${number}`, participants: [`Home ${number}`, `Away ${number}`] };
       const times = {

@@ -1,10 +1,18 @@
 // The matches on which the sharp customer plays. A scenario says what really happens, and what the desk tells the book.
 // To add one, list its moments and put it into `SCENARIOS`.
 
-import type { LiveScore, MarketKind } from "@quorumbook/betting-core";
+import type { LiveScore, MarketKind, MatchModel } from "@quorumbook/betting-core";
 import { stride } from "@quorumbook/test-support/budget";
 import type { Fields } from "../../../betting-core/test/contract/desk.ts";
-import type { Shares, Standing, ToCome } from "./true-chances.ts";
+import {
+  meanOf,
+  NO_GOAL,
+  OVER,
+  type Shares,
+  type Standing,
+  type ToCome,
+  TrueChances,
+} from "./true-chances.ts";
 
 /** A moment in play at which the customer may bet and sell. */
 export interface Moment {
@@ -20,6 +28,8 @@ export interface Moment {
 /** A later match, whose picks the customer combines with those of the first. */
 export interface SideMatch {
   readonly fields?: Partial<Fields<"putFixture">>;
+  /** Its markets, where their odds follow from the first match. By default its own model prices the usual ones. */
+  readonly marketsAfter?: (first: MatchModel) => Fields<"putFixture">["markets"];
   /** What its outcomes are worth once the first match has ended so. By default its own model says, whatever the ending. */
   readonly sharesAfter?: (ending: Standing, kind: MarketKind) => readonly Shares[];
 }
@@ -78,6 +88,29 @@ const ADDED_MINUTES = Array.from({ length: 13 }, (_, less) => 12 - less).filter(
 );
 const UP_TO_THE_END = [firstHalf(25), HALF_TIME, secondHalf(75)];
 
+/** The chance that the first leg's home side goes through, by its lead after that leg. */
+function qualifies({ score: [home, away] }: Standing): Shares {
+  return { won: 1 / (1 + 4 ** (away - home)), returned: 0 };
+}
+
+/** It has only "To qualify", at the true chances before the first leg, and with 6 % overround. */
+const SECOND_LEG: SideMatch = {
+  fields: { participants: ["Away 0", "Home 0"], tie: { ref: "tie", leg: 2 } },
+  marketsAfter(first) {
+    const { won } = meanOf(new TrueChances(first).steps(NO_GOAL, KICK_OFF, OVER), qualifies);
+    return [
+      {
+        type: "winner",
+        pricing: { odds: [1 - won, won].map((chance) => 100 * Math.floor(100 / 1.06 / chance)) },
+      },
+    ];
+  },
+  sharesAfter(ending) {
+    const { won } = qualifies(ending);
+    return [1 - won, won].map((chance) => ({ won: chance, returned: 0 }));
+  },
+};
+
 export const SCENARIOS: readonly Scenario[] = [
   { name: "a match that the model prices", moments: [...UP_TO_THE_END, secondHalf(95, 6)] },
   { name: "a match that a trader prices", moments: [...UP_TO_THE_END, secondHalf(95, 6)], isByHand: true },
@@ -91,6 +124,19 @@ export const SCENARIOS: readonly Scenario[] = [
       HALF_TIME,
       ...ADDED_MINUTES.map((added) => ({ ...secondHalf(90), toCome: secondHalf(90, added).toCome })),
     ],
+  },
+  {
+    name: "an added time of the first half that the desk does not report",
+    moments: ADDED_MINUTES.filter((added) => added > 0).map((added) => ({
+      ...firstHalf(45),
+      toCome: { ...KICK_OFF, first: (KICK_OFF.first * added) / 48 },
+    })),
+  },
+  {
+    name: "the legs of a tie",
+    moments: UP_TO_THE_END,
+    fields: { tie: { ref: "tie", leg: 1 } },
+    sideMatches: [{}, SECOND_LEG],
   },
   {
     name: "a second half that the desk does not report",

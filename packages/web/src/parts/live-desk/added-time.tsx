@@ -24,7 +24,7 @@ export function AddedTime({ fixture, children }: { fixture: Fixture; children: C
   if (stage === "running" && !isAsking) return children;
   if (live?.phase === "halfTime") return <p class="desk-prices caution">{words.breakOver}</p>;
   return (
-    <div class="pair desk-prices">
+    <div class="pair desk-added">
       <button
         type="button"
         class={stage === "over" ? "button strong" : "button"}

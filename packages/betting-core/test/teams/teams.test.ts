@@ -266,3 +266,19 @@ test("after random joins and partings, two names are one team exactly if a plain
     expect((await restoreBook(desk.book.snapshot().encode())).teams()).toEqual(desk.book.teams());
   }
 });
+
+test("an import warns of the same sides within a day, unless they are the women's", () => {
+  const desk = deskWith(match([]));
+  const duplicateOf = (competition: string, later: number) => {
+    const fields = match([], { ref: "other", competition, startsAt: KICK_OFF + later });
+    return desk.book.importWarnings()(command("putFixture", fields) as never).duplicateOf;
+  };
+  desk.accept("putFixture", match([], { ref: "later", startsAt: KICK_OFF + 4 * DAY }));
+  expect([DAY, DAY + 1, 5 * DAY, 3 * DAY].map((later) => duplicateOf("Cup", later))).toEqual([
+    "epl-1",
+    undefined,
+    "later",
+    "later",
+  ]);
+  expect(duplicateOf("Women", 0)).toBeUndefined();
+});

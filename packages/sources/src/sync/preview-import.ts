@@ -5,6 +5,7 @@ import { listAt, numberAt, textAt, valueAt } from "../formats/json.ts";
 import type { Listing, Market, Match } from "../match.ts";
 import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
+import { NO_COMPETITION } from "../pairing/row.ts";
 import { isPlaceholder } from "../text/names.ts";
 import { ask, type Fixture, findFixture, wireTime } from "./book.ts";
 import { History } from "./modelled-markets.ts";
@@ -123,7 +124,7 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     place,
     ref: known?.ref ?? match.ref ?? "",
     name: nameOf(match),
-    competition: known?.competition ?? match.competition ?? listing.competition,
+    competition: known?.competition ?? match.competition ?? listing.competition ?? NO_COMPETITION,
     startsAt,
     result: "refused",
     detail: "",

@@ -2,7 +2,7 @@
 
 export const teams = {
   title: "Teams",
-  search: "Search teams and competitions",
+  search: "Search names",
   noTeams: "No team has this name. Teams come with the matches that are imported.",
   noCompetitions: "No competition has this name.",
   team: "Team",

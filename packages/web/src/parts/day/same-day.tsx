@@ -1,5 +1,5 @@
 import { ANY_TIME, inOrder, type Line } from "../../format/match-day.ts";
-import { scoreOf, sidesOf } from "../../format/play.ts";
+import { scoreOf, shortNameOf, sidesOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
@@ -35,7 +35,8 @@ export function SameDay() {
 
 function Sides({ line: { fixture, name, at, stage } }: { line: Line }) {
   const score = fixture && scoreOf(fixture);
-  return ((fixture && sidesOf(fixture)) ?? [name]).flatMap((side, position) => [
+  const sides = fixture && sidesOf(fixture)?.map((_, side) => shortNameOf(fixture, side));
+  return (sides ?? [name]).flatMap((side, position) => [
     <span key={side} class="cut">
       {side}
     </span>,

@@ -4,11 +4,12 @@ import type { OddsPoint } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { throttleReads } from "../../api/throttle-reads.ts";
 import { whenOk } from "../../api/when-ok.ts";
-import { commands, games, preferences, wait } from "../../client.ts";
+import { commands, fixtures, games, preferences, wait } from "../../client.ts";
 import { chancePath } from "../../format/chance-path.ts";
 import { favouritesOf } from "../../format/favourites.ts";
 import { outcomeName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
+import { withShortNames } from "../../format/play.ts";
 import { formatTime, formatTimeExact } from "../../format/time.ts";
 import { strings } from "../../strings.ts";
 
@@ -20,7 +21,8 @@ const READ_EVERY_MS = 2_000;
 export function OddsHistory({ gameId }: { gameId: number }) {
   const { box, points } = useHistory(gameId);
   const game = games.peek(gameId);
-  const labels = game?.outcomes.map(({ label }) => outcomeName(game, label)) ?? [];
+  const fixture = fixtures.peek(game?.fixtureId);
+  const labels = game?.outcomes.map(({ label }) => outcomeName(game, withShortNames(label, fixture))) ?? [];
   const drawn = favouritesOf(points, LINES_MAX);
   const [first] = points;
   return (

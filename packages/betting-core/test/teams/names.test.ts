@@ -71,6 +71,12 @@ test.each([
   ["Bayer 04 Leverkusen", "B. Leverkusen"],
   ["Los Angeles Lakers", "L. A. Lakers"],
   ["Leeds United", "Leeds United"],
+  ["AFC Wimbledon", "AFC Wimbledon"],
+  ["Newcastle United", "Newcastle Utd"],
+  ["Leeds United FC", "Leeds United"],
+  ["Wigan Albion FC", "Wigan Albion"],
+  ["St Johnstone Rovers", "St J. Rovers"],
+  ["Rio Grande Valley", "R. G. Valley"],
   ["FC Barcelona", "FC Barcelona"],
   ["Panathinaikosssss", "Panathinaikosssss"],
 ])("%s is %s for short", (name, short) => {

@@ -66,8 +66,7 @@ function enter(state: BookState, fixture: FixtureRecord, hints: readonly TeamHin
     if (team === undefined) continue;
     const kit = fixture.colours?.[side] ?? [];
     const { shortName = hints[side]?.shortName, colours = kit.length > 0 ? kit : undefined } = team;
-    if (shortName !== team.shortName || colours !== team.colours)
-      teams.put(id, amended(team, { shortName, colours }));
+    teams.put(id, amended(team, { shortName, colours }));
   }
 }
 

@@ -57,7 +57,7 @@ export function formView(state: BookState, fixture: FixtureRecord): FormView {
 
 function lastResults(state: BookState, teamId: number, before: number): LastResult[] {
   return matchesOf(state, "team", teamId)
-    .filter(({ startsAt, facts }) => startsAt < before && facts?.state === "final")
+    .filter(({ startsAt }) => startsAt < before)
     .sort((one, other) => other.startsAt - one.startsAt || other.id - one.id)
     .flatMap((match): LastResult[] => {
       const ids = teamIdsOf(state, match);

@@ -24,7 +24,7 @@ export interface JoinTeams extends Envelope {
 }
 
 /** So many of a name's newest matches are searched for one against the other team. */
-const MATCHES_SEARCHED = 200;
+const MATCHES_SEARCHED = 100;
 
 export const joinTeams: Declaration<JoinTeams, Changed> = {
   type: "joinTeams",
@@ -66,8 +66,7 @@ export const joinTeams: Declaration<JoinTeams, Changed> = {
 
 function meetingOf(state: BookState, team: NameRecord, other: NameRecord): FixtureRecord | undefined {
   const { fixtures, teams } = state;
-  const theirs = fixtures.byName.of("team", namesOf(teams, other), MATCHES_SEARCHED);
   return [...fixtures.byName.of("team", namesOf(teams, team), MATCHES_SEARCHED)]
-    .flatMap((id) => (theirs.has(id) ? (fixtures.get(id) ?? []) : []))
+    .map((id) => fixtures.get(id) as FixtureRecord)
     .find((fixture) => [team.id, other.id].every((id) => teamIdsOf(state, fixture).includes(id)));
 }

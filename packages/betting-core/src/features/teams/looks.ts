@@ -31,7 +31,6 @@ export function isKit(colours: readonly string[]): boolean {
 
 /** The short name of a team that was given none. It keeps the last word, which tells the clubs of one town apart. */
 export function shortNameOf(name: string): string {
-  if (name.length <= FITS) return name;
   const [group = ""] = GROUP.exec(name) ?? [];
   const club = SPARE_WORDS.reduce(
     (rest, spare) => (rest.length > FITS ? rest.replace(spare, "") : rest),

@@ -365,6 +365,7 @@ test("openfootball has no ids: a moved and renamed match stays one fixture", asy
   expect(await book.answers(season("2026-12-02", "Northern Town"))).toMatchObject({
     id: 1,
     participants: ["Northern Town", "South"],
+    teams: [{ name: "North", aliases: ["Northern Town"] }, { name: "South" }],
   });
   await book.answers(season("2026-12-02", "Northern Town", { ft: [0, 0] }), 11 * DAY);
   expect(await book.answers(season("2026-12-02", "Northern Town", { ft: [0, 0] }), HOUR)).toMatchObject({

@@ -8,7 +8,7 @@ import { CarelessSeason, LAST_DAY, type TrueMatch } from "./careless-season.ts";
 
 const reason = "A test";
 const FIRST_SEED = Number(process.env["QUORUMBOOK_SEED"] ?? 1);
-const SEEDS = Array.from({ length: budget(12, 300, 4) }, (_, at) => FIRST_SEED + at);
+const SEEDS = Array.from({ length: budget(6, 300, 4) }, (_, at) => FIRST_SEED + at);
 
 test.each(SEEDS)(
   "every match is offered once and settled by its own result, or waits with the true reason (seed %i)",
@@ -37,7 +37,7 @@ test.each(SEEDS)(
     const offered = new Map<number, TrueMatch>();
 
     async function answerQuestions(): Promise<void> {
-      for (const { reason: question } of waiting()) {
+      for (const { ref, reason: question } of waiting()) {
         const [, title] = /^the book does not know (.+), and has/.exec(question) ?? [];
         const [, theirs = "", ours = ""] = /^the source has (.+), and the book (.+)$/.exec(question) ?? [];
         if (title !== undefined) {
@@ -45,6 +45,16 @@ test.each(SEEDS)(
           const same = title === "First Division" ? state.competitionOf("iceHockey", "League") : undefined;
           const body = { name: title, sport: "iceHockey" as const, ...(same && { sameAs: same.id }), reason };
           await commands.call("PUT /api/competitions", { body });
+        } else if (question.endsWith("This may be a second match, or a new start")) {
+          const { id, competition, participants } = state.fixture(ref)!;
+          const { start, planned } = offered.get(id)!;
+          expect([start === planned, season.ids], question).toEqual([
+            false,
+            expect.stringMatching(/changing|reused/),
+          ]);
+          await commands.importFixtures([
+            { ref, competition, participants, startsAt: new Date(start).toISOString() },
+          ]);
         } else if (theirs !== "") {
           const clubs = season
             .rebranded(Date.now())

@@ -9,6 +9,13 @@ export interface NameKey {
   readonly group: string;
 }
 
+/** What one name says by itself. */
+interface Words {
+  readonly key: string;
+  readonly isWomen: boolean;
+  readonly age: string;
+}
+
 /** Sources add and drop these words from one week to the next. */
 const CLUB_WORDS = /\b(?:fc|afc|cf|sc|and)\b/g;
 const WOMEN =
@@ -63,17 +70,20 @@ function seasonIn(text: string): string | undefined {
   return second === undefined ? first : `${first}/${second}`;
 }
 
-const sideOf = remembered((name) => {
+const sideOf = remembered(readSide);
+const leagueOf = remembered(readLeague);
+
+export function readSide(name: string): Words {
   const words = wordsOf(name);
   const telling = [WOMEN, AGE, YOUTH, CLUB_WORDS].reduce((rest, some) => rest.replace(some, ""), words);
   return { key: wordsOf(telling) || words || name, isWomen: words.search(WOMEN) >= 0, age: ageIn(words) };
-});
+}
 
-const leagueOf = remembered((name) => {
+export function readLeague(name: string): Words & { readonly season: string | undefined } {
   const words = wordsOf(name.replace(SEASON, " "));
   const isWomen = words.search(WOMEN) >= 0 || WOMEN_LEAGUES.test(words);
   return { key: words || name, isWomen, age: ageIn(words), season: seasonIn(name) };
-});
+}
 
 /** Every character beyond ASCII counts as a letter, because Unicode's list of letters grows. */
 function wordsOf(name: string): string {

@@ -1,8 +1,9 @@
 // Teams at their bounds, and in a book that has not entered all names yet.
 import { expect, test } from "vitest";
-import { logIndex } from "../../src/index.ts";
+import { logIndex, unixMillis } from "../../src/index.ts";
+import { teamIdsOf } from "../../src/state/tables/teams-of.ts";
 import { internals } from "../../src/invariants.ts";
-import { command, Desk, deskWith, KICK_OFF, match, reason } from "../contract/desk.ts";
+import { answerOf, command, Desk, deskWith, KICK_OFF, match, reason } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";
 import { deskOf, put, teamIds, teamList } from "./teams-desk.ts";
 
@@ -116,5 +117,51 @@ test("a name that was parted in one competition is not copied to another", () =>
 test("a competition is found by the id of any of its names", () => {
   const desk = deskOf("North v South");
   desk.accept("setCompetition", { sport: "football", name: "Liga", sameAs: 1, reason });
-  expect([2, 3].map((id) => desk.book.competition(id)?.name)).toEqual(["League", undefined]);
+  expect([2, 3].map((id) => desk.book.competition(id))).toEqual([
+    { id: 1, sport: "football", name: "League", aliases: ["Liga"] },
+    undefined,
+  ]);
+});
+
+test("matches are found under their present names, in the order of their ids", () => {
+  const desk = deskOf("North v South", "North v East", "North v West", "East v South");
+  put(desk, "North v South v East", { name: "Champion" });
+  const { fixtures, teams, competitions } = internals(desk.book);
+  expect([...fixtures.byName.of("team", [teams.get(1)!], 9)]).toEqual([1, 2, 3]);
+  desk.accept("renameFixture", { fixtureId: 2, participants: ["North", "Quay"], reason });
+  expect([...fixtures.byName.of("team", [teams.get(1)!], 2)]).toEqual([2, 3]);
+  fixtures.put(3, { ...fixtures.get(3)!, competition: "Cup" });
+  fixtures.put(4, { ...fixtures.get(4)!, sport: "tennis" });
+  expect([...fixtures.byName.of("competition", [competitions.get(1)!], 9)]).toEqual([1, 2]);
+});
+
+test("a match keeps to its sport, and a race that names one has a competition", () => {
+  const desk = deskOf("North v South");
+  put(desk, "North v South", { sport: "other" });
+  put(desk, "A v B v C", { name: "Derby", sport: "racing" });
+  expect([
+    teamIds(desk, 2),
+    desk.book.fixture(2)?.competitionId,
+    desk.book.fixture(3)?.competitionId,
+  ]).toEqual([[3, 4], 2, 3]);
+});
+
+test.each([
+  [3, ["North", "Quay"], "accepted"],
+  [4, ["North", "Quay"], "invalid_request"],
+  [4, ["North FC", "South"], "accepted"],
+])("a fixture without teams that has begun, at version %i with %j: %s", (version, participants, status) => {
+  const desk = new Desk({ version: 3 });
+  desk.accept("putFixture", match([], { participants: ["North", "South"] }));
+  desk.tick(KICK_OFF);
+  const entry = { index: logIndex(desk.book.index + 1), at: unixMillis(KICK_OFF), version };
+  const later = command("putFixture", match([], { participants, startsAt: KICK_OFF + DAY }));
+  expect(answerOf(desk.book.apply(later, entry))).toBe(status);
+});
+
+test("an outright without a sport has the teams of its competition's sport", () => {
+  const desk = deskOf("North v South");
+  put(desk, "North v South", { sport: "basketball", competition: "Hoops" });
+  const outright = { competition: "Hoops", participants: ["North", "South", "East"] };
+  expect(teamIdsOf(internals(desk.book), outright)).toEqual([3, 4, 0]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { shortNameOf } from "../../src/features/teams/looks.ts";
-import { competitionKeyOf, seasonOf, teamKeyOf } from "../../src/markets/name-keys.ts";
+import { competitionKeyOf, readLeague, readSide, seasonOf, teamKeyOf } from "../../src/markets/name-keys.ts";
 import { DAY } from "../fixtures.ts";
 
 // Books find their teams by these keys, so a released row of these tables never changes.
@@ -41,6 +41,25 @@ test.each([
 ])("the competition %s has the key %s in the group %j, and the season %s", (name, key, group, season) => {
   expect(competitionKeyOf(name)).toEqual({ key, group });
   expect(seasonOf({ competition: name, startsAt: 0 })).toBe(season);
+});
+
+test.each([
+  ["Women Stars FC", "stars", true, ""],
+  ["Youth Stars", "stars", false, "youth"],
+  ["Stars U19", "stars", false, "u19"],
+  ["F.C.", "fc", false, ""],
+  ["???", "???", false, ""],
+])("the side %s says %s by itself", (name, key, isWomen, age) => {
+  expect(readSide(name)).toEqual({ key, isWomen, age });
+});
+
+test.each([
+  ["Women Cup", "women cup", true],
+  ["NWSL", "nwsl", true],
+  ["Cup!", "cup", false],
+  ["???", "???", false],
+])("the competition %s says %s by itself", (name, key, isWomen) => {
+  expect(readLeague(name)).toMatchObject({ key, isWomen });
 });
 
 test("a season that nobody names begins on the first of July, in every year until 2100", () => {

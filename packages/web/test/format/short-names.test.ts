@@ -4,7 +4,7 @@ import { bearerOf, crestOf } from "../../src/format/crest.ts";
 import { shortNameOf, withShortNames } from "../../src/format/play.ts";
 
 function match(participants: string[], ...teams: object[]): Fixture {
-  return { participants, ...(teams.length > 0 && { teams }) } as Fixture;
+  return { participants, ...(teams.length > 0 && { teams }) } as unknown as Fixture;
 }
 
 test("labels get the short names, also where one name is a part of the other", () => {

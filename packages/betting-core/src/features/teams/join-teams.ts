@@ -49,7 +49,7 @@ export const joinTeams: Declaration<JoinTeams, Changed> = {
     if (other === team) return 0;
     if (other === undefined && otherId !== undefined) return invalid(path, "is not the id of a team");
     if (other !== undefined && other.sport !== sport) return invalid(path, "is a team of another sport");
-    const meeting = other && meetingOf(state, team, other);
+    const meeting = other === undefined ? undefined : meetingOf(state, team, other);
     if (meeting !== undefined) return invalid(path, `is an opponent of ${team.name}, in ${meeting.ref}`);
     const crowded = roomFault(teams, team, other === undefined ? 1 : namesOf(teams, other).length, path);
     if (crowded !== undefined) return crowded;

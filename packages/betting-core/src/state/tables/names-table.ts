@@ -39,14 +39,14 @@ export class NamesTable extends RecordTable<NameRecord> {
     return this.#rows(this.#byKey.get(fullKey(sport, name)));
   }
 
-  /** The row that has this name wherever no other does. */
+  /** The row that has this name wherever no other does. It is older than those that were parted from it. */
   find(sport: Sport, name: NameKey): NameRecord | undefined {
-    return this.named(sport, name).find(({ onlyIn }) => onlyIn === undefined);
+    return this.named(sport, name)[0];
   }
 
   /** The row that stands for the team or competition of this id. */
   mainOf(id: number | undefined): NameRecord | undefined {
-    const row = id === undefined ? undefined : this.get(id);
+    const row = this.get(id ?? 0);
     return row?.sameAs === undefined ? row : this.get(row.sameAs);
   }
 

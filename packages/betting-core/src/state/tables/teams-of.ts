@@ -14,12 +14,11 @@ export function teamIdsOf(state: Tables, fixture: Names): number[] {
   const { teams, competitions } = state;
   const competition = competitionOf(state, fixture);
   const sports = competition === undefined ? sportsOf(fixture) : [competition.sport];
-  const isHere = ({ onlyIn }: NameRecord): boolean =>
-    onlyIn !== undefined && competitions.mainOf(onlyIn) === competition;
+  const isHere = ({ onlyIn }: NameRecord): boolean => competitions.mainOf(onlyIn) === competition;
   return fixture.participants.map((name) => {
     const key = teamKeyOf(name, fixture.competition);
     const rows = sports.flatMap((sport) => teams.named(sport, key));
-    const row = rows.find(isHere) ?? rows.find(({ onlyIn }) => onlyIn === undefined);
+    const row = rows.find(isHere) ?? rows[0];
     return row?.sameAs ?? row?.id ?? 0;
   });
 }

@@ -32,8 +32,10 @@ Object.assign(globalThis, { __vitest_worker__: { config: { fakeTimers: {} } } })
 Object.assign(vi, { setConfig: () => undefined });
 Object.assign(expect, { poll: (read: Step) => poll(read) });
 
-export const test = declarer((title, body) => current.members.push({ title: titled(title), body }));
-export const it = test;
+const addTest = (title: string, body: Step): unknown => current.members.push({ title: titled(title), body });
+
+export const test = declarer(addTest);
+export const it = declarer(addTest);
 export const describe = declarer((title, body) => {
   const outer = current;
   current = suite(titled(title));

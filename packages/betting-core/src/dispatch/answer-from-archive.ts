@@ -10,6 +10,7 @@ import { cashOutOffer } from "../features/bets/cash-out.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { numberedOf } from "../features/bets/numbered-bet.ts";
 import { beingDrawn, closedToVoids } from "../features/bets/voiding.ts";
+import { marketsOf } from "../features/fixtures/markets-of.ts";
 import { checkFacts } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
@@ -23,6 +24,7 @@ import { decisionOf, sameResult } from "../state/payouts/decision.ts";
 import { stands } from "../state/payouts/standing.ts";
 import type { RequestHash } from "../state/requests/hash-request.ts";
 import type { RequestRecord } from "../state/requests/requests-table.ts";
+import type { GameRecord } from "../state/tables/game-record.ts";
 import { gameOfBet } from "../state/views/bet-view.ts";
 import { accepted, declarationOf, type DeclaredCommand } from "./declared.ts";
 import { hashCommand } from "./hash-command.ts";
@@ -63,10 +65,8 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
     return mayResettle(state, command) ? undefined : decidedUnchanged(state, command);
   if (command.type === "voidBet" || command.type === "voidBets")
     return mayVoid(state, command) ? undefined : decidedUnchanged(state, command);
-  if (command.type === "voidFixtureBets") {
-    const plan = planFor(state, command);
-    return "code" in plan || plan.games.length === 0 ? decidedUnchanged(state, command) : undefined;
-  }
+  if (command.type === "voidFixtureBets")
+    return mayVoidInFixture(state, command) ? undefined : decidedUnchanged(state, command);
   if (command.type === "voidSale")
     return mayUndoSale(state, command.betId) ? undefined : decidedUnchanged(state, command);
   if (command.type === "putFixture") {
@@ -126,6 +126,16 @@ function mayVoid(state: BookState, command: CommandOf<"voidBet" | "voidBets">): 
   if (game === undefined || (closedToVoids(state, game) ?? beingDrawn(state, game)) !== undefined)
     return false;
   return command.type === "voidBets" || stands(state, game, command.betId);
+}
+
+/** A market with a bet since the span's start is recalled at once, because the plan would read all such bets from files. */
+function mayVoidInFixture(state: BookState, command: CommandOf<"voidFixtureBets">): boolean {
+  const fixture = state.fixtures.get(command.fixtureId);
+  const hasLaterBet = ({ lastBet }: GameRecord): boolean =>
+    lastBet !== 0 && state.bets.at.get(lastBet) >= command.from;
+  if (fixture !== undefined && marketsOf(state, fixture).some(hasLaterBet)) return true;
+  const plan = planFor(state, command);
+  return !("code" in plan) && plan.games.length > 0;
 }
 
 function mayUndoSale(state: BookState, bet: number): boolean {

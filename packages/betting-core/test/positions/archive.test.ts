@@ -74,6 +74,42 @@ test("a void that finds nothing leaves the match in the archive", () => {
   expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(true);
 });
 
+test.each([
+  ["voidBets", { gameId: 1 }],
+  ["voidFixtureBets", { fixtureId: 1 }],
+] as const)("%s and its preview find the singles and sales of an archived match", (type, subject) => {
+  const span = { ...subject, from: START + 2, until: START + 6 };
+  const [archived, held] = [2, 16_384].map((rows) => {
+    const desk = fundedDesk(1, new ArchivingDesk());
+    desk.policy = { rows };
+    for (; desk.now < START + 7; desk.now++) desk.place(1, 1, 1_000);
+    desk.accept("cashOut", { actor: "alice", betId: 4, price: 1, accept: "any" });
+    desk.accept("voidBet", { betId: 5, odds: 30_000, reason });
+    finish(desk, 1, 1, 0);
+    deposits(desk);
+    desk.age(35);
+    expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(rows === 2);
+    const preview = previewVoids(desk, span);
+    const { voided } = desk.accept(type, { ...span, reason, previewHash: preview.previewHash });
+    return { preview, voided, gain: desk.gain() };
+  });
+  expect(archived).toMatchObject({ preview: { betIds: [3, 4, 8, 6], sales: 1 }, voided: 4, gain: 3_000 });
+  expect(archived).toEqual(held);
+});
+
+test("a void of an archived match finds singles where there is nothing else", () => {
+  const desk = fundedDesk(1, new ArchivingDesk());
+  desk.policy = { rows: 2 };
+  desk.place(1, 1, 1_000);
+  finish(desk, 1, 1, 0);
+  deposits(desk);
+  desk.age(35);
+  expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(true);
+  expect([desk.accept("voidFixtureBets", { fixtureId: 1, from: START, reason }).voided, desk.gain()]).toEqual(
+    [1, 0],
+  );
+});
+
 test("a restored replica follows the late correction too", async () => {
   const desk = agedDesk();
   const copy = await restoreBook(desk.book.snapshot().encode(), { archive: desk.files });

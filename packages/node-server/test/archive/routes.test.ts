@@ -89,6 +89,16 @@ it("neither a customer, nor an old price, nor a preview recalls a game", async (
   expect(node.node.services.machine.book.archive.gamesAtRest({ gameId: 1 })).toEqual([1]);
 });
 
+it("the preview of a void lists the bets of an archived game, and its hash holds after the recall", async () => {
+  const { node } = await afterAMonth();
+  await allArchived(node);
+  const span = { from: "2000-01-01T00:00:00Z", reason: "Late" };
+  const { voided, previewHash } = (await node.post("/api/games/1/void-bets?dryRun=true", span, admin)).body;
+  expect([voided, node.node.services.machine.book.archive.gamesAtRest({ gameId: 1 })]).toEqual([12, [1]]);
+  const { body } = await node.post("/api/games/1/void-bets", { ...span, previewHash }, admin);
+  expect(body).toMatchObject({ voided: 12, refunded: 1_200 });
+});
+
 it("repeats get their first answers, and a new bet is refused", async () => {
   const { node } = await afterAMonth();
   await allArchived(node);

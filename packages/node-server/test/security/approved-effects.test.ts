@@ -203,6 +203,23 @@ it("a node catches up before it binds an effect, and gives no approval if it can
   expect((await day.admin("POST", path, { winner: "opt1" })).body).toMatchObject({ code: "no_leader" });
 });
 
+it.each([
+  ["/api/games/1/withdraw", { outcome: "opt2" }],
+  ["/api/fixtures/1/withdraw", { participant: 2 }],
+])("rule4 by %s deducts the percent that its approval names", async (path, runner) => {
+  const { day, ask, together, balance } = await start();
+  const markets = [{ type: "outright", pricing: { odds: [9, 4, 3, 2.5] } }];
+  await day.open({ name: "Derby", participants: ["Ash", "Birch", "Cedar", "Dale"], markets });
+  await day.bet("friend", 1);
+  const approve = await ask(path, { ...runner, deduction: "rule4", reason });
+  expect(readApproval(approve.text)?.why).toBe("Rule 4 deducts 25 %.");
+  expect((await day.admin("PUT", "/api/games/1/prices", { odds: [4, 16, 3, 2.5] })).status).toBe(200);
+  expect([codeOf(await approve()), codeOf(await approve())]).toEqual(["accepted", "accepted"]);
+  await day.admin("POST", "/api/games/1/close");
+  await together("/api/games/1/settle", { winner: "opt1" });
+  expect(balance("friend")).toBe(9_000 + 7_000);
+});
+
 describe("with a cashier", () => {
   const rules = { payments: "cashier", welcome: { amount: 0, stakeFirst: true } };
   const pay = (kind: string, amount: number, reference: string) =>

@@ -53,20 +53,31 @@ export function* positionsOf(
   yield* waitingOf(state, new Set(games.map(({ text }) => text.id)), span);
 }
 
-function* singlesOf(state: BookState, game: GameRecord, { from, until }: Span): Generator<Position> {
-  const { bets, departures, order } = state;
+function* singlesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {
+  const { bets, departures, games } = state;
   const { id } = game.text;
-  const placedBefore = (time: number): number =>
-    countWhile(order.countOf(id), (place) => bets.at.get(order.betAt(id, place + 1)) < time);
-  const last = placedBefore(until ?? Number.POSITIVE_INFINITY);
-  for (let place = placedBefore(from) + 1; place <= last; place++) {
-    const made = order.betAt(id, place);
+  for (const made of games.isArchived(id) ? archivedBetsIn(state, game, span) : betsIn(state, id, span)) {
     // A corrected bet counts at the time when its owner made it.
     if (departures.originalOf(made) !== made) continue;
     const bet = departures.successorOf(made);
     if (stands(state, game, bet) || departures.isSold(bet))
       yield { kind: "single", game: id, at: bets.at.get(made), bet };
   }
+}
+
+function* betsIn({ bets, order }: BookState, game: number, { from, until }: Span): Generator<number> {
+  const placedBefore = (time: number): number =>
+    countWhile(order.countOf(game), (place) => bets.at.get(order.betAt(game, place + 1)) < time);
+  const last = placedBefore(until ?? Number.POSITIVE_INFINITY);
+  for (let place = placedBefore(from) + 1; place <= last; place++) yield order.betAt(game, place);
+}
+
+/** An archived game has no list of its bets. This reads them from files, from the newest back to the span's start. */
+function archivedBetsIn({ bets }: BookState, { lastBet }: GameRecord, span: Span): number[] {
+  const found: number[] = [];
+  for (let bet = lastBet; bet !== 0 && bets.at.get(bet) >= span.from; bet = bets.previousOfGame.get(bet))
+    if (isIn(span, bets.at.get(bet))) found.push(bet);
+  return found.reverse();
 }
 
 function* salesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {

@@ -1,15 +1,16 @@
 // What a request takes from the book. The node notes it when the first admin asks, and adds it to the approved request. The
 // book then refuses that request if its effect has changed in between, so it does what the second admin saw, or nothing.
-import { gameId, type UserId, type VoidBetsQuery } from "@quorumbook/betting-core";
+import { type CommandOf, gameId, type UserId, type VoidBetsQuery } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { ProblemError, PROBLEMS } from "../../contract/problem-codes.ts";
 import type { RequestOf } from "../../contract/route.ts";
-import { orThrow } from "../../http/route-steps.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Effect } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
 import { previewFacts } from "../fixtures/preview-facts.ts";
+import { previewWithdrawal } from "../fixtures/preview-withdrawal.ts";
 import { previewResult } from "../games/preview-result.ts";
+import { previewVoids } from "../positions/preview-voids.ts";
 import { spanOf } from "../positions/span.ts";
 import type { Declared } from "./declared.ts";
 
@@ -39,10 +40,14 @@ export const EFFECTS: { readonly [Name in keyof Declared]?: EffectOf<RequestOf<D
     if (results.every(({ previewHash }, place) => previewHash === hashes[place])) return undefined;
     return { previewHashes: Buffer.from(hashes.join(""), "hex").toString("base64") };
   },
-  "POST /api/games/:id/void-bets": ({ params, body }, services) =>
-    asVoided(services, { gameId: gameId(params.id), ...spanOf(body.from, body.until) }, body),
-  "POST /api/fixtures/:id/void-bets": ({ params, body }, services) =>
-    asVoided(services, { fixtureId: params.id, ...spanOf(body.from, body.until) }, body),
+  "POST /api/games/:id/void-bets": ({ params, body }, services, call) =>
+    asVoided(services, call, { gameId: gameId(params.id), ...spanOf(body.from, body.until) }, body),
+  "POST /api/fixtures/:id/void-bets": ({ params, body }, services, call) =>
+    asVoided(services, call, { fixtureId: params.id, ...spanOf(body.from, body.until) }, body),
+  "POST /api/games/:id/withdraw": ({ params, body }, services, { actor }) =>
+    asDeducted(services, { type: "withdrawOutcome", actor, gameId: gameId(params.id), ...body }),
+  "POST /api/fixtures/:id/withdraw": ({ params, body }, services, { actor }) =>
+    asDeducted(services, { type: "withdrawRunner", actor, fixtureId: params.id, ...body }),
   "POST /api/admin/users/:id/write-off"({ params, body }, { machine }) {
     if (machine.version < SINCE.approvedEffects) return undefined;
     const debt = Math.max(0, 0 - (machine.book.account(params.id as UserId)?.balance ?? 0));
@@ -78,13 +83,23 @@ async function asPreviewed(asked: Previewed, preview: Promise<Previewed>): Promi
 }
 
 function asVoided(
-  { archiveAccess, machine }: Services,
+  services: Services,
+  call: Pick<Call, "actor" | "deadline">,
   span: VoidBetsQuery,
   asked: Previewed,
 ): Promise<Effect> | undefined {
-  if (machine.version < SINCE.positions) return undefined;
-  const preview = async () => orThrow(await archiveAccess.read(() => machine.book.previewVoidBets(span)));
-  return asPreviewed(asked, preview());
+  if (services.machine.version < SINCE.positions) return undefined;
+  return asPreviewed(asked, previewVoids(services, call, span));
+}
+
+/** `rule4` follows the runner's price, which one person can set. So the approval names the percent, and deducts that. */
+async function asDeducted(
+  services: Services,
+  command: CommandOf<"withdrawOutcome" | "withdrawRunner">,
+): Promise<Effect | undefined> {
+  if (command.deduction !== "rule4") return undefined;
+  const { deduction } = await services.archiveAccess.read(() => previewWithdrawal(services, command));
+  return { fields: { deduction }, why: `Rule 4 deducts ${deduction} %.` };
 }
 
 /** A hash of the first admin's own counts only if it holds now. Otherwise he could name an effect that is yet to come. */

@@ -57,7 +57,7 @@ async function propose(
   const effect = await effectOf?.(request, services, { actor: identity.userId, deadline });
   throw services.secondPerson.propose({ method, path, body }, identity, {
     key: idempotencyKey ?? undefined,
-    why,
+    why: why ?? effect?.why,
     effect,
   });
 }

@@ -1,35 +1,33 @@
 // The handlers of the routes in `contract.ts`.
 
-import { gameId, type VoidBetsQuery, type VoidedCounts } from "@quorumbook/betting-core";
+import { gameId, type VoidBetsPreview, type VoidedCounts } from "@quorumbook/betting-core";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
-import { logTime, orThrow } from "../../http/route-steps.ts";
+import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { wireFacts } from "../fixtures/fixture-command.ts";
 import { POSITION_ROUTES } from "./contract.ts";
 import { inSteps } from "./in-steps.ts";
+import { previewVoids } from "./preview-voids.ts";
 import type { VoidedBetsAnswer } from "./schemas.ts";
 import { spanOf } from "./span.ts";
 
 export function positionRoutes(app: App, services: Services): void {
   serve(app, services, POSITION_ROUTES, {
-    async "POST /api/games/:id/void-bets"(
-      { params, query, body: { from, until, force, ...rest } },
-      { submit },
-    ) {
+    async "POST /api/games/:id/void-bets"({ params, query, body: { from, until, force, ...rest } }, call) {
       const span = { gameId: gameId(params.id), ...spanOf(from, until) };
-      if (query.dryRun === "true") return preview(services, span);
-      return countsOf(await submit("voidBets", { ...span, ...rest, ...(force === true && { force }) }));
+      if (query.dryRun === "true") return previewAnswer(await previewVoids(services, call, span));
+      return countsOf(await call.submit("voidBets", { ...span, ...rest, ...(force === true && { force }) }));
     },
-    async "POST /api/fixtures/:id/void-bets"({ params, query, body: { from, until, ...rest } }, { submit }) {
+    async "POST /api/fixtures/:id/void-bets"({ params, query, body: { from, until, ...rest } }, call) {
       const span = { fixtureId: params.id, ...spanOf(from, until) };
-      if (query.dryRun === "true") return preview(services, span);
-      return countsOf(await submit("voidFixtureBets", { ...span, ...rest }));
+      if (query.dryRun === "true") return previewAnswer(await previewVoids(services, call, span));
+      return countsOf(await call.submit("voidFixtureBets", { ...span, ...rest }));
     },
-    "GET /api/admin/fixtures/:id/positions": ({ params, query: { from, until } }) =>
-      preview(services, { fixtureId: params.id, ...spanOf(from, until) }),
+    "GET /api/admin/fixtures/:id/positions": async ({ params, query: { from, until } }, call) =>
+      previewAnswer(await previewVoids(services, call, { fixtureId: params.id, ...spanOf(from, until) })),
     async "POST /api/facts/preview"({ body }) {
       const results = body.results.map(({ fixtureId, facts }) => ({ fixtureId, facts: wireFacts(facts) }));
       const multiples = await services.archiveAccess.read(() =>
@@ -44,10 +42,7 @@ function countsOf({ voided, refunded, legs, waiting, sales }: VoidedCounts): Voi
   return { voided, refunded, ...(legs && { legs }), ...(waiting && { waiting }), ...(sales && { sales }) };
 }
 
-async function preview({ archiveAccess, machine }: Services, span: VoidBetsQuery): Promise<VoidedBetsAnswer> {
-  const { betIds, positions, ...rest } = orThrow(
-    await archiveAccess.read(() => machine.book.previewVoidBets(span)),
-  );
+function previewAnswer({ betIds, positions, ...rest }: VoidBetsPreview): VoidedBetsAnswer {
   return {
     ...rest,
     voided: betIds.length,

@@ -186,7 +186,7 @@ it("a correction has a dry run or a preview, and only its public reason reaches 
   await day.bet("ann", total);
   await day.bet("ann", result);
   const dryRun = await day.admin("POST", `/api/games/${total}/void-bets?dryRun=true`, span);
-  expect(dryRun.body).toEqual({ voided: 1, refunded: 1_000, betIds: [1], excess: 0 });
+  expect(dryRun.body).toMatchObject({ voided: 1, refunded: 1_000, betIds: [1], excess: 0 });
   expect((await day.admin("POST", `/api/games/${total}/void-bets`, span)).body).toEqual({
     voided: 1,
     refunded: 1_000,

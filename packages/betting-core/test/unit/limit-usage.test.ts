@@ -17,6 +17,7 @@ const RETURNS = [
   CAUSE.payout,
   CAUSE.refund,
   CAUSE.adjustment,
+  CAUSE.saleUndone,
   CAUSE.multiplePayout,
   CAUSE.multipleRefund,
   CAUSE.multipleAdjustment,

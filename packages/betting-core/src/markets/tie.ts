@@ -68,11 +68,12 @@ export function leaderOnAggregate(
   return one === undefined || other === undefined ? undefined : sideAhead(one + other);
 }
 
+/** The goals come first: a correction of the first leg may turn a tie whose second leg named a winner. */
 function afterLegs(first: TiePart | undefined, second: TiePart | undefined, sport: Sport): TieResult {
   if (second === undefined || !hasEnded(second)) return "open";
   const named = sport === "football" ? seen(second, second.facts?.winner) : undefined;
   return (
-    named ?? leaderOnAggregate(first, second) ?? (first === undefined || hasEnded(first) ? "winner" : "open")
+    leaderOnAggregate(first, second) ?? named ?? (first === undefined || hasEnded(first) ? "winner" : "open")
   );
 }
 

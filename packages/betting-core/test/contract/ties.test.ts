@@ -8,6 +8,7 @@ import {
   type Desk,
   deskWith,
   type Fields,
+  FIRST_HALF,
   KICK_OFF,
   type Market,
   market,
@@ -130,6 +131,31 @@ describe("two legs", () => {
     expect(paid(desk, 2, 4)).toEqual(["West", "West"]);
   });
 
+  it("go by the goals, also if the second leg named a winner before the first had its true score", () => {
+    const [corrected, late] = [twoLegs(), twoLegs()];
+    record(corrected, 1, final([0, 1]));
+    for (const desk of [corrected, late]) {
+      record(desk, 2, final([1, 0], { winner: 1 }));
+      expect(paid(desk, 2, 4)).toEqual(["West", "West"]);
+      record(desk, 1, final([3, 0]), { reason });
+      expect(paid(desk, 2, 4)).toEqual(["East", "East"]);
+    }
+  });
+
+  it("wait the whole time for a winner, also if the first leg's half-time score is due earlier", () => {
+    const desk = twoLegs({ markets: [FIRST_HALF, QUALIFY] }, { startsAt: KICK_OFF + 71 * HOUR });
+    record(desk, 1, final([1, 0], { partial: true }));
+    record(desk, 2, final([1, 0], { partial: true }));
+    const voidsAt = desk.now + 72 * HOUR;
+    desk.tick(voidsAt - 1);
+    expect([paid(desk, 1, 2, 4), desk.book.fixture(1)?.voidsAt]).toEqual([
+      ["void", "closed", "closed"],
+      voidsAt,
+    ]);
+    desk.tick(voidsAt);
+    expect(paid(desk, 2, 4)).toEqual(["void", "void"]);
+  });
+
   it("void both markets if no winner comes, and settle both when it does", () => {
     const desk = twoLegs();
     record(desk, 1, final([1, 0]));
@@ -227,6 +253,29 @@ describe("a market on a tie", () => {
     desk.accept("putFixture", leg(2, [QUALIFY]));
     desk.tick(KICK_OFF);
     expect([desk.game(2).status, desk.game(2).pricesValidUntil]).toEqual(["open", undefined]);
+  });
+
+  it("neither opens nor joins once the tie is decided", () => {
+    const desk = deskWith(game(1));
+    const apart = withoutTie({ ...game(3), ref: "apart" });
+    for (const fields of [game(2), apart]) desk.accept("putFixture", fields);
+    record(desk, 1, final([101, 99]));
+    record(desk, 2, final([99, 101]));
+    for (const fields of [game(3), { ...game(3), ref: "apart" }]) {
+      expect(desk.refusal("putFixture", fields)).toMatchObject({
+        path: "tie",
+        message: expect.stringContaining("won by East"),
+      });
+    }
+    expect(desk.answer("putFixture", { ...game(3), markets: [QUALIFY] })).toBe("accepted");
+  });
+
+  it("leaves its fixture free to move after it was settled", () => {
+    const desk = deskWith(game(1));
+    for (const number of [2, 3]) desk.accept("putFixture", game(number));
+    record(desk, 1, final([101, 99]));
+    record(desk, 2, final([99, 101]));
+    expect(desk.accept("putFixture", { ...game(3), startsAt: KICK_OFF + 3 * WEEK }).result).toBe("changed");
   });
 
   it("gets no prices from the model, which knows only one match", () => {

@@ -41,6 +41,7 @@ test.each([
     "a game and the winner of its series",
     [0, 3].map((day) => fixture("East,West", day, QUALIFY, { sport: "basketball" })),
   ],
+  ["one match with a side under two names that nobody has joined", [LEAGUE, fixture("Orient,West", 0)]],
   ["one match in two spellings", [LEAGUE, fixture("East FC,AFC West", 0)]],
   [
     "a match and an outright that spells its side otherwise",
@@ -63,6 +64,11 @@ test.each([
 });
 
 test.each([
+  ["two matches of one team on one day", [LEAGUE, fixture("North,West", 0.125)]],
+  [
+    "the men's and the women's match of a club",
+    [LEAGUE, fixture("North,West", 0, RESULT, { competition: "WSL" })],
+  ],
   ["a match and its return match", [LEAGUE, fixture("West,East", 7)]],
   ["to qualify and a match of the same sides much later", [LEAGUE, fixture("West,East", 46, QUALIFY)]],
   ["to qualify and a match of one of its sides", [LEAGUE, fixture("West,North", 7, QUALIFY)]],

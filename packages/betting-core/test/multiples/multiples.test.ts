@@ -155,7 +155,10 @@ test.each([
 ])("a match of %s and one of %s against the same side are %s", (one, other, code) => {
   const desk = fundedDesk(0);
   for (const [at, home] of [one, other].entries())
-    desk.accept("putFixture", numberedMatch(at + 1, undefined, { participants: [home, "Away"] }));
+    desk.accept(
+      "putFixture",
+      numberedMatch(at + 1, undefined, { participants: [home, "Away"], startsAt: KICK_OFF + at * HOUR }),
+    );
   expect(preview(desk, orderOf(desk, 100, double())).code).toBe(code);
 });
 

@@ -320,7 +320,7 @@ describe("legs cannot be combined", () => {
     expect([whyNot(desk, first, title), whyNot(desk, title, first)]).toEqual(
       Array(2).fill(expect.stringContaining("an outright")),
     );
-    expect(whyNot(desk, first, leg(["Home 1", "D"], [RESULT]))).toBeUndefined();
+    expect(whyNot(desk, first, leg(["Home 1", "D"], [RESULT], KICK_OFF + 1))).toBeUndefined();
     expect(whyNot(desk, first, leg(["Away 1", "Home 1"], [RESULT], KICK_OFF + DAY))).toContain(
       "within 24 hours",
     );

@@ -63,6 +63,13 @@ test("an import never joins teams that the book has, nor those of other sports a
   expect(desk.book.team(1)?.aliases).toBeUndefined();
 });
 
+test("an import makes no side an alias of its opponent", () => {
+  const desk = deskOf("North v South");
+  put(desk, "Quay v North", { teams: [{ id: 1 }, {}] });
+  put(desk, "Nord v Port", { teams: [{ id: 1 }, { id: 1 }] });
+  expect(teamList(desk)).toEqual(["North = Nord", "South", "Quay", "Port"]);
+});
+
 test("a team keeps the first short name and colours that imports bring, until the desk sets others", () => {
   const desk = deskWith();
   put(desk, "North v South", { colours: [[], ["#0000ff"]] });

@@ -41,6 +41,9 @@ export function whyDependent(state: BookState, leg: LegGames, earlier: LegGames)
   )
     return "An earlier leg shares a participant with it, and one of the two is an outright.";
   if (state.version < SINCE.dependentPicks) return undefined;
+  // A team plays one match at a time, so its opponent has two spellings.
+  if (apartMs === 0 && one.sides.teams.some((team) => team !== 0 && other.sides.teams.includes(team)))
+    return "An earlier leg has one of its teams and the same start, so the two may be one match.";
   if (hasSameSides && apartMs <= SAME_TIE_MS && (asksWhoWon(one.kind) || asksWhoWon(other.kind)))
     return "An earlier leg has the same sides, and one of the two may ask who wins their tie.";
   return (isAboutSeason(one) || isAboutSeason(other)) && shareSeason(state, one.fixture, other.fixture)

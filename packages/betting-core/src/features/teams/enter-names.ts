@@ -71,11 +71,15 @@ function enter(state: BookState, fixture: FixtureRecord, hints: readonly TeamHin
 }
 
 /** An import never joins two teams that the book has, because that changes whom a result pays. */
-function learnAliases({ teams, competitions }: BookState, sport: Sport, imported: Imported): void {
+function learnAliases(state: BookState, sport: Sport, imported: Imported): void {
+  const { teams, competitions } = state;
   const { competition, participants, competitionId } = imported;
   addAlias(competitions, competitionId, sport, competition, competitionKeyOf(competition));
-  for (const [side, name] of participants.entries())
-    addAlias(teams, imported.teams?.[side]?.id, sport, name, teamKeyOf(name, competition));
+  for (const [side, { id }] of imported.teams?.entries() ?? []) {
+    const name = participants[side] as string;
+    const opponent = teamIdsOf(state, { competition, participants, sport })[1 - side];
+    if (teams.mainOf(id)?.id !== opponent) addAlias(teams, id, sport, name, teamKeyOf(name, competition));
+  }
 }
 
 function addAlias(table: NamesTable, id: number | undefined, sport: Sport, name: string, key: NameKey): void {

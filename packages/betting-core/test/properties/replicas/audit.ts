@@ -153,7 +153,7 @@ function checkGrades({ games, fixtures, customers }: Answers, byHand: ReadonlySe
       leg?.facts?.state === "final" ? leg.facts.score : undefined,
     );
     const lead = one && other ? one[0] + other[1] - one[1] - other[0] : 0;
-    if (lead === 0 || second!.facts!.winner !== undefined) continue;
+    if (lead === 0) continue;
     for (const { id, grades, outcomes } of [first!, second!].flatMap((leg) =>
       leg.tieMarkets!.map((game) => gameOf.get(game)!),
     )) {

@@ -309,6 +309,21 @@ test("a result finds a match that had no time of day, and one that was moved aft
   expect((await book.fixture({ q: "East" })).state).toBe("final");
 });
 
+test("a source that corrects the day and the score of a match corrects its result", async () => {
+  await using book = await bookOnAClock();
+  const season = (date: string, more: object = {}) => {
+    const match = { round: "Matchday 3", team1: "East", team2: "West", date, time: "15:00", ...more };
+    return [saved(JSON.stringify({ name: "League", matches: [match] })), "--zone", "Europe/London"];
+  };
+  await book.run(["import", ...season("2026-11-28")]);
+  book.advance(10 * DAY);
+  await book.run(["scores", ...season("2026-11-28", { score: { ft: [2, 2], ht: [0, 0] } })]);
+  const corrected = season("2026-11-30", { score: { ft: [0, 1], ht: [0, 1] } });
+  expect((await book.run(["scores", ...corrected])).error).toBeDefined();
+  expect((await book.run(["scores", ...corrected, "--reason", "The source erred"])).error).toBeUndefined();
+  expect((await book.fixture({ q: "East" })).facts?.score).toEqual([0, 1]);
+});
+
 test("a calendar whose UIDs have changed offers no match twice, and a moved match leaves no open copy", async () => {
   await using book = await bookOnAClock();
   const calendar = (uid: string, secondDay: string) =>

@@ -150,6 +150,17 @@ describe("the clock", () => {
     expect(desk.accept("setLive", secondHalf(NIL, NIL, { minute: 71 })).changed).toBe(true);
   });
 
+  it("loses no time to a desk that counts the minute on and sends it back", () => {
+    const desk = reported(secondHalf(NIL, NIL, { minute: 45 }));
+    for (let press = 1; press <= 20; press++) {
+      desk.now += 110_000;
+      const { minute, at, clockAt = at } = desk.book.fixture(1)!.live!;
+      const counted = minute + Math.floor((desk.now - clockAt) / MINUTE);
+      desk.accept("setLive", secondHalf(NIL, NIL, { minute: counted }));
+    }
+    expect(endsAt(desk)).toBe(45);
+  });
+
   it("begins a second half at minute 45, whatever the report says", () => {
     expect(endsAt(reported(secondHalf(NIL, NIL, { minute: 1 })))).toBe(45);
   });

@@ -137,8 +137,10 @@ async function stepOf(
         },
       ]
     : [];
-  // Only an id proves that a result of another day belongs to this fixture.
-  if (proof !== "id" && remarks[0] !== undefined)
+  // Only an id proves that a result of another day belongs to this fixture. No import moves one that has its result,
+  // so there the round must do, or a source that corrects day and score could never correct the book.
+  const isProven = proof === "id" || (proof === "round" && fixture.state === "final");
+  if (!isProven && remarks[0] !== undefined)
     return only(
       refusal("date_differs", `${remarks[0].text}. If the match was moved, import this file first`),
     );

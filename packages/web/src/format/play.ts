@@ -32,11 +32,11 @@ export function scoreOf({ facts, live }: Fixture): readonly number[] | undefined
   return facts?.state === "final" ? (facts.sets ?? facts.scoreAfterOvertime ?? facts.score) : live?.score;
 }
 
-/** The minute of play. In a half it runs on from the last report. */
-export function minuteOf({ phase, minute, at }: Live, now: number): number {
+/** The minute of play. In a half it runs on as the book's clock does, because the desk sends it back. */
+export function minuteOf({ phase, minute, at, clockAt = at }: Live, now: number): number {
   if (phase === "halfTime") return HALF_TIME;
   if (phase !== "firstHalf" && phase !== "secondHalf") return minute;
-  return minute + Math.max(0, Math.floor((now - Date.parse(at)) / MINUTE_MS));
+  return minute + Math.max(0, Math.floor((now - Date.parse(clockAt)) / MINUTE_MS));
 }
 
 /** Whether a half is in its last regular minute or beyond, so that its added time may be known. */

@@ -35,6 +35,11 @@ test("the minute runs on from the last report, and added time has a plus", () =>
   expect(texts).toEqual(["20′", "20′", "21′", "45+′"]);
 });
 
+test("a minute that began before its report ends by the book's clock", () => {
+  const late = { ...live([0, 0]), clockAt: new Date(NOW - 50_000).toISOString() };
+  expect([9_999, 10_000].map((later) => minuteText(late, NOW + later))).toEqual(["20′", "21′"]);
+});
+
 test("a match that nobody reports has no score", () => {
   expect(scoreOf(match(1, -20))).toBeUndefined();
 });

@@ -183,7 +183,7 @@ function nextLive(fixture: Fixture, typed: Score | undefined, options: LiveOptio
   const phase = options.phase ?? live?.phase ?? (sport === "football" ? "firstHalf" : "playing");
   const isRunning = phase === live?.phase && ["firstHalf", "secondHalf", "playing"].includes(phase);
   const ranOn = isRunning
-    ? live.minute + Math.max(0, Math.floor((Date.now() - Date.parse(live.at)) / 60_000))
+    ? live.minute + Math.max(0, Math.floor((Date.now() - Date.parse(live.clockAt ?? live.at)) / 60_000))
     : undefined;
   const minute = options.minute ?? ranOn ?? { firstHalf: 0, secondHalf: 45 }[phase as string];
   const known =

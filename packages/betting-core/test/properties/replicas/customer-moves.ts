@@ -71,7 +71,7 @@ export const CUSTOMER_MOVES: Moves = {
   ],
   failPayment: [
     0.5,
-    (scene) => ({ paymentId: payment(scene).id, reason, ...scene.since(4, 0.3, { onlyIfRequested: true }) }),
+    (scene) => ({ paymentId: payment(scene).id, reason, ...scene.since(4, 30, { onlyIfRequested: true }) }),
   ],
   confirmPayment: [
     1,

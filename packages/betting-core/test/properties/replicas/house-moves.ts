@@ -23,7 +23,7 @@ export const CORRECTIONS: Moves = {
       ...scene.dice.sometimes(40, { odds: scene.odds() }),
     }),
   ],
-  writeOff: [1, (scene) => ({ userId: scene.customer(), reason, ...scene.since(4, 0.3, { debtMax: 500 }) })],
+  writeOff: [1, (scene) => ({ userId: scene.customer(), reason, ...scene.since(4, 30, { debtMax: 500 }) })],
 };
 
 export const HOUSE_MOVES: Moves = {
@@ -128,7 +128,7 @@ function rules({ book, dice }: Scene): Omit<Fields<"setRules">, "reason"> {
     { payments: "none", allowance: { amount: 5_000_000, everyDays: 1 } },
     { table: dice.percent(50) },
     { verifiedOnly: dice.percent(10) },
-    book.version < 4 ? {} : { saleCutBp: dice.pick([0, 500, 5_000]) },
+    book.version < 4 ? {} : { saleCutBp: dice.pick([0, 500, 5_000]), holdSaleGains: dice.percent(70) },
     { multiples: { payoutMax: dice.pick([1e6, 1e11]), loadFactor: dice.pick([1, 1_000]) } },
   ]);
 }

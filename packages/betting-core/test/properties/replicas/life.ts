@@ -11,7 +11,7 @@ import { CUSTOMER_MOVES } from "./customer-moves.ts";
 import { Dice } from "./dice.ts";
 import { CORRECTIONS, HOUSE_MOVES } from "./house-moves.ts";
 import { MATCH_MOVES } from "./match-moves.ts";
-import { ReplicaSet, unlessForgotten } from "./replica-set.ts";
+import { ReplicaSet, SEGMENT_POLICY, unlessForgotten } from "./replica-set.ts";
 import { CUSTOMERS, type Moves, Scene } from "./scene.ts";
 
 const TICK = command("expire", { actor: "system" });
@@ -127,10 +127,10 @@ export class Life {
     const { leader, files } = replicas;
     const dice = this.#dice;
     for (let left = dice.percent(10) ? dice.between(1, 8) : 0; left > 0; left--) {
-      const draft = leader.archive.next({ rows: 32 });
+      const draft = leader.archive.next(SEGMENT_POLICY);
       if (draft === undefined) break;
       const hash = files.write(draft);
-      if (dice.percent(25)) equal(files.write(replicas.restored.archive.next({ rows: 32 })!), hash);
+      if (dice.percent(25)) equal(files.write(replicas.restored.archive.next(SEGMENT_POLICY)!), hash);
       replicas.log(draft.stored({ hash, node: "a", voters: ["a"] }));
     }
     if (this.#recall.length > 0) replicas.log(this.#recall.shift()!);

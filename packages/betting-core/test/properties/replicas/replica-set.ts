@@ -17,6 +17,7 @@ import { MemoryFiles } from "../../archive/memory-files.ts";
 import { answerOf } from "../../contract/desk.ts";
 import { paced, START, whole } from "../../fixtures.ts";
 
+export const SEGMENT_POLICY = { rows: 32 };
 const ARCHIVE_COMMANDS = new Set(["storeSegment", "recallGame", "forgetArchive"]);
 
 export class ReplicaSet {
@@ -31,6 +32,8 @@ export class ReplicaSet {
   unarchived: Book | undefined;
   now = START;
   version: number;
+  /** The log so far. */
+  readonly entries: { readonly bytes: Uint8Array; readonly at: number }[] = [];
   /** The last command that was sent, for the report of a failure. */
   last: Command | undefined;
   onEntry: (command: Command, applied: Applied) => void = () => undefined;
@@ -67,6 +70,7 @@ export class ReplicaSet {
     this.last = command;
     const bytes = encodeCommand(command.type === "placeBet" ? this.leader.numbered(command) : command);
     const entry = { index: this.leader.index + 1, at: this.now, version: this.version } as Entry;
+    this.entries.push({ bytes, at: this.now });
     const applied = applyOn(this.leader, bytes, entry);
     for (const replica of [this.#blind, this.restored]) {
       deepStrictEqual(applyOn(replica, bytes, entry), applied);

@@ -122,7 +122,7 @@ describe("deploy/docker", () => {
     };
     const copied = [...text.matchAll(/^COPY --from=build \/build\/(\w+) /gm)].map(([, folder]) => folder);
     // An image needs no deployments, manual or examples.
-    expect(copied).toEqual(files.filter((name) => !/deploy|docs|README|examples/.test(name)));
+    expect(copied).toEqual(files.filter((name) => !/deploy|docs|README|CHANGELOG|examples/.test(name)));
   });
 });
 

@@ -99,9 +99,8 @@ describe.each(MARKET_TYPES.filter((type) => MARKETS[type].gradedBy !== "order"))
   });
 
   // A tie in the score of a market on the winner is broken by facts that these endings lack.
-  it.runIf(MARKETS[type].gradedBy !== "winner")(
-    "is in builders, and priced without a push, only where no stake can go back",
-    () => {
+  if (MARKETS[type].gradedBy !== "winner")
+    it("is in builders, and priced without a push, only where no stake can go back", () => {
       for (const kind of kinds) {
         const isPlain = endingsFrom(kind, { score: [0, 0] })
           .flat()
@@ -112,8 +111,7 @@ describe.each(MARKET_TYPES.filter((type) => MARKETS[type].gradedBy !== "order"))
         expect({ kind, isSafe: isPlain || !isInBuilders }).toEqual({ kind, isSafe: true });
         expect({ kind, hasPush: defaultPushBp(kind) > 0 }).toEqual({ kind, hasPush: !isPlain });
       }
-    },
-  );
+    });
 });
 
 it("a book of a released version takes only the types that its release can read", () => {

@@ -26,7 +26,10 @@ const LEGS_READ_MAX = 4_096;
 /** A game remembers this many spans. */
 const SPANS_MAX = 100;
 
-const TOO_MANY = invalid("from", `covers more than ${VOIDED_MAX} bets; name a shorter time`);
+const TOO_MANY = invalid(
+  "from",
+  `covers more than ${VOIDED_MAX} bets, of which a sale counts as four; name a shorter time`,
+);
 
 /** What is voided in one game. A multiple or a waiting request with several of the games counts in the first. */
 export interface GameVoids extends Voiding {

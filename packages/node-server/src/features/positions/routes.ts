@@ -14,6 +14,9 @@ import { previewVoids } from "./preview-voids.ts";
 import type { VoidedBetsAnswer } from "./schemas.ts";
 import { spanOf } from "./span.ts";
 
+/** A list without `from` begins here. */
+const EARLIEST = new Date(0).toISOString();
+
 export function positionRoutes(app: App, services: Services): void {
   serve(app, services, POSITION_ROUTES, {
     async "POST /api/games/:id/void-bets"({ params, query, body: { from, until, force, ...rest } }, call) {
@@ -26,7 +29,7 @@ export function positionRoutes(app: App, services: Services): void {
       if (query.dryRun === "true") return previewAnswer(await previewVoids(services, call, span));
       return countsOf(await call.submit("voidFixtureBets", { ...span, ...rest }));
     },
-    "GET /api/admin/fixtures/:id/positions": async ({ params, query: { from, until } }, call) =>
+    "GET /api/admin/fixtures/:id/positions": async ({ params, query: { from = EARLIEST, until } }, call) =>
       previewAnswer(await previewVoids(services, call, { fixtureId: params.id, ...spanOf(from, until) })),
     async "POST /api/facts/preview"({ body }) {
       const results = body.results.map(({ fixtureId, facts }) => ({ fixtureId, facts: wireFacts(facts) }));

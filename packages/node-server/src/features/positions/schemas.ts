@@ -16,7 +16,11 @@ import {
 
 const spanFields = { from: Time, until: Type.Optional(Time) };
 
-export const PositionsQuery = closed({ ...spanFields, consistency: Consistency });
+export const PositionsQuery = closed({
+  ...spanFields,
+  from: Type.Optional(spanFields.from),
+  consistency: Consistency,
+});
 
 export const VoidBetsBody = closed({
   ...spanFields,

@@ -62,6 +62,7 @@ describe("the end of a phase", () => {
     const desk = reported(firstHalf(NIL, { minute: 45, added: 2 }));
     lead(desk, 12 * MINUTE);
     desk.accept("setLive", BREAK);
+    expect(desk.book.fixture(1)?.live).not.toHaveProperty("clockAt");
     expect(minutesOpen(desk)).toEqual([5, 0, 5]);
   });
 

@@ -156,6 +156,21 @@ describe("two legs", () => {
     expect(paid(desk, 2, 4)).toEqual(["void", "void"]);
   });
 
+  it("keep their markets while the first leg's half-time score runs out before the second is played", () => {
+    const desk = twoLegs({ markets: [FIRST_HALF, QUALIFY] });
+    record(desk, 1, final([1, 0], { partial: true }));
+    desk.tick(desk.now + 72 * HOUR);
+    expect(paid(desk, 1, 2, 4)).toEqual(["void", "closed", "suspended"]);
+  });
+
+  it("void their markets in the first tick that is due, if both results came at once", () => {
+    const desk = twoLegs({ markets: [FIRST_HALF, QUALIFY] }, { startsAt: KICK_OFF });
+    for (const id of [1, 2]) record(desk, id, final([1, 0], { partial: true }));
+    desk.now += 72 * HOUR;
+    desk.accept("expire", { actor: "system" });
+    expect(paid(desk, 2, 4)).toEqual(["void", "void"]);
+  });
+
   it("void both markets if no winner comes, and settle both when it does", () => {
     const desk = twoLegs();
     record(desk, 1, final([1, 0]));
@@ -257,7 +272,7 @@ describe("a market on a tie", () => {
 
   it("neither opens nor joins once the tie is decided", () => {
     const desk = deskWith(game(1));
-    const apart = withoutTie({ ...game(3), ref: "apart" });
+    const apart = { ...game(3), ref: "apart", tie: { ref: "other", leg: 3, bestOf: 3 } };
     for (const fields of [game(2), apart]) desk.accept("putFixture", fields);
     record(desk, 1, final([101, 99]));
     record(desk, 2, final([99, 101]));

@@ -2,7 +2,7 @@
 // the game cost the house more than its margin.
 
 import { SINCE } from "../../base/versions.ts";
-import { freeMoneyOf, growMargin, limitOf, reachOf } from "../../state/payouts/margin.ts";
+import { freeMoneyOf, growMargin, limitOf, marginFor, reachOf } from "../../state/payouts/margin.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
 import { countUnsold } from "../../state/payouts/change-sums.ts";
 import { cashOutGainOf, isWithdrawn } from "../../state/payouts/standing.ts";
@@ -59,19 +59,32 @@ export function beingDrawn({ draws }: BookState, { text, closedAt }: GameRecord)
   return closedAt !== NONE && draws.get(text.id) !== undefined ? { code: "drawn_game" } : undefined;
 }
 
-/** By how much the game would lose more than it may: on its worst outcome, or by its result if it has one. */
+/**
+ * By how much the game would lose more than it may: on its worst outcome, or by its result if it has one.
+ *
+ * @param spent house money that the same entry takes first, for other games
+ */
 export function excessOfVoiding(
   state: BookState,
   voiding: Voiding,
-  bearable = bearableLossOf(state, voiding.game),
+  spent = 0,
+  bearable = bearableLossOf(state, voiding.game, spent),
 ): number {
   const { game } = voiding;
-  if (game.result !== null) return excessUnder(state, voiding, game.result);
+  if (game.result !== null) return excessUnder(state, voiding, game.result, spent);
   const after = gameAfter(state, voiding);
+  const reach = reachOf(state, game, spent);
   // Undoing a sale at a loss leaves less to cover the gains of the others, should all stakes go back.
-  const ofRefunds =
-    Math.min(0, reachOf(state, game) + cashOutGainOf(game)) - reachOf(state, game) - cashOutGainOf(after);
+  const ofRefunds = Math.min(0, reach + cashOutGainOf(game)) - reach - cashOutGainOf(after);
   return Math.max(excessOf(game, after, bearable), ofRefunds);
+}
+
+/** How much the voiding takes from the house: to grow the margin of an open game, or to pay after a result. */
+export function spentOnVoiding(state: BookState, voiding: Voiding, spent: number): number {
+  const { game } = voiding;
+  return game.result === null
+    ? marginFor(state, game, lossToCover(gameAfter(state, voiding)), spent) - game.text.pricing.margin
+    : Math.max(0, costUnder(state, voiding, game.result));
 }
 
 /** The bets whose sales are undone. */
@@ -97,11 +110,8 @@ function gameAfter(state: BookState, voiding: Voiding): GameRecord {
   return after;
 }
 
-function excessUnder(
-  state: BookState,
-  { game, bets, unsold = [], odds }: Voiding,
-  result: GameResult,
-): number {
+/** How much more the customers get after the voiding than the result has paid them. */
+function costUnder(state: BookState, { game, bets, unsold = [], odds }: Voiding, result: GameResult): number {
   const paidAt = (bet: number, promise: number): number => {
     const position = state.bets.outcome.get(bet);
     const grade = isWithdrawn(game, position) ? "void" : gradeUnder(result, position);
@@ -114,9 +124,15 @@ function excessUnder(
     cost += odds === undefined ? stake : paidAt(bet, promiseOf(game, stake, odds));
   }
   for (const bet of [...unsold, ...bets]) cost -= payoutUnder(state, game, fateOf(state, bet), bet);
+  return cost;
+}
+
+function excessUnder(state: BookState, voiding: Voiding, result: GameResult, spent: number): number {
+  const { game } = voiding;
+  const cost = costUnder(state, voiding, result);
   const { bookResult } = settlementOf(state, game, result);
   // The margin has gone back to the house, so a loss beyond it comes straight from the house's free money.
-  const beyond = Math.min(limitOf(game) + bookResult, freeMoneyOf(state));
+  const beyond = Math.min(limitOf(game) + bookResult, freeMoneyOf(state) - spent);
   return Math.max(0, cost - Math.max(0, game.text.pricing.margin + bookResult, beyond));
 }
 
@@ -132,7 +148,7 @@ export function voidAll(
   const excess = excessOfVoiding(state, voiding);
   if (excess > 0 && !force) return { code: "margin_exceeded", excess: trusted(excess) };
 
-  const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, reachOf(state, game));
+  const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, 0, reachOf(state, game));
   // The margin grows first. A refund can turn up a customer's debt, which lowers the free money that was just counted.
   if (game.result === null) growMargin(state, game, lossToCover(gameAfter(state, voiding)));
   const { house } = counters;

@@ -205,8 +205,17 @@ export function needsSpan({ legs, waiting, sales }: GameVoids): boolean {
   return legs + waiting.length + sales > 0;
 }
 
-export function hasSingles({ bets, unsold }: GameVoids): boolean {
+function hasSingles({ bets, unsold }: GameVoids): boolean {
   return bets.length + unsold.length > 0;
+}
+
+/**
+ * Returns the games with singles to void, in the order in which the entry takes them. A margin that grows has its own row
+ * in the audit log. So open games come first, and the house's money in the row of the void covers only the others.
+ */
+export function singlesInTurn({ games }: VoidsPlan): GameVoids[] {
+  const isDecided = ({ game }: GameVoids): number => Number(game.result !== null);
+  return games.filter(hasSingles).toSorted((one, other) => isDecided(one) - isDecided(other));
 }
 
 /**

@@ -9,7 +9,7 @@ import type { AuditFacts } from "../../views.ts";
 import { voidAll } from "../bets/voiding.ts";
 import { visitMultiple } from "../multiples/visit-multiples.ts";
 import { undoMultipleSale } from "../multiples/void-multiple-sale.ts";
-import { type GameVoids, hasSingles, needsSpan, type VoidsPlan } from "./plan-voids.ts";
+import { type GameVoids, needsSpan, singlesInTurn, type VoidsPlan } from "./plan-voids.ts";
 import { excessOfFund, excessOfPlan } from "./weigh-voids.ts";
 
 /** What the audit log is to keep of the voids. */
@@ -35,7 +35,7 @@ export function voidPositions(
   const excess = excessOfPlan(state, plan);
   if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
   const fundExceededBy = excessOfFund(state, plan);
-  const { before, after } = voidSingles(state, plan.games.filter(hasSingles), publicReason);
+  const { before, after } = voidSingles(state, singlesInTurn(plan), publicReason);
   for (const voids of plan.games) noteSpan(state, plan, voids, publicReason);
   if (plan.multiples.length > 0) {
     let paid = 0;
@@ -71,9 +71,7 @@ function voidSingles(
 ): VoidsAudit {
   let before: AuditFacts = {};
   const after: Record<string, number> = { refunded: 0 };
-  // A margin that grows has its own row in the audit log. So open games come first, and `house` covers only the others.
-  const isDecided = ({ game }: GameVoids): number => Number(game.result !== null);
-  for (const voids of games.toSorted((one, other) => isDecided(one) - isDecided(other))) {
+  for (const voids of games) {
     const audit = voidAll(state, { ...voids, publicReason }, true);
     invariant(!("code" in audit), "a forced void is never refused");
     before = { ...audit.before, ...before };

@@ -2,27 +2,24 @@
 
 import { TAG } from "../../base/tags.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { freeMoneyOf } from "../../state/payouts/margin.ts";
 import { resultNumber } from "../../state/tables/game-result.ts";
-import { excessOfVoiding } from "../bets/voiding.ts";
-import { hasSingles, type VoidsPlan } from "./plan-voids.ts";
+import { excessOfVoiding, spentOnVoiding } from "../bets/voiding.ts";
+import { singlesInTurn, type VoidsPlan } from "./plan-voids.ts";
 
 /** Returns by how much the games and the fund could then lose more than they may. */
 export function excessOfPlan(state: BookState, plan: VoidsPlan): number {
   return excessOfGames(state, plan) + excessOfFund(state, plan);
 }
 
-function excessOfGames(state: BookState, { games }: VoidsPlan): number {
+/** All games draw on the same free money, so each is weighed with what those before it have left. */
+function excessOfGames(state: BookState, plan: VoidsPlan): number {
   let excess = 0;
-  let growth = 0;
-  for (const voids of games.filter(hasSingles)) {
-    const { game } = voids;
-    excess += excessOfVoiding(state, voids);
-    if (games.length > 1 && game.result === null)
-      growth += excessOfVoiding(state, voids, game.text.pricing.margin);
+  let spent = 0;
+  for (const voids of singlesInTurn(plan)) {
+    excess += excessOfVoiding(state, voids, spent);
+    spent += spentOnVoiding(state, voids, spent);
   }
-  // Each game was tested alone, but all their margins grow from the same free money.
-  return Math.max(excess, growth - Math.max(0, freeMoneyOf(state)));
+  return excess;
 }
 
 /** Only what the voids add to a shortfall counts, so those that help the fund need no force. */

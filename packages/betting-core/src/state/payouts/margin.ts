@@ -43,8 +43,8 @@ export function reserveFor(state: BookState, game: GameRecord, risk: number): { 
 }
 
 /** The margin after it has been doubled until it covers that loss, or as far as it can go. */
-export function marginFor(state: BookState, game: GameRecord, loss: number): MinorUnits {
-  const reach = reachOf(state, game);
+export function marginFor(state: BookState, game: GameRecord, loss: number, spent = 0): MinorUnits {
+  const reach = reachOf(state, game, spent);
   let margin: number = game.text.pricing.margin;
   while (margin < loss && margin < reach) margin = Math.min(reach, Math.max(1, 2 * margin));
   return trusted(margin);

@@ -11,9 +11,11 @@ import { reachOf } from "./margin.ts";
 import { cashOutGainOf, isWithdrawn } from "./standing.ts";
 
 /** The most that a game may lose after a void without force. For a market maker, its virtual stake bounds that too. */
-export function bearableLossOf(state: BookState, game: GameRecord): number {
+export function bearableLossOf(state: BookState, game: GameRecord, spent = 0): number {
   const { strategy, margin, virtualStake } = game.text.pricing;
-  return strategy === "cpmm" || strategy === "lmsr" ? Math.min(margin, virtualStake) : reachOf(state, game);
+  return strategy === "cpmm" || strategy === "lmsr"
+    ? Math.min(margin, virtualStake)
+    : reachOf(state, game, spent);
 }
 
 /** The most the house can lose on the game as it stands, not below 0. */

@@ -160,6 +160,16 @@ test("the sale of an each-way bet is undone once for its two markets", () => {
   expect(previewVoids(desk, { ...MATCH, from: desk.now })).toMatchObject({ sales: 1, positions: [{}] });
 });
 
+test("a span holds to the millisecond in a game that is in the archive", () => {
+  const desk = fundedDesk(1, new ArchivingDesk());
+  desk.policy = { rows: 1 };
+  for (; desk.now < START + 3; desk.now++) desk.place(1, 1, 100);
+  finish(desk, 1, 1, 0);
+  desk.age(100);
+  expect(desk.book.archive.gamesAtRest({ gameId: 1 })).toContain(1);
+  expect(previewVoids(desk, { gameId: 1, from: START + 1, until: START + 2 }).betIds).toEqual([2]);
+});
+
 test("beyond the legs that an entry reads, it counts none from the archive, and takes at most 250 sold ones", () => {
   const desk = fundedDesk(0, new ArchivingDesk());
   desk.policy = { rows: 2 };
@@ -169,13 +179,17 @@ test("beyond the legs that an entry reads, it counts none from the archive, and 
     [2, 1],
     [7, 1],
   ]);
+  place(desk, 10, [
+    [2, 1],
+    [4, 1],
+  ]);
   finish(desk, 3, 0, 1);
   desk.age(100);
   expect(desk.book.multiples.isArchived(1)).toBe(true);
   const ids = Array.from({ length: 4_096 + 251 }, () => double(desk, 10));
   const span = { ...MATCH, until: ++desk.now };
   for (const id of ids.slice(-250)) sell(desk, id);
-  expect(previewVoids(desk, span).legs).toBe(ids.length);
+  expect(previewVoids(desk, span).legs).toBe(ids.length + 1);
   sell(desk, ids.at(-251)!);
   expect(previewVoids(desk, span)).toMatchObject({ code: "invalid_request", path: "from" });
 });

@@ -1,4 +1,4 @@
-// Stores the programs of a release for the upgrade tests. Usage: node scripts/released/store-programs.mjs CHECKOUT
+// Stores the programs of a release for the upgrade tests. Usage: npm run release:store -- CHECKOUT
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { brotliCompressSync } from "node:zlib";

@@ -33,10 +33,13 @@ if (major < 20)
 // Only checks whether the dependencies match the lockfile, for callers that are using them.
 if (process.argv.includes("--check")) process.exit(installIsCurrent() ? 0 : 1);
 
-if (!(installIsCurrent() && webIsCurrent())) {
+// The page bundles the book, so a tool that serves no page would wait for its build after each change of a rule.
+const needsWeb = () => !process.argv.includes("--no-web") && !webIsCurrent();
+
+if (!installIsCurrent() || needsWeb()) {
   await withLock(() => {
     if (!installIsCurrent()) install();
-    if (!webIsCurrent()) buildWeb();
+    if (needsWeb()) buildWeb();
   });
 }
 

@@ -57,8 +57,8 @@ function write(path: string, text: string, mode = 0o644): void {
   writeFileSync(join(root, path), text, { mode });
 }
 
-function begin() {
-  const child = spawn(process.execPath, [join(root, "scripts/bootstrap.mjs")], {
+function begin(...flags: string[]) {
+  const child = spawn(process.execPath, [join(root, "scripts/bootstrap.mjs"), ...flags], {
     env: { PATH: `${join(root, "bin")}:/usr/bin:/bin`, npm_execpath: join(root, "npm-cli.mjs") },
     stdio: ["ignore", "ignore", "pipe"],
   });
@@ -68,9 +68,9 @@ function begin() {
 }
 
 /** Runs the set-up and returns the npm calls that it made. */
-async function setUp(): Promise<{ code: number; said: string; asked: string[] }> {
+async function setUp(...flags: string[]): Promise<{ code: number; said: string; asked: string[] }> {
   rmSync(join(root, "asked"), { force: true });
-  const run = begin();
+  const run = begin(...flags);
   const code = await run.exit;
   const asked = existsSync(join(root, "asked")) ? readFileSync(join(root, "asked"), "utf8") : "";
   return { code, said: run.said, asked: asked.split("\n").filter((line) => line !== "") };
@@ -85,6 +85,11 @@ describe("the set-up before a start", () => {
       "run -s build -w @quorumbook/web",
     ]);
     expect(await setUp()).toEqual({ code: 0, said: "", asked: [] });
+  });
+
+  it("leaves the page to the next start with --no-web", async () => {
+    expect(await setUp("--no-web")).toMatchObject({ code: 0, asked: [expect.stringMatching(/^ci /)] });
+    expect(await setUp()).toMatchObject({ code: 0, asked: ["run -s build -w @quorumbook/web"] });
   });
 
   it.each([

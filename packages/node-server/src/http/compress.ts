@@ -4,8 +4,8 @@ import type { FastifyRequest, onSendAsyncHookHandler } from "fastify";
 
 /** A shorter answer fits into one packet anyway. */
 const LENGTH_MIN = 1_400;
-/** Higher qualities are too slow for answers that are made for each request. */
-const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
+/** A window of 64 KB keeps this quality quick. Higher ones are too slow for answers that are made for each request. */
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 16 } };
 /** This matches an encoding that is named and not refused with `q=0`. */
 const ACCEPTED = /\b(?:br|gzip)\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/g;
 

@@ -196,8 +196,11 @@ test("two presses and a score settle eleven markets, and a late bet renews the p
   const markets = await marketsOf("arsenal");
   await press("Result", row("Arsenal"));
   await dialog.getByLabel("Full time").fill("2:0");
-  await dialog.getByRole("alert").getByText(/half/i).waitFor();
+  const waiting = dialog.getByRole("row", { name: /Waits for the half-time score/ });
+  await waiting.waitFor();
+  await dialog.getByRole("button", { name: "Settle 10 markets, pay 19.50" }).waitFor();
   await dialog.getByLabel("Half-time").fill("1-0");
+  await waiting.waitFor({ state: "detached" });
   await dialog.getByText("Over 2.25 (half lost), Under 2.25 (half won)").waitFor();
   await stake(tom, markets[2]?.id ?? 0, "opt1", 1_000);
   await press("Settle 11 markets, pay 19.50", dialog);
@@ -444,11 +447,6 @@ test("the exported audit log has every entry, and a mark for UTF-8", async () =>
   expect(await exported()).toMatch(/^\uFEFFindex,at,.*Köln spielt später.*openBook/s);
 });
 
-test("no page threw, broke its content policy or asked another origin", () => {
-  const byName = `asked ${suite.system.origin.replace("127.0.0.1", "localhost")}/`;
-  expect(suite.faults().filter((fault) => !fault.startsWith(byName))).toEqual([]);
-});
-
 test("the admin says what unknown columns hold, and the browser remembers it", async () => {
   const sheet = (home: string) =>
     `Day,Hosts,Guests,score\n${inHours(-500)},${home},Quay,1-0\n${inHours(2400)},Port,${home},`;
@@ -478,4 +476,51 @@ test("the admin says what unknown columns hold, and the browser remembers it", a
   await dialog.getByLabel("Patterns of the titles").fill("{home} hosts {away}");
   await dialog.getByRole("row", { name: /Hill – Lake.*New/ }).waitFor();
   await confirm("Cancel");
+});
+
+test("a voided cash-out takes its price back, and the bet stands again", async () => {
+  const sam = await newUser("sam");
+  const [match] = await importMatches(call, [matchOf("Exeter", "Barnet")]);
+  const { id } = await stake(sam.call, match.gameIds[0], "opt1", 1_000);
+  const before = await balanceOf(sam.call);
+  await sam.call("POST", `/api/bets/${id}/cash-out`, { price: 1, accept: "any" });
+  const price = (((await balanceOf(sam.call)) - before) / 100).toFixed(2);
+  expect(Number(price)).toBeGreaterThan(0);
+
+  await page.goto(`/admin/customers/${sam.id}/${id}`);
+  const badge = page.getByTestId(`customer-bet-${id}`).locator(".badge");
+  await badge.getByText("Cashed out").waitFor();
+  await press("Void the cash-out");
+  await dialog.getByText(`The customer pays the price of ${price} back`).waitFor();
+  await expectAccessible();
+  await confirm("Void", "sold at a wrong price");
+  await page.getByText(`The house took ${price} back.`).waitFor();
+  await badge.getByText("Open").waitFor();
+  expect(await page.getByRole("button", { name: "Void the cash-out" }).count()).toBe(0);
+  expect(await balanceOf(sam.call)).toBe(before);
+});
+
+test("two teams are joined, and their matches then have the same team", async () => {
+  await importMatches(call, [
+    matchOf("Wolverhampton Wanderers", "Barnsley", { markets: [] }),
+    matchOf("Wolves", "Reading", { markets: [], startsAt: inHours(200) }),
+  ]);
+  await page.goto("/admin/teams");
+  await page.getByLabel("Search names").fill("Wolv");
+  const teams = page.getByTestId("teams").locator("tbody tr");
+  await eventually(() => teams.count()).toBe(2);
+  await expectAccessible();
+  await press("Join", teams.filter({ hasText: "Wanderers" }));
+  await dialog.getByLabel("Name", { exact: true }).fill("Wolves");
+  await confirm("Join", "one club");
+  await eventually(() => teams.allTextContents()).toEqual([expect.stringMatching(/Wanderers.*Wolves/)]);
+  const homeOf = async (guest: string) =>
+    (await call<Listed<Fixture>>("GET", `/api/fixtures?q=${guest}&${CURRENT}`)).items[0]?.teams?.[0];
+  expect(await homeOf("reading")).toMatchObject({ name: "Wolverhampton Wanderers", aliases: ["Wolves"] });
+  expect(await homeOf("reading")).toEqual(await homeOf("barnsley"));
+});
+
+test("no page threw, broke its content policy or asked another origin", () => {
+  const byName = `asked ${suite.system.origin.replace("127.0.0.1", "localhost")}/`;
+  expect(suite.faults().filter((fault) => !fault.startsWith(byName))).toEqual([]);
 });

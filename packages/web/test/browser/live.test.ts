@@ -131,6 +131,19 @@ test("a goal moves no price of the match's page, and nothing on the slip", async
   expect(await inAllLooks(anna)).toEqual([]);
 });
 
+test("the desk's result if the scores stay follows a goal, and its undoing", async () => {
+  const figure = () => desk.getByTestId("if-scores-stay").textContent();
+  const report = (score: number[]) =>
+    call("PUT", `/api/fixtures/${match.id}/live`, { phase: "firstHalf", minute: 9, score });
+  // The only open bet is 10.00 on Leeds, who lead.
+  const whileLeading = await figure();
+  expect(Number(whileLeading)).toBeLessThan(0);
+  await report([1, 1]);
+  await eventually(figure).toBe("+10.00");
+  await report([1, 0]);
+  await eventually(figure).toBe(whileLeading);
+});
+
 test("a press on the minute ends the match, and a correction tells the bettor and support what was taken back", async () => {
   for (const next of ["Start the second half", "Enter the result"]) {
     await press(/Clock and score/);
@@ -210,10 +223,6 @@ test("a live bet counts down while its stake is held", async () => {
   await eventually(seconds).toBeLessThan(first);
 });
 
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
-});
-
 test("the desk gives the added time, voids a goal's late bets, and completes a result", async () => {
   await call("POST", "/api/fixtures", {
     fixtures: [
@@ -270,4 +279,8 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await dialog().getByLabel("Half-time").fill("1-0");
   await press(/^Settle 6/, dialog());
   await desk.getByText("6 markets wait").waitFor({ state: "detached" });
+});
+
+test("no page threw, broke its content policy or contacted another origin", () => {
+  expect(suite.faults()).toEqual([]);
 });

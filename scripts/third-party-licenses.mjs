@@ -55,13 +55,19 @@ function installedFor(folder, name) {
   return installedFor(dirname(folder), name);
 }
 
+/** Quorumbook has that licence too. */
+function apacheText() {
+  return readFileSync(new URL("../LICENSE", import.meta.url), "utf8").trim();
+}
+
 function entryOf(folder) {
   const { name, version, license, author } = manifestOf(folder);
   const texts = new Set(noticeFilesIn(folder).map((file) => readFileSync(file, "utf8").trim()));
   if (texts.size === 0) {
     const holder = author?.name ?? author ?? `the authors of ${name}`;
-    if (license !== "MIT") throw new Error(`${name} has no text of its licence (${license}).`);
-    texts.add(`Copyright (c) ${holder}\n\n${MIT}`);
+    const text = license === "Apache-2.0" ? apacheText() : license === "MIT" ? MIT : undefined;
+    if (text === undefined) throw new Error(`${name} has no text of its licence (${license}).`);
+    texts.add(`Copyright (c) ${holder}\n\n${text}`);
   }
   return [`== ${name} ${version} (${license})`, ...texts].join("\n\n");
 }

@@ -34,7 +34,7 @@ export const POSITION_ROUTES = {
     query: PositionsQuery,
     answer: VoidedBetsAnswer,
     access: "admin",
-    scopes: [],
+    scopes: ["read"],
     staff: ["trader"],
   },
   "POST /api/facts/preview": {

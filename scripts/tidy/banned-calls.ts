@@ -76,7 +76,7 @@ const unportable: readonly Ban[] = [
 const VERSIONED = /^packages\/(?:betting-core|node-server|web|system|sources)\/src\/(?!replication\/log\/)/;
 const bareVersion = ban(
   "comparing a version with a bare number",
-  /(?<!\w)version\s*(?:[<>]=?|[!=]==)\s*[1-9]/g,
+  /(?<!\w)version(?:\s*\?\?\s*\w+\))?\s*(?:[<>]=?|[!=]==)\s*[1-9]/g,
   "name the rule in SINCE, in betting-core's base/versions.ts",
 );
 
@@ -116,6 +116,7 @@ export const bannedCalls: Rule = {
     canary("packages/raft-store/src/driver/a.ts", "setImmediate(run);"),
     canary("packages/raft-store/src/driver/a.ts", "process.nextTick(run);"),
     canary("packages/betting-core/src/a.ts", "if (state.version >= 3) go();"),
+    canary("packages/web/src/a.ts", "const x = (rules?.version ?? 1) >= 4;"),
     canary("packages/system/src/a.ts", "const x = process.platform;"),
     canary("bin/a.mjs", "process.kill(pid, signal);"),
     canary("packages/node-server/src/a.ts", "await folder.sync();"),

@@ -85,6 +85,10 @@ export const SINCE = {
   nonRunnersLeaveRace: 3,
   /** A recalled game arrives in the same parts, whichever node recalls it. */
   recallInEqualParts: 3,
+  /** Every node knows `dryRun`, so none would carry out a request that only asks. */
+  dryRuns: 3,
+  /** A void or a correction can have a reason that the customer reads. */
+  publicReasons: 3,
 
   /** Voids by time, the hashes of previews, the archive and `forget` reach legs, waiting requests and sales too. */
   positions: 4,
@@ -106,6 +110,8 @@ export const SINCE = {
   namedReceipts: 4,
   /** A write-off and a failed payment can name what their approval covers. A preview ends with its half-time score. */
   approvedEffects: 4,
+  /** Facts can ask to settle only the markets that they decide. */
+  partialFacts: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -1,3 +1,4 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Facts, FactsPreview, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, fixtures, games, notices, offer, rules } from "../../client.ts";
@@ -81,7 +82,9 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
 
 /** From version 4 on, a result settles what it decides, and the preview says what the other markets wait for. */
 function asPartial(facts: Facts): Facts {
-  return facts.state === "final" && (rules.value?.version ?? 1) >= 4 ? { ...facts, partial: true } : facts;
+  return facts.state === "final" && (rules.value?.version ?? 1) >= SINCE.partialFacts
+    ? { ...facts, partial: true }
+    : facts;
 }
 
 /** The live score at full time is a proposal for the result. */

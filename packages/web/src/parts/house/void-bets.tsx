@@ -1,3 +1,4 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Answer, Game, VoidedBets } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, notices, rules, serverClock } from "../../client.ts";
@@ -106,7 +107,9 @@ function VoidBetsDialog({ markets, from, until, onClose }: VoidBetsProps & { onC
 
 /** From version 4 on, one request reaches all markets of a match. */
 function wholeMatchOf(markets: readonly Game[]): number | undefined {
-  return markets.length > 1 && (rules.peek()?.version ?? 1) >= 4 ? markets[0]?.fixtureId : undefined;
+  return markets.length > 1 && (rules.peek()?.version ?? 1) >= SINCE.positions
+    ? markets[0]?.fixtureId
+    : undefined;
 }
 
 async function previewOf(markets: readonly Game[], period: Period): Promise<Answer<Preview>> {

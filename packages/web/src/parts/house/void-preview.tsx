@@ -1,3 +1,4 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { computed } from "@preact/signals";
 import type { VoidedBets } from "@quorumbook/client";
 import { commands, games, rules } from "../../client.ts";
@@ -11,7 +12,7 @@ import { userName } from "../staff/links.tsx";
 type Position = NonNullable<VoidedBets["positions"]>[number];
 
 /** A node of an earlier release ignores `dryRun`, and would do it. At version 3 no such node is left. */
-export const hasDryRuns = computed(() => (rules.value?.version ?? 1) >= 3);
+export const hasDryRuns = computed(() => (rules.value?.version ?? 1) >= SINCE.dryRuns);
 
 /** Without `positions`, each bet that is named costs a request. */
 const BETS_NAMED = 8;

@@ -1,3 +1,4 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { rules } from "../../client.ts";
@@ -71,7 +72,7 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
           {reason !== "none" && (
             <Field name="reason" label={strings.reason} required={reason === "required"} />
           )}
-          {props.isPublic && (rules.value?.version ?? 1) >= 3 && (
+          {props.isPublic && (rules.value?.version ?? 1) >= SINCE.publicReasons && (
             <Field
               name="publicReason"
               label={strings.admin.publicReason}

@@ -1,5 +1,5 @@
 // The list is written out here, so that a route cannot lose its guard unnoticed.
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { GuardedAction } from "../../src/contract/route.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
@@ -55,3 +55,27 @@ it.each(ACTIONS)(
     expect(totals[0]).toBe(totals[1]);
   },
 );
+
+it("a risk waits for the second admin only under its own word of the setting, and a read ignores an approval", async () => {
+  const node = await start(["settle"]);
+  const changed = await new MatchDay(node).admin("PUT", "/api/admin/rules", { verifiedOnly: true, reason });
+  const read = await node.get("/api/balance", { as: "bob", headers: { "book-approval": "e30.abc" } });
+  expect([changed.status, read.status]).toEqual([200, 200]);
+});
+
+it("a dry run needs no second admin", async () => {
+  const node = await start(["void"]);
+  const dryRun = await node.post(
+    "/api/games/1/void-bets?dryRun=true",
+    { from: LONG_AGO, reason },
+    { as: "admin" },
+  );
+  expect(dryRun.body).toMatchObject({ betIds: [1] });
+});
+
+it("without the setting, a node does not wait to catch up for a risky request", async () => {
+  const node = await start([]);
+  const barrier = vi.spyOn(node.node.services.gateway, "barrier");
+  const changed = await new MatchDay(node).admin("PUT", "/api/games/1/limit", { marginMax: 60_000, reason });
+  expect([changed.status, barrier.mock.calls.length]).toEqual([200, 0]);
+});

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { on } from "node:events";
 import { readApproval } from "@quorumbook/client";
 import { BET_BATCH } from "@quorumbook/server-kit";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
 import type { GuardedAction } from "../../src/contract/route.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
@@ -73,6 +73,18 @@ async function startWithKey(key: object) {
   return { node, day, keys, approve };
 }
 
+it("a cashier's key enters a payment alone", async () => {
+  const { node } = await startWithKey({ userId: "admin", role: "admin", scope: "cashier" });
+  await node.get("/api/balance", { as: "cy" });
+  const payment = { userId: "cy", kind: "deposit", amount: 500, reference: "one" };
+  expectProblem(
+    await node.post("/api/admin/payments", payment, { as: "admin" }),
+    403,
+    "second_person_required",
+  );
+  expect((await node.post("/api/admin/payments", payment, withKey)).status).toBeLessThan(300);
+});
+
 it("an approval names the key that asked, and ends with that key or with its author's account", async () => {
   const { node, day, keys, approve } = await startWithKey({
     userId: "admin",
@@ -91,7 +103,9 @@ it("an approval names the key that asked, and ends with that key or with its aut
     await ask(second, { as: "admin" }),
   ];
   expect(readApproval(early)).toMatchObject({ by: "admin", byKey: { id: 7, name: "Bot" } });
+  const record = vi.spyOn(node.node.services.accessLog, "record");
   expect((await approve(path(first), body, early)).status).toBe(200);
+  expect(record.mock.lastCall).toMatchObject([{ action: "approved", route: `POST ${path(first)} (key 7)` }]);
   keys.length = 0;
   expect((await approve(path(second), body, late)).body["detail"]).toContain("ended with the key 7");
   node.revoked = [{ userId: "admin", notBefore: 9e9 }];

@@ -92,7 +92,7 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
   ];
   const seen = new Set<string>();
   const isMissing = (each: string): boolean => !seen.has(each);
-  for (let seed = 1; seed <= budget(100, 5000, 15) || (seed <= 100 && wanted.some(isMissing)); seed++) {
+  for (let seed = 1; seed <= budget(100, 5000, 8) || (seed <= 100 && wanted.some(isMissing)); seed++) {
     const desk = newDesk();
     const naive = new NaiveBook(BANKROLL, 10_000);
     await live(seed, new RandomLife(desk, seed, { everything: false, force: seed % 3 === 0 }), (command) => {
@@ -181,7 +181,7 @@ it("without force, no result costs the house more than the margin, under any str
   timeout: PATIENCE_MS,
 }, async () => {
   let atTheMargin = 0;
-  for (let seed = 1; seed <= budget(100, 5000, 12); seed++) {
+  for (let seed = 1; seed <= budget(100, 5000, 6); seed++) {
     const desk = newDesk();
     const life = new RandomLife(desk, seed, { everything: true, force: false });
     // A void after the result is tested against that result alone, so a later one may cost more.

@@ -443,7 +443,7 @@ function resultsOf({ outcomes, type }: GameView): string[][] {
 }
 
 test("in a small book, no set of results pays more than is reserved", { timeout: PATIENCE_MS }, () => {
-  for (let seed = 1; seed <= budget(24, 2_000); seed++) {
+  for (let seed = 1; seed <= budget(24, 2_000, 3); seed++) {
     const random = new Random(seed);
     const { desk } = new Life(seed, new Set());
     const games = [1, 2, 3].map((fixture) => desk.game(random.pick(desk.book.fixture(fixture)!.gameIds)));

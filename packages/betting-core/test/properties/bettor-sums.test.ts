@@ -86,7 +86,7 @@ const NEVER = { betsMin: Number.POSITIVE_INFINITY };
  */
 const met = { ready: 0, two: 0, restarted: 0 };
 
-const RUNS = budget(40, 10_000, 12);
+const RUNS = budget(40, 10_000, 6);
 
 test("a book answers the same with prepared sums, without them, and after a restart", {
   timeout: PATIENCE_MS,

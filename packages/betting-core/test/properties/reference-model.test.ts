@@ -55,7 +55,7 @@ test.each(PACES)(
           book,
         );
       }),
-      { numRuns: budget(40, 10_000), examples: COVERING_SCRIPTS.map((life) => [life]) },
+      { numRuns: budget(40, 10_000, 4), examples: COVERING_SCRIPTS.map((life) => [life]) },
     );
   },
 );

@@ -95,7 +95,7 @@ function entries(): Row[] {
   const bet = { type: "placeBet", gameId: 1, outcome: "opt1", stake: 100, odds: ODDS[0], accept: "exact" };
   note(
     "entry.bet",
-    Array.from({ length: 900 }, (_, customer) => entry({ ...bet, actor: `${customer}` })),
+    Array.from({ length: 550 }, (_, customer) => entry({ ...bet, actor: `${customer}` })),
   );
   desk.apply({ type: "setPrices", gameId: 1, odds: [11_000, 90_000, 200_000] });
   const sale = { price: 1, accept: "any", gainMax: 1_000_000_000 };

@@ -112,6 +112,8 @@ export const SINCE = {
   approvedEffects: 4,
   /** Facts can ask to settle only the markets that they decide. */
   partialFacts: 4,
+  /** A tick that sells a bet leaves overdue voids to the next one. */
+  salesAndVoidsApart: 4,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -69,10 +69,13 @@ export const expire: Declaration<
       stopsLeft--;
     }
     suspendSilent(state, stopsLeft);
+    const departed = state.departures.count;
     decideWaiting(state);
     expireDeposits(state);
     enterOldNames(state);
-    const reference = voidOverdue(state);
+    // A result pays every bet that stood when its entry began, so it must not share an entry with a sale.
+    const hasSold = state.version >= SINCE.salesAndVoidsApart && state.departures.count > departed;
+    const reference = hasSold ? 0 : voidOverdue(state);
     visitMultiples(state);
     // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
     const droppedRequests = waiting.hasDue(at) ? 0 : requests.drop(at);

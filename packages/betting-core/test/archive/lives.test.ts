@@ -94,7 +94,10 @@ function past(book: Book, seed: number): unknown {
 function comparable(book: Book, applied: Applied): unknown {
   const { outcome, events, replayed, commandIndex } = whole(applied);
   if (outcome.status === "rejected") return outcome;
-  const told = spelledOut(book, events);
+  // A debt counts once its ledger row is written. An answer from the archive writes no pending rows, and others do.
+  const told = spelledOut(book, events).map((event) =>
+    event.type === "bookChanged" ? Object.assign({}, event, { debts: 0 }) : event,
+  );
   if ("changed" in outcome && !outcome.changed) return { outcome, told };
   return outcome.type === "expire" ? told : { outcome, told, replayed, commandIndex };
 }

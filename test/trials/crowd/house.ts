@@ -17,6 +17,8 @@ import type { Tally } from "./tally.ts";
 
 /** How long the leader may take to price a fixture, with an election or two. */
 const PRICES_WAIT_MS = 60_000;
+/** Of the results that are entered side by side, at least one gets through each time. */
+const PREVIEWS_MAX = 30;
 
 /** The admin's part: opens games, imports fixtures and settles them. */
 export class House {
@@ -77,11 +79,18 @@ export class House {
     facts: Facts & Pick<NewLiveScore, "score">,
   ): Promise<{ preview: FactsPreview; recorded: FactsRecorded }> {
     await this.setLive(id, { phase: "ended", score: facts.score });
-    const preview = await this.#ask(`the preview of fixture ${id}`, () =>
-      this.session.client.commands.previewFacts(id, facts),
-    );
-    const { previewHash } = preview;
-    return { preview, recorded: await this.#write(`/api/fixtures/${id}/facts`, { facts, previewHash }) };
+    for (let tries = 1; ; tries++) {
+      const preview = await this.#ask(`the preview of fixture ${id}`, () =>
+        this.session.client.commands.previewFacts(id, facts),
+      );
+      const { previewHash } = preview;
+      try {
+        return { preview, recorded: await this.#write(`/api/fixtures/${id}/facts`, { facts, previewHash }) };
+      } catch (error) {
+        // The result of another match changes what this one pays to multiples.
+        if ((error as Error).cause !== "preview_stale" || tries === PREVIEWS_MAX) throw error;
+      }
+    }
   }
 
   async #write<Value>(path: string, body: object): Promise<Value> {
@@ -95,7 +104,7 @@ export class House {
     const decided = await decide(what, send, this.#tally);
     if (decided.type === "refused") {
       const { code, facts } = decided.problem;
-      throw new Error(`${what} was refused: ${code} ${JSON.stringify(facts)}`);
+      throw new Error(`${what} was refused: ${code} ${JSON.stringify(facts)}`, { cause: code });
     }
     return decided.value;
   }

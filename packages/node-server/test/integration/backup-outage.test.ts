@@ -4,7 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { createBook } from "@quorumbook/betting-core";
-import { createBackupKey, decrypt } from "@quorumbook/server-kit";
+import { createBackupKey, decrypt, encrypt } from "@quorumbook/server-kit";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
 import { ContinuousBackup } from "../../src/backup/continuous-backup.ts";
@@ -23,6 +23,7 @@ const COMMAND_BYTES = 100;
 /** The S3 client gives up after this long. */
 const ANSWER_MS = 10_000;
 const key = await createBackupKey();
+const ACCOUNTS = await buffer(encrypt([Buffer.of(1)], [key.publicKey]));
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
 
@@ -119,7 +120,7 @@ test.each([
       book: () => book,
       bookId: () => copy.id,
       files: undefined,
-      secrets: { keys: () => undefined, accounts: async () => ReadableStream.from([Buffer.of(1)]) } as never,
+      secrets: { keys: () => undefined, accounts: async () => ReadableStream.from([ACCOUNTS]) } as never,
       publicKeys: [key.publicKey],
       keepMs: 24 * HOUR,
       onWarning: (message) => warnings.push(message),
@@ -165,7 +166,7 @@ test("once entries arrive again, the other jobs do not wait out their long pause
   vi.useFakeTimers({ toFake: ["setTimeout", "Date", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   const [place, book] = [new MemoryPlace(), createBook()];
-  const accounts = vi.fn(async () => ReadableStream.from([Buffer.of(1)]));
+  const accounts = vi.fn(async () => ReadableStream.from([ACCOUNTS]));
   const backup = new ContinuousBackup({
     place,
     log: {

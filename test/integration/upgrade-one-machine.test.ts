@@ -123,9 +123,9 @@ describe.each([
     expect(await bookVersion()).toBe(RELEASED_VERSION);
   });
 
-  test.runIf(hasSnapshot)("runs new nodes behind the released entry point and auth-server", () =>
-    underBets(() => changeTo(programs.newNodes)),
-  );
+  if (hasSnapshot)
+    test("runs new nodes behind the released entry point and auth-server", () =>
+      underBets(() => changeTo(programs.newNodes)));
 
   test("is raised by an operator", async () => {
     await underBets(async () => {
@@ -136,13 +136,13 @@ describe.each([
     expect(await bookVersion()).toBe(BOOK_VERSION);
   });
 
-  test.runIf(!hasSnapshot)("then refuses the old release, which does it no harm", () =>
-    underBets(async () => {
-      await expect(changeTo(programs.released)).rejects.toThrow(`the log is at version ${BOOK_VERSION}`);
-      system.program = programs.present;
-      await system.start();
-    }),
-  );
+  if (!hasSnapshot)
+    test("then refuses the old release, which does it no harm", () =>
+      underBets(async () => {
+        await expect(changeTo(programs.released)).rejects.toThrow(`the log is at version ${BOOK_VERSION}`);
+        system.program = programs.present;
+        await system.start();
+      }));
 
   test("answers a repeated request from any stage with its first bet", async () => {
     expect(new Set(bets.map(({ id }) => id)).size).toBe(bets.length);

@@ -41,7 +41,7 @@ let tarball: string;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorumbook-installed-"));
   await run("npm", ["pack", "--loglevel=error", "--pack-destination", folder], { cwd: projectRoot });
-  tarball = join(folder, "quorumbook-0.3.0.tgz");
+  tarball = join(folder, "quorumbook-0.4.0.tgz");
 }, INSTALL_MS);
 afterAll(() => rm(folder, { recursive: true, force: true }));
 

@@ -35,7 +35,7 @@ test("the nodes' figures and the chart of commits update without a request", asy
       "WebSockets",
       "Snapshot",
       "just now",
-      "0.3.0",
+      "0.4.0",
       "State hash",
     ]) {
       await eventually(() => card.textContent()).toContain(word);

@@ -13,7 +13,7 @@ import { saleCutOf } from "../house/rules.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { hedgedPriceOf } from "./hedged-price.ts";
 import { type MultipleRecord, type MultipleSale, picksOf } from "./multiple-record.ts";
-import { factorOf, type Fraction, gradeOfLeg, type Leg, returnOf, standingOf } from "./payout.ts";
+import { factorOf, type Fraction, gradeOfLeg, type Leg, ONE, returnOf, standingOf } from "./payout.ts";
 
 type Parts = MultipleRecord["parts"];
 
@@ -93,12 +93,16 @@ function worthOfLeg(state: BookState, { odds, picks }: Leg, at: number): number 
   return worth === undefined ? undefined : Number((worth[0] * SURE) / worth[1]);
 }
 
-/** A leg that was open at the sale keeps its worth, whatever its game does later. Only an admin's void reaches it. */
+/**
+ * A leg that was open at the sale keeps its worth, whatever its game does later. Only an admin's void reaches it.
+ * A leg that was void at the sale has no worth. If a corrected start opens it again, it counts as void until it has a grade.
+ */
 function priceOf({ stake, folds }: MultipleRecord, parts: Parts, { worths, cutBp }: MultipleSale): number {
   const factors = parts.map((legs, part) =>
     legs.map((leg, number): Fraction => {
       const worth = worths[part]![number] ?? null;
-      return worth === null || leg.picks[0]!.isVoided === true ? factorOf(leg)! : [BigInt(worth), SURE];
+      if (worth !== null && leg.picks[0]!.isVoided !== true) return [BigInt(worth), SURE];
+      return factorOf(leg) ?? ONE;
     }),
   );
   return priceAfterCut(stake, returnOf(folds, factors), cutBp);

@@ -78,6 +78,15 @@ test("a living book is ended only with --replace, before the backup is read, and
   expect(await takingAddress(replacing, () => a.notes.mark(ours))).toBeDefined();
 });
 
+test("a restore that starts nothing succeeds next to a living book, warns of it, and leaves no mark", async () => {
+  const { takeover, a } = await site();
+  a.live();
+  const said: string[] = [];
+  const rehearsal = { ...takeover, startsNow: false, progress: (line: string) => void said.push(line) };
+  expect(await takingAddress(rehearsal, async (ids) => ids)).toEqual([]);
+  expect([said.at(-1), await a.notes.mark()]).toEqual([expect.stringMatching(/lives.*--trial/), undefined]);
+});
+
 test("a living book of the release before, which reads no mark, is not replaced", async () => {
   const { place, takeover, a } = await site();
   // Its sign of life is from before the operator went back to that release.

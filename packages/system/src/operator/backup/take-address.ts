@@ -39,6 +39,15 @@ export async function takingAddress<Result>(
   restore: (replaced: readonly string[]) => Promise<Result>,
 ): Promise<Result> {
   const rivals = await rivalsIn(place, [key], { from });
+  if (!replaces && !startsNow) {
+    // Such a restore ends no book, so it may be a rehearsal next to the real one.
+    const living = await lookForLife(rivals, progress, watchMs);
+    if (living !== undefined)
+      progress(
+        `book ${living.notes.id} lives. If you start the restored book next to it, the restored one ends itself. To run a rehearsal, restore with --trial`,
+      );
+    return await restore([]);
+  }
   const unmarked = rivals.filter(({ isMarked }) => !isMarked);
   const living = await watch(rivals, progress, watchMs);
   if (living !== undefined && !replaces)
@@ -58,8 +67,8 @@ export async function takingAddress<Result>(
   };
   const ids = rivals.map(({ notes }) => notes.id);
   if (living === undefined) {
-    const result = await restore(replaces || startsNow ? ids : []);
-    if (replaces || startsNow) await end();
+    const result = await restore(ids);
+    await end();
     return result;
   }
   // A living book must stop before the backup is read, or the bets in between would be lost.
@@ -80,15 +89,23 @@ export async function watch(
   progress: (line: string) => void,
   watchMs?: number,
 ): Promise<Rival | undefined> {
-  for (const rival of rivals) {
-    const seconds = Math.ceil(silenceOf(rival, watchMs) / 1000);
-    if (seconds > 0) progress(`watching ${seconds} s for a sign of life of book ${rival.notes.id} …`);
-  }
-  const living = await livingAmong(rivals, watchMs);
+  const living = await lookForLife(rivals, progress, watchMs);
   if (living === undefined || living.life?.sign !== undefined) return living;
   throw new CommandError(
     `book ${living.notes.id} lives, and runs a release that no mark can end. Nothing was changed. Stop it first, or add --trial for a rehearsal`,
   );
+}
+
+function lookForLife(
+  rivals: readonly Rival[],
+  progress: (line: string) => void,
+  watchMs?: number,
+): Promise<Rival | undefined> {
+  for (const rival of rivals) {
+    const seconds = Math.ceil(silenceOf(rival, watchMs) / 1000);
+    if (seconds > 0) progress(`watching ${seconds} s for a sign of life of book ${rival.notes.id} …`);
+  }
+  return livingAmong(rivals, watchMs);
 }
 
 async function awaitStop({ notes }: Rival, progress: (line: string) => void): Promise<void> {

@@ -52,14 +52,16 @@ export class BookGuard {
     });
     app.post("/internal/book", { schema: { hide: true, body: Report } }, async ({ body: { customers } }) => {
       const { onFatal } = this.#options;
+      const withoutUser = customers.length - (await this.#countUsers(customers));
       if (!this.#hasAgreed && (await this.hasLost(customers[0]))) {
         this.#isWaiting = true;
         onFatal(this.#loss());
       } else {
+        if (!this.#hasAgreed && withoutUser > 0)
+          app.log.warn({ withoutUser }, "customers of the book have no user here; see quorumbook check");
         this.#hasAgreed ||= customers.length > 0;
         await this.#open().catch(onFatal);
       }
-      const withoutUser = customers.length - (await this.#countUsers(customers));
       return { withoutUser, isEmbedded: this.#options.database.kind === "sqlite" };
     });
   }

@@ -2,12 +2,9 @@
 // Ids are times of creation, and no user's row is ever deleted. So whole accounts have a user at least as old as any customer.
 import type { Kysely } from "kysely";
 import type { AuthConfig } from "../config.ts";
+import { acceptLoss, LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import { openDatabase } from "../storage/open-database.ts";
 import type { Schema } from "../storage/schema.ts";
-import { wallClock } from "../units.ts";
-
-/** This row of the table `site` says that the operator has given the old accounts up. It holds for this database only. */
-export const LOSS_ACCEPTED = "lossAccepted";
 
 export interface Beginning {
   /** This is the lowest id, or infinity without users. */
@@ -29,8 +26,7 @@ export async function beginningOf(db: Kysely<Schema>): Promise<Beginning> {
 export async function acceptLostAccounts(store: Pick<AuthConfig, "dataDir" | "databaseUrl">): Promise<void> {
   const database = await openDatabase(store);
   try {
-    const row = { field: LOSS_ACCEPTED, content: JSON.stringify(wallClock()) };
-    await database.queries.replaceInto("site").values(row).execute();
+    await acceptLoss(database.queries);
   } finally {
     await database.close();
   }

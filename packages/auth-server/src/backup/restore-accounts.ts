@@ -13,7 +13,8 @@ import { folderKeys } from "../tokens/key-ring.ts";
 import { keyFolderOf } from "../tokens/key-store.ts";
 import { SharedKeys } from "../tokens/shared-keys.ts";
 import { COPY_FORMAT, type Line, type Row } from "./copy-accounts.ts";
-import { type Beginning, LOSS_ACCEPTED } from "./lost-accounts.ts";
+import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
+import type { Beginning } from "./lost-accounts.ts";
 import { through } from "./through.ts";
 
 export interface CopiedAccounts extends Beginning {

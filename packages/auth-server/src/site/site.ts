@@ -1,7 +1,7 @@
 // What the owner shows of himself: name, logo, colour, texts and links.
 import { hash } from "node:crypto";
 import type { Attribution } from "../audit/audit-log.ts";
-import { LOSS_ACCEPTED } from "../backup/lost-accounts.ts";
+import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { insertAudit } from "../storage/sql-audit.ts";

@@ -3,6 +3,7 @@
 import { sql } from "kysely";
 import { type Migration, Migrator, type MigratorProps } from "kysely/migration";
 import { messageOf, StoreError } from "../errors.ts";
+import { acceptLoss } from "./accepted-loss.ts";
 import { guarded } from "./guard.ts";
 import { accounts } from "./migrations/001-accounts.ts";
 import { auditByTime } from "./migrations/002-audit-by-time.ts";
@@ -21,6 +22,8 @@ import { personMarks } from "./migrations/015-person-marks.ts";
 import type { SqlDatabase } from "./schema.ts";
 
 const ADDITIONS = "added_migration";
+/** A database without this step was last used by a release that did not compare its accounts with the book. */
+const FIRST_COMPARED = "010-shown-names";
 
 /** The steps in kysely_migration. Released ones never change, and a new one ends the way back. */
 export function migrationsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
@@ -57,12 +60,21 @@ function additionsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
 export async function migrate(database: SqlDatabase): Promise<void> {
   const { queries: db, kind } = database;
   await run(database, { db, provider: { getMigrations: async () => migrationsOf(kind) } });
-  const additions = { ...(await guarded(database, () => recordedAdditions(database))), ...additionsOf(kind) };
+  const recorded = await guarded(database, () => recordedAdditions(database));
+  const wasNeverCompared = !(FIRST_COMPARED in recorded) && (await hasUsers(database));
+  const additions = { ...recorded, ...additionsOf(kind) };
   await run(database, {
     db,
     migrationTableName: ADDITIONS,
     provider: { getMigrations: async () => additions },
   });
+  // Its book may have outlived earlier accounts, and an upgrade must not keep a running book from starting.
+  if (wasNeverCompared) await guarded(database, () => acceptLoss(db));
+}
+
+async function hasUsers(database: SqlDatabase): Promise<boolean> {
+  const first = database.queries.selectFrom("users").select("id").limit(1);
+  return (await guarded(database, () => first.execute())).length > 0;
 }
 
 /** The additions of a later release count as known steps, so that this release still starts after them. */

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { createBackupKey, decrypt } from "@quorumbook/server-kit";
+import { sql } from "kysely";
 import { expect, onTestFinished, test } from "vitest";
 import {
   acceptLostAccounts,
@@ -80,6 +81,17 @@ test("a stranger who registers first does not hide the loss, and the backup gets
   expect((await get("/internal/backup", { "book-first-customer": OLD_CUSTOMER })).statusCode).toBe(409);
   await report(OLD_CUSTOMER, stranger);
   expect(fatal).toHaveLength(1);
+});
+
+test("a book that went on with new accounts before they were compared still starts after its upgrade", async () => {
+  const first = await start();
+  const ann = (await first.register("ann")).json().user.id;
+  const database = await openDatabase(first.config);
+  await sql`delete from added_migration where name >= '010'`.execute(database.queries);
+  await database.close();
+  const { fatal, get, report } = await start({ ...AWAITING, QUORUMBOOK_AUTH_DATA: first.config.dataDir });
+  expect(await report(OLD_CUSTOMER, ann)).toEqual({ withoutUser: 1, isEmbedded: true });
+  expect([fatal, (await get("/readyz")).statusCode]).toEqual([[], 200]);
 });
 
 test("accounts with customers wait for no book, and no report stops them once one has agreed", async () => {

@@ -1,27 +1,55 @@
-// The stored interfaces of the releases: one folder a release.
+// The stored releases: one folder a release. `store.ts` writes a folder once, and everything else only reads it.
 
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { gunzipSync, gzipSync } from "node:zlib";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { brotliDecompressSync, crc32, gunzipSync } from "node:zlib";
 import { breaksBetween } from "./breaks.ts";
 import { openListAt } from "./open-lists.ts";
 import type { Interface, Shape } from "./shape.ts";
 
 type Part = "libraries" | "game-node" | "auth-server";
 
-const HERE = new URL("./", import.meta.url);
+export const LIBRARIES = ["betting-core", "client", "raft-store"] as const;
+export type Library = (typeof LIBRARIES)[number];
 
-/** What today's interface breaks of each release. With `QUORUMBOOK_RELEASE=0.3.0` it is first stored as that release. */
-export function breaksOfReleases(part: Part, present: Interface): string[] {
-  const fileOf = (release: string): URL => new URL(`${release}/${part}.json.gz`, HERE);
-  const next = process.env["QUORUMBOOK_RELEASE"];
-  if (next !== undefined) {
-    mkdirSync(new URL(next, HERE), { recursive: true });
-    writeFileSync(fileOf(next), gzipSync(JSON.stringify(present)), { flag: "wx" });
+const HERE = new URL("./", import.meta.url);
+const UNPACKED = new URL("../../node_modules/.cache/released/", import.meta.url);
+
+/** The releases that have stored a file of this name, oldest first. */
+export function releasesWith(file: string): string[] {
+  const releases = readdirSync(HERE).filter(
+    (name) => /^\d+\.\d+\.\d+$/.test(name) && existsSync(new URL(`${name}/${file}`, HERE)),
+  );
+  if (releases.length === 0) throw new Error(`No release in scripts/released has ${file}.`);
+  return releases.sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
+}
+
+/** The text of a stored file, unpacked if it is packed. */
+export function storedText(release: string, file: string): string {
+  const bytes = readFileSync(new URL(`${release}/${file}`, HERE));
+  return String(
+    file.endsWith(".br") ? brotliDecompressSync(bytes) : file.endsWith(".gz") ? gunzipSync(bytes) : bytes,
+  );
+}
+
+/** Imports a library as it was released. The caller says which of today's types describe it well enough. */
+export async function releasedLibrary<Exports>(release: string, library: Library): Promise<Exports> {
+  const code = storedText(release, `${library}.js.gz`);
+  const file = new URL(`${library}-${release}-${crc32(code)}.mjs`, UNPACKED);
+  if (!existsSync(file)) {
+    // Another test may be importing the file at this moment, so it appears whole or not at all.
+    const draft = new URL(`${file.href}.${process.pid}`);
+    mkdirSync(UNPACKED, { recursive: true });
+    writeFileSync(draft, code);
+    renameSync(draft, file);
   }
-  const releases = readdirSync(HERE).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
-  if (releases.length === 0) throw new Error("scripts/released has no release to compare with.");
-  return releases.flatMap((release) => {
-    const released = JSON.parse(gunzipSync(readFileSync(fileOf(release))).toString()) as Interface;
+  return (await import(file.href)) as Exports;
+}
+
+/** What today's interface breaks of each release. */
+export function breaksOfReleases(part: Part, present: Interface): string[] {
+  const file = `${part}.json.gz`;
+  return releasesWith(file).flatMap((release) => {
+    const released = JSON.parse(storedText(release, file)) as Interface;
     return breaksBetween(released, present).map((line) => `${release}: ${line}`);
   });
 }

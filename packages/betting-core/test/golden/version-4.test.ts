@@ -5,9 +5,9 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { checkArchive, checkBook, decodeLogged, encodeCommand, restoreBook } from "../../src/index.ts";
 import { collect } from "../fixtures.ts";
-import { type Golden, GOLDEN_FILE, lackingIn, replay } from "./version-4-log.ts";
+import { type Golden, goldenFileOf, lackingIn, replay } from "./golden-log.ts";
 
-const golden = JSON.parse(readFileSync(GOLDEN_FILE, "utf8")) as Golden;
+const golden = JSON.parse(readFileSync(goldenFileOf(4), "utf8")) as Golden;
 const unpacked = (text: string): Buffer => gunzipSync(Buffer.from(text, "base64"));
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 const log = Array.from(String(unpacked(golden.log)).matchAll(/(\d+) (\w+)/g), ([, at, bytes]) => ({
@@ -15,10 +15,10 @@ const log = Array.from(String(unpacked(golden.log)).matchAll(/(\d+) (\w+)/g), ([
   bytes: Buffer.from(bytes!, "hex"),
 }));
 const snapshot = unpacked(golden.snapshot);
-const { book: lived, files, accepted } = replay(log);
+const { book: lived, files, accepted } = replay(log, 4);
 
 test("the life has every command that version 4 has brought, and new fields of older ones", () => {
-  expect(lackingIn(accepted)).toEqual([]);
+  expect(lackingIn(accepted, 4)).toEqual([]);
 });
 
 test("each entry is read, and written again with the same bytes", () => {

@@ -1,15 +1,20 @@
-// The log of a random life at version 4, and what it must lead to. Until that version is released, a change of its rules
-// or bytes writes the file again:
-//
-//   node_modules/.bin/node --conditions=@quorumbook/source packages/betting-core/test/golden/write-version-4.ts
+// The log of a random life at one version of the book, from 4 on, and what it must lead to.
 
+import { SNAPSHOT_FORMATS } from "../../src/base/versions.ts";
 import { COMMAND_LIST } from "../../src/dispatch/command-list.ts";
 import { versionUsedBy } from "../../src/dispatch/version-needed.ts";
 import { type Book, type Command, createBook, decodeLogged, type Entry } from "../../src/index.ts";
 import { MemoryFiles } from "../archive/memory-files.ts";
 import { SEGMENT_POLICY } from "../properties/replicas/replica-set.ts";
 
-export const GOLDEN_FILE = new URL("v12.json", import.meta.url);
+/** The older commands to which a version has added fields. */
+const GROWN: Readonly<Record<number, readonly string[]>> = {
+  4: ["putFixture", "setLive", "setPrices", "recordFacts", "cashOutMultiple", "setRules"],
+};
+
+export function goldenFileOf(version: number): URL {
+  return new URL(`v${SNAPSHOT_FORMATS[version]}.json`, import.meta.url);
+}
 
 export interface Golden {
   /** Lines of a time and a command in hex; gzip in base64. */
@@ -33,7 +38,7 @@ interface Replayed {
 }
 
 /** Applies the log, and writes each segment before the entry that names its hash. */
-export function replay(log: readonly Logged[]): Replayed {
+export function replay(log: readonly Logged[], version: number): Replayed {
   const files = new MemoryFiles();
   const book = createBook(undefined, { archive: files });
   const accepted: Command[] = [];
@@ -41,18 +46,19 @@ export function replay(log: readonly Logged[]): Replayed {
     const command = decodeLogged(bytes);
     const draft = "type" in command && command.type === "storeSegment" && book.archive.next(SEGMENT_POLICY);
     if (draft) files.write(draft);
-    const [applied] = book.applyAll([command], { index: book.index + 1, at, version: 4 } as Entry);
+    const [applied] = book.applyAll([command], { index: book.index + 1, at, version } as Entry);
     if ("type" in command && applied?.outcome.status === "accepted") accepted.push(command as Command);
   }
   return { book, files, accepted };
 }
 
-/** Names what a golden life must have, and these commands lack: each one of version 4, and the new fields of older ones. */
-export function lackingIn(accepted: readonly Command[]): string[] {
+/** Names what a golden life must have, and these commands lack: each one of that version, and the new fields of older ones. */
+export function lackingIn(accepted: readonly Command[], version: number): string[] {
   const brought = COMMAND_LIST.flatMap((each) =>
-    each !== "placeBet" && each.since === 4 ? [each.type] : [],
+    each !== "placeBet" && each.since === version ? [each.type] : [],
   );
-  const grown = ["putFixture", "setLive", "setPrices", "recordFacts", "cashOutMultiple", "setRules"];
-  const used = new Set<string>(accepted.filter((each) => versionUsedBy(each) === 4).map(({ type }) => type));
-  return [...brought, ...grown].filter((type) => !used.has(type));
+  const used = new Set<string>(
+    accepted.filter((each) => versionUsedBy(each) === version).map(({ type }) => type),
+  );
+  return [...brought, ...(GROWN[version] ?? [])].filter((type) => !used.has(type));
 }

@@ -1,0 +1,42 @@
+// Writes the golden file of the newest version of the book, from the first random life that has everything of it:
+//
+//   node_modules/.bin/node --conditions=@quorumbook/source packages/betting-core/test/golden/write-newest.ts
+
+import { writeFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+import { releasesWith, storedText } from "../../../../scripts/released/releases.ts";
+import { BOOK_VERSION } from "../../src/index.ts";
+import { collect } from "../fixtures.ts";
+import { Life } from "../properties/replicas/life.ts";
+import { type Golden, goldenFileOf, lackingIn, replay } from "./golden-log.ts";
+
+const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
+const packed = (data: string | Buffer): string => gzipSync(data, { level: 9 }).toString("base64");
+
+for (const release of releasesWith("commands.json")) {
+  const { version } = JSON.parse(storedText(release, "commands.json")) as { version: number };
+  if (version >= BOOK_VERSION)
+    throw new Error(`Release ${release} has version ${version}, so its golden file never changes.`);
+}
+
+// These seeds begin at the newest version, have corrections, and forget nothing.
+for (let seed = 6; ; seed += 420) {
+  const life = new Life(seed, new Set());
+  await life.live(1_000);
+  const { entries } = life.replicas;
+  const { book, accepted } = replay(entries, BOOK_VERSION);
+  const lacking = [
+    ...lackingIn(accepted, BOOK_VERSION),
+    ...(book.archive.segments.length === 0 ? ["a segment"] : []),
+  ];
+  process.stdout.write(`seed ${seed} lacks ${lacking.join(", ") || "nothing"}\n`);
+  if (lacking.length > 0) continue;
+  const golden: Golden = {
+    log: packed(entries.map(({ at, bytes }) => `${at} ${hex(bytes)}`).join("\n")),
+    parts: { ...book.digestParts() },
+    historyRoot: hex(book.history.root()),
+    snapshot: packed(Buffer.concat(await collect(book.snapshot().encode()))),
+  };
+  writeFileSync(goldenFileOf(BOOK_VERSION), `${JSON.stringify(golden, null, 2)}\n`);
+  break;
+}

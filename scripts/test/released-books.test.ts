@@ -1,0 +1,42 @@
+// A released version of the book holds still. If one of these tests fails, put the change behind a name in `SINCE` with a
+// version that is not released yet. Nothing in scripts/released is ever written again.
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import * as present from "@quorumbook/betting-core";
+import { budget } from "@quorumbook/test-support/budget";
+import { digestOf, firstDifference, type RecordedBook } from "../released/books.ts";
+import { commandFields } from "../../packages/betting-core/test/support/command-fields.ts";
+import { goldenFiles } from "../released/golden-files.ts";
+import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
+
+const ROOT = fileURLToPath(new URL("../../", import.meta.url));
+/** `npm test` replays the short books, which are the examples of the rules. CI replays the long ones too. */
+const ENTRIES_MAX = budget(Infinity, Infinity, 40);
+const SHOWN = 3;
+
+describe.each(releasesWith("books.json.br"))("release %s", (release) => {
+  const stored = (file: string): unknown => JSON.parse(storedText(release, file));
+
+  test("each recorded book gets the same answers, and has the same digest after each entry", async () => {
+    const books = (stored("books.json.br") as RecordedBook[]).filter(({ log }) => log.length <= ENTRIES_MAX);
+    const changed = books.filter((book) => digestOf(book, present) !== book.digest);
+    if (changed.length > 0) {
+      const released = await releasedLibrary<typeof present>(release, "betting-core");
+      const shortest = changed.toSorted((one, other) => one.log.length - other.log.length).slice(0, SHOWN);
+      const differences = shortest.map((book) => firstDifference(book, released, present));
+      expect.fail(
+        `${changed.length} of ${books.length} books replay differently.\n${differences.join("\n")}`,
+      );
+    }
+    expect(books.length).toBeGreaterThan(1_000);
+  });
+
+  test("its versions of the book neither gain nor lose a command, a field or a word", async () => {
+    const { version, fields } = stored("commands.json") as { version: number; fields: string[] };
+    expect(await commandFields(ROOT, version)).toEqual(fields);
+  });
+
+  test("its golden files have the same bytes", () => {
+    expect(goldenFiles(ROOT)).toMatchObject(stored("golden-files.json") as object);
+  });
+});

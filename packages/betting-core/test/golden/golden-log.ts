@@ -1,4 +1,5 @@
 // The log of a random life at one version of the book, from 4 on, and what it must lead to.
+// `write-newest.ts` writes the file of a version that is not released yet.
 
 import { SNAPSHOT_FORMATS } from "../../src/base/versions.ts";
 import { COMMAND_LIST } from "../../src/dispatch/command-list.ts";

@@ -75,7 +75,7 @@ export interface Match {
   readonly numbers?: readonly number[] | undefined;
   readonly name?: string | undefined;
   readonly start?: Start | undefined;
-  /** The source has not confirmed the start: it says so, or it gives no time of day. */
+  /** The source has not confirmed the start: it says so, or it lacks a time of day that it usually has. */
   readonly isProvisional?: boolean | undefined;
   readonly inPlay?: boolean | undefined;
   readonly delayMs?: number | undefined;
@@ -92,8 +92,8 @@ export interface Match {
   readonly updatedAt?: number | undefined;
   readonly live?: Live | undefined;
   readonly result?: Result | undefined;
-  /** What `result.score` counts, if it may be more than regular time. */
-  readonly counts?: "overtime" | "perhapsExtraTime" | undefined;
+  /** What `result.score` counts, if it may be more than regular time. With `unsaid`, that depends on the fixture. */
+  readonly counts?: "overtime" | "perhapsExtraTime" | "unsaid" | undefined;
   /** It was awarded or broken off, so it takes no bets. A fault says that its result needs a person. */
   readonly isUnplayed?: boolean | undefined;
   readonly faults?: readonly Fault[] | undefined;

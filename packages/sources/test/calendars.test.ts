@@ -8,7 +8,8 @@ const calendar = (...parts: string[]) =>
 const read = (titles: string[], options?: FileOptions) =>
   readSourceFile(calendar(...titles.map((title) => event(title))), options);
 const SIDES = ["North", "South"];
-const FINAL = { result: { state: "final", score: [2, 1] }, counts: "perhapsExtraTime" };
+const FINAL = { result: { state: "final", score: [2, 1] }, counts: "unsaid" };
+const OF_A_CUP = { ...FINAL, counts: "perhapsExtraTime" };
 
 test.each<[string, object]>([
   ["South at North", {}],
@@ -24,7 +25,10 @@ test.each<[string, object]>([
   ["[Away Walkover] South at North", { isUnplayed: true, result: undefined }],
   ["North 3-0 South (awarded)", { isUnplayed: true, result: undefined, faults: [{ about: "result" }] }],
   ["North v South (TBC)", { isProvisional: true }],
-  ["[FA] North - South (2-1)", FINAL],
+  ["[FA] North - South (2-1)", OF_A_CUP],
+  ["County Cup: North 2-1 South", OF_A_CUP],
+  ["Semi-final: North 2-1 South", OF_A_CUP],
+  ["[HOME] North 2-1 South", FINAL],
   ["North v South 2-1", FINAL],
   ["North 2 - 1 South", FINAL],
   ["North 2-1 South (n.V.)", { faults: [{ code: "extra_time" }] }],
@@ -120,4 +124,11 @@ test("a zone that changes every hour is refused without being worked out", async
     event("A v B", ";TZID=Own:20270814T150000"),
   );
   expect((await readSourceFile(file)).matches[0]?.faults?.[0]?.text).toContain("not yearly");
+});
+
+test.each([
+  ["its name", calendar(event("North 2-1 South")).replace("Club", "DFB-Pokal")],
+  ["an event's category", calendar(event("North 2-1 South\nCATEGORIES:Play-offs"))],
+])("a calendar's score may count extra time if %s is that of a cup", async (_, text) => {
+  expect((await readSourceFile(text)).matches).toMatchObject([OF_A_CUP]);
 });

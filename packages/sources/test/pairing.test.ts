@@ -1,7 +1,7 @@
 // The laws of the one rule, each on a book of a few fixtures. Days count from today, and starts are at 15:00.
 import { expect, test } from "vitest";
 import type { Listing, Match } from "../src/match.ts";
-import { pairRows } from "../src/pairing/pair-rows.ts";
+import { pairResultRows, pairRows } from "../src/pairing/pair-rows.ts";
 import type { Competition, Fixture } from "../src/sync/book.ts";
 
 const DAY = 86_400_000;
@@ -44,7 +44,7 @@ function followed(fixture: Partial<Fixture>): Partial<Fixture> {
   };
 }
 
-function pairsOf(origin: Listing["origin"], book: Partial<Fixture>[], matches: Match[]) {
+function pairsOf(origin: Listing["origin"], book: Partial<Fixture>[], matches: Match[], pair = pairRows) {
   const fixtures = book.map(
     (one, at) =>
       ({
@@ -60,7 +60,7 @@ function pairsOf(origin: Listing["origin"], book: Partial<Fixture>[], matches: M
     (name, at): Competition => ({ id: at + 1, sport: "football", name }),
   );
   const listing = { format: "", origin, source: "source", matches, hasHalfTime: true, notes: [] };
-  return matches.map(pairRows(listing, { fixtures, competitions }, NOW, FEED));
+  return matches.map(pair(listing, { fixtures, competitions }, NOW, FEED));
 }
 
 /** For each row: the fixture's number with the proof, the code of the doubt, or `new`. */
@@ -388,4 +388,44 @@ test("in the book's own format a ref means its fixture, and no other", () => {
   expect(meant("own", book, [row(AB, 1, { ref: "b" }), row(AB, 99, { ref: "a", competition: "Cup" })])).toBe(
     "new, 1 by id",
   );
+});
+
+const LIGA = { competition: "Liga", ...WON };
+
+test.each<Case>([
+  ["the same sides and start are that match", [has(AB, -1)], [row(AB, -1, LIGA)], "1 by day"],
+  ["so is its id", [has(AB, -1, idOf("7"))], [row(AB, undefined, { ...LIGA, ref: "7" })], "1 by id"],
+  [
+    "a later hour may be a second match",
+    [has(AB, -1)],
+    [row(AB, -1 + 5 * HOUR, LIGA)],
+    "competition_unknown",
+  ],
+  [
+    "a cup may have taken the league's place",
+    [has(AB, -1)],
+    [row(AB, -1, { ...LIGA, competition: "Pokal" })],
+    "competition_unknown",
+  ],
+  [
+    "two fixtures leave it open",
+    [has(AB, -1), has(AB, -1, { competition: "Reserves' Day" })],
+    [row(AB, -1, LIGA)],
+    "competition_unknown",
+  ],
+  [
+    "a file that has both names means two competitions",
+    [has(AB, -1), has("C v D", -1)],
+    [row(AB, -1, LIGA), row("C v D", -1, WON)],
+    "competition_unknown, 2 by day",
+  ],
+  ["a known competition is another one", [has(AB, -1, { competition: "Liga" })], [row(AB, -1, WON)], "new"],
+  [
+    "only a final score is taken",
+    [has(AB, -1)],
+    [row(AB, -1, { ...LIGA, result: { state: "abandoned" } })],
+    "competition_unknown",
+  ],
+])("in a file of results that calls the competition otherwise, %s", (_, book, rows, expected) => {
+  expect(meant("published", book, rows, pairResultRows)).toBe(expected);
 });

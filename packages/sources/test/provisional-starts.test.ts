@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import { readSourceFile } from "../src/index.ts";
 
-const sheet = (time: string) => `date,time,home,away\n2027-08-14,${time},A,B`;
-const calendar = (lines: string) =>
-  `BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:A v B\n${lines}\nEND:VEVENT\nEND:VCALENDAR`;
+const sheet = (...times: string[]) =>
+  ["date,time,home,away", ...times.map((time, at) => `2027-08-14,${time},A${at},B${at}`)].join("\n");
+const event = (lines: string, at: number) => `BEGIN:VEVENT\nSUMMARY:A${at} v B${at}\n${lines}\nEND:VEVENT`;
+const calendar = (...events: string[]) =>
+  ["BEGIN:VCALENDAR", ...events.map(event), "END:VCALENDAR"].join("\n");
 const openfootball = (time?: string) => ({ matches: [{ date: "2027-08-14", time, team1: "A", team2: "B" }] });
 const date = "2027-08-14T15:00:00Z";
 const footballData = (status: string) => ({ id: 1, utcDate: date, status });
@@ -16,12 +18,14 @@ const espn = (timeValid: boolean) => ({
   events: [{ id: 1, date, competitions: [{ timeValid }] }],
 });
 const timed = "DTSTART:20270814T150000Z";
+const wholeDay = "DTSTART;VALUE=DATE:20270814";
 
 test.each([
-  ["a sheet without a time", sheet(""), sheet("15:00")],
+  ["a row without a time, if another row has one", sheet("", "15:00"), sheet("", "")],
+  ["only that row", sheet("", "15:00"), sheet("15:00", "")],
   ["a sheet with TBC", sheet("TBC"), sheet("00:00")],
   ["a tentative event", calendar(`${timed}\nSTATUS:TENTATIVE`), calendar(`${timed}\nSTATUS:CONFIRMED`)],
-  ["an event of a whole day", calendar("DTSTART;VALUE=DATE:20270814"), calendar(timed)],
+  ["an event of a whole day, if another has a time", calendar(wholeDay, timed), calendar(wholeDay, wholeDay)],
   ["openfootball without a time", openfootball(), openfootball("15:00")],
   ["football-data.org's SCHEDULED", footballData("SCHEDULED"), footballData("TIMED")],
   ["API-Football's TBD", apiFootball("TBD"), apiFootball("NS")],

@@ -344,7 +344,7 @@ function sheet(text: string): string {
   return join(folder, "sheet.csv");
 }
 
-test("a sheet's day without a time is provisional, and its results void late bets first", async () => {
+test("a sheet's start that is to be confirmed is provisional, and its results void late bets first", async () => {
   const book = await following();
   const run = async (command: string, time: string, more: string) => {
     const file = sheet(`date,time,home,away,${more.replace("\n", `\n2026-11-27,${time},North,South,`)}`);
@@ -353,7 +353,7 @@ test("a sheet's day without a time is provisional, and its results void late bet
     return out;
   };
   const odds = "1,x,2\n2,3.4,3.8";
-  expect(await run("import", "", odds)).toContain("its start is not confirmed");
+  expect(await run("import", "TBC", odds)).toContain("its start is not confirmed");
   await run("import", "18:00", odds);
   expect(book.state.fixture(1)?.provisional).toBeUndefined();
   await book.bets(LISTED - 1, LISTED);

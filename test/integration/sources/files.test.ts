@@ -410,7 +410,7 @@ test("what a flag says of a file is remembered once its preview is accepted, unt
   expect(String((await run("import", sheet("West"), "--forget")).error)).toEqual(refusal);
 });
 
-test("a calendar offers no match that is off, and its score waits for a person", async () => {
+test("a calendar offers no match that is off, and only the score of a cup waits for a person", async () => {
   await using book = await bookOnAClock();
   const calendar = (...titles: string[]) =>
     saved(
@@ -422,18 +422,23 @@ test("a calendar offers no match that is off, and its score waits for a person",
     );
   const file = calendar(
     "North v South",
+    "County Cup: Mill v Ford",
     "[Walkover] East v West",
     "Hill v Vale (postponed)",
     "Port v Winner Match 3",
   );
   expect((await book.run(["import", file])).out).toContain(
-    "1 created, 0 changed, 0 same, 0 refused, 3 skipped",
+    "2 created, 0 changed, 0 same, 0 refused, 3 skipped",
   );
   book.advance(30 * DAY);
-  expect(String((await book.run(["scores", calendar("North 2-1 South")])).error)).toContain("extra_time");
-  expect((await book.run(["scores", calendar("North 2-1 South"), "--regular-time"])).error).toBeUndefined();
+  // Only the fixture names the cup here.
+  const results = calendar("North 2-1 South", "Mill 3-2 Ford");
+  expect(String((await book.run(["scores", results])).error)).toContain("whether 3-2 counts extra time");
   expect(await book.fixture({ q: "North" })).toMatchObject({ facts: { score: [2, 1] } });
-  expect(String((await book.run(["scores", calendar("North v South", "East 1-0 West")])).error)).toContain(
+  expect((await book.run(["scores", results, "--regular-time"])).error).toBeUndefined();
+  expect(await book.fixture({ q: "Mill" })).toMatchObject({ facts: { score: [3, 2] } });
+  const unknown = calendar("North v South", "Mill v Ford", "East 1-0 West");
+  expect(String((await book.run(["scores", unknown])).error)).toContain(
     "none of the matches that have a result",
   );
 });

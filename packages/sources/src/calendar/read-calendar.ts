@@ -6,19 +6,23 @@ import { readTitles } from "./titles.ts";
 import { type FormOptions, UnclearForm } from "../file-form.ts";
 import { checkDepth, checkRows } from "../files/limits.ts";
 import type { Listing, Match, Start } from "../match.ts";
+import { namesKnockOut } from "../text/knock-outs.ts";
 import { filledLines } from "../text/lines.ts";
 import { withMark } from "../text/marks.ts";
 import { refOfId } from "../text/names.ts";
 import { someOf } from "../text/some-of.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
-import { eachMatch, withoutRegularTime } from "../formats/json.ts";
+import { withUntimedProvisional } from "../text/untimed.ts";
+import { eachAsWritten, withoutRegularTime } from "../formats/json.ts";
 
 const LINES_MAX = 1_000_000;
 /** The parser makes an object of each line, parameter and item of a list. This allows eight for each event. */
 const VALUES_MAX = 400_000;
 /** The line of a property that no match needs, such as a description. */
 const UNREAD =
-  /^(?!(?:BEGIN|END|SUMMARY|UID|STATUS|DTSTART|RRULE|RDATE|TZ[A-Z]+|X-WR-CALNAME|PRODID)[;:])[\w-]+[;:]/i;
+  /^(?!(?:BEGIN|END|SUMMARY|UID|STATUS|CATEGORIES|DTSTART|RRULE|RDATE|TZ[A-Z]+|X-WR-CALNAME|PRODID)[;:])[\w-]+[;:]/i;
+/** A team's calendar marks the matches outside its league like this: `[FA]`, `[CL]`. */
+const COMPETITION_CODE = /^\[(?!HOME|AWAY|HEIM)[A-Z]{2,4}\]$/;
 const EXAMPLES = 5;
 
 export function readCalendar(text: string, options: TimeOptions & FormOptions): Listing {
@@ -45,24 +49,32 @@ export function readCalendar(text: string, options: TimeOptions & FormOptions): 
     throw new UnclearForm(`no title of this calendar ${cause}. It has ${quoted(leftOut)}`, form);
   }
   const [starts, zones] = [new StartReader(options), new OwnZones(allOf("vtimezone"))];
-  const matches = eachMatch(named, ({ event, participants, competition, score, mark }, place) => {
-    if (event.hasProperty("rrule")) throw new InputError("an event that repeats cannot be a match");
-    const [id, status] = [textOf(event, "uid"), textOf(event, "status").toUpperCase()];
-    const match: Omit<Match, "place"> = {
-      ref: id === "" ? undefined : refOfId(id),
-      competition,
-      participants,
-      start: startOf(event, starts, zones),
-      ...(status === "TENTATIVE" && { isProvisional: true }),
-    };
-    if (mark === "extraTime") return { ...match, ...withoutRegularTime(place) };
-    // Calendars also cancel the event of a match that is only postponed.
-    if (status === "CANCELLED")
-      return withMark(match, mark === "postponed" || mark === "awarded" ? mark : "cancelled", place);
-    // A calendar never says what its scores count.
-    const scored = score && ({ result: { state: "final", score }, counts: "perhapsExtraTime" } as const);
-    return withMark({ ...match, ...scored }, mark, place);
-  });
+  const read = eachAsWritten(
+    named,
+    ({ event, participants, competition, score, mark, unread: words }, place) => {
+      if (event.hasProperty("rrule")) throw new InputError("an event that repeats cannot be a match");
+      const [id, status] = [textOf(event, "uid"), textOf(event, "status").toUpperCase()];
+      const match: Omit<Match, "place"> = {
+        ref: id === "" ? undefined : refOfId(id),
+        competition,
+        participants,
+        start: startOf(event, starts, zones),
+        ...(status === "TENTATIVE" && { isProvisional: true }),
+      };
+      if (mark === "extraTime") return { ...match, ...withoutRegularTime(place) };
+      // Calendars also cancel the event of a match that is only postponed.
+      if (status === "CANCELLED")
+        return withMark(match, mark === "postponed" || mark === "awarded" ? mark : "cancelled", place);
+      // A calendar never says what its scores count.
+      const mayBeCup =
+        namesKnockOut(competition ?? name, textOf(event, "categories"), ...words) ||
+        words.some((word) => COMPETITION_CODE.test(word));
+      const counts = mayBeCup ? "perhapsExtraTime" : "unsaid";
+      const scored = score && ({ result: { state: "final", score }, counts } as const);
+      return withMark({ ...match, ...scored }, mark, place);
+    },
+  );
+  const matches = withUntimedProvisional(read);
   const { notes, question } = starts.findings;
   const unread = [...new Set(named.flatMap((title) => title.unread))];
   if (patterns.length > 0) notes.push(`Titles are read as you said: ${quoted(patterns)}.`);

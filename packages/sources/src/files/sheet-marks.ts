@@ -1,11 +1,11 @@
 // What a sheet says of a match outside the columns of its result: next to a side, in its notes, or by its round.
 import type { Match } from "../match.ts";
+import { isKnockOutRound } from "../text/knock-outs.ts";
 import { takeMark, withMark } from "../text/marks.ts";
 import { cellOf, type Layout, type Row, type SheetRows } from "./sheet-rows.ts";
 
 const EXTRA_TIME_TITLE = /^(et|aet.*|.*goals?aet|extratime|ot|pens?|pso|(penalty)?shootout|[hv]pen)$/;
 const NO = /^(0|0 ?[-–:] ?0|-|no?|na|false|nein)?$/i;
-const KNOCK_OUT = /final|semi|quarter|round of|last \d|play-?off|knock-?out|^(qf|sf|r16)$/i;
 /** A note is read this far. */
 const NOTE_LENGTH_MAX = 500;
 
@@ -48,7 +48,7 @@ export function roundsWithExtraTime(layout: Layout, rows: readonly Row[]): Set<s
   if (layout.places.has("overtime") || layout.keys.some((key) => EXTRA_TIME_TITLE.test(key)))
     return new Set();
   const rounds = Map.groupBy(rows, (row) => cellOf(layout, row, "round"));
-  const named = [...rounds.keys()].filter((round) => KNOCK_OUT.test(round));
+  const named = [...rounds.keys()].filter(isKnockOutRound);
   const numbered = [...rounds.keys()].filter((round) => /^(round |r)?\d{1,2}\b/i.test(round));
   // Before its final, the rounds of a cup shrink. Those of a league before its play-offs do not.
   const sizes = numbered.map((round) => rounds.get(round)?.length ?? 0);

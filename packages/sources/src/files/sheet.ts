@@ -4,6 +4,7 @@ import type { FormOptions } from "../file-form.ts";
 import type { Listing, Match, Sport, Start } from "../match.ts";
 import { nameKey, refOfId } from "../text/names.ts";
 import { someOf } from "../text/some-of.ts";
+import { withUntimedProvisional } from "../text/untimed.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
 import { type Column, titleKey } from "./columns.ts";
 import type { Grid } from "./grid.ts";
@@ -80,7 +81,7 @@ export function readSheet(
   const isOwn = ["ref", "competition", "startsat"].every((title) => titles.includes(title));
   const knockOuts = roundsWithExtraTime(layout, rows);
   const spellings = isOwn ? undefined : usualSpellings(rows.map((row) => cellOf(layout, row, "competition")));
-  const matches = [...Map.groupBy(rows, (row) => matchKey(layout, row)).values()].map((group): Match => {
+  const written = [...Map.groupBy(rows, (row) => matchKey(layout, row)).values()].map((group): Match => {
     const cells = new SheetRows(layout, group);
     const read = readMatch(cells, starts);
     const named = isOwn ? read : withMarkedSides(read);
@@ -91,9 +92,7 @@ export function readSheet(
       (!isOwn && match.result?.score !== undefined && isFootball && knockOuts.has(cells.text("round")));
     return {
       ...match,
-      ...((match.start?.isWholeDay === true || /^tb[acd]$/i.test(cells.text("time"))) && {
-        isProvisional: true,
-      }),
+      ...(/^tb[acd]$/i.test(cells.text("time")) && { isProvisional: true }),
       competition:
         publisher?.competitions?.[match.competition ?? ""] ??
         spellings?.get(match.competition ?? "") ??
@@ -101,6 +100,7 @@ export function readSheet(
       counts: mayCountExtraTime ? "perhapsExtraTime" : match.counts,
     };
   });
+  const matches = withUntimedProvisional(written, publisher !== undefined);
   const { notes, question } = starts.findings;
   const numbersOf = (some: readonly Row[]) => some.map(({ number }) => String(number));
   const unreadTitles = publisher

@@ -2,6 +2,7 @@
 import { cleanText, InputError } from "@quorumbook/server-kit/text";
 import { checkRows } from "../files/limits.ts";
 import type { Match, Score } from "../match.ts";
+import { withUntimedProvisional } from "../text/untimed.ts";
 
 /** The value at a path such as `score.fullTime.home`. */
 export function valueAt(json: unknown, path: string): unknown {
@@ -71,8 +72,16 @@ export function withoutRegularTime(place: string): Pick<Match, "faults"> {
   return { faults: [{ about: "result", place, text, code: "extra_time" }] };
 }
 
-/** Reads each item by itself, so that a bad one stops no other. */
+/** Reads the matches of a publisher, which gives a time of day once it knows one. */
 export function eachMatch<Item>(
+  items: readonly Item[],
+  read: (item: Item, place: string) => Omit<Match, "place">,
+): Match[] {
+  return withUntimedProvisional(eachAsWritten(items, read), true);
+}
+
+/** Reads each item by itself, so that a bad one stops no other. */
+export function eachAsWritten<Item>(
   items: readonly Item[],
   read: (item: Item, place: string) => Omit<Match, "place">,
 ): Match[] {
@@ -80,8 +89,7 @@ export function eachMatch<Item>(
   return items.map((item, at) => {
     const place = `match ${at + 1}`;
     try {
-      const match = read(item, place);
-      return { place, ...match, ...(match.start?.isWholeDay && { isProvisional: true }) };
+      return { place, ...read(item, place) };
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       return { place, participants: [], faults: [{ about: "match", place, text: error.message }] };

@@ -73,7 +73,11 @@ export class Evidence {
 
   /** A fixture of the feed whose competition no row names: the source or a person has renamed that. */
   isStray(known: Known): boolean {
-    return this.isOfFeed(known) && ![...known.competitions].some((key) => this.#named.has(key));
+    return this.isOfFeed(known) && !this.listsCompetitionOf(known);
+  }
+
+  listsCompetitionOf({ competitions }: Known): boolean {
+    return [...competitions].some((key) => this.#named.has(key));
   }
 
   /** Whether the row can be of the fixture's sport and competition. Either may name none. */

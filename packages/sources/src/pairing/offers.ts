@@ -1,6 +1,7 @@
 // The fixtures that one row may mean, each with its proof or its doubt. `pair-rows.ts` chooses among all rows' offers.
 import { isOver } from "../sync/book.ts";
 import type { Remark } from "../sync/preview.ts";
+import { namesKnockOut } from "../text/knock-outs.ts";
 import { isPlaceholder } from "../text/names.ts";
 import { DOUBTS } from "./doubts.ts";
 import {
@@ -94,6 +95,26 @@ export class Offers {
     });
   }
 
+  /**
+   * The fixtures that a result means although the book does not know its name for the competition. Two sides do not
+   * meet twice at once, but a cup match may have taken the place of a league match.
+   */
+  underOtherName(row: Row): Offer[] {
+    const evidence = this.#evidence;
+    const { result, start, competition } = row.match;
+    if (result?.state !== "final" || row.isCompetitionKnown) return [];
+    const same = evidence.candidatesOf(row).filter((known) => {
+      const isThen =
+        start === undefined ? evidence.hasId(row, known) : hasSameDay(row, known) && !isApartFrom(row, known);
+      const isSameMatch = isThen && hasSameSides(row, known) && evidence.isSameKind(row, known);
+      return isSameMatch && known.fixture.state !== "abandoned";
+    });
+    const [known] = same;
+    if (known === undefined || same.length > 1 || evidence.listsCompetitionOf(known)) return [];
+    const isSameForm = namesKnockOut(competition) === namesKnockOut(known.fixture.competition);
+    return isSameForm ? [{ row, known, proof: start === undefined ? "id" : "day" }] : [];
+  }
+
   /** Fixtures that the row is not, but may be meant for. */
   alike(row: Row): Offer[] {
     const evidence = this.#evidence;
@@ -144,8 +165,7 @@ export class Offers {
       const isUnsure = reopens && (isPlayed || !isComplete);
       return { row, known, proof: "round", doubt: isUnsure ? DOUBTS.played(fixture) : undefined };
     }
-    const hasTimes = start.isExact && !known.starts.includes(start.midnight ?? -1);
-    const isApart = hasTimes && distanceOf(row, known) > MATCH_MS && !(isComplete && isItsRound);
+    const isApart = isApartFrom(row, known) && !(isComplete && isItsRound);
     const hasOtherId = this.#hasOtherId(row, known);
     if (isApart && hasOtherId && row.isToCome && isOver(fixture)) return undefined;
     const isUnsure = isApart && (isComplete ? hasOtherId && hasBegun : hasOtherId || reopens);
@@ -176,6 +196,13 @@ export function rivalsDoubt(row: Row, offers: readonly Offer[]): Remark | undefi
 export function namesDoubt(row: Row, known: Known): Remark | undefined {
   if (hasSameSides(row, known)) return undefined;
   return (isSwapped(row, known) ? DOUBTS.swapped : DOUBTS.otherNames)(row.match, known.fixture);
+}
+
+/** Whether both have a time of day, and these are too far apart for one match. */
+function isApartFrom(row: Row, known: Known): boolean {
+  const { start } = row.match;
+  const hasTimes = start?.isExact === true && !known.starts.includes(start.midnight ?? -1);
+  return hasTimes && distanceOf(row, known) > MATCH_MS;
 }
 
 function meetingOf({ competition, season, round, sides, groups }: Row): string {

@@ -38,8 +38,15 @@ const MOVED_MAX = 64;
 
 /** @param feed the feed that asks. It finds its fixtures whatever competition a person has given them. */
 export function pairRows(listing: Listing, shelf: Shelf, now: number, feed?: string): (match: Match) => Pair {
-  const pairing = new Pairing(listing, shelf, now, feed);
-  const pairs = pairing.pairs();
+  return finderOf(new Pairing(listing, shelf, now, feed).pairs("fixtures"));
+}
+
+/** For a file of results. It adds no fixture, so a name for the competition that the book lacks does less harm. */
+export function pairResultRows(listing: Listing, shelf: Shelf, now: number): (match: Match) => Pair {
+  return finderOf(new Pairing(listing, shelf, now, undefined).pairs("results"));
+}
+
+function finderOf(pairs: ReadonlyMap<Match, Pair>): (match: Match) => Pair {
   return (match) => pairs.get(match) ?? { ref: match.ref ?? "", renamedSides: new Map() };
 }
 
@@ -79,14 +86,15 @@ class Pairing {
     this.#offers = new Offers(this.#evidence, this.#rows, now);
   }
 
-  pairs(): Map<Match, Pair> {
+  pairs(wanted: "fixtures" | "results"): Map<Match, Pair> {
     const disputed = this.#doubtTwins();
     this.#give((row) => (this.#isLiteral(row) ? this.#byItsRef(row) : this.#proven(row)));
     const leftOf = bySides([...this.#byRef.values()].filter((known) => !this.#taken.has(known)));
     this.#give((row) => this.#offers.moved(row, leftOf(row)));
+    if (wanted === "results") this.#give((row) => this.#offers.underOtherName(row));
     this.#give((row) => this.#offers.alike(row));
     for (const [row, doubt] of disputed) this.#decided.set(row, { ...this.#decided.get(row), doubt });
-    this.#doubtWholeCompetitions();
+    if (wanted === "fixtures") this.#doubtWholeCompetitions();
     const refs = new Set(this.#byRef.keys());
     return new Map(this.#rows.map((row) => [row.match, this.#pairOf(row, refs)]));
   }

@@ -1,6 +1,7 @@
 // A source's result as the facts of one fixture, or the reason why it cannot be those.
 import type { Commands, Facts } from "@quorumbook/client";
 import type { Match, Result } from "../match.ts";
+import { namesKnockOut } from "../text/knock-outs.ts";
 import { nameKey } from "../text/names.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, wireTime } from "./book.ts";
@@ -8,6 +9,9 @@ import { LIVE_VERSION } from "./offer.ts";
 import { refusal, type Remark, resultInWords } from "./preview.ts";
 import { cardNumbersOf } from "./card-numbers.ts";
 import { PARTIAL_VERSION } from "./lacking.ts";
+
+/** In these sports, a league match goes on until it has a winner. */
+const WITH_OVERTIME: ReadonlySet<string> = new Set(["basketball", "americanFootball", "iceHockey"]);
 
 export interface FactsOptions {
   /** The book's version. */
@@ -24,14 +28,15 @@ export async function factsOf(
   fixture: Fixture,
   { version, regularTime = false }: FactsOptions,
 ): Promise<{ facts: Facts; words: string } | Remark> {
-  if (result.state === "final" && match.counts === "perhapsExtraTime" && !regularTime) {
+  const counts = match.counts === "unsaid" && !regularTime ? countsIn(fixture) : match.counts;
+  if (result.state === "final" && counts === "perhapsExtraTime" && !regularTime) {
     const score = result.score?.join("-");
     return refusal(
       "extra_time",
       `the source does not say whether ${score} counts extra time; markets count 90 minutes`,
     );
   }
-  const isOvertimeOnly = result.state === "final" && match.counts === "overtime";
+  const isOvertimeOnly = result.state === "final" && counts === "overtime";
   if (isOvertimeOnly) {
     const { games } = await ask(() => commands.fixture(fixture.id));
     const regular = games.find(({ type, period }) => type !== "winner" && period !== "withOvertime");
@@ -58,6 +63,12 @@ export async function factsOf(
     facts: JSON.parse(JSON.stringify(facts)) as Facts,
     words: resultInWords({ ...result, order: names }, fixture.participants),
   };
+}
+
+/** What a bare score of this fixture may count. A league match of football has no extra time. */
+function countsIn({ sport, competition, round, tie }: Fixture): Match["counts"] {
+  if (tie !== undefined || namesKnockOut(competition, round)) return "perhapsExtraTime";
+  return sport !== undefined && WITH_OVERTIME.has(sport) ? "overtime" : undefined;
 }
 
 /** From 1; 0 if there is none. */

@@ -3,7 +3,7 @@ import type { Commands, Facts, FactsPreview, FactsRecorded, Problem } from "@quo
 import { refusalInWords } from "@quorumbook/server-kit/text";
 import type { Listing, Match } from "../match.ts";
 import { DAY_MS, isSameDay, ROUND_MS } from "../pairing/evidence.ts";
-import { type Pair, pairRows } from "../pairing/pair-rows.ts";
+import { type Pair, pairResultRows } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
 import { ask, type Fixture, refusalIn, wireTime, withdrawRequest, wordsOf } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
@@ -113,7 +113,7 @@ async function pairResults(commands: Commands, listing: Listing, version: number
   const isLiteral = origin === "own" && matches.every(({ ref }) => ref !== undefined);
   const from = isLiteral ? undefined : wireTime(earliest - DAY_MS - ROUND_MS);
   const refs = matches.map(({ ref, result }) => result && ref);
-  return pairRows(listing, await readShelf(commands, version, from, refs), now);
+  return pairResultRows(listing, await readShelf(commands, version, from, refs), now);
 }
 
 async function stepOf(

@@ -25,6 +25,7 @@ const FLOORS = [
   "state/large-games",
   "state",
   // One folder a feature.
+  "features/freezes",
   "features/receipts",
   "features/house",
   "features/results",

@@ -156,6 +156,8 @@ export const REQUEST_RESULTS = [
   "not_play_money",
   "bets_open",
   "season_changing",
+  "set_aside",
+  "frozen",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

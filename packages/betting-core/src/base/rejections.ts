@@ -120,6 +120,10 @@ type Reason =
   | { readonly code: "bets_open" }
   /** A new season's balances are still being set. */
   | { readonly code: "season_changing" }
+  /** A bug kept the book from applying this request. Nothing of it happened, and what it was about is frozen. */
+  | { readonly code: "set_aside" }
+  /** What the request is about is frozen until an admin releases it. The key is not remembered. */
+  | { readonly code: "frozen" }
   /** The book must be raised to version `needs` first. */
   | { readonly code: "book_version"; readonly version: number; readonly needs: number }
   | { readonly code: "fixture_not_found"; readonly fixtureId: number }

@@ -13,7 +13,7 @@ import { decideBet } from "../features/bets/decide-bet.ts";
 import { NumberedBet, numberedOf, plainBetOf } from "../features/bets/numbered-bet.ts";
 import { AcceptedBet, placeBet } from "../features/bets/place-bet.ts";
 import { delayOf, holdBet } from "../features/bets/waiting-bets.ts";
-import { isLevellingDue, levelDue } from "../features/club/level.ts";
+import { canLevel, levelDue } from "../features/club/level.ts";
 import { hashBeforeClosing } from "../features/games/note-closing.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -31,6 +31,8 @@ import { replayOf } from "./replay-outcome.ts";
 import { versionNeeded } from "./version-needed.ts";
 import { waitingOutcome } from "./waiting.ts";
 import { KEY_ID_SINCE } from "../features/bets/plain-bet-layout.ts";
+import { doTask, REQUEST } from "../features/freezes/failed-work.ts";
+import { frozenRefusal, repeatOfSetAside } from "./frozen-subjects.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
 const LIFETIMES: Readonly<Record<KeyLifetime, Lifetime>> = { hour: HOUR, day: DAY, permanent: PERMANENT };
@@ -44,19 +46,36 @@ export function apply(
   at: UnixMillis,
   version = 1,
 ): Applied {
+  beginEntry(state, index, at, version);
+  const applied = command.type === "placeBet" ? applyBet(state, command) : applyOther(state, command);
+  if (state.draws.open.size > 0) hashHistory(state);
+  // Every accepted entry writes some pending settlement rows. A refused entry changes nothing.
+  if (!state.settlements.isEmpty && doesDueWork(command, applied))
+    writeRows(state, command.type === "expire");
+  if (command.type === "placeBet" || !canLevel(state) || !doesDueWork(command, applied)) return applied;
+  return level(state, applied);
+}
+
+export function beginEntry(state: BookState, index: LogIndex, at: UnixMillis, version: number): void {
   if (!(index > state.index)) throw new InvariantError(`entry ${index} comes after entry ${state.index}`);
   state.index = index;
   state.at = trusted<UnixMillis>(Math.max(at, state.at));
   if (version > state.version) state.raise(version);
-  const applied = command.type === "placeBet" ? applyBet(state, command) : applyOther(state, command);
-  if (state.draws.open.size > 0) hashBeforeClosing(state);
-  // Every accepted entry writes some pending settlement rows. A refused entry changes nothing.
-  const { settlements } = state;
-  if (!settlements.isEmpty && doesDueWork(command, applied))
-    writeDueRows(state, settlements.take(state.at, command.type === "expire"));
-  if (command.type === "placeBet" || !isLevellingDue(state) || !doesDueWork(command, applied)) return applied;
+}
+
+// These three have functions of their own, because a closure in `apply` would cost every bet an allocation.
+
+function hashHistory(state: BookState): void {
+  doTask(state, "history", () => hashBeforeClosing(state));
+}
+
+function writeRows(state: BookState, isTick: boolean): void {
+  doTask(state, "settlements", () => writeDueRows(state, state.settlements.take(state.at, isTick)));
+}
+
+function level(state: BookState, applied: Applied): Applied {
   state.events = [...applied.events];
-  levelDue(state);
+  doTask(state, "seasons", () => levelDue(state));
   return { ...applied, events: orderEvents(state.events) };
 }
 
@@ -117,18 +136,27 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
   if (state.version < KEY_ID_SINCE && bet.keyId !== undefined)
     return refused(state, { code: "book_version", version: state.version, needs: KEY_ID_SINCE });
   if (state.games.isArchived(bet.gameId)) return refused(state, ARCHIVED);
+  const hasFreezes = !state.freezes.isEmpty;
+  const setAside = hasFreezes ? repeatOfSetAside(state, plainBetOf(state, bet)) : undefined;
+  if (setAside !== undefined) return refused(state, setAside);
   if (bet.hasKey) {
     const slot = requests.find(bet.low, bet.high, bet.fingerprint, at);
     if (slot !== 0) return replayOf(state, requests.recordOf(slot), plainBetOf(state, bet));
   }
+  const frozen = hasFreezes ? frozenRefusal(state, plainBetOf(state, bet)) : undefined;
+  if (frozen !== undefined) return refused(state, frozen);
   const taken = decideBet(state, bet, at);
   if ("code" in taken) return refuseBet(state, bet, taken);
   const delayMs = delayOf(state, taken.game, at);
   const crowded = delayMs > 0 ? tooManyWaiting(state, bet.account) : undefined;
   if (crowded !== undefined) return refuseBet(state, bet, crowded);
   const account = bet.account === 0 ? openAccountFor(state, plainBetOf(state, bet).actor) : bet.account;
-  if (delayMs > 0) return holdBet(state, account, bet, taken, delayMs);
-  return new AcceptedBet(state, placeBet(state, account, bet, taken));
+  const applied =
+    delayMs > 0
+      ? holdBet(state, account, bet, taken, delayMs)
+      : new AcceptedBet(state, placeBet(state, account, bet, taken));
+  state.fault?.(REQUEST, plainBetOf(state, bet));
+  return applied;
 }
 
 function refuseBet(state: BookState, bet: NumberedBet, rejection: Rejection): Applied {
@@ -147,12 +175,17 @@ function applyOther(state: BookState, command: DeclaredCommand): Applied {
   const { requests, index, at, version } = state;
   const needs = versionNeeded(command);
   if (version < needs) return refused(state, { code: "book_version", version, needs });
+  const setAside = repeatOfSetAside(state, command);
+  if (setAside !== undefined) return refused(state, setAside);
   const request = command.key === undefined ? undefined : hashCommand(state.hasher, command, command.key);
   if (needsArchive(state, command, request)) return refused(state, ARCHIVED);
   const slot = request === undefined ? 0 : requests.find(request.low, request.high, request.fingerprint, at);
   if (slot !== 0) return replayOf(state, requests.recordOf(slot), command);
+  const frozen = state.freezes.isEmpty ? undefined : frozenRefusal(state, command);
+  if (frozen !== undefined) return refused(state, frozen);
   state.events = [];
   const { outcome, reference } = decide(state, command);
+  state.fault?.(REQUEST, command);
   state.archive.staleKeys.sweep(requests);
   const code = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
   // An invalid request is not recorded, so the client can correct it and use the same key.

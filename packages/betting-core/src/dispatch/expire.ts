@@ -6,7 +6,7 @@ import { type GameId, SYSTEM, trusted } from "../base/units.ts";
 import type { Envelope } from "../base/values.ts";
 
 import { SINCE } from "../base/versions.ts";
-import { isLevellingDue } from "../features/club/level.ts";
+import { canLevel } from "../features/club/level.ts";
 import { suspendSilent } from "../features/feeds/suspend-silent.ts";
 import { voidLacking } from "../features/fixtures/lacking-facts.ts";
 import { recordFacts } from "../features/fixtures/record-facts.ts";
@@ -20,7 +20,9 @@ import { enterOldNames, hasOldNames } from "../features/teams/enter-names.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, STOP } from "../state/tables/game-record.ts";
 import type { Declaration } from "./declaration.ts";
-import { decideWaiting } from "./waiting.ts";
+import { decideWaiting, isWaitingDue } from "./waiting.ts";
+import { doTask, nextDue, type RowKind, workOnNextDue } from "../features/freezes/failed-work.ts";
+import type { Deadlines } from "../state/tables/deadlines.ts";
 
 /**
  * One tick stops at most this many games, and the rest wait for the next. Bets are refused from the deadline on in any
@@ -49,10 +51,14 @@ export const expire: Declaration<
   subjects: null,
 
   decide(state) {
-    const { games, fixtures, waiting, requests, at } = state;
+    const { games, fixtures, requests, at } = state;
     let stopsLeft = state.version < SINCE.boundedTicks ? Number.POSITIVE_INFINITY : STOPS_PER_TICK_MAX;
     let closedGames = 0;
-    for (let id = games.closing.due(at); id !== 0 && stopsLeft > 0; id = games.closing.due(at)) {
+    const stopDue = (deadlines: Deadlines, kind: RowKind, stop: (id: number) => number): void => {
+      const counted = (id: number): void => void (stopsLeft -= stop(id));
+      for (let more = true; more && stopsLeft > 0; ) more = workOnNextDue(state, deadlines, kind, counted);
+    };
+    stopDue(games.closing, "game", (id) => {
       const gameId = trusted<GameId>(id);
       changeStatus(
         state,
@@ -60,26 +66,26 @@ export const expire: Declaration<
         STOP.clock,
       );
       closedGames++;
-      stopsLeft--;
-    }
-    for (let id = fixtures.outdating.due(at); id !== 0 && stopsLeft > 0; id = fixtures.outdating.due(at)) {
-      stopsLeft -= 1 + catchUp(state, fixtures.get(id));
-    }
-    for (let id = games.expiring.due(at); id !== 0 && stopsLeft > 0; id = games.expiring.due(at)) {
+      return 1;
+    });
+    stopDue(fixtures.outdating, "match", (id) => 1 + catchUp(state, fixtures.get(id)));
+    stopDue(games.expiring, "game", (id) => {
       stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, OUT_OF_DATE);
-      stopsLeft--;
-    }
+      return 1;
+    });
     suspendSilent(state, stopsLeft);
     const departed = state.departures.count;
     decideWaiting(state);
     expireDeposits(state);
-    enterOldNames(state);
+    if (hasOldNames(state)) doTask(state, "teams", () => enterOldNames(state));
     // A result pays every bet that stood when its entry began, so it must not share an entry with a sale.
     const hasSold = state.version >= SINCE.salesAndVoidsApart && state.departures.count > departed;
     const reference = hasSold ? 0 : voidOverdue(state);
     visitMultiples(state);
     // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
-    const droppedRequests = waiting.hasDue(at) ? 0 : requests.drop(at);
+    const droppedRequests = isWaitingDue(state, at)
+      ? 0
+      : (doTask(state, "keys", () => requests.drop(at)) ?? 0);
     return { reference, first: { closedGames, droppedRequests } };
   },
 
@@ -92,13 +98,14 @@ export const expire: Declaration<
  * @returns the tick's reference: 1 if a drawn game was voided, else 0
  */
 function voidOverdue(state: BookState): number {
-  const gameId = trusted<GameId>(state.revealing.due(state.at));
-  if (gameId !== 0) {
+  const { fixtures, revealing } = state;
+  let reference = 0;
+  const voidDraw = (id: number): void => {
+    const gameId = trusted<GameId>(id);
     const reason = "a seed was not revealed in time";
-    return voidGame.decide(state, { type: "voidGame", actor: SYSTEM, gameId, reason }) === 1 ? 1 : 0;
-  }
-  const fixtureId = state.fixtures.abandoning.due(state.at);
-  if (fixtureId !== 0) {
+    reference = voidGame.decide(state, { type: "voidGame", actor: SYSTEM, gameId, reason }) === 1 ? 1 : 0;
+  };
+  const abandon = (fixtureId: number): void => {
     const reason = "postponed for 48 hours without a new start";
     recordFacts.decide(state, {
       type: "recordFacts",
@@ -107,33 +114,36 @@ function voidOverdue(state: BookState): number {
       facts: { state: "abandoned" },
       reason,
     });
-    return 0;
-  }
-  const lacking = state.fixtures.get(state.fixtures.voiding.due(state.at));
-  if (lacking !== undefined) voidLacking(state, lacking);
-  return 0;
+  };
+  if (
+    !workOnNextDue(state, revealing, "game", voidDraw) &&
+    !workOnNextDue(state, fixtures.abandoning, "match", abandon)
+  )
+    workOnNextDue(state, fixtures.voiding, "match", (id) => voidLacking(state, fixtures.get(id)!));
+  return reference;
 }
 
 /** Whether an `expire` at that time would do enough to be worth a log entry. */
 export function tickDue(state: BookState, at: number): boolean {
-  const { games, revealing, fixtures, waiting, settlements, requests } = state;
-  const deadlines = [
-    state.payments.expiring,
-    games.closing,
-    games.expiring,
-    revealing,
-    fixtures.abandoning,
-    fixtures.voiding,
-    fixtures.outdating,
-    state.feeds.expiring,
+  const { games, revealing, fixtures, freezes, settlements, requests } = state;
+  if (freezes.hasTask("tick")) return false;
+  const deadlines: (readonly [Deadlines, RowKind])[] = [
+    [state.payments.expiring, "payment"],
+    [games.closing, "game"],
+    [games.expiring, "game"],
+    [revealing, "game"],
+    [fixtures.abandoning, "match"],
+    [fixtures.voiding, "match"],
+    [fixtures.outdating, "match"],
+    [state.feeds.expiring, "feed"],
   ];
   return (
-    deadlines.some((each) => each.due(at) !== 0) ||
-    waiting.hasDue(at) ||
-    !settlements.isEmpty ||
+    deadlines.some(([each, kind]) => nextDue(state, each, kind, at) !== 0) ||
+    isWaitingDue(state, at) ||
+    (!settlements.isEmpty && !freezes.hasTask("settlements")) ||
     state.multiplesIndex.queue.length > 0 ||
-    hasOldNames(state) ||
-    isLevellingDue(state) ||
-    requests.dropDue(at)
+    (hasOldNames(state) && !freezes.hasTask("teams")) ||
+    canLevel(state) ||
+    (requests.dropDue(at) && !freezes.hasTask("keys"))
   );
 }

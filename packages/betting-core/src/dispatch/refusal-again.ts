@@ -99,6 +99,8 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "unknown_outcome":
     // The book records no key with these.
     case "archived":
+    case "set_aside":
+    case "frozen":
     case "book_version":
     case "payments_off":
     case "invalid_request":

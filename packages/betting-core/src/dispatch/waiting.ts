@@ -6,6 +6,8 @@ import { decideWaitingMultiple } from "../features/multiples/waiting-multiples.t
 import type { Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { WaitingRecord } from "../state/tables/waiting-table.ts";
+import { subjectOfRow, workOn } from "../features/freezes/failed-work.ts";
+import type { FrozenSubject } from "../features/freezes/freezes-table.ts";
 
 const DECIDED_PER_TICK_MAX = 256;
 
@@ -21,9 +23,39 @@ export function waitingOutcome(state: BookState, index: number): Extract<Outcome
 
 /** Decides the requests whose time has come, in the order of their arrival. */
 export function decideWaiting(state: BookState): void {
-  for (const record of state.waiting.takeDue(state.at, DECIDED_PER_TICK_MAX)) {
-    if (record.type === undefined) decideWaitingBet(state, record);
-    else if (record.type === "placeMultiple") decideWaitingMultiple(state, record);
-    else decideWaitingSale(state, record);
+  const isFrozen = (record: WaitingRecord): boolean => isWaitingFrozen(state, record);
+  for (const record of state.waiting.takeDue(state.at, DECIDED_PER_TICK_MAX, isFrozen)) {
+    workOn(state, subjectOfWaiting(state, record), () => {
+      if (record.type === undefined) decideWaitingBet(state, record);
+      else if (record.type === "placeMultiple") decideWaitingMultiple(state, record);
+      else decideWaitingSale(state, record);
+    });
   }
+}
+
+export function isWaitingDue(state: BookState, at: number): boolean {
+  const { freezes, waiting } = state;
+  if (!waiting.hasDue(at)) return false;
+  return (
+    freezes.isEmpty || [...waiting.all()].some((each) => each.decideAt <= at && !isWaitingFrozen(state, each))
+  );
+}
+
+/** A frozen request keeps waiting, and is refused after the release. */
+export function isWaitingFrozen(state: BookState, record: WaitingRecord): boolean {
+  const { freezes } = state;
+  if (freezes.isEmpty) return false;
+  return (
+    freezes.stopsBets || freezes.has(subjectOfWaiting(state, record)) || freezes.has(ownerOf(state, record))
+  );
+}
+
+function subjectOfWaiting(state: BookState, record: WaitingRecord): FrozenSubject {
+  return record.type === "placeMultiple"
+    ? ownerOf(state, record)
+    : subjectOfRow(state, "game", record.gameId);
+}
+
+function ownerOf({ accounts }: BookState, { account }: WaitingRecord): FrozenSubject {
+  return { kind: "account", userId: accounts.nameOf(account) };
 }

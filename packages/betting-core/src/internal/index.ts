@@ -15,3 +15,5 @@ export { REQUEST_LENGTH_MAX } from "../features/inbox/ask-approval.ts";
 export { isShortName } from "../features/teams/looks.ts";
 export { AFTER_RESTORE, DROPPED_MAX } from "../features/restores/name-book.ts";
 export { FINAL_AFTER_MS } from "../features/payments/payments-table.ts";
+export type { Fault } from "../features/freezes/failed-work.ts";
+export { setFault } from "../set-fault.ts";

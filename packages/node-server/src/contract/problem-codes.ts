@@ -213,6 +213,20 @@ export const PROBLEMS = {
     cause: "The balances of a new season are still being set.",
     advice: "Bet again in a moment, with a new key.",
   },
+  set_aside: {
+    status: 409,
+    title: "A bug kept the book from carrying out the request",
+    cause: "A rule failed on this request. Nothing of it happened, and what it was about is frozen.",
+    advice: "Do not repeat it until an admin has released the freeze. The admins have been told.",
+    operator: "See [freezes](docs/operate/freezes.md).",
+  },
+  frozen: {
+    status: 409,
+    title: "This is being looked at",
+    cause: "The match, bet, payment or account is frozen, because a rule failed while it worked on it.",
+    advice: "Repeat the request after an admin has released the freeze. The same key will do.",
+    operator: "See [freezes](docs/operate/freezes.md).",
+  },
   allowance_not_due: {
     status: 409,
     title: "The allowance is not due yet",

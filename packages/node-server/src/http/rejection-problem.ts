@@ -234,6 +234,13 @@ function problemOf(rejection: Rejection): Refusal {
       };
     case "season_changing":
       return { code, detail: "The balances of the new season are being set. Bet again in a moment." };
+    case "set_aside":
+      return {
+        code,
+        detail: "A bug kept the book from doing this. Nothing happened, and it is being looked at.",
+      };
+    case "frozen":
+      return { code, detail: "This is being looked at. Try again when an admin has released it." };
     case "no_allowance":
       return { code: "not_found", detail: "This book has no allowance." };
     case "allowance_not_due": {

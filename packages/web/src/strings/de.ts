@@ -443,6 +443,8 @@ export const de: typeof strings = {
     payments_off: "Hier wird mit Spielgeld gewettet. Ein- und Auszahlungen gibt es nicht.",
     too_many_payments: "Zu viele Ihrer Zahlungen warten. Stornieren Sie eine, oder versuchen Sie es später.",
     payment_closed: "Über diese Zahlung ist schon entschieden.",
+    set_aside: "Bei uns ist ein Fehler aufgetreten, und es wurde nichts ausgeführt. Wir prüfen das.",
+    frozen: "Wir prüfen das gerade. Bitte versuchen Sie es später noch einmal.",
     season_changing: "Gerade beginnt eine neue Saison. Versuchen Sie es gleich noch einmal.",
     allowance_not_due: "Sie können Ihr Spielgeld noch nicht wieder auffüllen.",
     network_failed: "Keine Verbindung. Versuchen Sie es gleich noch einmal.",

@@ -442,6 +442,8 @@ export const es: typeof strings = {
     payments_off: "Aquí se juega con dinero ficticio. No hay depósitos ni retiradas.",
     too_many_payments: "Tienes demasiados pagos pendientes. Cancela uno o inténtalo más tarde.",
     payment_closed: "Este pago ya está resuelto.",
+    set_aside: "Ha habido un error por nuestra parte y no se ha hecho nada. Lo estamos revisando.",
+    frozen: "Lo estamos revisando. Inténtalo de nuevo más tarde.",
     season_changing: "Está empezando una temporada nueva. Inténtalo de nuevo en un momento.",
     allowance_not_due: "Todavía no puedes recargar de nuevo.",
     network_failed: "Sin conexión. Inténtalo en un momento.",

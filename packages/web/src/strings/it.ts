@@ -442,6 +442,8 @@ export const it: typeof strings = {
     payments_off: "Qui si gioca con denaro virtuale. Non ci sono depositi né prelievi.",
     too_many_payments: "Hai troppi pagamenti in attesa. Annullane uno o riprova più tardi.",
     payment_closed: "Questo pagamento è già stato deciso.",
+    set_aside: "C'è stato un errore da parte nostra e non è stato eseguito nulla. Stiamo verificando.",
+    frozen: "Stiamo verificando. Riprova più tardi.",
     season_changing: "Sta iniziando una nuova stagione. Riprova tra un attimo.",
     allowance_not_due: "Non puoi ancora ricaricare.",
     network_failed: "Connessione assente. Riprova tra poco.",

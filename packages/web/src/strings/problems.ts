@@ -6,6 +6,8 @@ export const problems = {
     payments_off: "This book has play money. Nothing can be paid in or out.",
     too_many_payments: "Too many of your payments wait. Cancel one, or try again later.",
     payment_closed: "This payment is already decided.",
+    set_aside: "Something went wrong on our side, and this was not carried out. We are looking into it.",
+    frozen: "We are looking into this. Please try again later.",
     season_changing: "A new season is starting. Try again in a moment.",
     allowance_not_due: "Your next allowance is not due yet.",
     network_failed: "No connection. Try again in a moment.",

@@ -111,7 +111,7 @@ test("a node that has joined shows its figures, and agrees with the others", asy
   await admin.getByTestId("node-node1").waitFor();
   await suite.system.cluster("join", "--voter");
   await eventually(() => admin.getByTestId("node-node4").textContent()).toMatch(
-    /Committed\d+Applied\d+.*0\.3\.0/,
+    /Committed\d+Applied\d+.*\d+\.\d+\.\d+/,
   );
   await admin.getByText("All nodes agree").waitFor();
 });

@@ -250,6 +250,8 @@ export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   too_many_payments: "node-server's http/money.test.ts",
   bets_open: "node-server's integration/http/club.test.ts",
   season_changing: "betting-core's club/seasons.test.ts",
+  set_aside: "node-server's http/freezes.test.ts",
+  frozen: "node-server's http/freezes.test.ts",
   name_taken: "auth-server's http/site.test.ts",
   payouts_held: "node-server's integration/payments/payouts.test.ts",
   customer_in_debt: "node-server's integration/payments/payouts.test.ts",

@@ -23,6 +23,7 @@ import { heldGainsOf } from "./held-gains.ts";
 import { welcomeOf } from "./open-account.ts";
 import { splitOf } from "./purses.ts";
 import { Statement } from "./statement.ts";
+import { frozenMoneyOf } from "../freezes/frozen-money.ts";
 
 export function accountView(state: BookState, userId: UserId, at: number): AccountView | undefined {
   const row = state.accounts.find(userId);
@@ -34,7 +35,7 @@ export function accountView(state: BookState, userId: UserId, at: number): Accou
   return {
     userId,
     balance: trusted<MinorUnits>(balance),
-    withdrawable: trusted<MinorUnits>(Math.max(0, own)),
+    withdrawable: trusted<MinorUnits>(Math.max(0, own - frozenMoneyOf(state, row))),
     ...(held > 0 && { heldGains: { amount: trusted<MinorUnits>(held), until: trusted<UnixMillis>(until) } }),
     openStake: trusted<MinorUnits>(openStake),
     seq: trusted<Sequence>(seq),

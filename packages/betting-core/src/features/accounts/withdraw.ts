@@ -14,6 +14,7 @@ import { notVerified } from "./not-verified.ts";
 import { accountOf } from "./open-account.ts";
 import { postPayment, splitOf } from "./purses.ts";
 import { spendableOf, tooLittleToStake } from "./spendable.ts";
+import { frozenMoneyOf } from "../freezes/frozen-money.ts";
 
 export interface Withdraw extends Envelope {
   readonly type: "withdraw";
@@ -60,7 +61,8 @@ export function withdrawalRefusal(state: BookState, account: number, amount: num
 
 /** @param account 0 for the one that the current command would open */
 function withdrawableOf(state: BookState, account: number): MinorUnits {
-  if (account !== 0) return trusted(Math.max(0, splitOf(state, account, state.at).own));
+  if (account !== 0)
+    return trusted(Math.max(0, splitOf(state, account, state.at).own - frozenMoneyOf(state, account)));
   return trusted(state.rules?.welcome.stakeFirst === true ? 0 : spendableOf(state, account));
 }
 

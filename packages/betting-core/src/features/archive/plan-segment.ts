@@ -8,6 +8,8 @@ import type { BookState } from "../../state/book-state.ts";
 import { isOver } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { gamesOfWaiting } from "../../state/tables/waiting-table.ts";
+import { frozenGames } from "../freezes/frozen-money.ts";
+import { picksOf } from "../multiples/multiple-record.ts";
 
 /** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
 export const SEGMENT_ROWS_MAX = 16_384;
@@ -48,7 +50,7 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
   const gamesMax = Math.ceil(rows / ROWS_PER_GAME);
   const games = gamesToRest(state, bets, at, gamesMax, rows);
   const records = state.archivedTables
-    .map((table) => ({ table, ids: table.idsToLeave(at, state.at, auditMax) }))
+    .map((table) => ({ table, ids: withoutFrozen(state, table, table.idsToLeave(at, state.at, auditMax)) }))
     .filter(({ ids }) => ids.length > 0);
   const isFull = end - floor.ledger >= rows || audited >= auditMax || games.length >= gamesMax;
   if (!isFull && records.every(({ ids }) => ids.length < auditMax)) return undefined;
@@ -79,6 +81,17 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
   for (const { text, version } of games) hasher.word(text.id).integer(version);
   for (const { ids } of records) for (const id of ids) hasher.integer(id);
   return { extent, games, records, name: hasher.finish().hex() };
+}
+
+/** What is frozen stays in memory, so that its release can finish the work. */
+function withoutFrozen({ freezes, multiples, payments }: BookState, table: object, ids: number[]): number[] {
+  if (table === multiples) return ids.filter((id) => !freezes.hasId("multiple", id));
+  return table === payments ? ids.filter((id) => !freezes.hasId("payment", id)) : ids;
+}
+
+function gamesOfMultiple({ multiples }: BookState, id: number): number[] {
+  const multiple = multiples.held(id);
+  return multiple === undefined ? [] : picksOf(multiple).map(({ game }) => game);
 }
 
 /** The last ledger row of the segment, and the segment's time and log index. */
@@ -124,6 +137,8 @@ function gamesToRest(
     ...settlements.list.map(({ game }) => game),
     ...state.multiplesIndex.queue,
     ...[...waiting.all()].flatMap(gamesOfWaiting),
+    ...[...frozenGames(state)].map(({ text }) => text.id),
+    ...state.freezes.idsOf("multiple").flatMap((id) => gamesOfMultiple(state, id)),
   ]);
   const found: GameRecord[] = [];
   let bets = 0;

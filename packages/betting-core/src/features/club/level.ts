@@ -13,6 +13,12 @@ export function isLevellingDue({ seasons, offsets }: BookState): boolean {
   return seasons.isLevelling || !offsets.isEmpty;
 }
 
+/** Levelling waits for pending settlements, so it stands still while they are frozen. */
+export function canLevel(state: BookState): boolean {
+  const { freezes } = state;
+  return isLevellingDue(state) && !freezes.hasTask("seasons") && !freezes.hasTask("settlements");
+}
+
 export function levelDue(state: BookState): void {
   if (!state.offsets.isEmpty) offsetCorrections(state);
   // A pending correction has changed balances, and its offsets are still to come. They must not follow the levelling.

@@ -118,6 +118,7 @@ export function statusAt(state: BookState, game: GameRecord, at: number): GameSt
   const { status, desk } = game;
   if (status !== "open") return status;
   if (hasPassed(game.text.closesAt, at)) return "closed";
+  if (state.freezes.hasGame(game)) return "suspended";
   if (desk === null) return status;
   const fixture = state.fixtures.of(game);
   const isStale =

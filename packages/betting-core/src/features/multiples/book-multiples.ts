@@ -119,7 +119,16 @@ export class BookMultiples {
       legs,
       ...(record.keyId !== null && { keyId: record.keyId }),
       ...(corrections.length > 0 && { corrections }),
+      ...(this.#isFrozen(id, record) && { underReview: true }),
     };
+  }
+
+  #isFrozen(id: number, record: MultipleRecord): boolean {
+    const { freezes, games } = this.#state;
+    if (freezes.isEmpty) return false;
+    const isOnFrozen = ({ game }: { readonly game: number }): boolean =>
+      !games.isArchived(game) && freezes.hasGame(games.get(game)!);
+    return freezes.hasId("multiple", id) || picksOf(record).some(isOnFrozen);
   }
 
   /** Lists multiples, newest first. */

@@ -16,7 +16,8 @@ export function checkMultiples(state: BookState): void {
   checkMoney(state);
   const queued = new Set(state.multiplesIndex.queue);
   for (const [id, multiple] of state.multiples.allHeld()) {
-    if (!followsResults(state.multiples.inMemory(id)!, state.at)) continue;
+    if (!followsResults(state.multiples.inMemory(id)!, state.at) || state.freezes.hasId("multiple", id))
+      continue;
     const { status, payout } = standingAfter(multiple, multiple.parts);
     equal([multiple.status, multiple.payout], [status, payout], `status and payout of multiple ${id}`);
     if (picksOf(multiple).some(({ game }) => queued.has(game))) continue;

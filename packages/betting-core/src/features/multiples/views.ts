@@ -43,6 +43,8 @@ export interface MultipleView {
   /** The id of the program's key that placed it. */
   readonly keyId?: number;
   readonly corrections?: readonly MultipleCorrection[];
+  /** It is frozen, or one of its markets is, so it stays as it is until an admin has released that. */
+  readonly underReview?: true;
 }
 
 /** What the book offers for a slip. */

@@ -11,6 +11,7 @@ import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.t
 import { standingAfter } from "./sale-price.ts";
 import { storeMultiple } from "./store-multiple.ts";
 import { spanOver } from "./voided-spans.ts";
+import { workOn } from "../freezes/failed-work.ts";
 
 /** A tick that reaches either limit takes about 10 ms. */
 const VISITS_PER_TICK = 1_024;
@@ -61,6 +62,12 @@ export function followsResults(row: MultipleRow, at: number): boolean {
 
 /** Gives a multiple its present grades. The caller takes the result out of the fund. @returns what the owner gains */
 export function visitMultiple(state: BookState, id: number, multiple: MultipleRecord): number {
+  // A frozen multiple catches up when it is released.
+  if (state.freezes.hasId("multiple", id)) return 0;
+  return workOn(state, { kind: "multiple", id }, () => regrade(state, id, multiple));
+}
+
+function regrade(state: BookState, id: number, multiple: MultipleRecord): number {
   const parts = gradedParts(state, multiple);
   if (parts === multiple.parts) return 0;
   const { status, payout } = standingAfter(multiple, parts);

@@ -16,6 +16,7 @@ import {
   lastStepOf,
   type PaymentRecord,
 } from "./payments-table.ts";
+import { workOnNextDue } from "../freezes/failed-work.ts";
 
 const EXPIRED_PER_TICK_MAX = 256;
 
@@ -136,14 +137,15 @@ export function closedAgain(
 
 /** A tick calls this to fail the deposits that have waited for 24 hours. */
 export function expireDeposits(state: BookState): void {
-  const { payments, at } = state;
-  for (let left = EXPIRED_PER_TICK_MAX; left > 0 && payments.expiring.due(at) !== 0; left--) {
-    const id = payments.expiring.due(at);
+  const { payments } = state;
+  const fail = (id: number): void => {
     const payment = payments.inMemory(id) as PaymentRecord;
     takeStep(state, id, payment, {
       state: "failed",
       amount: lastStepOf(payment).amount,
       reason: "Not paid within 24 hours",
     });
-  }
+  };
+  for (let left = EXPIRED_PER_TICK_MAX; left > 0; left--)
+    if (!workOnNextDue(state, payments.expiring, "payment", fail)) return;
 }

@@ -84,7 +84,7 @@ function* effectsOf(state: BookState, results: Results): Generator<Effect> {
   const seen = new Set<number>();
   for (const game of grades.keys()) {
     for (const { multiple: id, row } of legsOf(state, game)) {
-      if (seen.has(id) || !followsResults(row, state.at)) continue;
+      if (seen.has(id) || !followsResults(row, state.at) || state.freezes.hasId("multiple", id)) continue;
       seen.add(id);
       const multiple = recordOf(row);
       // A result that ticks have yet to pay is no part of the effect.

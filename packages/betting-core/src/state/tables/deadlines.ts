@@ -11,6 +11,7 @@ export class Deadlines {
   readonly #heap: Deadline[] = [];
   /** The time under which each row is in the heap. A feed that keeps putting off a deadline adds nothing. */
   readonly #queued = new Map<number, number>();
+  readonly #passedBy = new Set<number>();
   readonly #timeOf: (id: number) => number;
 
   /** @param timeOf the deadline of a row as it is now, or `NONE` */
@@ -36,6 +37,19 @@ export class Deadlines {
       this.watch(id);
     }
     return 0;
+  }
+
+  /** Takes the row that `due` has just named out of the list, until `takeUpAgain`. */
+  passBy(): void {
+    const { id } = this.#heap[0] as Deadline;
+    this.#pop();
+    this.#queued.delete(id);
+    this.#passedBy.add(id);
+  }
+
+  takeUpAgain(): void {
+    for (const id of this.#passedBy) this.watch(id);
+    this.#passedBy.clear();
   }
 
   #add(added: Deadline): void {

@@ -120,11 +120,15 @@ export class WaitingTable {
   }
 
   /** Removes the oldest records whose time has come, one at a time. So none can spend what a later one has set aside. */
-  *takeDue(at: number, countMax: number): Iterable<WaitingRecord> {
+  *takeDue(
+    at: number,
+    countMax: number,
+    passesBy: (record: WaitingRecord) => boolean,
+  ): Iterable<WaitingRecord> {
     let left = countMax;
     for (const record of this.all()) {
       if (left === 0 || !this.hasDue(at)) break;
-      if (record.decideAt > at) continue;
+      if (record.decideAt > at || passesBy(record)) continue;
       this.#remove(record);
       left--;
       yield record;

@@ -72,6 +72,7 @@ export function betDetailView(state: BookState, bet: number): BetDetailView {
   const game = gameOfBet(state, bet);
   return {
     ...betView(state, bet),
+    ...(state.freezes.hasGame(game) && { underReview: true }),
     question: game.text.question,
     label: game.text.labels[state.bets.outcome.get(bet)] as string,
     gameStatus: game.status,

@@ -29,12 +29,13 @@ import { pageOf } from "./paging.ts";
 export function gameView(state: BookState, game: GameRecord): GameView {
   const { text } = game;
   const { odds, caps } = pricesNow(state, game);
-  const open = game.status === "open";
+  const isFrozen = game.status === "open" && state.freezes.hasGame(game);
+  const open = game.status === "open" && !isFrozen;
   return {
     id: trusted<GameId>(text.id),
     question: text.question,
     category: text.category,
-    status: game.status,
+    status: isFrozen ? "suspended" : game.status,
     outcomes: text.labels.map((label, position) => {
       const outcome = {
         key: outcomeKey(position),
@@ -56,6 +57,7 @@ export function gameView(state: BookState, game: GameRecord): GameView {
     ...(text.startsAt === NONE ? {} : { startsAt: trusted<UnixMillis>(text.startsAt) }),
     ...(text.closesAt === NONE ? {} : { closesAt: trusted<UnixMillis>(text.closesAt) }),
     ...(game.reason === null ? {} : { reason: game.reason }),
+    ...(isFrozen && { reason: "This market is being looked at" }),
     ...resultOf(state, game),
     ...(game.closedAt === NONE ? {} : { closedAt: trusted<UnixMillis>(game.closedAt) }),
     ...(game.settledAt === NONE ? {} : { settledAt: trusted<UnixMillis>(game.settledAt) }),

@@ -113,6 +113,8 @@ export const HOUSE_MOVES: Moves = {
     },
   ],
   passLateBets: [0.2, (scene) => ({ fixtureId: scene.fixture().id, until: scene.now })],
+  stopPayouts: [0.1, () => ({ reason })],
+  releaseFreeze: [0.6, ({ book, dice }) => ({ index: dice.pick(book.freezes())?.index ?? 1, reason })],
   startSeason: [0.2, ({ book }) => ({ season: book.club.nextSeason().number })],
   setRules: [1.2, (scene) => ({ ...rules(scene), reason })],
 };

@@ -4,6 +4,7 @@ import { budget, PATIENCE_MS } from "../../support/budget.ts";
 import { Life } from "./life.ts";
 
 const LIVES = budget(21, 3_000, 2);
+const EXTRA_LIVES_MAX = 60;
 /** `QUORUMBOOK_SEED=7` plays that life alone. */
 const ONLY = Number(process.env["QUORUMBOOK_SEED"] ?? 0);
 /** A draw needs a commitment, and has lives of its own. */
@@ -23,7 +24,12 @@ test("replicas that archive, are raised and are restored at any entry agree, and
   timeout: PATIENCE_MS,
 }, async () => {
   const met = new Set<string>();
-  for (let seed = ONLY || 1; seed <= (ONLY || LIVES); seed++) {
+  const missed = () =>
+    [...COMMAND_TYPES, ...SITUATIONS].filter((each) => !met.has(each) && !NOT_PLAYED.has(each));
+  const mustMeetAll = LIVES > 2 && !ONLY;
+  // Every change of the rules deals other lives, so the search goes on until it has met the rare situations.
+  const goesOn = (seed: number) => mustMeetAll && seed <= LIVES + EXTRA_LIVES_MAX && missed().length > 0;
+  for (let seed = ONLY || 1; seed <= (ONLY || LIVES) || goesOn(seed); seed++) {
     const life = new Life(seed, met);
     await life.live(700).catch((cause: unknown) => {
       const { leader, last } = life.replicas;
@@ -31,6 +37,5 @@ test("replicas that archive, are raised and are restored at any entry agree, and
     });
   }
   // A life in which nearly all is refused would show nothing. So a new command needs a move.
-  const missed = [...COMMAND_TYPES, ...SITUATIONS].filter((each) => !met.has(each) && !NOT_PLAYED.has(each));
-  expect(missed.length, missed.join()).toBeLessThanOrEqual(LIVES > 2 && !ONLY ? 0 : met.size / 3);
+  expect(missed().length, missed().join()).toBeLessThanOrEqual(mustMeetAll ? 0 : met.size / 3);
 });

@@ -1,0 +1,119 @@
+// What is frozen, because an entry that worked on it could not be applied. The list is empty in a healthy book, so every
+// question begins with `isEmpty`.
+
+import type { Hasher } from "../../base/hash/hasher.ts";
+import type { UnixMillis, UserId } from "../../base/units.ts";
+import type { Command, CommandType } from "../../commands.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { RecordTable } from "../../state/tables/record-table.ts";
+
+/** A `match` is a fixture with all its markets, and a `market` is a game without a fixture. */
+export type NumberedKind = "match" | "market" | "multiple" | "payment" | "feed";
+
+/** The book's own work that belongs to no single match, bet or customer. */
+export type Task = "tick" | "settlements" | "seasons" | "teams" | "history" | "keys";
+
+/** What a freeze covers. This is an open list: a release may add to it. */
+export type FrozenSubject =
+  | { readonly kind: NumberedKind; readonly id: number }
+  | { readonly kind: "account"; readonly userId: UserId }
+  /** The import of a match that the book does not have yet. */
+  | { readonly kind: "import"; readonly ref: string }
+  /** The task is left undone. Nobody knows what depends on it, so bets and payouts stop. */
+  | { readonly kind: "task"; readonly task: Task }
+  /** The entry had no subject, so bets and payouts stop. */
+  | { readonly kind: "book" }
+  /** The money does not add up, so payouts stop. */
+  | { readonly kind: "payouts" };
+
+/** One frozen subject, and the entry that froze it. */
+export interface FreezeView {
+  /** The log index of the entry. It names the freeze, and several subjects can share it. */
+  readonly index: number;
+  readonly at: UnixMillis;
+  readonly subject: FrozenSubject;
+  readonly command: CommandType;
+  readonly actor: UserId;
+  /** With `payouts`, this says which sums differ. */
+  readonly reason?: string;
+}
+
+export interface Freeze extends FreezeView {
+  readonly key?: string;
+  /** The command's own rule failed, so the same request would fail again under another key. */
+  readonly isOwnFailure?: true;
+  /** The command was meant to protect somebody, so the release carries it out. */
+  readonly protection?: Command;
+}
+
+export function nameOf(subject: FrozenSubject): string {
+  return Object.values(subject).join(" ");
+}
+
+const NONE: readonly Freeze[] = [];
+
+/** It has one row, with the whole list. The limit on a node's rebuilds bounds how fast that grows. */
+export class FreezesTable extends RecordTable<readonly Freeze[]> {
+  isEmpty = true;
+  stopsBets = false;
+  stopsPayouts = false;
+  #names = new Set<string>();
+
+  constructor(hasher: Hasher) {
+    super(hasher, { tag: 130, section: 130, digestPart: "audit" });
+  }
+
+  get all(): readonly Freeze[] {
+    return this.get(1) ?? NONE;
+  }
+
+  views(): FreezeView[] {
+    return this.all.map(({ key: _key, isOwnFailure: _isOwn, protection: _protection, ...view }) => view);
+  }
+
+  replace(freezes: readonly Freeze[]): void {
+    if (freezes.length > 0) return this.put(1, freezes);
+    this.remove(1);
+    this.#index(NONE);
+  }
+
+  override restore(row: number, freezes: readonly Freeze[]): void {
+    super.restore(row, freezes);
+    this.#index(freezes);
+  }
+
+  has(subject: FrozenSubject): boolean {
+    return !this.isEmpty && this.#names.has(nameOf(subject));
+  }
+
+  hasId(kind: NumberedKind, id: number): boolean {
+    return !this.isEmpty && this.has({ kind, id });
+  }
+
+  hasTask(task: Task): boolean {
+    return !this.isEmpty && this.has({ kind: "task", task });
+  }
+
+  hasGame(game: GameRecord): boolean {
+    return !this.isEmpty && this.has(subjectOfGame(game));
+  }
+
+  idsOf(kind: NumberedKind): number[] {
+    const ids = this.all.flatMap(({ subject }) => (subject.kind === kind ? [subject.id] : []));
+    return [...new Set(ids)];
+  }
+
+  #index(freezes: readonly Freeze[]): void {
+    const kinds = new Set(freezes.map(({ subject }) => subject.kind));
+    this.#names = new Set(freezes.map(({ subject }) => nameOf(subject)));
+    this.isEmpty = freezes.length === 0;
+    this.stopsBets = kinds.has("book") || kinds.has("task");
+    this.stopsPayouts = this.stopsBets || kinds.has("payouts");
+  }
+}
+
+export function subjectOfGame({ desk, text }: GameRecord): FrozenSubject {
+  return desk === null || desk.fixture === 0
+    ? { kind: "market", id: text.id }
+    : { kind: "match", id: desk.fixture };
+}

@@ -1,0 +1,60 @@
+// Money that a frozen subject has paid may still have to be taken back, so it cannot be withdrawn.
+
+import type { BookState } from "../../state/book-state.ts";
+import { ownBetsOn } from "../../state/settlements/own-bets.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { betView } from "../../state/views/bet-view.ts";
+import type { FrozenSubject } from "./freezes-table.ts";
+
+/** The games of a subject that are in memory. */
+export function gamesOf({ fixtures, games }: BookState, subject: FrozenSubject): GameRecord[] {
+  const ids =
+    subject.kind === "match"
+      ? fixtures.get(subject.id)?.gameIds
+      : subject.kind === "market"
+        ? [subject.id]
+        : [];
+  return (ids ?? []).flatMap((id) => (games.isArchived(id) ? [] : (games.get(id) ?? [])));
+}
+
+export function frozenGames(state: BookState): Set<GameRecord> {
+  return new Set(state.freezes.all.flatMap(({ subject }) => gamesOf(state, subject)));
+}
+
+/** The part of an account's balance that must stay in the book until its subjects are released. */
+export function frozenMoneyOf(state: BookState, account: number): number {
+  const { freezes, accounts, multiples, multiplesIndex, order, payments } = state;
+  if (freezes.isEmpty || account === 0) return 0;
+  const balance = Math.max(0, state.balanceOf(account));
+  if (freezes.has({ kind: "account", userId: accounts.nameOf(account) })) return balance;
+  let frozen = 0;
+  const multipleIds = new Set(freezes.idsOf("multiple"));
+  for (const { text } of frozenGames(state)) {
+    for (const id of multiplesIndex.byGame.get(text.id)?.ids ?? []) multipleIds.add(id);
+    if (order.countOf(text.id) === 0) continue;
+    const own = ownBetsOn(state, account, text.id, order.firstOf(text.id), accounts.lastPosting.get(account));
+    for (const bet of own) frozen += betView(state, bet).payout ?? 0;
+  }
+  for (const id of multipleIds) {
+    const multiple = multiples.held(id);
+    if (multiple?.account === account) frozen += multiple.payout;
+  }
+  for (const id of freezes.idsOf("payment")) {
+    const payment = payments.inMemory(id);
+    const step =
+      payment?.account === account && payment.kind === "deposit" ? payment.steps.at(-1) : undefined;
+    if (step?.state === "confirmed") frozen += step.amount;
+  }
+  return frozen;
+}
+
+/** Whether a freeze keeps back a withdrawal that has been requested. Its money has left the balance already. */
+export function isPayoutFrozen(state: BookState, paymentId: number): boolean {
+  const { freezes, accounts, payments } = state;
+  if (freezes.isEmpty) return false;
+  if (freezes.stopsPayouts || freezes.hasId("payment", paymentId)) return true;
+  const account = payments.inMemory(paymentId)?.account;
+  if (account === undefined) return false;
+  if (freezes.has({ kind: "account", userId: accounts.nameOf(account) })) return true;
+  return frozenMoneyOf(state, account) > Math.max(0, state.balanceOf(account));
+}

@@ -16,6 +16,7 @@ export { type FileForm, type FormAnswers, type KnownForm, UnclearForm, withForm 
 export { COLUMN_MEANINGS } from "./files/columns.ts";
 export { FILE_BYTES_MAX } from "./files/limits.ts";
 export { type FileOptions, readSourceFile } from "./files/read-source-file.ts";
+export { tableAsText } from "./files/table-as-text.ts";
 export type { Listing, Live, Match, Result, Score, Sport } from "./match.ts";
 export { OpenQuestion } from "./open-question.ts";
 export { ask, BookError, listFixtures } from "./sync/book.ts";

@@ -1,6 +1,11 @@
 // The readers of text that need nothing of Node, so that a browser can use them.
 export { cleanText } from "./clean-text.ts";
+export { columnNames, placeAnswers, placeOfColumn, titleKey } from "./column-names.ts";
 export { decodeText } from "./decode-text.ts";
+export { filledLines } from "./filled-lines.ts";
+export { findGrid, type GridRow, likelyHeader } from "./find-grid.ts";
+export { checkCells, checkRows, COLUMNS_MAX, HEADER_WITHIN_ROWS } from "./grid-limits.ts";
 export { fieldLabel, refusalInWords, textInWords } from "./in-words.ts";
 export { InputError } from "./input-error.ts";
 export { readDecimal, readWhole } from "./read-decimal.ts";
+export { someOf } from "./some-of.ts";

@@ -1,4 +1,4 @@
-// The one reader of tables: CSV as spreadsheets and people save it.
+// Reads a table whose columns are fixed, from CSV as spreadsheets and people save it.
 import { finished } from "node:stream/promises";
 import { CsvError, parse } from "csv-parse";
 import { inSlices } from "../in-slices.ts";

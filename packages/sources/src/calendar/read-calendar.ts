@@ -1,16 +1,14 @@
 // iCalendar. The sides stand in the free text of an event's title, and later the score does too.
-import { cleanText, InputError } from "@quorumbook/server-kit/text";
+import { checkRows, cleanText, filledLines, InputError, someOf } from "@quorumbook/server-kit/text";
 import ICAL from "ical.js";
 import { OwnZones } from "./own-zones.ts";
 import { readTitles } from "./titles.ts";
 import { type FormOptions, UnclearForm } from "../file-form.ts";
-import { checkDepth, checkRows } from "../files/limits.ts";
+import { checkDepth } from "../files/limits.ts";
 import type { Listing, Match, Start } from "../match.ts";
 import { namesKnockOut } from "../text/knock-outs.ts";
-import { filledLines } from "../text/lines.ts";
 import { withMark } from "../text/marks.ts";
 import { refOfId } from "../text/names.ts";
-import { someOf } from "../text/some-of.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
 import { withUntimedProvisional } from "../text/untimed.ts";
 import { eachAsWritten, withoutRegularTime } from "../formats/json.ts";

@@ -1,4 +1,5 @@
 // The usual titles of a sheet's columns.
+import { titleKey } from "@quorumbook/server-kit/text";
 
 /** Each list begins with the title that the manual uses. Where a sheet has several of a list, the first counts. */
 const TITLES = {
@@ -91,11 +92,6 @@ export const COLUMN_MEANINGS: readonly string[] = [
 export function keyOfMeaning(meaning: string): string {
   if (meaning in TITLES) return TITLES[meaning as Column].split(" ")[0] ?? "";
   return meaning === "ignore" ? "" : titleKey(meaning);
-}
-
-/** `Starts at`, `starts_at` and `startsAt` are one title. */
-export function titleKey(title: string): string {
-  return title.toLowerCase().replaceAll(/[^\p{L}\p{N}<>]/gu, "");
 }
 
 /** The place of each column that the header has. */

@@ -24,3 +24,7 @@ export function textOfFile(file: Uint8Array | string): { text: string; notes: st
     return { text: decodeText(western), notes: [note] };
   }
 }
+
+export function isWorkbook(file: Uint8Array | string): file is Uint8Array<ArrayBuffer> {
+  return typeof file !== "string" && [0x50, 0x4b, 3, 4].every((byte, at) => file[at] === byte);
+}

@@ -1,17 +1,9 @@
 // What each column of a sheet holds: by what a person has said, else by its title and its cells.
-import { InputError } from "@quorumbook/server-kit/text";
+import { columnNames, placeAnswers, placeOfColumn, titleKey } from "@quorumbook/server-kit/text";
 import { type FileForm, type FormOptions, UnclearForm } from "../file-form.ts";
 import { refOfId } from "../text/names.ts";
 import { readOdds } from "../text/odds.ts";
-import { someOf } from "../text/some-of.ts";
-import {
-  COLUMN_MEANINGS,
-  keyOfMeaning,
-  namesMatches,
-  placeColumns,
-  PRICE_COLUMNS,
-  titleKey,
-} from "./columns.ts";
+import { COLUMN_MEANINGS, keyOfMeaning, namesMatches, placeColumns, PRICE_COLUMNS } from "./columns.ts";
 import type { Grid } from "./grid.ts";
 import type { Layout, Row } from "./sheet-rows.ts";
 
@@ -33,7 +25,7 @@ export function hasDate(cells: readonly string[]): boolean {
 /** @throws InputError if the header or the answers contradict themselves */
 export function layoutOf(grid: Grid, options: FormOptions): { layout: Layout; form: FileForm } {
   const { header, headerRow, rows, separator } = grid;
-  checkAnswers(header, options);
+  placeAnswers(header, options.columns ?? {}, COLUMN_MEANINGS);
   const said = saidOf(header, options);
   const keys = withoutNumericSides(keysOf(header, said), said, rows.slice(0, ROWS_SAMPLED));
   const places = placeColumns(keys);
@@ -52,7 +44,7 @@ export function layoutOf(grid: Grid, options: FormOptions): { layout: Layout; fo
     if (choices.length > 0 && linePlace >= 0) meanings.set(linePlace, "line");
   }
   const unread = [...header.keys()].filter((place) => !meanings.has(place) && said.get(place) !== "ignore");
-  const names = namesOf(header);
+  const names = columnNames(header);
   const form = {
     key: formKey(header),
     columns: Object.fromEntries([...said].map(([place, meaning]) => [names[place] ?? "", meaning])),
@@ -75,20 +67,6 @@ function formKey(header: readonly string[]): string {
   return refOfId(`sheet ${header.map(titleKey).filter(Boolean).join()}`);
 }
 
-/** A column is called by its title, unless it has none of its own. */
-function namesOf(header: readonly string[]): string[] {
-  const keys = header.map(titleKey);
-  return keys.map((key, place) =>
-    key !== "" && keys.indexOf(key) === keys.lastIndexOf(key) ? (header[place] ?? "") : `#${place + 1}`,
-  );
-}
-
-function placeOf(header: readonly string[], name: string): number {
-  if (!/^#\d+$/.test(name)) return header.findIndex((title) => titleKey(title) === titleKey(name));
-  const place = Number(name.slice(1)) - 1;
-  return place < header.length ? place : -1;
-}
-
 function meaningOf(word: string): string | undefined {
   return COLUMN_MEANINGS.find((meaning) => titleKey(meaning) === titleKey(word));
 }
@@ -99,25 +77,12 @@ function saidOf(header: readonly string[], { columns, knownForms = [] }: FormOpt
   const earlier = knownForms.find((form) => form.key === key)?.columns;
   const said = new Map<number, string>();
   for (const [name, word] of [...Object.entries(earlier ?? {}), ...Object.entries(columns ?? {})]) {
-    const [place, meaning] = [placeOf(header, name), meaningOf(word)];
+    const [place, meaning] = [placeOfColumn(header, name), meaningOf(word)];
     if (place < 0 || meaning === undefined) continue;
     for (const [other, its] of said) if (its === meaning && meaning !== "ignore") said.delete(other);
     said.set(place, meaning);
   }
   return said;
-}
-
-function checkAnswers(header: readonly string[], { columns = {} }: FormOptions): void {
-  const taken = new Set<string>();
-  for (const [name, word] of Object.entries(columns)) {
-    const meaning = meaningOf(word);
-    if (meaning === undefined)
-      throw new InputError(`a column cannot hold "${word}". Choose from: ${COLUMN_MEANINGS.join(", ")}`);
-    if (placeOf(header, name) < 0)
-      throw new InputError(`the sheet has no column "${name}". It has ${someOf(header, 30)}`);
-    if (taken.has(meaning)) throw new InputError(`only one column can hold ${meaning}`);
-    if (meaning !== "ignore") taken.add(meaning);
-  }
 }
 
 function keysOf(header: readonly string[], said: ReadonlyMap<number, string>): string[] {

@@ -1,27 +1,12 @@
 // What a file may hold. Each limit is tested before the work that it bounds, so a refusal is quick.
-import { InputError } from "@quorumbook/server-kit/text";
+import { checkCells, InputError } from "@quorumbook/server-kit/text";
 
 /** It holds for what a workbook unpacks to, too. */
 export const FILE_BYTES_MAX = 20 * 1024 * 1024;
-const ROWS_MAX = 50_000;
-/** Cells of a table, or names and values of JSON. */
-const CELLS_MAX = 2_000_000;
 const DEPTH_MAX = 64;
-/** Cells further right are not read. */
-export const COLUMNS_MAX = 1000;
 
 export function checkSize(bytes: number, what = "the file has"): void {
   if (bytes > FILE_BYTES_MAX) throw new InputError(`${what} more than 20 MB. Split it into smaller files`);
-}
-
-export function checkRows(rows: number): void {
-  if (rows > ROWS_MAX)
-    throw new InputError("the file has more than 50 000 rows. Split it into smaller files");
-}
-
-export function checkCells(cells: number, what = "cells"): void {
-  if (cells > CELLS_MAX)
-    throw new InputError(`the file has more than 2 million ${what}. Split it into smaller files`);
 }
 
 export function checkDepth(depth: number): void {

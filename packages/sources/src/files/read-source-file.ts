@@ -1,5 +1,5 @@
 // Finds out by its content what a file is, and gives it to the right reader.
-import { InputError } from "@quorumbook/server-kit/text";
+import { checkRows, InputError } from "@quorumbook/server-kit/text";
 import type { FormOptions } from "../file-form.ts";
 import { isApiFootball, readApiFootball } from "../formats/api-football.ts";
 import { isEspn, readEspn } from "../formats/espn.ts";
@@ -10,9 +10,10 @@ import { isOpenfootball, readOpenfootball } from "../formats/openfootball.ts";
 import { isOpenLigaDb, readOpenLigaDb } from "../formats/openligadb.ts";
 import type { Listing, Sport } from "../match.ts";
 import type { TimeOptions } from "../text/starts.ts";
-import { textOfFile } from "./file-text.ts";
-import { gridOfObjects, gridOfText } from "./grid.ts";
-import { checkJson, checkRows, checkSize } from "./limits.ts";
+import { isWorkbook, textOfFile } from "./file-text.ts";
+import { gridOfObjects, gridOfText, withoutHeader } from "./grid.ts";
+import { isHeader } from "./header.ts";
+import { checkJson, checkSize } from "./limits.ts";
 import { readSheet } from "./sheet.ts";
 import { unknownFile } from "./unknown-file.ts";
 
@@ -63,10 +64,13 @@ export async function readSourceFile(file: Uint8Array | string, options: FileOpt
 }
 
 async function readListing(file: Uint8Array | string, options: FileOptions): Promise<Listing> {
-  const isZip = typeof file !== "string" && [0x50, 0x4b, 3, 4].every((byte, at) => file[at] === byte);
-  if (isZip) {
+  if (isWorkbook(file)) {
     const { gridOfWorkbook } = await import("../workbook/grid-of-workbook.ts");
-    return readSheet(gridOfWorkbook(file, options), options);
+    const grid = gridOfWorkbook(file, {
+      isHeader: (cells) => isHeader(cells, options),
+      refuse: (top) => withoutHeader(top, options),
+    });
+    return readSheet(grid, options);
   }
   const { text, notes } = textOfFile(file);
   const listing = await readText(text.replaceAll(CODE_FENCE, ""), options);

@@ -1,13 +1,9 @@
 // The rows of one match in a sheet, and the kinds of cell that they have.
-import { InputError } from "@quorumbook/server-kit/text";
+import { type GridRow, InputError } from "@quorumbook/server-kit/text";
 import type { Fault } from "../match.ts";
 import type { Column } from "./columns.ts";
 
-export interface Row {
-  /** As a spreadsheet numbers it. */
-  readonly number: number;
-  readonly cells: readonly string[];
-}
+export type Row = GridRow;
 
 export interface PricePlaces {
   readonly type: string;

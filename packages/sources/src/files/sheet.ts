@@ -1,15 +1,13 @@
 // Any table with a row for each match, or for each market of a match.
-import { InputError, readWhole } from "@quorumbook/server-kit/text";
+import { checkRows, InputError, readWhole, someOf, titleKey } from "@quorumbook/server-kit/text";
 import type { FormOptions } from "../file-form.ts";
 import type { Listing, Match, Sport, Start } from "../match.ts";
 import { nameKey, refOfId } from "../text/names.ts";
-import { someOf } from "../text/some-of.ts";
 import { withUntimedProvisional } from "../text/untimed.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
-import { type Column, titleKey } from "./columns.ts";
+import type { Column } from "./columns.ts";
 import type { Grid } from "./grid.ts";
 import { layoutOf } from "./header.ts";
-import { checkRows } from "./limits.ts";
 import { publisherOf } from "./publishers.ts";
 import { marketsOf, WHOLE } from "./sheet-markets.ts";
 import { roundsWithExtraTime, withMarkedSides, withNotes } from "./sheet-marks.ts";

@@ -1,6 +1,5 @@
 // Looks into the JSON of others, where any field may be missing or of another type.
-import { cleanText, InputError } from "@quorumbook/server-kit/text";
-import { checkRows } from "../files/limits.ts";
+import { checkRows, cleanText, InputError } from "@quorumbook/server-kit/text";
 import type { Match, Score } from "../match.ts";
 import { withUntimedProvisional } from "../text/untimed.ts";
 

@@ -1,24 +1,34 @@
-// The table of matches in an .xlsx workbook. Only filled cells cost memory, wherever they stand.
-import { InputError } from "@quorumbook/server-kit/text";
-import type { FormOptions } from "../file-form.ts";
-import { type Grid, gridOfRows, HEADER_WITHIN_ROWS, withoutHeader } from "../files/grid.ts";
-import { isHeader } from "../files/header.ts";
-import { checkCells, checkRows, checkSize, COLUMNS_MAX } from "../files/limits.ts";
+// A table in an .xlsx workbook. Only filled cells cost memory, wherever they stand.
+import {
+  checkCells,
+  checkRows,
+  COLUMNS_MAX,
+  HEADER_WITHIN_ROWS,
+  InputError,
+  someOf,
+} from "@quorumbook/server-kit/text";
+import { type Grid, gridOfRows } from "../files/grid.ts";
+import { checkSize } from "../files/limits.ts";
 import type { Row } from "../files/sheet-rows.ts";
-import { someOf } from "../text/some-of.ts";
 import { type CellText, cellTexts } from "./cell-texts.ts";
 import { unpackParts, walkXml } from "./parts.ts";
 
 const SHEETS_SEARCHED = 50;
 
-/** The first sheet that has the header of matches. Hidden sheets come last. @throws InputError */
-export function gridOfWorkbook(bytes: Uint8Array, options: FormOptions): Grid {
+interface Search {
+  isHeader(cells: readonly string[]): boolean;
+  /** The refusal of a workbook without a header, from its first rows. */
+  refuse(top: readonly Row[]): InputError;
+}
+
+/** The first sheet that has a header. Hidden sheets come last. @throws InputError */
+export function gridOfWorkbook(bytes: Uint8Array, search: Search): Grid {
   try {
     const { sheets, textOf } = openWorkbook(unpackParts(bytes));
     const spent = { cells: 0, characters: 0 };
     let firstRows: readonly Row[] = [];
     for (const { name, xml } of sheets.slice(0, SHEETS_SEARCHED)) {
-      const { rows, headerAt, farCells } = readRows(xml, textOf, options, spent);
+      const { rows, headerAt, farCells } = readRows(xml, textOf, search, spent);
       if (firstRows.length < 2) firstRows = rows;
       if (headerAt < 0) continue;
       const others = sheets.map((sheet) => sheet.name).filter((other) => other !== name);
@@ -28,9 +38,7 @@ export function gridOfWorkbook(bytes: Uint8Array, options: FormOptions): Grid {
       ];
       return { ...gridOfRows(rows.slice(headerAt)), notes };
     }
-    throw firstRows.length === 0
-      ? new InputError("the workbook is empty")
-      : withoutHeader(firstRows, options);
+    throw firstRows.length === 0 ? new InputError("the workbook is empty") : search.refuse(firstRows);
   } catch (error) {
     if (error instanceof InputError) throw error;
     throw new InputError("the workbook is damaged. Open it in a spreadsheet, and save it again");
@@ -79,7 +87,7 @@ function openWorkbook(parts: ReadonlyMap<string, string>) {
 function readRows(
   xml: string,
   textOf: CellText,
-  options: FormOptions,
+  search: Search,
   spent: { cells: number; characters: number },
 ) {
   const sheet = { rows: [] as Row[], headerAt: -1, farCells: 0 };
@@ -109,7 +117,7 @@ function readRows(
       else if (text !== "") put(text);
       if (name !== "row" || row.cells.length === 0) return;
       checkCells((spent.cells += row.cells.length));
-      if (sheet.headerAt < 0 && isHeader(row.cells, options)) sheet.headerAt = sheet.rows.length;
+      if (sheet.headerAt < 0 && search.isHeader(row.cells)) sheet.headerAt = sheet.rows.length;
       checkRows(sheet.rows.push(row) - HEADER_WITHIN_ROWS);
     },
   });

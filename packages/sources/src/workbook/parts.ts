@@ -1,8 +1,8 @@
 // A workbook is a zip archive of XML parts (ECMA-376).
+import { checkCells, InputError } from "@quorumbook/server-kit/text";
 import { Unzip, UnzipInflate, unzipSync } from "fflate";
 import { decode, Parser } from "saxen";
-import { InputError } from "@quorumbook/server-kit/text";
-import { checkCells, checkDepth, checkSize } from "../files/limits.ts";
+import { checkDepth, checkSize } from "../files/limits.ts";
 import { unknownFile } from "../files/unknown-file.ts";
 
 const PARTS_MAX = 2000;

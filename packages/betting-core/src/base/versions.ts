@@ -131,6 +131,8 @@ export const SINCE = {
 
   /** An entry that no node could apply can be set aside, which freezes what it worked on. */
   settingAside: 5,
+  /** A provider's reference can have 255 characters, and not only 64. */
+  longReferences: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

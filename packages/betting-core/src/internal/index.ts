@@ -17,3 +17,4 @@ export { AFTER_RESTORE, DROPPED_MAX } from "../features/restores/name-book.ts";
 export { FINAL_AFTER_MS } from "../features/payments/payments-table.ts";
 export type { Fault } from "../features/freezes/failed-work.ts";
 export { setFault } from "../set-fault.ts";
+export { referenceFault } from "../features/payments/references-table.ts";

@@ -100,17 +100,17 @@ describe("a claim", () => {
     desk.accept("claimPayment", { ...cashier, providerReference: "po-1" });
   });
 
-  test("needs a withdrawal, and a reference of 1 to 64 characters", () => {
+  test("needs a withdrawal, and a reference of 1 to 255 characters", () => {
     const desk = waiting();
     const deposit = { ...cashier, paymentId: ask(desk, "deposit") };
     expect(desk.refusal("claimPayment", deposit)).toMatchObject({ path: "paymentId" });
     const unknown = { code: "payment_not_found", paymentId: 3 };
     expect(refused(desk, "claimPayment", { ...cashier, paymentId: 3 })).toEqual(unknown);
-    for (const providerReference of ["", "x".repeat(65)])
+    for (const providerReference of ["", "x".repeat(256)])
       expect(desk.refusal("claimPayment", { ...cashier, providerReference })).toMatchObject({
         path: "providerReference",
       });
-    desk.accept("claimPayment", { ...cashier, providerReference: "x".repeat(64) });
+    desk.accept("claimPayment", { ...cashier, providerReference: "x".repeat(255) });
   });
 
   test("does not change the repeat of the request", () => {

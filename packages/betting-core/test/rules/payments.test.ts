@@ -165,7 +165,7 @@ describe("a confirmation", () => {
     });
   });
 
-  test("needs a payment that exists, and a reference of 1 to 64 characters", () => {
+  test("needs a payment that exists, and a reference of 1 to 255 characters", async () => {
     const desk = cashier();
     ask(desk, "deposit");
     for (const paymentId of [0, 2])
@@ -173,8 +173,20 @@ describe("a confirmation", () => {
         code: "payment_not_found",
         paymentId,
       });
-    for (const reference of ["", "a".repeat(65)])
+    for (const reference of ["", "a".repeat(256)])
       expect(desk.answer("confirmPayment", { paymentId: 1, reference })).toBe("invalid_request");
+    const reference = "😀".repeat(255);
+    desk.accept("confirmPayment", { paymentId: 1, reference });
+    expect((await restored(desk)).findPayment({ reference })).toMatchObject({ id: 1, reference });
+  });
+
+  test("takes a reference of only 64 characters before version 5", () => {
+    const desk = cashier(deskWith(undefined, { version: 4 }));
+    ask(desk, "deposit");
+    const answerTo = (length: number) =>
+      desk.answer("confirmPayment", { paymentId: 1, reference: "a".repeat(length) });
+    // An older node could not even read the last one.
+    expect([65, 200, 201].map(answerTo)).toEqual(["invalid_request", "invalid_request", "book_version"]);
     desk.accept("confirmPayment", { paymentId: 1, reference: "😀".repeat(64) });
   });
 

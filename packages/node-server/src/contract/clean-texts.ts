@@ -5,6 +5,7 @@ import { TEXT_LENGTH_MAX, TEXT_PATTERN } from "./scalars.ts";
 
 interface Schema {
   readonly pattern?: string;
+  readonly maxLength?: number;
   readonly items?: Schema;
   readonly properties?: Readonly<Record<string, Schema>>;
 }
@@ -13,8 +14,9 @@ interface Schema {
  * @param value one that the schema accepts
  * @throws ProblemError `invalid_request` for a text that is broken, or has only invisible characters
  */
-export function cleanTexts({ pattern, items, properties }: Schema, value: unknown, path = ""): unknown {
-  if (pattern === TEXT_PATTERN) return cleanOne(value as string, path);
+export function cleanTexts(schema: Schema, value: unknown, path = ""): unknown {
+  const { pattern, maxLength = 0, items, properties } = schema;
+  if (pattern === TEXT_PATTERN) return cleanOne(value as string, path, Math.max(maxLength, TEXT_LENGTH_MAX));
   if (items !== undefined && hasText(items))
     return (value as unknown[]).map((item, at) => cleanTexts(items, item, `${path}/${at}`));
   if (properties === undefined) return value;
@@ -33,12 +35,12 @@ export function hasText({ pattern, items, properties = {} }: Schema): boolean {
   );
 }
 
-function cleanOne(text: string, path: string): string {
+function cleanOne(text: string, path: string, lengthMax: number): string {
   if (!text.isWellFormed()) throw invalidField(path, "must be valid Unicode, without half a surrogate pair");
   const clean = cleanText(text);
   // Unicode composition makes a few characters longer, so the length is checked again.
-  if (clean === "" || Array.from(clean).length > TEXT_LENGTH_MAX) {
-    throw invalidField(path, `must have 1 to ${TEXT_LENGTH_MAX} visible characters`);
+  if (clean === "" || Array.from(clean).length > lengthMax) {
+    throw invalidField(path, `must have 1 to ${lengthMax} visible characters`);
   }
   return clean;
 }

@@ -55,7 +55,13 @@ export function CashierPage() {
           <Field name="user" label={words.userName} required />
           <Choice name="kind" label={words.kind} choices={words.kinds} initial="deposit" />
           <Field name="amount" label={words.columns.amount} inputMode="decimal" required />
-          <Field name="reference" label={words.columns.reference} hint={words.referenceHint} required />
+          <Field
+            name="reference"
+            label={words.columns.reference}
+            hint={words.referenceHint}
+            maxLength={255}
+            required
+          />
           {wasRestored && may("POST /api/admin/payments/report") && (
             <Checkbox name="lost" label={words.lost} initial={false} />
           )}

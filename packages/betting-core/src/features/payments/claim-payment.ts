@@ -2,7 +2,7 @@
 // A claim is no state: the withdrawal stays `requested` until it is confirmed or fails.
 // Released cashiers know only four states.
 
-import { fieldsOf, number, optional, reason, word } from "../../base/bytes/layout.ts";
+import { fieldsOf, number, optional, reason } from "../../base/bytes/layout.ts";
 import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
@@ -22,7 +22,7 @@ import {
   type PaymentRecord,
 } from "./payments-table.ts";
 import { arePayoutsHeld } from "./payouts-held.ts";
-import { referenceFault } from "./references-table.ts";
+import { providerReference, referenceFault } from "./references-table.ts";
 
 /**
  * Without a reference, it asks for leave to send a withdrawal now. With one, it says that the provider has it. That is a fact,
@@ -53,7 +53,7 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
   type: "claimPayment",
   since: 4,
   actor: "any",
-  body: fieldsOf({ paymentId: number, by: claimant, providerReference: optional(word) }),
+  body: fieldsOf({ paymentId: number, by: claimant, providerReference: optional(providerReference) }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -65,7 +65,9 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
     if ("code" in payment) return payment;
     const { claim } = payment;
     const refusal =
-      reference === undefined ? sendingRefusal(state, payment, by) : referenceRefusal(claim, reference);
+      reference === undefined
+        ? sendingRefusal(state, payment, by)
+        : referenceRefusal(state, claim, reference);
     if (refusal !== undefined) return refusal;
     const kept = claim?.by === "restore" ? undefined : claim;
     if (kept !== undefined && kept.reference === reference) return 0;
@@ -142,9 +144,13 @@ function sendingRefusal(
   return state.balanceOf(account) < 0 ? { code: "customer_in_debt" } : undefined;
 }
 
-function referenceRefusal(claim: Claim | undefined, reference: string): Rejection | undefined {
+function referenceRefusal(
+  { version }: BookState,
+  claim: Claim | undefined,
+  reference: string,
+): Rejection | undefined {
   const isOther = (claim?.reference ?? reference) !== reference;
-  return referenceFault("providerReference", reference) ?? (isOther ? CLAIMED : undefined);
+  return referenceFault(version, "providerReference", reference) ?? (isOther ? CLAIMED : undefined);
 }
 
 function claimedAnswer(

@@ -2,7 +2,7 @@
 // gets the first answer.
 
 import { someAmount } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, label, number, oneOf, optional, userId, word } from "../../base/bytes/layout.ts";
+import { fieldsOf, label, number, oneOf, optional, userId } from "../../base/bytes/layout.ts";
 import { CHARGEBACKS_MAX, DEPOSITS_MAX } from "../../base/money.ts";
 import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
@@ -19,13 +19,13 @@ import { notePayment, openPayment, takeStep } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
 import { lastStepOf, PAYMENT_KINDS, type PaymentKind, type PaymentRecord } from "./payments-table.ts";
 import { arePayoutsHeld } from "./payouts-held.ts";
-import { referenceFault } from "./references-table.ts";
+import { providerReference, referenceFault } from "./references-table.ts";
 
 /** Confirms a withdrawal that waits, or a deposit that is not closed for good. Money that has arrived is never refused. */
 export interface ConfirmPayment extends Envelope {
   readonly type: "confirmPayment";
   readonly paymentId: number;
-  /** This is the provider's id of the movement, with 1 to 64 characters. */
+  /** This is the provider's id of the movement, with 1 to 255 characters, or to 64 before version 5. */
   readonly reference: string;
   /** This much really arrived, if that is not what the customer asked for. */
   readonly amount?: MinorUnits;
@@ -46,7 +46,7 @@ export const confirmPayment: Declaration<ConfirmPayment, PaymentBooked> = {
   type: "confirmPayment",
   since: 3,
   actor: "any",
-  body: fieldsOf({ paymentId: number, reference: word, amount: optional(someAmount) }),
+  body: fieldsOf({ paymentId: number, reference: providerReference, amount: optional(someAmount) }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -90,7 +90,7 @@ export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
     userId,
     kind: oneOf(PAYMENT_KINDS, { deposit: 3, withdrawal: 3, chargeback: 3 }),
     amount: someAmount,
-    reference: word,
+    reference: providerReference,
     reason: optional(label),
   }),
   keyLifetime: "day",
@@ -142,7 +142,7 @@ export function confirmedOrRefused(
   command: ConfirmPayment | EnterPayment,
 ): number | Rejection | undefined {
   const { archive, payments, references } = state;
-  const fault = referenceFault("reference", command.reference);
+  const fault = referenceFault(state.version, "reference", command.reference);
   if (fault !== undefined) return fault;
   if (command.type === "confirmPayment" && !isIntegerIn(command.paymentId, 1, payments.count))
     return { code: "payment_not_found", paymentId: command.paymentId };

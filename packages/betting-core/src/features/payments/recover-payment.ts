@@ -12,7 +12,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { findByLastingId, findByReference, LASTING_ID } from "./lasting-ids.ts";
 import { notePayment, openPayment } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
-import { referenceFault } from "./references-table.ts";
+import { providerReference, referenceFault } from "./references-table.ts";
 
 /**
  * The payment then waits, and is confirmed or fails like any other. No rule refuses it. A withdrawal takes its money whatever
@@ -37,7 +37,7 @@ export const recoverPayment: Declaration<RecoverPayment, PaymentBooked> = {
     userId,
     kind: oneOf(["deposit", "withdrawal"], { deposit: 4, withdrawal: 4 }),
     amount: someAmount,
-    reference: word,
+    reference: providerReference,
     lastingId: optional(word),
   }),
   keyLifetime: "day",
@@ -49,7 +49,7 @@ export const recoverPayment: Declaration<RecoverPayment, PaymentBooked> = {
   decide(state, command) {
     const { accounts, bookNames, counters, payments, recovered, at } = state;
     const { type, actor, kind, amount, reference, lastingId } = command;
-    const fault = referenceFault("reference", reference);
+    const fault = referenceFault(state.version, "reference", reference);
     if (fault !== undefined) return fault;
     const paymentId = knownAs(state, command);
     if (paymentId !== 0) return { code: "reference_used", paymentId };

@@ -1,26 +1,37 @@
 // The references of all confirmed payments, also of those in the archive. A provider may send an old message again after
 // years, and it must not move money twice. The table keeps 64 bits of each reference, and the id of its payment.
 
+import { type Layout, text, WORD_MAX } from "../../base/bytes/layout.ts";
 import { HashIndex } from "../../base/columns/hash-index.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
+import { SINCE } from "../../base/versions.ts";
 import { isIntegerIn } from "../../pricing/parameters.ts";
 import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
 
 /** Each reference has three cells: the two words of its hash, and the id. */
 const CELLS = 3;
 const REFERENCES_PER_ROW = 32;
-const REFERENCE_MAX = 64;
+/** Stripe's ids may be this long. */
+const REFERENCE_MAX = 255;
+const SHORT_REFERENCE_MAX = 64;
 
 export const REFERENCES: TableDeclaration = { tag: 45, section: 25, digestPart: "ledger" };
 /** A second table has the lasting ids and references of the payments that were entered again after a restore. */
 export const RECOVERED: TableDeclaration = { tag: 101, section: 81, digestPart: "ledger" };
 
-export function referenceFault(path: string, reference: string): Rejection | undefined {
-  return isIntegerIn(Array.from(reference).length, 1, REFERENCE_MAX)
+/** A character may have two units. An older node reads no more than a word. */
+export const providerReference: Layout<string> = {
+  ...text(2 * REFERENCE_MAX),
+  needs: (reference) => (reference.length > WORD_MAX ? SINCE.longReferences : 1),
+};
+
+export function referenceFault(version: number, path: string, reference: string): Rejection | undefined {
+  const most = version >= SINCE.longReferences ? REFERENCE_MAX : SHORT_REFERENCE_MAX;
+  return isIntegerIn(Array.from(reference).length, 1, most)
     ? undefined
-    : invalid(path, `must have 1 to ${REFERENCE_MAX} characters`);
+    : invalid(path, `must have 1 to ${most} characters`);
 }
 
 export class ReferencesTable extends RecordTable<readonly number[]> {

@@ -16,9 +16,10 @@ export const PaymentKind = Type.Enum(["deposit", "withdrawal", "chargeback"]);
 export const PaymentState = Type.Enum(["requested", "confirmed", "failed", "cancelled"]);
 export const Reference = Type.String({
   minLength: 1,
-  maxLength: 64,
+  maxLength: 255,
   pattern: TEXT_PATTERN,
-  description: "the provider's id of the movement: 1 to 64 characters on one line",
+  description:
+    "the provider's id of the movement: 1 to 255 characters on one line, or to 64 in a book before version 5",
 });
 
 export const LastingId = Type.String({

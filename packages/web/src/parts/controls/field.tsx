@@ -9,8 +9,9 @@ export function Field(props: {
   hint?: string;
   required?: boolean;
   inputMode?: "decimal" | "numeric";
+  maxLength?: number;
 }) {
-  const { label, initial = "", hint, ...input } = props;
+  const { label, initial = "", hint, maxLength = 200, ...input } = props;
   const hintId = useId();
   return (
     <div>
@@ -19,7 +20,7 @@ export function Field(props: {
         <input
           {...input}
           defaultValue={initial}
-          maxLength={200}
+          maxLength={maxLength}
           autocomplete="off"
           aria-describedby={hint && hintId}
         />

@@ -123,7 +123,13 @@ export function PaymentActions({ payment }: { payment: Payment }) {
           send={(entered) => confirm(payment, entered)}
           onDone={onDone}
         >
-          <Field name="reference" label={columns.reference} hint={words.referenceHint} required />
+          <Field
+            name="reference"
+            label={columns.reference}
+            hint={words.referenceHint}
+            maxLength={255}
+            required
+          />
           {kind === "deposit" && (
             <Field
               name="amount"

@@ -38,8 +38,11 @@ export const STATEMENT_ROUTES = {
     summary:
       "Compares the book with the provider's statement, enters what it lacks, and ends the wait of withdrawals",
     description:
-      "It treats each row like `POST /api/admin/payments/report`. docs/operate/recovery.md has the steps " +
-      "after a restore.",
+      "It treats each row like `POST /api/admin/payments/report`, but enters only what is beyond doubt. " +
+      "A dry run is the preview, in which `change` is what a row does to its customer's balance. While a column " +
+      "is not understood, nothing is entered and `warning` names it: answer with `meanings`. `columns` gives " +
+      "the same answers the other way round. `file.skipped` counts the rows that move no customer's money, " +
+      "such as fees. docs/operate/statements.md says how a statement is read.",
     query: DryRunQuery,
     body: ReconcileBody,
     answer: ReconcileAnswer,

@@ -109,7 +109,7 @@ function unknown(book: Book, movement: Movement, statement: Statement | undefine
 }
 
 /** A payment of the same customer, kind and amount that no other row accounts for. */
-function twinOf(
+export function twinOf(
   book: Book,
   { userId, kind, amount }: Movement,
   statement: Statement,

@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 import type { Book, UserId } from "@quorumbook/betting-core";
-import { SINCE } from "@quorumbook/betting-core/internal";
+import { referenceFault, SINCE } from "@quorumbook/betting-core/internal";
 import { InputError } from "@quorumbook/server-kit";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../http/app.ts";
@@ -12,15 +12,20 @@ import { cashierPaymentAnswer } from "../payments/answers.ts";
 import { compareStatement } from "./compare-statement.ts";
 import { REPORT_ROUTES, STATEMENT_ROUTES } from "./contract.ts";
 import { followMovement } from "./follow-movement.ts";
-import { type Layout, readStatement, type StatementRow } from "./read-statement.ts";
 import { restoreAnswer } from "./restore-answer.ts";
 import type { Difference } from "./schemas.ts";
+import type { Answers } from "./statement/header.ts";
+import { HeaderNotFound, readStatement, type StatementFile } from "./statement/read-statement.ts";
+
+const NO_FILE: StatementFile = { format: null, columns: [], rows: [], skipped: 0, doubt: undefined };
 
 export function reconciliationRoutes(app: App, services: Services): void {
   const { archiveAccess, gateway, machine } = services;
   serve(app, services, REPORT_ROUTES, {
     async "POST /api/admin/payments/report"({ body }, call) {
       gateway.requireVersion(SINCE.claims);
+      const fault = referenceFault(machine.version, "reference", body.reference);
+      if (fault !== undefined) throw refused(fault);
       // A node that lags would compare the report with an older state.
       await gateway.barrier(call.deadline);
       const { payment, conflict, did } = await followMovement(services, call, body);
@@ -49,18 +54,21 @@ export function reconciliationRoutes(app: App, services: Services): void {
         gateway.requireVersion(SINCE.claims);
         await gateway.barrier(call.deadline);
         const restore = machine.book.restores().at(-1);
-        const rows = statement === undefined ? [] : await rowsOf(services, statement, body);
-        const compared = await compareStatement(services, call, rows, isDryRun);
+        const file = statement === undefined ? NO_FILE : await fileOf(services, statement, body, isDryRun);
+        const compared = await compareStatement(services, call, file, isDryRun);
         const isClean =
           compared.warning === null && compared.differences.every(({ verdict }) => verdict !== "conflict");
         if (restore?.comparedAt === null && !isDryRun && !keepHeld && (isClean || accept !== undefined)) {
-          const reason = accept ?? `The book agrees with ${rows.length} rows of the statement`;
+          const reason = accept ?? `The book agrees with ${file.rows.length} rows of the statement`;
           await call.submit("closeRestore", { restore: restore.index, reason });
         }
         return await archiveAccess.read(() => ({
           ...compared,
+          ...(statement !== undefined && {
+            file: { format: file.format, columns: [...file.columns], skipped: file.skipped },
+          }),
           warning: statement === undefined ? null : compared.warning,
-          debtors: debtorsOf(machine.book, compared.differences),
+          debtors: debtorsOf(machine.book, compared.differences, isDryRun),
           ...restoreAnswer(services),
         }));
       },
@@ -69,15 +77,28 @@ export function reconciliationRoutes(app: App, services: Services): void {
   );
 }
 
-async function rowsOf(
+async function fileOf(
   { archiveAccess, machine }: Services,
   file: string,
-  layout: Layout,
-): Promise<StatementRow[]> {
+  answers: Answers,
+  isDryRun: boolean,
+): Promise<StatementFile> {
   try {
-    return await readStatement(file, layout, (query) => archiveAccess.read(() => query(machine.book)));
+    return await readStatement(file, answers, (query) => archiveAccess.read(() => query(machine.book)));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
+    // Whoever is naming the columns needs to see them.
+    if (
+      error instanceof HeaderNotFound &&
+      error.columns.length > 0 &&
+      isDryRun &&
+      answers.meanings !== undefined
+    )
+      return {
+        ...NO_FILE,
+        columns: error.columns,
+        doubt: "Say which columns hold the provider's reference and the amount.",
+      };
     throw refused({
       code: "invalid_request",
       path: "statement",
@@ -86,8 +107,12 @@ async function rowsOf(
   }
 }
 
-function debtorsOf(book: Book, differences: readonly Difference[]): { userId: string; debt: number }[] {
-  return [...new Set(differences.flatMap(({ userId }) => userId ?? []))]
-    .map((userId) => ({ userId, debt: 0 - (book.account(userId as UserId)?.balance ?? 0) }))
-    .filter(({ debt }) => debt > 0);
+/** A preview names the debts that the run will leave. */
+function debtorsOf(book: Book, differences: readonly Difference[], isDryRun: boolean) {
+  return [...Map.groupBy(differences, ({ userId }) => userId)].flatMap(([userId, own]) => {
+    if (userId === undefined) return [];
+    const toCome = isDryRun ? own.reduce((sum, { change = 0 }) => sum + change, 0) : 0;
+    const debt = 0 - (book.account(userId as UserId)?.balance ?? 0) - toCome;
+    return debt > 0 ? [{ userId, debt }] : [];
+  });
 }

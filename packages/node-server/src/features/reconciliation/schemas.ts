@@ -1,6 +1,6 @@
 // Restores, the provider's reports and its statement on the wire.
 import { Type } from "typebox";
-import { Amount, closed, Count, Id, orNull, Text, Time, UserId } from "../../contract/scalars.ts";
+import { Amount, Balance, closed, Count, Id, orNull, Text, Time, UserId } from "../../contract/scalars.ts";
 import { LastingId, PaymentAnswer, PaymentKind, Reference } from "../payments/schemas.ts";
 
 export const ReportBody = closed({
@@ -43,9 +43,34 @@ const restoreFields = {
 export const RestoreAnswer = closed(restoreFields);
 export type RestoreAnswer = Type.Static<typeof RestoreAnswer>;
 
+/** What a column of a statement can hold. */
+export const MEANINGS = [
+  "reference",
+  "original",
+  "amount",
+  "credit",
+  "debit",
+  "direction",
+  "currency",
+  "fee",
+  "refunded",
+  "disputed",
+  "type",
+  "status",
+  "customer",
+  "ignore",
+] as const;
+export type Meaning = (typeof MEANINGS)[number];
+
 const Title = Type.Optional(Type.String({ minLength: 1, maxLength: 100 }));
 export const ReconcileBody = closed({
   statement: Type.Optional(Type.String({ description: "The text of a CSV file" })),
+  meanings: Type.Optional(
+    Type.Record(Type.String(), Type.Enum(MEANINGS), {
+      maxProperties: 200,
+      description: 'What columns hold, by their titles or places: { "Betrag": "amount", "#4": "ignore" }',
+    }),
+  ),
   columns: Type.Optional(
     closed({
       reference: Title,
@@ -71,11 +96,30 @@ const Difference = closed({
   amount: Type.Optional(Amount),
   userId: Type.Optional(UserId),
   paymentId: Type.Optional(Id),
+  change: Type.Optional(Balance),
   detail: Type.Optional(Type.String()),
 });
 export type Difference = Type.Static<typeof Difference>;
 
+const StatementColumn = closed({
+  name: Type.String(),
+  example: Type.String(),
+  meaning: Type.Union([Type.Enum(MEANINGS), Type.Null()], {
+    description: "It is null if the column is not understood, and could change an amount",
+  }),
+});
+export type StatementColumn = Type.Static<typeof StatementColumn>;
+
 export const ReconcileAnswer = closed({
+  file: Type.Optional(
+    closed({
+      format: Type.Union([Type.String(), Type.Null()], {
+        description: "The provider's export, if it is a known one",
+      }),
+      columns: Type.Array(StatementColumn),
+      skipped: Count,
+    }),
+  ),
   agreeing: Count,
   differences: Type.Array(Difference),
   warning: orNull(Type.String()),

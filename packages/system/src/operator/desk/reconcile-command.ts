@@ -1,57 +1,75 @@
 // `quorumbook reconcile`: the step between a restore and a book that pays again.
-import { isUtf8 } from "node:buffer";
-import { readFile } from "node:fs/promises";
+import { createReadStream } from "node:fs";
+import { buffer } from "node:stream/consumers";
 import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import type { RouteAnswer, RouteRequest } from "@quorumbook/client";
-import { decodeText, InputError } from "@quorumbook/server-kit";
+import { FILE_BYTES_MAX, InputError, tableAsText } from "@quorumbook/sources";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
 import type { Shell } from "../shell.ts";
-import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
+import {
+  confirm,
+  type Context,
+  type OnDesk,
+  type PreviewOptions,
+  withApproval,
+  withPreview,
+} from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
+import { comparisonLines, isInDoubt } from "./format-comparison.ts";
+import { printable } from "./format-report.ts";
 
 type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
-type Compared = RouteAnswer<"POST /api/admin/payments/reconcile">;
 type Restore = RouteAnswer<"GET /api/admin/restore">;
+type Meaning = NonNullable<Body["meanings"]>[string];
 
-interface Options extends Pick<Body, "units" | "accept" | "keepHeld"> {
-  readonly column?: Body["columns"];
-  readonly dryRun?: true;
+interface Options extends Pick<Body, "units" | "accept" | "keepHeld">, PreviewOptions {
+  readonly column?: Pick<Body, "columns" | "meanings">;
 }
 
+const MEANINGS: Readonly<Record<Meaning, string>> = {
+  reference: "Required. The provider's id of the movement, as your cashier reports it",
+  amount: "Required, or credit and debit. What the customer paid or got",
+  credit: "Money that came in, where the amount has two columns",
+  debit: "Money that went out",
+  direction: "Such as in and out, or credit and debit",
+  currency: "Without it, the currency is the book's",
+  type: "Such as deposit, payout, refund or chargeback. Without it, the direction decides",
+  status: "Such as paid, pending or failed. Without it, the money has moved",
+  customer: "The book's id of the customer. Without it, a lost payment needs a person",
+  original: "The reference of the deposit that a refund or a chargeback takes back",
+  fee: "The provider's fee, which never changes a balance",
+  refunded: "How much of this deposit was refunded",
+  disputed: "How much of it is disputed",
+  ignore: "The column changes no amount",
+};
+/** These may also stand first: `--column "reference=Transaction code"`. */
 const PARTS = ["reference", "amount", "credit", "debit", "type", "status", "customer", "currency"];
 /** A request has at most one megabyte. */
 const STATEMENT_BYTES_MAX = 1_000_000;
 
 const HELP = `
-Without a statement, it shows which time the book lacks, and changes nothing. With one, it enters what the book has lost.
-Withdrawals go on if no row needs a person. Otherwise it ends with 3: decide those rows, and run it again, or add --accept.
-docs/operate/recovery.md has the procedure.
+Without a statement, it shows which time the book lacks, and changes nothing. With one, it enters what the book has lost and
+what is beyond doubt. At a terminal it shows a preview first, and asks. Withdrawals go on if nothing needs a person.
+Otherwise it ends with 3: decide those rows, and run it again, or add --accept. docs/operate/statements.md has the rules.
+
+It knows the exports of Stripe, PayPal, Wise, Revolut Business and Adyen. In other files it finds columns by their usual titles.
+While a column is not understood and could change an amount, nothing is entered. Say what it holds, by its title or its place,
+such as --column "Af Bij=direction" --column "#4=ignore":
+
+${table(Object.entries(MEANINGS).map((cells) => ["", ...cells]))}
 
 The statement has at most a megabyte. Give a longer one in parts with --keep-held, and end with the part that has the
-book's last payment. Rows of fees are skipped. These columns are found by their titles, or by --column:
-
-  reference  Required: Reference, Psp Reference, Transaction ID, TransferWise ID, id or Source. It must be the id that
-             your cashier reports. If the book has its payments under others, no deposit or chargeback is entered.
-  amount     Required, or credit and debit: Amount, Gross or Betrag. If none has decimals, --units or the book's own
-             amounts decide between euros and cents.
-  type       Type or Kind, with values such as deposit, charge, payout or chargeback. Without it, and for a payment or
-             transfer, the sign decides, or the payment that the book has.
-  status     Status or State, with values such as paid, pending or failed. Without it, the money has moved.
-  customer   userId, Customer, Shopper Reference or Custom Number. Without it, a lost payment needs a person.
-  currency   Currency. Without it, the currency is the book's.
-
-A payment's lasting id may stand anywhere in its row, also next to the customer's id. A row without one needs a person
-if its customer has a withdrawal or a confirmed deposit of that amount that no other row explains.`;
+book's last payment.`;
 
 export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell): void {
   onDesk(
-    withApproval(program.command("reconcile"))
+    withPreview(withApproval(program.command("reconcile")))
       .description("compare a restored book with the provider's statement, and let withdrawals go on")
-      .argument("[statement]", "a CSV file as the provider exports it", shell.readPath)
-      .option("--column <part=title>", `name a column; the parts are ${PARTS.join(", ")}`, readColumn)
+      .argument("[statement]", "a CSV file or an .xlsx workbook, as the provider exports it", shell.readPath)
+      .option("--column <title=meaning>", "what a column holds", readColumn)
       .addOption(
         new Option("--units <units>", "whether amounts are euros or cents").choices(["major", "minor"]),
       )
@@ -64,16 +82,21 @@ export function reconcileCommand(program: Command, onDesk: OnDesk, shell: Shell)
           "accept",
         ),
       )
-      .option("--dry-run", "show what would be entered, and change nothing")
       .addHelpText("after", HELP),
     reconcile,
   );
 }
 
-function readColumn(text: string, earlier: Options["column"]): Options["column"] {
+function readColumn(text: string, earlier: Options["column"] = {}): Options["column"] {
   const [, part = "", title] = /^(\w+)=(.+)$/.exec(text) ?? [];
-  if (!PARTS.includes(part)) throw new InvalidArgumentError('Must be like "reference=Transaction code".');
-  return { ...earlier, [part]: title };
+  if (PARTS.includes(part) && title !== "ignore")
+    return { ...earlier, columns: { ...earlier.columns, [part]: title } };
+  const [, name, meaning = ""] = /^(.+)=(.+)$/.exec(text) ?? [];
+  if (name === undefined || !Object.hasOwn(MEANINGS, meaning))
+    throw new InvalidArgumentError(
+      `Must be a title and its meaning, such as Total=amount. Choose from: ${Object.keys(MEANINGS).join(", ")}.`,
+    );
+  return { ...earlier, meanings: { ...earlier.meanings, [name.trim()]: meaning as Meaning } };
 }
 
 async function reconcile(
@@ -81,76 +104,67 @@ async function reconcile(
   file: string | undefined,
   options: Options,
 ): Promise<void> {
-  const { column, units, accept, keepHeld, dryRun } = options;
+  const { column, units, accept, keepHeld, dryRun, yes } = options;
   if (file === undefined && accept === undefined) {
     const shown = await desk.ask((commands) => commands.call("GET /api/admin/restore", { query: {} }));
     return output.answer(shown, restoreLines(desk, shown).join("\n"));
   }
   const body = {
     ...(file !== undefined && { statement: await statementIn(file) }),
-    ...(column && { columns: column }),
+    ...column,
     ...(units && { units }),
     ...(accept !== undefined && { accept }),
     ...(keepHeld && { keepHeld }),
   };
-  const query = dryRun ? ({ dryRun: "true" } as const) : {};
-  const done = await desk.ask((commands, key) =>
-    commands.call("POST /api/admin/payments/reconcile", { query, body }, key),
-  );
-  const conflicts = done.differences.filter(({ verdict }) => verdict === "conflict").length;
-  const isOpen = (conflicts > 0 || done.warning !== null) && accept === undefined;
+  const compare = (isPreview: boolean) =>
+    desk.ask((commands, key) =>
+      commands.call(
+        "POST /api/admin/payments/reconcile",
+        { query: isPreview ? { dryRun: "true" } : {}, body },
+        key,
+      ),
+    );
+  if (file !== undefined && process.stdin.isTTY && !dryRun && !yes) {
+    const preview = await compare(true);
+    const staysHeld = keepHeld === true || (isInDoubt(preview) && accept === undefined);
+    const hold = staysHeld ? "Withdrawals will go on waiting." : "Withdrawals will go on.";
+    const lines = [
+      ...comparisonLines(desk, preview, true),
+      ...(preview.restore?.comparedAt === null ? [hold] : []),
+    ];
+    // If nothing would change, there is nothing to ask.
+    if (!staysHeld || preview.differences.some(({ verdict }) => verdict !== "conflict"))
+      await confirm(output, {}, { json: preview, words: lines.join("\n") });
+  }
+  const done = await compare(dryRun === true);
   const lines = [
-    ...(file === undefined ? [] : differenceLines(desk, done, conflicts)),
+    ...(file === undefined ? [] : comparisonLines(desk, done, dryRun === true)),
     ...restoreLines(desk, done),
     ...(dryRun ? ["Dry run: nothing was changed."] : []),
   ];
   output.answer(done, lines.join("\n"));
-  if (isOpen)
-    throw new CommandError(
-      "decide what needs a person with `quorumbook payment`, and run this again. To go on as it is, add --accept REASON",
-      exitCodes.incomplete,
-    );
+  if (!isInDoubt(done) || accept !== undefined) return;
+  const unclear = done.file?.columns.find(({ meaning }) => meaning === null);
+  throw new CommandError(
+    unclear === undefined
+      ? "decide what needs a person with `quorumbook payment`, and run this again. To go on as it is, add --accept REASON"
+      : printable([
+          `say what each column holds, such as --column "${unclear.name}=ignore". --help lists the meanings`,
+        ]),
+    exitCodes.incomplete,
+  );
 }
 
-/** Banks export in many old encodings. Ids and amounts are the same in all of them. */
 async function statementIn(file: string): Promise<string> {
-  const bytes = await readFile(file);
-  let text: string;
-  try {
-    text = bytes.includes(0) ? decodeText(bytes) : bytes.toString(isUtf8(bytes) ? "utf8" : "latin1");
-  } catch (error) {
+  // One byte more than a file may have is enough to refuse it.
+  const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
+  const text = await tableAsText(bytes).catch((error: unknown) => {
     throw error instanceof InputError ? new CommandError(`${file}: ${error.message}`) : error;
-  }
+  });
   if (Buffer.byteLength(JSON.stringify(text)) <= STATEMENT_BYTES_MAX) return text;
   throw new CommandError(
     `${file} has more than a megabyte. Export fewer days or columns, or give it in parts with --keep-held`,
   );
-}
-
-function differenceLines(
-  desk: Desk,
-  { agreeing, differences, debtors, warning }: Compared,
-  conflicts: number,
-): string[] {
-  const rows = differences.map(
-    ({ row, reference, kind = "", amount, userId, paymentId, verdict, detail }) => [
-      String(row),
-      reference,
-      kind,
-      amount === undefined ? "" : desk.money(amount),
-      userId === undefined ? "" : `id:${userId}`,
-      String(paymentId ?? ""),
-      verdict === "conflict" ? `NEEDS A PERSON: ${detail}` : verdict,
-    ],
-  );
-  return [
-    ...(rows.length > 0
-      ? [table([["row", "reference", "kind", "amount", "customer", "payment", "result"], ...rows])]
-      : []),
-    `Movements that agreed: ${agreeing}. That the book lacked: ${differences.length - conflicts}. That need a person: ${conflicts}.`,
-    ...debtors.map(({ userId, debt }) => `Customer id:${userId} now owes ${desk.money(debt)}.`),
-    ...(warning === null ? [] : [warning]),
-  ];
 }
 
 function restoreLines(desk: Desk, { restore, hold }: Restore): string[] {
@@ -175,7 +189,7 @@ function restoreLines(desk: Desk, { restore, hold }: Restore): string[] {
     );
   if (dropped.some(({ kind }) => kind !== "result"))
     lines.push(
-      "Set each break again with quorumbook customer break. Only the customer can set a limit again. Until then, stop his bets with: quorumbook customer terms NAME --stake-max 0 --reason TEXT",
+      "Set each break again with quorumbook customer break. Only the customer can set a limit again. Until then, stop their bets with: quorumbook customer terms NAME --stake-max 0 --reason TEXT",
     );
   if (suspended > 0)
     lines.push(

@@ -97,7 +97,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
   await writeFile(statement, Buffer.from("504b03040000", "hex"));
   expect((await run("reconcile", statement)).error).toMatchObject({
     exitCode: 1,
-    message: expect.stringContaining("Save it as CSV"),
+    message: expect.stringContaining("the workbook is damaged"),
   });
   await writeFile(statement, rows.join("\n"));
   expect(await run("reconcile", statement)).toMatchObject({

@@ -1,6 +1,7 @@
 import type { FormAnswers } from "@quorumbook/sources";
 import { useId, useState } from "preact/hooks";
 import { strings } from "../../strings/staff.ts";
+import { ColumnChoices } from "../controls/column-choices.tsx";
 import type { Reading } from "./use-file-preview.ts";
 
 const words = strings.import.form;
@@ -29,30 +30,13 @@ export function FormQuestions(props: Props) {
 }
 
 function Columns({ reading: { form, meanings }, answers: { columns = {} }, onAnswer }: Props) {
-  const say = (name: string, meaning: string): void => {
-    const others = Object.entries(columns).filter(([, its]) => its !== meaning || meaning === "ignore");
-    onAnswer({ columns: { ...Object.fromEntries(others), [name]: meaning } });
-  };
   return (
-    <>
-      {form.header?.map(({ name, example, meaning = "" }) => (
-        <label key={name}>
-          <span>
-            {name} <small class="quiet">{example.slice(0, 40)}</small>
-          </span>
-          <select value={columns[name] ?? meaning} onInput={(event) => say(name, event.currentTarget.value)}>
-            <option value="" disabled>
-              {words.unknown}
-            </option>
-            {meanings.map((one) => (
-              <option key={one} value={one}>
-                {words.meanings[one] ?? one}
-              </option>
-            ))}
-          </select>
-        </label>
-      ))}
-    </>
+    <ColumnChoices
+      columns={form.header ?? []}
+      meanings={meanings.map((one) => [one, words.meanings[one] ?? one])}
+      answers={columns}
+      onAnswer={(said) => onAnswer({ columns: said })}
+    />
   );
 }
 

@@ -70,7 +70,8 @@ async function previewOf(input: FileInput, onRead: (reading: Reading) => void): 
     : previewResults(commands, file, { regularTime });
 }
 
-async function answerOf<Value>(work: () => Promise<Value>): Promise<Answer<Value>> {
+/** Turns what the readers throw into a refusal. */
+export async function answerOf<Value>(work: () => Promise<Value>): Promise<Answer<Value>> {
   const refusal = (problem: Problem) => ({ ok: false, problem }) as const;
   const sources = await import("@quorumbook/sources").catch(() => undefined);
   if (!sources) return refusal({ code: "network_failed", status: 0, detail: "", facts: {} });

@@ -2,21 +2,20 @@ import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import type { Answer, Game, Page, RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, paymentChanges, refreshes } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { formatMoney } from "../../format/money.ts";
 import { formatTimeExact } from "../../format/time.ts";
 import { cashier } from "../../strings/cashier.ts";
-import { Choice } from "../controls/field.tsx";
+import { DialogButton } from "../controls/dialog-button.tsx";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { ActionButton } from "../staff/action-dialog.tsx";
 import { CustomerLink } from "../staff/links.tsx";
 import { May } from "../staff/may.tsx";
 import { Panel } from "../staff/panel.tsx";
+import { type Compared, Comparison } from "./comparison.tsx";
+import { StatementDialog } from "./statement-dialog.tsx";
 
 type Restore = NonNullable<RouteAnswer<"GET /api/admin/restore">["restore"]>;
-type Compared = RouteAnswer<"POST /api/admin/payments/reconcile">;
 
 const words = cashier.restore;
 const READ_EVERY_MS = 1_000;
@@ -60,20 +59,12 @@ export function AfterRestore({ restore, hold }: RouteAnswer<"GET /api/admin/rest
       {restore.suspended > 0 && <p>{words.suspended(restore.suspended)}</p>}
       <May call="POST /api/admin/payments/reconcile">
         <span class="button-row">
-          <ActionButton
-            title={words.compare}
-            action={words.compareAction}
-            hint={words.compareHint(formatTimeExact(restore.statementFrom))}
-            reason="none"
-            send={compare}
-            onDone={onDone}
-          >
-            <label>
-              <span>{words.file}</span>
-              <input name="statement" type="file" accept=".csv,.tsv,.txt" required />
-            </label>
-            <Choice name="units" label={words.units} choices={words.unitChoices} initial="found" />
-          </ActionButton>
+          <DialogButton
+            text={words.compare}
+            dialog={(close) => (
+              <StatementDialog from={restore.statementFrom} onDone={onDone} onClose={close} />
+            )}
+          />
           {isOpen && (
             <ActionButton
               title={words.accept}
@@ -102,46 +93,9 @@ export function AfterRestore({ restore, hold }: RouteAnswer<"GET /api/admin/rest
           )}
         </span>
       </May>
-      {compared && <Differences {...compared} />}
+      {compared && <Comparison of={compared} />}
       {restore.droppedCount > 0 && <Dropped {...restore} />}
     </Panel>
-  );
-}
-
-function Differences({ agreeing, differences, warning, debtors }: Compared) {
-  const { columns, kinds } = cashier;
-  return (
-    <>
-      <p role="status">{words.compared(agreeing, differences.length)}</p>
-      {warning !== null && <p class="caution">{warning}</p>}
-      {debtors.map(({ userId, debt }) => (
-        <p key={userId} class="loss">
-          <CustomerLink userId={userId} /> {words.owes(formatMoney(debt))}
-        </p>
-      ))}
-      {differences.length > 0 && (
-        <Table
-          testId="differences"
-          rows={differences}
-          keyOf={({ row }) => row}
-          columns={[
-            { name: words.row, kind: "title", cell: ({ row, reference }) => `${row} · ${reference}` },
-            {
-              name: columns.payment,
-              cell: ({ kind, paymentId = "" }) => kind && `${kinds[kind]} ${paymentId}`,
-            },
-            { name: columns.customer, cell: ({ userId }) => userId && <CustomerLink userId={userId} /> },
-            { name: columns.amount, kind: "number", cell: ({ amount }) => amount && formatMoney(amount) },
-            {
-              name: columns.state,
-              kind: "wide",
-              cell: ({ verdict, detail }) =>
-                verdict === "conflict" ? <strong class="loss">{detail}</strong> : words.verdicts[verdict],
-            },
-          ]}
-        />
-      )}
-    </>
   );
 }
 
@@ -166,14 +120,6 @@ function Dropped({ dropped, droppedCount }: Restore) {
       />
     </>
   );
-}
-
-async function compare({ form, key }: ActionInput) {
-  const bytes = new Uint8Array(await (form.get("statement") as File).arrayBuffer());
-  const statement = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes);
-  const units = formText(form, "units") as keyof typeof words.unitChoices;
-  const body = { statement, ...(units !== "found" && { units }) };
-  return await commands.call("POST /api/admin/payments/reconcile", { query: {}, body }, key);
 }
 
 /** Resumes only what the restore has suspended. */

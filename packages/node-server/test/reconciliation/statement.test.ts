@@ -1,17 +1,9 @@
-// A restored book against statements as providers export them.
+// A restored book against statements of no known provider.
 import { describe, expect, it } from "vitest";
-import { moneyOf } from "../../../src/features/reconciliation/statement-words.ts";
-import { cashierNode, OLD } from "./cashier-node.ts";
+import { moneyOf } from "../../src/features/reconciliation/statement/money.ts";
+import { OLD, restored, verdictsOf } from "./restored.ts";
 
 const HEAD = `id,type,status,amount,userId,description\nin-2,deposit,paid,50.00,bob,${OLD}-2\n`;
-
-async function restored() {
-  const made = await cashierNode({ isRestored: true });
-  const reconcile = async (statement: string, more = {}, query = "") =>
-    (await made.admin(`payments/reconcile${query}`, { statement, ...more })).body;
-  const balances = () => ["ann", "bob"].map(made.balanceOf);
-  return { ...made, reconcile, balances };
-}
 
 /** All say: withdrawal 3 was paid, deposit 4 arrived, and a payout of 80.00 to Ann is lost. */
 const EXPORTS = {
@@ -107,12 +99,21 @@ describe("withdrawals go on waiting", () => {
     expect(balances()).toEqual([7_000, 5_000]);
   });
 
-  it.each([
-    ["x,refund,paid,1.00,ann,", 'type "refund"'],
-    ["x,charge,paid,-1.00,ann,", "cannot be negative"],
+  const DOUBTFUL = [
+    ["x,riddle,paid,1.00,ann,", 'type "riddle"'],
+    ["x,refund,paid,1.00,ann,", "whether it came or went"],
+    ["x,refund,paid,-1.00,ann,", "neither the book nor the statement"],
+    [`x,refund,paid,-50.01,bob,${OLD}-2`, "more than its deposit"],
+    ["x,deposit,pending,1.00,ann,", "It is pending"],
+    ["x,deposit,paid,1.00 CZK,ann,", "It is in CZK"],
+    ["x,deposit,paid,1,000.00,ann,text", "more cells than the header"],
+    ["1.2E+15,deposit,paid,1.00,ann,", "rounded its reference"],
+    ["x,deposit,paid,1.0", "ends in the middle"],
+    [`${"x".repeat(65)},deposit,paid,1.00,ann,`, "raise-version"],
+    ["x,charge,paid,-1.00,ann,", "the money went out"],
     ["x,deposit,held,1.00,ann,", 'status "held"'],
     ["x,deposit,paid,1.500,ann,", "not an amount"],
-    [",deposit,paid,1.00,ann,", "1 to 64"],
+    [",deposit,paid,1.00,ann,", "1 to 255"],
     ["x,payout,paid,1.00,,", "no customer"],
     ["x,,paid,1.00,ann,", "type is not known"],
     ["x,payout,paid,30.00,ann,", "may be this payment"],
@@ -121,12 +122,73 @@ describe("withdrawals go on waiting", () => {
     ["in-1,deposit,declined,100.00,ann,", "has credited it"],
     ["in-1,chargeback,paid,100.00,ann,", "reference of its deposit"],
     [`x,payout,paid,31.00,ann,${OLD}-3`, "another amount"],
-  ])("until a person accepts %s", async (row, words) => {
+  ] as const;
+
+  it("until a person accepts each row that is in doubt", async () => {
     const { reconcile, balances } = await restored();
-    const differences = [{ row: 3, verdict: "conflict", detail: expect.stringContaining(words) }];
-    expect(await reconcile(HEAD + row)).toMatchObject({ differences, hold: expect.any(String) });
-    expect(await reconcile(HEAD + row, { accept: "Checked" })).toMatchObject({ differences, hold: null });
+    for (const [row, words] of DOUBTFUL) {
+      const differences = [{ row: 3, verdict: "conflict", detail: expect.stringContaining(words) }];
+      expect(await reconcile(HEAD + row), row).toMatchObject({ differences, hold: expect.any(String) });
+    }
+    for (const [row] of DOUBTFUL)
+      expect(await reconcile(HEAD + row, { accept: "Checked" })).toMatchObject({
+        differences: [{ verdict: "conflict" }],
+        hold: null,
+      });
     expect(balances()).toEqual([7_000, 5_000]);
+  });
+
+  it("while a column could change an amount, and nothing is entered", async () => {
+    const { enter, preview, reconcile } = await restored();
+    const withColumn = (title: string, known: string, cell: string): string =>
+      `id,type,amount,text,${title}\nin-2,deposit,50.00,,${known}\nin-4,deposit,20.00,${OLD}-4,${cell}\n`;
+    const unclear = [
+      ["Paid back", "0.00", "15.00"],
+      ["Sum refunded", "50.00", "20.00"],
+      ["Reversed on", "", "2026-11-23"],
+      ["Unit", "EUR", "CZK"],
+      ["Note", "paid", "declined"],
+      ["", "", "x"],
+    ] as const;
+    for (const [title, known, cell] of unclear)
+      expect(await reconcile(withColumn(title, known, cell)), title).toMatchObject({
+        differences: [{ verdict: "conflict" }],
+        hold: expect.any(String),
+      });
+    const harmless = [
+      ["Paid back", "0.00", ""],
+      ["Total", "50.00", "20.00"],
+      ["When", "2026-11-22", "22.11.2026 12:10"],
+      ["Batch", "b-20261122", "8815302345678901"],
+      ["Note", "Thanks", "For the cup"],
+    ] as const;
+    for (const [title, known, cell] of harmless)
+      expect(verdictsOf(await preview(withColumn(title, known, cell))), title).toEqual(["in-4 confirmed"]);
+
+    const statement = withColumn("Paid back", "0.00", "15.00");
+    expect(await enter(statement, { accept: "Checked" })).toMatchObject({
+      warning: expect.stringContaining('"Paid back" (15.00)'),
+      balances: [7_000, 5_000],
+    });
+    expect((await enter(statement, { meanings: { "paid back": "refunded" } })).balances).toEqual([
+      7_000, 5_000,
+    ]);
+    expect((await enter(statement, { meanings: { "#5": "ignore" } })).balances).toEqual([7_000, 7_000]);
+  });
+
+  it("if the payments that the book knows show that the file is misread", async () => {
+    const statement = `id,type,amount,text\nin-2,deposit,5000,\nin-4,deposit,2000,${OLD}-4\n`;
+    expect(await (await restored()).enter(statement, { units: "major" })).toMatchObject({
+      warning: expect.stringContaining("Check its units"),
+      balances: [7_000, 5_000],
+    });
+  });
+
+  it("if two transfers have one reference that the customer has typed", async () => {
+    const twice = `${OLD}-4,deposit,paid,20.00,bob,\n`.repeat(2);
+    expect((await (await restored()).enter(HEAD + twice)).verdicts).toEqual(
+      Array(2).fill(expect.stringContaining("has the same reference")),
+    );
   });
 
   it("while more of the statement is to come", async () => {
@@ -165,9 +227,10 @@ it("a payout that was paid twice, or paid although it failed, is named", async (
   const { reconcile, admin } = await restored();
   const paid = (reference: string) => `${reference},payout,paid,30.00,ann,${OLD}-3\n`;
   expect((await reconcile(HEAD + paid("po-a") + paid("po-b")))["differences"]).toMatchObject([
-    { verdict: "confirmed" },
+    { verdict: "conflict", detail: expect.stringContaining("paid twice") },
     { verdict: "conflict", detail: expect.stringContaining("paid twice") },
   ]);
+  await admin("payments/3/confirm", { reference: "po-a" });
   await admin("payments/3/fail", { reason: "Returned" });
   expect((await reconcile(HEAD + paid("po-a") + paid("po-b")))["differences"]).toMatchObject([
     { reference: "po-b", detail: expect.stringContaining("given the money back") },
@@ -240,7 +303,7 @@ it("a file that cannot be read is refused with its cause, and columns and units 
   expect((await reconcile(whole))["detail"]).toContain("no amount has decimals");
   expect((await admin("payments/reconcile", {})).status).toBe(400);
   expect((await reconcile("id,amount,currency\nin-2,50.00,USD"))["differences"]).toMatchObject([
-    { detail: "It is not in EUR." },
+    { detail: "It is in USD, and not in EUR." },
   ]);
   expect(balances()).toEqual([7_000, 5_000]);
   await reconcile(odd, { columns: { reference: "Nr", amount: "Summe", customer: "Wer" } });
@@ -256,4 +319,17 @@ it("amounts are read in the forms of many countries, and never guessed", () => {
   expect([...read("1,500|1500.00|1.500.000", 0), ...read("1.500|0.500", 3)]).toEqual([
     1_500, 1_500, 1_500_000, 1_500, 500,
   ]);
+});
+
+it("from version 5 on, a report and a row may have a reference of 255 characters", async () => {
+  const deposit = { userId: "bob", kind: "deposit", status: "done", amount: 2_000, lastingId: `${OLD}-4` };
+  const [reference, other] = ["a", "b"].map((letter) => letter.repeat(255));
+  expect((await (await restored()).cashier("payments/report", { ...deposit, reference })).status).toBe(400);
+  const { cashier, enter } = await restored({ version: 5 });
+  expect((await cashier("payments/report", { ...deposit, reference })).body).toMatchObject({
+    payment: { reference },
+  });
+  expect(await enter(`${HEAD}${other},payout,paid,30.00,ann,${OLD}-3`)).toMatchObject({
+    verdicts: [`${other} confirmed`],
+  });
 });

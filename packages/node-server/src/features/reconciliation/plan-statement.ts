@@ -1,0 +1,219 @@
+// Decides what to do about each row of a statement, before anything is entered. A preview shows this plan, and a run carries
+// it out. Only what is beyond doubt gets a command, and a doubt about one row holds back all rows of its payment.
+import type { Book, PaymentView } from "@quorumbook/betting-core";
+import { referenceFault } from "@quorumbook/betting-core/internal";
+import { inSlices } from "@quorumbook/server-kit";
+import { nextStep, paymentOf, type Statement, type Step } from "./movement.ts";
+import { lastPaymentBefore, waitingWithdrawals } from "./restore-answer.ts";
+import type { DoubtfulRow, MovementRow, Read, StatementFile } from "./statement/read-statement.ts";
+import { chargebackDoubt, isArrival, TAKEN_BACK, takenBackAlready } from "./taken-back.ts";
+
+/** Of two rows with one reference, the later status counts. */
+const LATER = { pending: 0, done: 1, failed: 2 } as const;
+
+const OTHER_REFERENCES =
+  "The statement has other references than the book, so the cashier could enter it again. Name the column with the cashier's references, or leave it to the cashier's webhook.";
+
+export type Planned = Step & { readonly row: MovementRow };
+
+export interface Plan {
+  /** In the order in which they are entered: money arrives before it is taken back. */
+  readonly steps: readonly Planned[];
+  readonly doubtful: readonly DoubtfulRow[];
+  readonly statement: Statement;
+  /** Why the statement may not cover the time that the book lacks. */
+  readonly gap: string | undefined;
+}
+
+interface Context extends Pick<Plan, "statement" | "gap"> {
+  readonly isForeign: boolean;
+  /** The book has all that was refunded or disputed of these rows. */
+  readonly settled: ReadonlySet<MovementRow>;
+  readonly byReference: ReadonlyMap<string, readonly MovementRow[]>;
+  readonly byLastingId: ReadonlyMap<string | undefined, readonly MovementRow[]>;
+}
+
+export async function planStatement(file: StatementFile, bookNow: () => Book, read: Read): Promise<Plan> {
+  const doubtful = file.rows.filter((row) => "doubt" in row);
+  const rows = latestOf(
+    await completed(
+      file.rows.filter((row): row is MovementRow => !("doubt" in row)),
+      read,
+    ),
+  );
+  const statement = statementOf(bookNow, file.rows);
+  const context = {
+    statement,
+    gap: await read((book) => gapOf(book, file.rows)),
+    isForeign: await read((book) => hasOtherReferences(book, rows)),
+    settled: await takenBackAlready(rows, read),
+    byReference: Map.groupBy(rows, ({ reference }) => reference),
+    byLastingId: Map.groupBy(rows, ({ lastingId }) => lastingId),
+  };
+  const steps: Planned[] = [];
+  for await (const row of inSlices(rows))
+    steps.push({ row, ...(await read((book) => stepOf(book, row, context))) });
+  const inDoubt = new Map<string, number>();
+  for (const row of [
+    ...doubtful,
+    ...steps.flatMap(({ row, conflict }) => (conflict === undefined ? [] : [row])),
+  ])
+    for (const name of namesOf(row)) inDoubt.set(name, row.row);
+  const heldBack = (step: Planned): Planned => {
+    const { command, ...rest } = step;
+    if (command === undefined) return step;
+    if (file.doubt !== undefined) return { ...rest, conflict: "It waits until the file is understood." };
+    const other = namesOf(step.row)
+      .map((name) => inDoubt.get(name))
+      .find(Boolean);
+    return other === undefined
+      ? step
+      : { ...rest, conflict: `Row ${other} is about the same payment, and needs a person first.` };
+  };
+  return { steps: steps.map(heldBack), doubtful, statement, gap: context.gap };
+}
+
+/** Only a row that corrects another shares its original. PayPal has a billing agreement there in all other rows. */
+function namesOf(row: MovementRow | DoubtfulRow): string[] {
+  const original = "doubt" in row || row.kind !== "deposit" ? row.original : "";
+  return [row.reference, row.lastingId ?? "", original].filter(Boolean);
+}
+
+/** A row gets the lasting id and the customer that it lacks from another row of its payment, or from the book. */
+async function completed(rows: readonly MovementRow[], read: Read): Promise<MovementRow[]> {
+  const named = new Map(rows.filter((row) => row.lastingId ?? row.userId).map((row) => [row.reference, row]));
+  const owners = new Map(
+    rows.filter((row) => row.lastingId && row.userId).map((row) => [row.lastingId, row.userId]),
+  );
+  const all: MovementRow[] = [];
+  for await (const row of inSlices(rows)) {
+    const reference = (row.kind === "chargeback" && row.original) || row.reference;
+    const other =
+      named.get(reference) ??
+      (reference === row.reference ? undefined : await read((book) => book.findPayment({ reference })));
+    const lastingId = row.lastingId ?? other?.lastingId;
+    const booked =
+      row.kind === "chargeback" ? await read((book) => paymentOf(book, { ...row, lastingId })) : undefined;
+    const userId = row.userId ?? other?.userId ?? owners.get(lastingId) ?? booked?.userId;
+    // Some withdrawals are paid as a refund to the customer's card.
+    const kind = row.isRefund && booked?.kind === "withdrawal" ? booked.kind : row.kind;
+    all.push({ ...row, lastingId, userId, kind });
+  }
+  return all;
+}
+
+function latestOf(rows: readonly MovementRow[]): MovementRow[] {
+  const latest = new Map<string, MovementRow>();
+  for (const row of rows) {
+    // A reference that the customer has typed may stand on two transfers.
+    const isTyped = row.lastingId !== undefined && row.reference.toLowerCase().includes(row.lastingId);
+    const { kind, amount, takenBack, lastingId, userId, reference } = row;
+    const key = [kind, amount, takenBack, lastingId, userId, reference, isTyped && row.row].join(" ");
+    if (LATER[row.status] >= LATER[latest.get(key)?.status ?? "pending"]) latest.set(key, row);
+  }
+  const isLast = (row: MovementRow): number => Number(row.kind === "chargeback");
+  return [...latest.values()].toSorted((one, other) => isLast(one) - isLast(other));
+}
+
+function statementOf(book: () => Book, rows: StatementFile["rows"]): Statement {
+  const references = new Set<string | null>(rows.map(({ reference }) => reference));
+  const claimed = new Map(waitingWithdrawals(book()).map(({ id, claim }) => [claim?.reference, id]));
+  return {
+    has: (reference) => references.has(reference),
+    claimed: (reference) => book().payment(claimed.get(reference) ?? 0),
+  };
+}
+
+/** A statement that has the book's last payment begins early enough, is of this book, and is not an old one. */
+function gapOf(book: Book, rows: StatementFile["rows"]): string | undefined {
+  const last = lastPaymentBefore(book);
+  if (last === undefined) return undefined;
+  if (
+    rows.some(
+      ({ reference, lastingId }) =>
+        reference === last.reference || (lastingId !== undefined && lastingId === last.lastingId),
+    )
+  )
+    return undefined;
+  const day = new Date(last.requestedAt).toISOString().slice(0, 10);
+  return `The statement lacks payment ${last.id} (${last.reference}), the last one that the book has from before the restore. Export it from ${day} until now.`;
+}
+
+/** Providers have several ids for one movement. The payments that the book has show whether the statement uses the cashier's. */
+function hasOtherReferences(book: Book, rows: readonly MovementRow[]): boolean {
+  // A withdrawal may have its reference from an earlier run with this statement.
+  if (rows.some(({ reference }) => book.findPayment({ reference })?.kind === "deposit")) return false;
+  return rows.some(({ lastingId, reference }) => {
+    const payment = lastingId === undefined ? undefined : book.findPayment({ lastingId });
+    return payment?.state === "confirmed" && payment.reference !== reference;
+  });
+}
+
+function stepOf(book: Book, row: MovementRow, context: Context): Step {
+  const { command, ...step } = nextStep(book, row, context.statement);
+  if (row.takenBack > 0 && step.conflict === undefined && !context.settled.has(row))
+    return { ...step, conflict: TAKEN_BACK };
+  if (command === undefined) {
+    const isLacking = row.status === "pending" && step.payment === undefined && step.conflict === undefined;
+    return isLacking
+      ? { conflict: "It is pending, and the book lacks it. Compare again once the provider has decided it." }
+      : step;
+  }
+  const others = (row.lastingId === undefined ? [] : (context.byLastingId.get(row.lastingId) ?? [])).slice(
+    0,
+    ROWS_OF_PAYMENT_MAX + 1,
+  );
+  const kind = row.kind ?? step.payment?.kind;
+  // A failed attempt does not end a deposit that another attempt has paid.
+  if (kind === "deposit" && row.status === "failed" && others.some(isArrival)) return step;
+  const isNew = command.type === "recoverPayment" || command.type === "enterPayment";
+  const conflict =
+    (referenceFault(book.version, "reference", row.reference) &&
+      "Its reference has more than 64 characters. Run quorumbook raise-version first.") ||
+    // The book may have all of these rows under other references.
+    (isNew &&
+      context.gap !== undefined &&
+      row.lastingId === undefined &&
+      "It has no lasting id, and the statement does not join up with the book.") ||
+    // A deposit can be paid or charged back twice, so only its reference tells a repeat from new money.
+    (context.isForeign && row.status === "done" && kind !== "withdrawal" && OTHER_REFERENCES) ||
+    rivalDoubt(row, others, context) ||
+    (row.kind === undefined && directionDoubt(row, step.payment)) ||
+    (row.kind === "chargeback" &&
+      chargebackDoubt(
+        book,
+        row,
+        [...(context.byReference.get(row.original) ?? []), ...others],
+        context.statement,
+      ));
+  return conflict ? { ...step, conflict } : { ...step, command };
+}
+
+/** No real payment has more rows. The bound keeps the comparison of a payment's rows with each other short. */
+const ROWS_OF_PAYMENT_MAX = 50;
+
+/** Each of two rows may fit the book, although they cannot both be entered. */
+function rivalDoubt(
+  row: MovementRow,
+  others: readonly MovementRow[],
+  { byReference }: Context,
+): string | undefined {
+  if (others.length > ROWS_OF_PAYMENT_MAX)
+    return `More than ${ROWS_OF_PAYMENT_MAX} rows have its lasting id.`;
+  const namesake = byReference.get(row.reference)?.find((other) => other !== row);
+  if (namesake !== undefined) return `Row ${namesake.row} has the same reference.`;
+  if (row.kind === "chargeback") return undefined;
+  // Only a deposit can be paid several times.
+  const rival = others.find(
+    (other) =>
+      other !== row && other.kind !== "chargeback" && (row.kind !== "deposit" || other.kind !== "deposit"),
+  );
+  return rival && `Row ${rival.row} is about the same payment. It may have been sent back, or paid twice.`;
+}
+
+/** A row that does not say which way its money went can only be the very payment that waits. */
+function directionDoubt({ amount }: MovementRow, payment: PaymentView | undefined): string | undefined {
+  const isAwaited =
+    payment?.kind === "withdrawal" || (payment?.state !== "confirmed" && payment?.amount === amount);
+  return isAwaited ? undefined : "Nothing says whether this money came or went.";
+}

@@ -1,0 +1,160 @@
+// Reads a provider's statement: the movements of customers' money, and all that it cannot be sure of.
+import type { Book } from "@quorumbook/betting-core";
+import {
+  columnNames,
+  decodeText,
+  findGrid,
+  type GridRow,
+  InputError,
+  inSlices,
+  likelyHeader,
+  someOf,
+} from "@quorumbook/server-kit";
+import type { Movement } from "../movement.ts";
+import type { StatementColumn } from "../schemas.ts";
+import { conventionsOf } from "./conventions.ts";
+import { type Answers, type Header, headerOf, isHeader, PARTS } from "./header.ts";
+import { cellOf, type Chosen, chooseColumns, lineOf } from "./lines.ts";
+import { type Line, type Reading, readRow } from "./read-row.ts";
+import { isUnclear } from "./unclear-columns.ts";
+
+/** So many rows are compared with the book to choose the columns. */
+const SAMPLE_ROWS = 200;
+const TOTAL = /^((grand|sub) ?)?(totals?|sum|summe|gesamt):?$/i;
+
+/** Runs a query that may need the archive's files. */
+export type Read = <Result>(query: (book: Book) => Result) => Promise<Result>;
+
+interface Named extends Pick<Movement, "reference" | "lastingId" | "userId"> {
+  readonly row: number;
+  /** The reference of the payment that this row corrects. */
+  readonly original: string;
+}
+export type MovementRow = Named & Reading;
+export type DoubtfulRow = Named & { readonly doubt: string };
+
+export interface StatementFile {
+  /** The name of a known export. */
+  readonly format: string | null;
+  readonly columns: readonly StatementColumn[];
+  readonly rows: readonly (MovementRow | DoubtfulRow)[];
+  /** So many rows move no customer's money. */
+  readonly skipped: number;
+  /** Why no row of this file may be entered. */
+  readonly doubt: string | undefined;
+}
+
+/** A table in which no header was found. It can be read once a person has named the reference and the amount. */
+export class HeaderNotFound extends InputError {
+  readonly columns: readonly StatementColumn[];
+
+  constructor(columns: readonly StatementColumn[]) {
+    const found = columns.length === 0 ? "" : ` Its columns are ${someOf(columns.map(({ name }) => name))}.`;
+    super(
+      `the file has no header with a column for the provider's reference and one for the amount.${found} Say which hold them, or rename them to reference and amount`,
+    );
+    this.columns = columns;
+  }
+}
+
+/** @throws InputError if the file as a whole cannot be read */
+export async function readStatement(file: string, answers: Answers, read: Read): Promise<StatementFile> {
+  const text = decodeText(file);
+  const grid = findGrid(text, (cells) => isHeader(cells, answers));
+  if (grid.rows === undefined) throw await withoutHeader(grid.above, answers);
+  const [first, ...below] = await Array.fromAsync(inSlices(grid.rows));
+  const header = headerOf(first?.cells ?? [], answers);
+  const body = below.filter(({ cells }) => isMovement(cells, header));
+  const step = Math.ceil(body.length / SAMPLE_ROWS);
+  const sample = body.filter((_, at) => at % step === 0).map(({ cells }) => cells);
+  const chosen = await read((book) => chooseColumns(book, header, sample));
+  const lines: (Line & { source: GridRow })[] = [];
+  for await (const source of inSlices(body)) {
+    const line = await read((book) => lineOf(book, header, chosen, source.cells));
+    if (line !== undefined) lines.push({ ...line, source });
+  }
+  const { currency } = await read((book) => book.rules());
+  const conventions = conventionsOf({ header, chosen, above: grid.above, lines }, currency, answers.units);
+  // A download that broke off ends amid its last line.
+  const lastLine = text.slice(text.lastIndexOf("\n") + 1);
+  const isCut =
+    /\w/.test(lastLine) && lastLine.split(grid.separator).length < header.titles.findLastIndex(Boolean) + 1;
+  const rows: (MovementRow | DoubtfulRow)[] = [];
+  let [known, contradicting] = [0, 0];
+  for await (const line of inSlices(lines)) {
+    const { source, cells, lastingId, userId, payment } = line;
+    const reading =
+      (source.cells.slice(header.titles.length).some(Boolean) &&
+        "It has more cells than the header, so they may have shifted.") ||
+      (isCut && source === below.at(-1) && "The file ends in the middle of this row. Export it again.") ||
+      readRow(line, conventions);
+    if (reading === undefined) continue;
+    const named = {
+      row: source.number,
+      reference: cells.reference,
+      original: cells.original,
+      lastingId,
+      userId,
+    };
+    rows.push(typeof reading === "string" ? { ...named, doubt: reading } : { ...named, ...reading });
+    if (
+      typeof reading === "string" ||
+      payment?.reference !== cells.reference ||
+      reading.kind === "chargeback"
+    )
+      continue;
+    known++;
+    if (reading.amount !== payment.amount || (reading.kind ?? payment.kind) !== payment.kind) contradicting++;
+  }
+  const columns = await columnsOf(header, chosen, body);
+  const doubt = unclearInWords(columns) ?? (2 * contradicting > known ? MISREAD : undefined);
+  return { format: header.known?.name ?? null, columns, rows, skipped: body.length - rows.length, doubt };
+}
+
+const MISREAD =
+  "Most payments that the book knows have another amount or direction in this statement, so nothing is entered. Check its units, and which columns hold the amount and the direction.";
+
+async function withoutHeader(top: readonly GridRow[], answers: Answers): Promise<HeaderNotFound> {
+  const at = likelyHeader(top);
+  if (at < 0) return new HeaderNotFound([]);
+  const header = headerOf(top[at]?.cells ?? [], answers);
+  return new HeaderNotFound(await columnsOf(header, header.places, top.slice(at + 1)));
+}
+
+/** A repeated header and a row of totals are no movements. */
+function isMovement(cells: readonly string[], { titles }: Header): boolean {
+  const words = cells.filter((cell) => /\p{L}/u.test(cell));
+  const isTotal = words.length === 1 && TOTAL.test(words[0] ?? "");
+  return !isTotal && titles.some((title, at) => title !== (cells[at] ?? ""));
+}
+
+async function columnsOf(
+  header: Header,
+  chosen: Chosen,
+  rows: readonly GridRow[],
+): Promise<StatementColumn[]> {
+  const { keys, known, places, ignored } = header;
+  const readPlaces = PARTS.flatMap((part) => chosen[part]);
+  const columns: StatementColumn[] = [];
+  for await (const [at, name] of inSlices(columnNames(header.titles).entries())) {
+    const cells = [...new Set(rows.map((row) => cellOf(row.cells, at)))];
+    const meaning = PARTS.find((part) => chosen[part].includes(at));
+    const isSameAs = (other: number): boolean => rows.every((row) => row.cells[at] === row.cells[other]);
+    const isHarmless = (): boolean =>
+      ignored.has(at) ||
+      // Another id of the movement, or the provider's own id of the customer.
+      [...places.reference, ...places.original, ...places.customer].includes(at) ||
+      !isUnclear({ key: keys[at] ?? "", cells, isCopy: readPlaces.some(isSameAs) }, known);
+    const example = (cells.find((cell) => /[\p{L}1-9]/u.test(cell)) ?? "").slice(0, 100);
+    columns.push({ name: name.slice(0, 100), example, meaning: meaning ?? (isHarmless() ? "ignore" : null) });
+  }
+  return columns;
+}
+
+function unclearInWords(columns: readonly StatementColumn[]): string | undefined {
+  const unclear = columns
+    .filter(({ meaning }) => meaning === null)
+    .map(({ name, example }) => `"${name}" (${example.slice(0, 30)})`);
+  if (unclear.length === 0) return undefined;
+  return `These columns are not understood and could change an amount, so nothing is entered: ${someOf(unclear, 12, 140)}. Say what each holds, or that it is to be ignored.`;
+}

@@ -1,0 +1,60 @@
+// The comparison of the book with a statement, for a terminal.
+import type { RouteAnswer } from "@quorumbook/client";
+import { table } from "../../lib/table.ts";
+import type { Desk } from "./desk.ts";
+import { printable } from "./format-report.ts";
+
+type Compared = RouteAnswer<"POST /api/admin/payments/reconcile">;
+
+const HEADER = ["row", "reference", "kind", "amount", "customer", "payment", "balance", "result"];
+const PLANNED = { entered: "to enter", confirmed: "to confirm", failed: "to fail", sent: "to note as sent" };
+
+export function isInDoubt({ differences, warning }: Compared): boolean {
+  return warning !== null || differences.some(({ verdict }) => verdict === "conflict");
+}
+
+export function comparisonLines(desk: Desk, compared: Compared, isPreview: boolean): string[] {
+  const { file, agreeing, differences, debtors, warning } = compared;
+  const rows = differences.map(
+    ({ row, reference, kind = "", amount, userId, paymentId, change, verdict, detail }) =>
+      [
+        String(row),
+        reference,
+        kind,
+        amount === undefined ? "" : desk.money(amount),
+        userId === undefined ? "" : `id:${userId}`,
+        String(paymentId ?? ""),
+        change ? `${change > 0 ? "+" : ""}${desk.money(change)}` : "",
+        verdict === "conflict" ? `NEEDS A PERSON: ${detail}` : isPreview ? PLANNED[verdict] : verdict,
+      ].map((cell) => printable([cell])),
+  );
+  const conflicts = differences.filter(({ verdict }) => verdict === "conflict").length;
+  const sum = (sign: number): number =>
+    differences.reduce((all, { change = 0 }) => all + Math.max(0, sign * change), 0);
+  const [rise, fall] = [sum(1), sum(-1)];
+  return [
+    ...(file === undefined ? [] : [readingOf(file)]),
+    ...(rows.length > 0 ? [table([HEADER, ...rows])] : []),
+    `Movements that agreed: ${agreeing}. That the book lacked: ${differences.length - conflicts}. That need a person: ${conflicts}.`,
+    ...(rise + fall > 0
+      ? [
+          `Customers ${isPreview ? "will be" : "were"} credited ${desk.money(rise)}, and debited ${desk.money(fall)}.`,
+        ]
+      : []),
+    ...debtors.map(
+      ({ userId, debt }) =>
+        `Customer id:${userId} ${isPreview ? "will owe" : "now owes"} ${desk.money(debt)}.`,
+    ),
+    ...(warning === null ? [] : [printable([warning])]),
+  ];
+}
+
+function readingOf({ format, columns, skipped }: NonNullable<Compared["file"]>): string {
+  const read = columns.flatMap(({ name, meaning }) =>
+    meaning === null || meaning === "ignore" ? [] : `${name}=${meaning}`,
+  );
+  return printable([
+    `Read${format === null ? "" : ` as ${format},`} with these columns: ${read.join(", ") || "none"}.`,
+    ...(skipped > 0 ? [`Rows that move no customer's money, such as fees: ${skipped}.`] : []),
+  ]);
+}

@@ -1,0 +1,135 @@
+import type { Answer, RouteRequest } from "@quorumbook/client";
+import { useMemo, useState } from "preact/hooks";
+import { commands } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { formatTimeExact } from "../../format/time.ts";
+import { cashier } from "../../strings/cashier.ts";
+import { strings } from "../../strings/staff.ts";
+import { ColumnChoices } from "../controls/column-choices.tsx";
+import { Checkbox, Choice } from "../controls/field.tsx";
+import { answerOf } from "../desk/use-file-preview.ts";
+import { ActionDialog } from "../staff/action-dialog.tsx";
+import { Pending } from "../staff/trouble.tsx";
+import { usePreview } from "../staff/use-preview.ts";
+import { type Compared, Comparison } from "./comparison.tsx";
+
+type Body = RouteRequest<"POST /api/admin/payments/reconcile">["body"];
+type Meanings = NonNullable<Body["meanings"]>;
+type Reading = NonNullable<Compared["file"]>;
+
+const words = cashier.restore;
+const MEANINGS = Object.entries(words.meanings satisfies Record<Meanings[string], string>) as [
+  Meanings[string],
+  string,
+][];
+/** The reader refuses far less than this, with a message. A larger file is not even read into memory. */
+const BYTES_READ_MAX = 64 * 1024 * 1024;
+
+/** Shows what a provider's statement would enter. The button sends the very text that was previewed. */
+export function StatementDialog(props: {
+  from: string;
+  onDone: (compared: Compared) => void;
+  onClose: () => void;
+}) {
+  const [file, setFile] = useState<{ bytes: Uint8Array; meanings: Meanings }>();
+  const [units, setUnits] = useState<keyof typeof words.unitChoices>("found");
+  const [keepHeld, setKeepHeld] = useState(false);
+  // It outlives the preview, so that the questions stay in place while an answer is tried.
+  const [reading, setReading] = useState<Reading>();
+  const input = useMemo(() => file && { ...file, ...(units !== "found" && { units }) }, [file, units]);
+  const { value: preview, problem } = usePreview(input, input ? () => previewOf(input) : null);
+  if (preview?.compared.file && preview.compared.file !== reading) setReading(preview.compared.file);
+
+  const pick = async (picked: File | undefined): Promise<void> => {
+    const bytes = picked && new Uint8Array(await picked.slice(0, BYTES_READ_MAX).arrayBuffer());
+    setReading(undefined);
+    setFile(bytes && { bytes, meanings: {} });
+  };
+  const { differences = [], warning = null, restore } = preview?.compared ?? {};
+  const entered = differences.filter(({ verdict }) => verdict !== "conflict").length;
+  const staysHeld = keepHeld || warning !== null || entered < differences.length;
+  return (
+    <ActionDialog
+      title={words.compare}
+      action={words.compareAction(entered)}
+      hint={words.compareHint(formatTimeExact(props.from))}
+      reason="none"
+      isWide
+      disabled={preview === null || (staysHeld && entered === 0)}
+      send={({ key }) =>
+        commands.call(
+          "POST /api/admin/payments/reconcile",
+          { query: {}, body: { ...preview?.body, ...(keepHeld && { keepHeld }) } },
+          key,
+        )
+      }
+      onInput={(form) => {
+        setUnits(formText(form, "units") as typeof units);
+        setKeepHeld(form.has("keepHeld"));
+      }}
+      onDone={props.onDone}
+      onClose={props.onClose}
+    >
+      <label>
+        <span>{words.file}</span>
+        <input
+          type="file"
+          accept=".csv,.tsv,.txt,.xlsx"
+          onChange={(event) => void pick(event.currentTarget.files?.[0])}
+        />
+      </label>
+      <Choice name="units" label={words.units} choices={words.unitChoices} />
+      <Checkbox name="keepHeld" label={words.keepHeld} initial={false} />
+      {file && reading && (
+        <Columns
+          reading={reading}
+          answers={file.meanings}
+          onAnswer={(meanings) => setFile({ ...file, meanings })}
+        />
+      )}
+      {preview ? <Comparison of={preview.compared} isPreview /> : file && <Pending problem={problem} />}
+      {restore?.comparedAt === null && <p>{staysHeld ? words.planned.held : words.planned.goOn}</p>}
+    </ActionDialog>
+  );
+}
+
+function Columns(props: { reading: Reading; answers: Meanings; onAnswer: (answers: Meanings) => void }) {
+  const { format, columns, skipped } = props.reading;
+  const lacksReference = columns.every(({ meaning }) => meaning !== "reference");
+  const [isOpen, setOpen] = useState(lacksReference || columns.some(({ meaning }) => meaning === null));
+  return (
+    <>
+      {format !== null && <p class="quiet">{words.readAs(format)}</p>}
+      {skipped > 0 && <p class="quiet">{words.skipped(skipped)}</p>}
+      <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+        <summary>{strings.import.form.columns}</summary>
+        {isOpen && (
+          <div class="stack">
+            <ColumnChoices
+              columns={columns}
+              meanings={MEANINGS}
+              answers={props.answers}
+              onAnswer={props.onAnswer}
+            />
+          </div>
+        )}
+      </details>
+    </>
+  );
+}
+
+async function previewOf({
+  bytes,
+  ...answers
+}: Pick<Body, "meanings" | "units"> & { bytes: Uint8Array }): Promise<
+  Answer<{ body: Body; compared: Compared }>
+> {
+  const text = await answerOf(async () => (await import("@quorumbook/sources")).tableAsText(bytes));
+  if (!text.ok) return text;
+  const body = { statement: text.value, ...answers };
+  const answer = await commands.call("POST /api/admin/payments/reconcile", {
+    query: { dryRun: "true" },
+    body,
+  });
+  return answer.ok ? { ...answer, value: { body, compared: answer.value } } : answer;
+}

@@ -1,0 +1,71 @@
+// `quorumbook reconcile` for a person at a terminal, and for a script.
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { OLD, restored } from "../../../packages/node-server/test/reconciliation/restored.ts";
+import { workbook } from "../../../packages/sources/test/workbook.ts";
+import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
+
+async function desk(statement: string | Uint8Array) {
+  const { node, balances } = await restored();
+  const home = await mkdtemp(join(tmpdir(), "quorumbook-statement-"));
+  onTestFinished(() => rm(home, { recursive: true }));
+  await writeFile(join(home, "statement"), statement);
+  const env = {
+    QUORUMBOOK_URL: `http://127.0.0.1:${await node.port()}`,
+    QUORUMBOOK_TOKEN: await node.token("admin", "admin"),
+  };
+  /** @param typed the answer of a person at a terminal */
+  async function reconcile(flags: string[], typed?: string) {
+    const input = Object.assign(new PassThrough().end(`${typed}\n`), { isTTY: typed !== undefined });
+    const stdin = vi.spyOn(process, "stdin", "get").mockReturnValue(input as never);
+    return await runProgram(["reconcile", join(home, "statement"), ...flags], env).finally(() =>
+      stdin.mockRestore(),
+    );
+  }
+  return { reconcile, balances };
+}
+
+it("a terminal shows the effect first, and money moves only after a yes", async () => {
+  const { reconcile, balances } = await desk(
+    `id,amount,text\nin-2,50.00,\nin-4,20.00,${OLD}-4\npo-5,-80.00,${OLD}-5 id:ann\n`,
+  );
+  const declined = await reconcile([], "n");
+  expect(declined.err).toMatch(/in-4 .* \+20\.00 +to confirm\n.*po-5 .* -80\.00 +to enter\n/);
+  expect(declined.err).toContain(
+    "Customers will be credited 20.00, and debited 80.00.\nCustomer id:ann will owe 10.00.\nWithdrawals will go on.",
+  );
+  expect([declined.error, balances()]).toMatchObject([
+    { message: "cancelled; nothing was changed" },
+    [7_000, 5_000],
+  ]);
+  expect((await reconcile([], "y")).out).toMatch(/now owes 10\.00[^]*Withdrawals go on/);
+  expect(balances()).toEqual([-1_000, 7_000]);
+});
+
+it("a script is not asked, and names the columns of a workbook in either order", async () => {
+  const { reconcile, balances } = await desk(
+    workbook([
+      ["Statement of November"],
+      ["Nr", "Total, in all", "Channel", "Text"],
+      ["in-2", 50, "web", ""],
+      ["in-4", 20.5, "web", `${OLD}-4`],
+      ["po-3", -30, "bank", `${OLD}-3`],
+    ]),
+  );
+  expect((await reconcile([])).error).toMatchObject({
+    message: expect.stringContaining("Its columns are Nr, Total"),
+  });
+  expect((await reconcile(["--column", "Nr=number"])).err).toContain("Choose from: reference, amount");
+  const named = ["--column", "reference=Nr", "--column", "Total, in all=amount"];
+  expect([await reconcile(named), balances()]).toMatchObject([
+    { error: { exitCode: 3, message: expect.stringContaining('--column "Channel=ignore"') } },
+    [7_000, 5_000],
+  ]);
+  expect([await reconcile([...named, "--column", "#3=ignore", "--json"]), balances()]).toMatchObject([
+    { error: undefined, err: "", json: [{ agreeing: 1, hold: null }] },
+    [7_000, 7_050],
+  ]);
+});

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Webhook } from "standardwebhooks";
-import type { Payout, ProviderEvent } from "../../../examples/cashier/provider.ts";
+import type { Payout, ProviderEvent } from "../../../examples/cashier/providers/plain.ts";
 
 export const SECRET = `whsec_${Buffer.from("the secret of a bad provider").toString("base64")}`;
 const FAULTS = ["dropped", "doubled", "reordered", "unanswered"] as const;

@@ -1,0 +1,117 @@
+// examples/cashier with Stripe's library, between a restored book and a mock of Stripe.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { projectRoot } from "@quorumbook/system/command";
+import { freePort } from "@quorumbook/test-support";
+import { expect, it, onTestFinished } from "vitest";
+import { KEY } from "../../../packages/node-server/test/integration/payments/cashier-node.ts";
+import { restored } from "../../../packages/node-server/test/reconciliation/restored.ts";
+import { STRIPE_KEY, StripeMock, WEBHOOK_SECRET } from "./stripe-mock.ts";
+
+/** Ann has 70.00 and Bob 50.00. Her withdrawal 3 of 30.00 and his deposit 4 of 20.00 wait. */
+async function start() {
+  const book = await restored({ version: 5 });
+  const home = await mkdtemp(join(tmpdir(), "quorumbook-stripe-"));
+  onTestFinished(() => rm(home, { recursive: true }));
+  const accountsFile = join(home, "accounts.json");
+  await writeFile(accountsFile, "{}");
+  const port = await freePort();
+  const stripe = new StripeMock(`http://127.0.0.1:${port}/webhook`);
+  onTestFinished(() => stripe.close());
+  const env = {
+    CASHIER_PROVIDER: "stripe",
+    CASHIER_PORT: String(port),
+    QUORUMBOOK_URL: `http://127.0.0.1:${await book.node.port()}`,
+    QUORUMBOOK_KEY: KEY,
+    // The library sends all its requests there.
+    PROVIDER_URL: await stripe.listen(),
+    STRIPE_KEY,
+    WEBHOOK_SECRET,
+    STRIPE_ACCOUNTS: accountsFile,
+    RETURN_URL: "http://127.0.0.1/account",
+  };
+  const program = ["--conditions=@quorumbook/source", join(projectRoot, "examples/cashier/main.ts")];
+  const cashier = spawn(process.execPath, program, { env, stdio: ["ignore", "pipe", "pipe"] });
+  onTestFinished(() => void cashier.kill("SIGKILL"));
+  let complaints = "";
+  cashier.stderr.on("data", (text: Buffer) => (complaints += text.toString()));
+  await Promise.race([once(cashier.stdout, "data"), once(cashier, "exit")]);
+  expect(cashier.exitCode, complaints).toBeNull();
+  const pageOf = async (id: number) =>
+    (await fetch(`http://127.0.0.1:${port}/pay?payment=${id}`, { redirect: "manual" })).headers.get(
+      "location",
+    )!;
+  return { ...book, stripe, accountsFile, pageOf, complaints: () => complaints };
+}
+
+it("deposits, refunds and disputes move once in any order, and Stripe's statement agrees with them", async () => {
+  const { stripe, pageOf, balanceOf, node, admin, enter } = await start();
+  const page = await pageOf(4);
+  expect(await pageOf(4)).toBe(page);
+  const charge = stripe.pay(page);
+  expect([
+    await stripe.send("charge.succeeded", charge, { secret: "whsec_other" }),
+    await stripe.send("charge.succeeded", charge, { ageSeconds: 600 }),
+    await stripe.send("charge.succeeded", { ...charge, currency: "czk" }),
+    await stripe.send("charge.succeeded", { ...charge, captured: false }),
+    await stripe.send("charge.succeeded", { ...charge, metadata: {} }),
+    await stripe.send("customer.created", { id: "cus_1" }),
+    balanceOf("bob"),
+  ]).toEqual([401, 401, 503, 204, 204, 204, 5_000]);
+
+  const refund = stripe.refund(charge, 500);
+  const { withdrawn, win } = stripe.dispute(charge, 1_500);
+  const steps = [
+    // The refund overtakes its charge, and an old event hides that the second refund has failed.
+    ["refund.created", refund, 6_500],
+    ["charge.succeeded", charge, 6_500],
+    ["refund.created", { ...stripe.refund(charge, 100, "failed"), status: "succeeded" }, 6_500],
+    ["charge.dispute.funds_withdrawn", withdrawn, 5_000],
+    ["charge.dispute.funds_reinstated", win(), 6_500],
+  ] as const;
+  for (const [type, object, balance] of steps)
+    expect([type, await stripe.send(type, object), balanceOf("bob")]).toEqual([type, 204, balance]);
+  for (const [type, object] of steps.toReversed()) await stripe.send(type, object);
+  expect(balanceOf("bob")).toBe(6_500);
+
+  const { id } = (await node.post("/api/deposits", { amount: 900 }, { as: "bob" })).body["payment"] as {
+    id: number;
+  };
+  await stripe.send("checkout.session.expired", stripe.session(await pageOf(id)));
+  expect((await admin(`payments/${id}`)).body).toMatchObject({ state: "failed" });
+
+  const statement = `${stripe.statement()}\ntxn_old,charge,in-2,50.00,0.25,eur,`;
+  expect(await enter(statement)).toMatchObject({ agreeing: 5, verdicts: [], hold: null });
+  // Another book has lost all of this. Only the dispute that was won needs a person there.
+  expect(await (await restored({ version: 5 })).enter(statement)).toMatchObject({
+    verdicts: [
+      `${charge.id} confirmed`,
+      `${refund.id} entered`,
+      `${withdrawn.id} entered`,
+      expect.stringContaining("has returned"),
+    ],
+  });
+});
+
+it("a withdrawal waits for the customer's account, is sent once although its answer is lost, and can come back", async () => {
+  const { stripe, accountsFile, complaints, admin, balanceOf } = await start();
+  await admin("payments/reconcile", { accept: "Nothing is lost" });
+  await expect.poll(complaints, { timeout: 60_000 }).toContain("has no connected account for this customer");
+  stripe.losesAnswer = true;
+  await writeFile(accountsFile, '{ "ann": "acct_ann" }');
+  const state = async () => (await admin("payments/3")).body["state"];
+  await expect.poll(state, { timeout: 60_000 }).toBe("confirmed");
+  expect(stripe.transfers).toMatchObject([{ amount: 3_000, currency: "eur", destination: "acct_ann" }]);
+
+  const [sent] = stripe.transfers;
+  expect([
+    await stripe.send("transfer.reversed", { ...sent, amount_reversed: 1_000 }),
+    balanceOf("ann"),
+    await stripe.send("transfer.reversed", { ...sent, amount_reversed: 3_000, reversed: true }),
+    await stripe.send("transfer.created", { ...sent }),
+    balanceOf("ann"),
+  ]).toEqual([503, 7_000, 204, 204, 10_000]);
+});

@@ -133,6 +133,10 @@ export const SINCE = {
   settingAside: 5,
   /** A provider's reference can have 255 characters, and not only 64. */
   longReferences: 5,
+  /** A market knows the matches that decide it: their starts end its prices, and their real starts void its late bets. */
+  decidingMatches: 5,
+  /** A market that lacks the half-time score waits for it after any result, so its void favours no side. */
+  evenVoids: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -47,6 +47,7 @@ export function archivedGamesOf(state: BookState, subject: Subject): number[] {
   if ("gameId" in subject) return games.isArchived(subject.gameId) ? [subject.gameId] : [];
   const fixture = "ref" in subject ? fixtures.find(subject.ref) : fixtures.get(subject.fixtureId);
   if (fixture === undefined) return [];
-  const elsewhere = "withTie" in subject ? tieMarketsElsewhere(state, fixture) : [];
+  const hasTie = "withTie" in subject && state.version >= (subject.tieSince ?? 1);
+  const elsewhere = hasTie ? tieMarketsElsewhere(state, fixture) : [];
   return [...fixture.gameIds, ...elsewhere].filter((id) => games.isArchived(id));
 }

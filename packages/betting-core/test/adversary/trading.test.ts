@@ -94,7 +94,7 @@ describe("a bot that knows a goal two seconds before the desk", () => {
     desk.accept("putFixture", match([market("handicap", [1.94, 1.94], -0.5)], { inPlay: true, delayMs }));
     desk.place(1, 1, 1000);
     const doomed = desk.place(1, 2, 1000);
-    desk.tick(KICK_OFF);
+    desk.kickOff();
     desk.answer("placeBet", desk.slip(1, 1, 1000, { accept }));
     desk.answer("cashOut", sale("alice", doomed));
     desk.tick(KICK_OFF + 2000);
@@ -126,6 +126,7 @@ it.each([0, 5000])(
       "putFixture",
       match([market("bothScore", [1.9, 1.7], undefined, 10_000_000)], { inPlay: true, delayMs }),
     );
+    desk.kickOff();
     const slips = new Map<number, Fields<"placeBet">>();
     for (let stake = 1001; stake <= 2000; stake++) {
       const lock = random.pick([

@@ -159,6 +159,13 @@ export class Desk {
     return this.book.tickDue(unixMillis(at)) ? this.apply(command("expire", { actor: "system" })).events : [];
   }
 
+  /** A match in play begins, and a trader keeps its prices from before the start. */
+  kickOff(at = KICK_OFF, fixtureId = 1): void {
+    this.tick(at);
+    if (this.book.rules().version >= 5)
+      this.accept("changeFixture", { fixtureId, to: "open", keepPrices: true });
+  }
+
   /** Records facts of fixture 1, not before its start. */
   record(
     facts: Fields<"recordFacts">["facts"],

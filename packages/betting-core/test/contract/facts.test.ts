@@ -29,7 +29,7 @@ function matchInPlay(): Desk {
   const desk = deskWith(match([RESULT, TOTAL, FIRST_HALF], { inPlay: true }));
   desk.place(1, 2, 1000);
   desk.place(2, 2, 1000, "bob");
-  desk.now = KICK_OFF;
+  desk.kickOff();
   return desk;
 }
 
@@ -192,7 +192,7 @@ describe("a postponed match", () => {
     desk.accept("putFixture", match([market("bothScore", [1.9, 1.9])]));
     expect(desk.answer("placeBet", desk.slip(4, 1, 100))).toBe("betting_closed");
     desk.accept("putFixture", match([], { startsAt: KICK_OFF + 99 * HOUR }));
-    desk.tick(KICK_OFF + 100 * HOUR);
+    desk.kickOff(KICK_OFF + 100 * HOUR);
     expect([desk.book.fixture(1)?.facts, desk.bet(1).status]).toEqual([undefined, "open"]);
     expect(desk.statuses()).toEqual(["open", "open", "open", "open"]);
   });

@@ -12,7 +12,8 @@ type Live = NonNullable<Fields<"setLive">["live"]>;
 /** A desk whose fixture 1 has just started. */
 export function inPlay(markets: Market[], more: Partial<Fields<"putFixture">> = {}): Desk {
   const desk = deskWith(match(markets, { inPlay: true, ...more }));
-  desk.tick(KICK_OFF);
+  if (more.model === undefined) desk.kickOff();
+  else desk.tick(KICK_OFF);
   return desk;
 }
 

@@ -52,10 +52,10 @@ describe("a result without its half-time score", () => {
     expect(desk.answer("placeBet", desk.slip(2, 1, 100))).toBe("betting_closed");
   });
 
-  it("settles exactly the markets that every possible half-time score grades alike", () => {
+  it("settles, in a book of version 4, exactly the markets that every possible half-time score grades alike", () => {
     const scores = [0, 1, 2].flatMap((home) => [0, 1, 2].map((away): Score => [home, away]));
     const settled = scores.map((score) => {
-      const desk = deskWith(match([], { model: MODEL, standardMarkets: STANDARD }));
+      const desk = deskWith(match([], { model: MODEL, standardMarkets: STANDARD }), { version: 4 });
       const { markets } = desk.record({ state: "final", score, partial: true });
       const halves = scores.filter(([home, away]) => home <= score[0] && away <= score[1]);
       for (const { gameId, grades } of markets) {
@@ -98,9 +98,9 @@ describe("later facts", () => {
     desk.now += HOUR;
     desk.record({ ...RESULT_ONLY, score: [3, 1] }, { reason });
     expect(desk.book.fixture(1)?.voidsAt).toBe(voidsAt);
-    desk.record({ ...RESULT_ONLY, score: [0, 0] }, { reason });
-    expect(desk.refusal("recordFacts", { fixtureId: 1, facts: RESULT_ONLY, reason })).toMatchObject({
-      path: "facts.halfTime",
+    const facts: Facts = { state: "final", winner: 1, partial: true };
+    expect(desk.refusal("recordFacts", { fixtureId: 1, facts, reason })).toMatchObject({
+      path: "facts.score",
     });
   });
 

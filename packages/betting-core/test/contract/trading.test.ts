@@ -106,7 +106,7 @@ describe("a bet in play", () => {
 
   function waitingBet() {
     const desk = deskWith(match([RESULT], { inPlay: true, delayMs: 5000 }));
-    desk.now = KICK_OFF;
+    desk.kickOff();
     const slip = desk.slip(1, 1, 1000, { key: "k", accept: "better" });
     expect(desk.answer("placeBet", slip)).toBe("waiting");
     return { desk, slip };
@@ -179,7 +179,13 @@ describe("a bet in play", () => {
 it("a tick stops at most 512 markets, and those that are left take no bets meanwhile", () => {
   const desk = deskWith();
   for (let id = 1; id <= 600; id++) {
-    desk.accept("putFixture", match([market("bothScore", [1.9, 1.9])], { ref: `m${id}`, inPlay: id > 300 }));
+    desk.accept(
+      "putFixture",
+      match([market("bothScore", [1.9, 1.9])], {
+        ref: `m${id}`,
+        startsAt: id > 300 ? KICK_OFF + 1 : KICK_OFF,
+      }),
+    );
     desk.accept("setPrices", { gameId: id, odds: prices(1.9, 1.9), validMs: 1000 });
   }
   expect(desk.tick(KICK_OFF)).toHaveLength(512);

@@ -10,7 +10,7 @@ const DELAY_MS = 5_000;
 function inPlay(): Desk {
   const desk = deskWith(match([TOTAL], { inPlay: true, delayMs: DELAY_MS }));
   desk.place(1, 1, 1_000);
-  desk.now = KICK_OFF;
+  desk.kickOff();
   return desk;
 }
 
@@ -70,7 +70,7 @@ it.each([10_000, 5_000])(
   (shareBp) => {
     const desk = poorHouse();
     desk.accept("setTerms", { userId: "alice", shareBp, reason: "A test" });
-    desk.now = KICK_OFF;
+    desk.kickOff();
     const slips = [1, 2].map((game) => desk.slip(game, 2, 3_000, { key: `game ${game}` }));
     for (const slip of slips) expect(desk.answer("placeBet", slip)).toBe("waiting");
     useUpTheHouse(desk);
@@ -83,7 +83,7 @@ it.each([10_000, 5_000])(
 it("using up the house's money elsewhere refuses no waiting sale", () => {
   const desk = poorHouse();
   desk.place(1, 1, 1_000);
-  desk.now = KICK_OFF;
+  desk.kickOff();
   desk.accept("setPrices", { gameId: 1, odds: prices(1.01, 30) });
   desk.answer("placeBet", desk.slip(1, 2, 100, { accept: "any" }));
   desk.tick(KICK_OFF + DELAY_MS);

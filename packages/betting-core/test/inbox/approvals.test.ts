@@ -114,7 +114,7 @@ test("an author has 64 requests and four long ones at most, and shuts nobody els
 test("late bets are listed by goal until an admin voids them or lets them stand", () => {
   const desk = deskWith(match([RESULT], { inPlay: true, delayMs: 0 }));
   const late = () => desk.book.inbox.lateBets(desk.now as never, 9);
-  desk.now = KICK_OFF;
+  desk.kickOff();
   desk.place(1, 1, 100);
   desk.now += 1;
   desk.place(1, 1, 100);

@@ -773,7 +773,7 @@ test("a multiple is not sold while a leg is in play", () => {
   desk.accept("putFixture", numberedMatch(2, MARKETS, { startsAt: KICK_OFF + HOUR }));
   place(desk, 1_000, DOUBLE);
   expect(desk.book.multiples.cashOutPrice(1, ALICE, KICK_OFF - 1)).toHaveProperty("price");
-  desk.now = KICK_OFF;
+  desk.kickOff();
   expect(refused(desk, "cashOutMultiple", { ...alice, multipleId: 1, price: 1, accept: "any" })).toEqual({
     code: "no_cash_out",
   });

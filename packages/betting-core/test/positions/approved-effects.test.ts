@@ -11,7 +11,7 @@ const facts = { state: "final", score: [1, 0] } as const;
 function matchInPlay(version: number): Desk {
   const desk = deskWith(undefined, { version });
   desk.accept("putFixture", numberedMatch(1, MARKETS, { inPlay: true, delayMs: 0 }));
-  desk.now = KICK_OFF;
+  desk.kickOff();
   return desk;
 }
 

@@ -67,7 +67,7 @@ describe("a request that waits", () => {
   ])("to sell keeps its bound of $gainMax for the price at the end", ({ gainMax, status, gain }) => {
     const desk = deskWith(match([TOTAL], { inPlay: true, delayMs: DELAY_MS }));
     const betId = desk.place(1, 1, 1000);
-    desk.tick(KICK_OFF);
+    desk.kickOff();
     const sale = { ...alice, betId, price: 1, accept: "any", gainMax };
     expect(desk.answer("requestCashOut", sale)).toBe("waiting");
     desk.accept("setPrices", { gameId: 1, odds: prices(1.25, 4) });

@@ -206,7 +206,7 @@ test("a waiting bet of a book of version 2 holds nothing, so a later exclusion r
 test("a sale that waits is refused by a stop of its game, and counts among the twenty", () => {
   const desk = deskWith(match([TOTAL], { inPlay: true, delayMs: 5_000 }));
   desk.place(1, 1, 1_000);
-  desk.now = KICK_OFF;
+  desk.kickOff();
   for (let count = 0; count < 20; count++) expect(desk.answer("requestCashOut", sale(1))).toBe("waiting");
   expect(refused(desk, "requestCashOut", sale(1))).toEqual({ code: "too_many_waiting" });
   desk.accept("suspendGame", { gameId: 1 });

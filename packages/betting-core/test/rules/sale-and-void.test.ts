@@ -7,7 +7,7 @@ test("a bet that a tick sells is not refunded too when its postponed match lapse
     match([RESULT], { inPlay: true, delayMs: 2_000, startsAt: START + 1_000, closesAt: START + 9 * DAY }),
   );
   const betId = desk.place(1, 1, 1_000);
-  desk.tick(START + 1_000);
+  desk.kickOff(START + 1_000);
   desk.accept("recordFacts", { fixtureId: 1, facts: { state: "postponed" } });
   desk.accept("rescheduleGame", { gameId: 1, closesAt: START + 9 * DAY, reason });
   expect(desk.answer("requestCashOut", { actor: "alice", betId, price: 1, accept: "any" })).toBe("waiting");

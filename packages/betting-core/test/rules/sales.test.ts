@@ -114,7 +114,7 @@ describe("in a book of version 3, the sale of a bet", () => {
 
   test("in play waits, and its owner hears of the end", () => {
     const desk = backed([TOTAL], { inPlay: true, delayMs: 5_000 });
-    desk.now = KICK_OFF;
+    desk.kickOff();
     expect(refused(desk, "cashOut", sale(1))).toEqual(NO_SALE);
     for (let count = 0; count < 2; count++)
       expect(told(desk, "requestCashOut", sale(1))).toEqual(["betWaiting"]);

@@ -102,9 +102,9 @@ describe("requests that wait", () => {
   test("keep nothing of an earlier request if they have no key, and leave no record of one", async () => {
     const desk = deskWith(match([RESULT], { ...IN_PLAY, startsAt: KICK_OFF }));
     desk.accept("placeBet", desk.slip(1, 1, 1_000, { key: "earlier" }));
+    desk.kickOff();
     const replica = await restored(desk);
     const { requests } = desk.book.digestParts();
-    desk.now = KICK_OFF;
     const sale = command("requestCashOut", { ...alice, betId: 1, price: 1, accept: "any" });
     expect(desk.apply(sale).outcome.status).toBe("waiting");
     replica.apply(sale, { index: desk.book.index, at: desk.book.at });

@@ -117,7 +117,7 @@ describe("the price", () => {
     expect(priceOf(desk, 1)).toBe("no_cash_out");
     desk.accept("setPrices", { gameId: 1, odds: prices(2, 3.5, 4) });
     expect(priceOf(desk, 1)).toBe(890);
-    desk.now += 1000;
+    desk.kickOff(desk.now + 1000, 2);
     expect(priceOf(desk, 1)).toBe("no_cash_out");
   });
 

@@ -145,9 +145,11 @@ describe("the real start", () => {
     expect(desk.bet(2).deduction).toBe(25);
   });
 
-  test("voids nothing in a match that is offered in play, and confirms a provisional start", () => {
+  test("of version 4 voids nothing in a match that is offered in play, and confirms a provisional start", () => {
     const desk = withBets(
-      deskWith(match([RESULT], { inPlay: true, provisional: true, startsAt: START + 9 * DAY })),
+      deskWith(match([RESULT], { inPlay: true, provisional: true, startsAt: START + 9 * DAY }), {
+        version: 4,
+      }),
     );
     expect(start(desk, REAL)).toMatchObject({ changed: true, voided: 0 });
     expect([desk.book.fixture(1)?.provisional, desk.statuses()]).toEqual([undefined, ["open"]]);

@@ -39,7 +39,7 @@ it("an account remembers a bounded number of keys, and no bet shows a wrong one"
 it("a bet keeps its key while it waits, and passes it on to its correction", () => {
   const desk = new Desk();
   desk.accept("putFixture", match([RESULT], { inPlay: true, delayMs: 5_000 }));
-  desk.tick(KICK_OFF);
+  desk.kickOff();
   expect(desk.answer("placeBet", desk.slip(1, 1, 100, { keyId: 7 }))).toBe("waiting");
   desk.tick(KICK_OFF + 6_000);
   desk.accept("voidBet", { betId: 1, odds: 15_000, reason });

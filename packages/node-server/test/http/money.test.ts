@@ -151,7 +151,7 @@ it("in play a sale waits, and a bet that is refused after waiting stays listed",
   const { node, day } = await open({});
   const { path, result } = await day.open({ inPlay: true, delayMs: 5_000 });
   await day.bet("ann", result);
-  await day.pass(HOUR);
+  await day.kickOff(path);
   const { body: quote } = await node.get("/api/bets/1/cash-out", { as: "ann" });
   expect(quote).toMatchObject({ delayMs: 5_000 });
   const sale = { price: quote["price"] };

@@ -49,6 +49,12 @@ export class MatchDay {
     return this.node.post("/api/bets", { gameId, outcome, stake, odds: 1.95, accept: "any" }, { as, key });
   }
 
+  /** Winds the clock past the start of a match in play, and keeps its prices from before. */
+  async kickOff(path: string, ms = HOUR): Promise<void> {
+    await this.pass(ms);
+    expect((await this.admin("POST", `${path}/resume`, { keepPrices: true })).status).toBe(200);
+  }
+
   /** Winds the clock, and logs the tick without waiting for the leader's timer. */
   async pass(ms: number): Promise<void> {
     this.node.advance(ms);

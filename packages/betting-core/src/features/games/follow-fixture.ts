@@ -6,6 +6,7 @@ import { SINCE } from "../../base/versions.ts";
 import { decidedOutcomes } from "../../markets/decided-outcomes.ts";
 import { isGuessed, knowsNoGoals } from "../../match-model/fixture-model.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { momentsOf } from "../../state/tables/deciding-matches.ts";
 import { halfTimeOf, hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-life.ts";
 import { amended, type FixtureRecord, isOver } from "../../state/tables/fixtures-table.ts";
 import {
@@ -18,7 +19,7 @@ import {
 } from "../../state/tables/game-record.ts";
 import { tieMarketsElsewhere } from "../../state/tables/tie-markets.ts";
 import { oddsChanged } from "./odds-changed.ts";
-import { validAtMost } from "./price-ends.ts";
+import { validityOf } from "./price-ends.ts";
 import { hasPassed, holdOn, reopenGame, stopGame } from "./stops.ts";
 
 /** A command that a feed may send. */
@@ -44,12 +45,19 @@ export function storeFixture(
   const { fixtures, games, at, version } = state;
   if (version < SINCE.marketsFollowFixture) return fixtures.put(next.id, next);
   const old = fixtures.get(next.id);
-  const starts = old?.model !== undefined && !hasBegun(old, at, version) && hasBegun(next, at, version);
+  const starts =
+    old !== undefined &&
+    endsAtStart(state, old) &&
+    !hasBegun(old, at, version) &&
+    hasBegun(next, at, version);
   const isAllStale = starts || isStaleDue(old, at);
   const isHalfTimeNew =
     version >= SINCE.approvedEffects && halfTimeOf(next)?.join() !== (old && halfTimeOf(old))?.join();
   const halfTimeIndex = isHalfTimeNew ? state.index : old?.halfTimeIndex;
-  fixtures.put(next.id, amended(next, { staleAt: staleAtOf(state, next), halfTimeIndex }));
+  fixtures.put(
+    next.id,
+    amended(next, { staleAt: staleAtOf(state, next), halfTimeIndex, ...momentsOf(state, next, at) }),
+  );
   for (const id of old?.gameIds ?? []) {
     const game = games.get(id) as GameRecord;
     followFixture(state, game, isAllStale || outdates(game));
@@ -102,8 +110,8 @@ export function followFixture(state: BookState, market: GameRecord, isOutdated =
   const decided = decidedIn(state, market);
   const isRepriced = isOutdated || decided !== (desk.decided ?? 0);
   if (isRepriced) games.amend(id, (game) => setDesk(game, { decided, ...(isOutdated && outdated(desk)) }));
-  const validUntil = validAtMost(state, market, desk.validUntil);
-  if (validUntil !== desk.validUntil) games.amend(id, (game) => setDesk(game, { validUntil }));
+  const validity = validityOf(state, market, desk.askedUntil ?? desk.validUntil);
+  if (validity.validUntil !== desk.validUntil) games.amend(id, (game) => setDesk(game, validity));
   followStatus(state, fixture, games.get(id) as GameRecord);
   if (isRepriced)
     state.events.push(
@@ -126,11 +134,11 @@ export function decidedIn({ fixtures, version }: BookState, game: GameRecord): n
 
 /** Declares the prices of a market current again. If the model prices the market, it still replaces them later. */
 export function keepPrices(state: BookState, market: GameRecord): GameRecord {
-  const { validUntil: before, byModel } = market.desk as Desk;
-  const validUntil = validAtMost(state, market, hasPassed(before, state.at) ? NONE : before);
+  const { validUntil, askedUntil: before = validUntil, byModel } = market.desk as Desk;
+  const validity = validityOf(state, market, hasPassed(before, state.at) ? NONE : before);
   const awaitsModel = byModel === true && state.version >= SINCE.phasesEnd;
   const game = state.games.change(market.text.id, (record) => {
-    setDesk(record, { stale: false, validUntil, ...(awaitsModel && { awaitsModel }) });
+    setDesk(record, { stale: false, ...validity, ...(awaitsModel && { awaitsModel }) });
     // A person vouches for the odds. The chances behind them were those of an earlier moment.
     setChances(record, undefined);
   });
@@ -154,10 +162,16 @@ function followStatus(state: BookState, { facts }: FixtureRecord, game: GameReco
   }
 }
 
-/** Prices go out of date when the live score runs out. With a model, they also do at the start. */
-function staleAtOf({ at, version }: BookState, fixture: FixtureRecord): number | undefined {
-  const { live, model, startsAt } = fixture;
+/** Prices go out of date when the live score runs out, and at a start that nobody reports. */
+function staleAtOf(state: BookState, fixture: FixtureRecord): number | undefined {
+  const { at, version } = state;
+  const { live, startsAt } = fixture;
   if (isOver(fixture)) return undefined;
   if (live?.validUntil !== undefined) return at < live.validUntil ? live.validUntil : undefined;
-  return model === undefined || hasBegun(fixture, at, version) ? undefined : startsAt;
+  return endsAtStart(state, fixture) && !hasBegun(fixture, at, version) ? startsAt : undefined;
+}
+
+/** Whether the start makes the fixture's prices go out of date. Markets that are not offered in play close anyway. */
+function endsAtStart({ version }: BookState, { model, inPlay }: FixtureRecord): boolean {
+  return model !== undefined || (inPlay && version >= SINCE.decidingMatches);
 }

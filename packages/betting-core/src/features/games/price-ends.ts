@@ -3,20 +3,19 @@
 import { SINCE } from "../../base/versions.ts";
 import { needsHalfTime } from "../../markets/market-kind.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { isReported } from "../../state/tables/fixture-life.ts";
-import { isOver } from "../../state/tables/fixtures-table.ts";
-import { type GameRecord, NONE } from "../../state/tables/game-record.ts";
+import { blindFrom } from "../../state/tables/deciding-matches.ts";
+import { type Desk, type GameRecord, NONE } from "../../state/tables/game-record.ts";
 import { phaseEndOf } from "../../state/tables/match-clock.ts";
-import { followsTie, restOfTie } from "../../state/tables/tie-markets.ts";
+import { followsTie } from "../../state/tables/tie-markets.ts";
 
 /** Returns `validUntil`, or the earlier time from which no price of this market can be right. */
-export function validAtMost(
+function validAtMost(
   state: BookState,
   game: GameRecord,
   validUntil: number,
   byModel: boolean = game.desk?.byModel === true,
 ): number {
-  const end = byModel && state.version >= SINCE.phasesEnd ? modelEndOf(state, game) : tieEndOf(state, game);
+  const end = byModel && state.version >= SINCE.phasesEnd ? modelEndOf(state, game) : blindFrom(state, game);
   return end === undefined || (validUntil !== NONE && validUntil < end) ? validUntil : Math.max(0, end);
 }
 
@@ -27,12 +26,16 @@ export function modelEndOf({ fixtures, version }: BookState, game: GameRecord): 
   return live && kind ? phaseEndOf(live, version, needsHalfTime(kind)) : undefined;
 }
 
-/** Nothing tells a market on a tie how another leg goes. So it takes no bets from that leg's start until its result. */
-function tieEndOf(state: BookState, game: GameRecord): number | undefined {
-  const fixture = state.fixtures.of(game);
-  if (fixture === undefined || !followsTie(fixture, game)) return undefined;
-  const starts = restOfTie(state, fixture)
-    .filter((other) => other.tie?.leg !== undefined && !isOver(other) && other.facts?.state !== "postponed")
-    .map((other) => (isReported(other) ? Math.min(other.startsAt, state.at) : other.startsAt));
-  return starts.length === 0 ? undefined : Math.min(...starts);
+/**
+ * The fields of a desk whose prices were given until `asked`. A market on a tie remembers that time, so its prices hold
+ * longer again if the other leg is confirmed or put off.
+ */
+export function validityOf(
+  state: BookState,
+  game: GameRecord,
+  asked: number,
+  byModel?: boolean,
+): Partial<Desk> {
+  const remembers = state.version >= SINCE.decidingMatches && followsTie(state.fixtures.of(game), game);
+  return { validUntil: validAtMost(state, game, asked, byModel), ...(remembers && { askedUntil: asked }) };
 }

@@ -28,7 +28,7 @@ import { implausibleFault } from "../house/refused-prices.ts";
 import { catchUp, decidedIn, followFixture, type FromFeed, takenOver } from "./follow-fixture.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { takePriceAuditRow } from "./price-audit.ts";
-import { validAtMost } from "./price-ends.ts";
+import { validityOf } from "./price-ends.ts";
 import { reopenGame } from "./stops.ts";
 
 const VALID_MS_MIN = 1_000;
@@ -108,18 +108,18 @@ export function applyPrices(
   const priceVersion = desk.priceVersion + (changed ? 1 : 0);
   const marks = marksAfter(state, game, actor);
   const askedUntil = validMs === undefined ? NONE : state.at + validMs;
-  const validUntil = validAtMost(state, game, askedUntil, marks.byModel === true);
+  const validity = validityOf(state, game, askedUntil, marks.byModel === true);
   // The game opens first, so that the event of the new odds has their caps.
   if (game.status !== "open") {
     reopenGame(
       state,
-      games.amend(gameId, (record) => setDesk(record, { validUntil, ...marks })),
+      games.amend(gameId, (record) => setDesk(record, { ...validity, ...marks })),
       STOP.clock,
     );
   }
   const isNews = changed || desk.stale === true || (desk.byModel === true && actor !== SYSTEM);
   const priced = games.amend(gameId, (record) => {
-    setDesk(record, { priceVersion, validUntil, ...marks });
+    setDesk(record, { priceVersion, ...validity, ...marks });
     setChances(record, chances);
     if (changed) quote(state, record, odds);
     if (isNews) record.version++;

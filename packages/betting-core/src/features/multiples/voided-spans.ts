@@ -3,6 +3,7 @@
 // A corrected real start restores legs by moving the span.
 
 import type { BookState } from "../../state/book-state.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { TableDeclaration } from "../../state/tables/record-table.ts";
 
 /** A row is a game, and lists its spans, oldest first. It stays when the game is archived, because its legs may not. */
@@ -19,8 +20,10 @@ export interface VoidedSpan {
   readonly legs: number;
   readonly waiting: number;
   readonly sales: number;
-  /** The span begins at the real start of the match, and follows a correction of it. A game has one such span at most. */
+  /** The span begins at the real start of the match, and follows a correction of it. A game has one for each match that decides it. */
   readonly byStart?: true;
+  /** That match, unless it is the game's own. */
+  readonly match?: number;
 }
 
 /** Returns the span that voids a pick of this game, in a multiple that was placed at that time and log index. */
@@ -36,4 +39,12 @@ export function spanOver(
       ({ from, until, index }) =>
         placedIndex < index && placedAt >= from && (until === null || placedAt < until),
     );
+}
+
+/** Whether a span of that game follows the real start of this fixture. */
+export function followsStartOf({ id, gameIds }: FixtureRecord, game: number, span: VoidedSpan): boolean {
+  return (
+    span.byStart === true &&
+    (span.match === undefined ? gameIds.some((own) => own === game) : span.match === id)
+  );
 }

@@ -15,7 +15,16 @@ import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
 import { standingOf } from "../multiples/payout.ts";
 import { standingAfter } from "../multiples/sale-price.ts";
-import { isIn, legsAfter, type Position, type PositionOf, positionsOf, type Span } from "./positions.ts";
+import {
+  isIn,
+  legsAfter,
+  type Position,
+  type PositionOf,
+  positionsOf,
+  type Span,
+  spanIn,
+  type Spans,
+} from "./positions.ts";
 
 /** One entry voids at most this many singles and sales. Legs have no limit. */
 export const VOIDED_MAX = 1_000;
@@ -33,6 +42,7 @@ const TOO_MANY = invalid(
 
 /** What is voided in one game. A multiple or a waiting request with several of the games counts in the first. */
 export interface GameVoids extends Voiding {
+  readonly span: Span;
   readonly bets: number[];
   readonly unsold: number[];
   readonly waiting: WaitingRecord[];
@@ -44,7 +54,6 @@ export interface GameVoids extends Voiding {
 }
 
 export interface VoidsPlan {
-  readonly span: Span;
   readonly games: readonly GameVoids[];
   /** The entry itself changes these multiples. */
   readonly multiples: readonly PlannedMultiple[];
@@ -59,7 +68,11 @@ interface PlannedMultiple {
 }
 
 /** @param games none of them may be closed to voids */
-export function planVoids(state: BookState, games: readonly GameRecord[], span: Span): VoidsPlan | Rejection {
+export function planVoids(
+  state: BookState,
+  games: readonly GameRecord[],
+  span: Spans,
+): VoidsPlan | Rejection {
   const planner = new VoidsPlanner(state, games, span);
   for (const position of positionsOf(state, games, span, LEGS_READ_MAX)) {
     planner.add(position);
@@ -76,7 +89,7 @@ export function planVoids(state: BookState, games: readonly GameRecord[], span: 
 }
 
 /** Plans as many singles of a span as one entry takes. It notes no span, so the legs wait for a later entry. */
-export function planFirstSingles(state: BookState, games: readonly GameRecord[], span: Span): VoidsPlan {
+export function planFirstSingles(state: BookState, games: readonly GameRecord[], span: Spans): VoidsPlan {
   const planner = new VoidsPlanner(state, games, span);
   for (const position of positionsOf(state, games, span, 0)) {
     if (position.kind === "single" || position.kind === "sale") planner.add(position);
@@ -90,9 +103,7 @@ export function planFirstSingles(state: BookState, games: readonly GameRecord[],
 /** Sorts positions into a plan. It needs a game's singles before its sales, as `positionsOf` lists them. */
 class VoidsPlanner {
   readonly #state: BookState;
-  readonly #span: Span;
   readonly #byGame: ReadonlyMap<number, GameVoids>;
-  readonly #voided: ReadonlySet<number>;
   readonly #listed: Position[] = [];
   #soldSingles = 0;
   readonly #bets = new Set<number>();
@@ -103,11 +114,9 @@ class VoidsPlanner {
   #legsRead = 0;
   #soldMultiples = 0;
 
-  constructor(state: BookState, games: readonly GameRecord[], span: Span) {
+  constructor(state: BookState, games: readonly GameRecord[], spans: Spans) {
     this.#state = state;
-    this.#span = span;
-    this.#byGame = new Map(games.map((game) => [game.text.id, noVoids(game)]));
-    this.#voided = new Set(this.#byGame.keys());
+    this.#byGame = new Map(games.map((game) => [game.text.id, noVoids(game, spanIn(spans, game.text.id))]));
   }
 
   /** This many singles and sold multiples are planned. A sold one takes longer, so it counts four times. */
@@ -117,7 +126,7 @@ class VoidsPlanner {
 
   get plan(): VoidsPlan {
     const games = [...this.#byGame.values()].filter((voids) => hasSingles(voids) || needsSpan(voids));
-    return { span: this.#span, games, multiples: [...this.#multiples.values()], listed: this.#listed };
+    return { games, multiples: [...this.#multiples.values()], listed: this.#listed };
   }
 
   add(position: Position): void {
@@ -133,7 +142,7 @@ class VoidsPlanner {
     if (this.#legsRead < LEGS_READ_MAX) return;
     const { byGame, reserves } = this.#state.multiplesIndex;
     for (const [game, voids] of this.#byGame) {
-      const { count, sold } = legsAfter(this.#state, game, this.#span, this.#lastLegs.get(game) ?? 0);
+      const { count, sold } = legsAfter(this.#state, game, voids.span, this.#lastLegs.get(game) ?? 0);
       for (const leg of sold) if (this.work <= VOIDED_MAX) this.add(leg);
       if (count === 0) continue;
       voids.legs += count;
@@ -179,7 +188,7 @@ class VoidsPlanner {
     const { game, multiple, row } = position;
     this.#legsRead++;
     this.#lastLegs.set(game, multiple);
-    if (this.#voided.size > 1 && this.#late.size === this.#late.add(multiple).size) return false;
+    if (this.#byGame.size > 1 && this.#late.size === this.#late.add(multiple).size) return false;
     voids.legs++;
     const isSold = row.numbers[HEAD.status] === BET.cashedOut;
     if (!isSold && this.#multiples.size - this.#soldMultiples === LEGS_AT_ONCE) {
@@ -195,13 +204,13 @@ class VoidsPlanner {
    */
   #takeMultiple({ multiple: id, row }: PositionOf<"leg" | "multipleSale">, voids: GameVoids): void {
     const before = recordOf(row);
-    const isLate = isIn(this.#span, before.placedAt);
-    const parts = gradedParts(this.#state, before, isLate ? { voided: this.#voided } : {});
+    const late = [...this.#byGame].filter(([, { span }]) => isIn(span, before.placedAt));
+    const parts = gradedParts(this.#state, before, { voided: new Set(late.map(([game]) => game)) });
     let standing: Pick<MultipleRecord, "status" | "payout"> = standingOf({ ...before, parts });
     if (before.status === "cashedOut") {
       this.#soldMultiples++;
       const stays =
-        before.sale !== undefined && !isIn(this.#span, before.sale.at) && standing.status !== "void";
+        before.sale !== undefined && !isIn(voids.span, before.sale.at) && standing.status !== "void";
       if (stays) standing = standingAfter(before, parts);
       else voids.sales++;
     }
@@ -209,8 +218,8 @@ class VoidsPlanner {
   }
 }
 
-function noVoids(game: GameRecord): GameVoids {
-  return { game, bets: [], unsold: [], waiting: [], legs: 0, sales: 0, later: 0, reserve: 0 };
+function noVoids(game: GameRecord, span: Span): GameVoids {
+  return { game, span, bets: [], unsold: [], waiting: [], legs: 0, sales: 0, later: 0, reserve: 0 };
 }
 
 export function needsSpan({ legs, waiting, sales }: GameVoids): boolean {

@@ -17,6 +17,13 @@ export interface Span {
   readonly until?: number | undefined;
 }
 
+/** One span for all games, or one for each. */
+export type Spans = Span | ((game: number) => Span);
+
+export function spanIn(spans: Spans, game: number): Span {
+  return typeof spans === "function" ? spans(game) : spans;
+}
+
 const ALL_TIME: Span = { from: 0 };
 
 /** `at` is the time of the acceptance, of the sale, or of a waiting request's arrival. */
@@ -39,11 +46,12 @@ export type PositionOf<Kind extends Position["kind"]> = Extract<Position, { read
 export function* positionsOf(
   state: BookState,
   games: readonly GameRecord[],
-  span: Span = ALL_TIME,
+  spans: Spans = ALL_TIME,
   legsMax = Number.POSITIVE_INFINITY,
 ): Generator<Position> {
   let legsLeft = legsMax;
   for (const game of games) {
+    const span = spanIn(spans, game.text.id);
     yield* singlesOf(state, game, span);
     yield* salesOf(state, game, span);
     for (const leg of legsOf(state, game.text.id, span)) {
@@ -51,7 +59,7 @@ export function* positionsOf(
       yield leg;
     }
   }
-  yield* waitingOf(state, new Set(games.map(({ text }) => text.id)), span);
+  yield* waitingOf(state, new Set(games.map(({ text }) => text.id)), spans);
 }
 
 function* singlesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {
@@ -165,10 +173,11 @@ function isLeg(state: BookState, game: number, row: MultipleRow): boolean {
 }
 
 /** A request is in the span if it waits during any part of it. */
-function* waitingOf({ waiting }: BookState, games: ReadonlySet<number>, span: Span): Generator<Position> {
+function* waitingOf({ waiting }: BookState, games: ReadonlySet<number>, spans: Spans): Generator<Position> {
   for (const record of waiting.all()) {
     const game = gamesOfWaiting(record).find((id) => games.has(id));
     if (game === undefined || record.voidedIn !== undefined) continue;
+    const span = spanIn(spans, game);
     // An older book did not note when a request arrived, so it may have been at any time before its decision.
     if (record.decideAt >= span.from && (record.at ?? 0) < (span.until ?? Number.POSITIVE_INFINITY))
       yield { kind: "waiting", game, at: record.at ?? record.decideAt, record };

@@ -35,7 +35,7 @@ export function voidPositions(
   if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
   const fundExceededBy = excessOfFund(state, plan);
   const { before, after } = voidSingles(state, singlesInTurn(plan), { publicReason, byStart });
-  for (const voids of plan.games) noteSpan(state, plan, voids, publicReason);
+  for (const voids of plan.games) noteSpan(state, voids, publicReason);
   if (plan.multiples.length > 0) {
     let paid = 0;
     for (const { id, before: multiple, after: planned } of plan.multiples) {
@@ -76,10 +76,10 @@ function voidSingles(state: BookState, games: readonly GameVoids[], marks: Marks
   return { before, after };
 }
 
-function noteSpan(state: BookState, { span }: VoidsPlan, voids: GameVoids, reason: string | undefined): void {
+function noteSpan(state: BookState, voids: GameVoids, reason: string | undefined): void {
   if (!needsSpan(voids)) return;
   const { index, multiplesIndex, voidedSpans } = state;
-  const { game, legs, waiting, sales, later, reserve } = voids;
+  const { game, span, legs, waiting, sales, later, reserve } = voids;
   const { id } = game.text;
   const { from, until = null } = span;
   const noted = { from, until, index, reason: reason ?? null, legs, waiting: waiting.length, sales };

@@ -7,15 +7,16 @@ import { TAG } from "../../base/tags.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isWithdrawn } from "../../state/payouts/standing.ts";
+import { lateSpanOf, lateSpansOf, marketsDecidedBy, momentsOf } from "../../state/tables/deciding-matches.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
 import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { closedToVoids } from "../bets/voiding.ts";
 import { withTimes } from "../fixtures/fixture-details.ts";
-import { marketsOf } from "../fixtures/markets-of.ts";
 import { takenOver } from "../games/follow-fixture.ts";
+import { followsStartOf } from "../multiples/voided-spans.ts";
 import { planFirstSingles, planVoids, VOIDED_MAX, type VoidsPlan } from "../positions/plan-voids.ts";
-import { legsAfter } from "../positions/positions.ts";
+import { isIn, legsAfter, type Span } from "../positions/positions.ts";
 import { countsOf } from "../positions/void-positions.ts";
 import { hashOfPlan } from "../positions/weigh-voids.ts";
 import type { RecordStart } from "./record-start.ts";
@@ -43,8 +44,8 @@ export interface StartPreview extends StartEffect {
 export interface StartPlan {
   /** The fixture as it will be. It is the stored record if that does not change. */
   readonly fixture: FixtureRecord;
-  /** What was staked from this time on is late. Nothing is in a match that is offered in play, or has not begun. */
-  readonly lateFrom: number;
+  /** When stakes on one of the markets that the match decides are late, if ever. */
+  readonly lateIn: (game: number) => Span | undefined;
   readonly voids: VoidsPlan;
   /** Whether `voids` has all that is late. Only then do the legs follow the start. */
   readonly hasAllVoids: boolean;
@@ -52,7 +53,7 @@ export interface StartPlan {
   readonly effect: StartEffect;
 }
 
-export const NEVER = Number.MAX_SAFE_INTEGER;
+const NEVER: Span = { from: Number.MAX_SAFE_INTEGER };
 const NOTHING: StartEffect = { voided: 0, restored: 0, isDone: true };
 
 export function planStart(state: BookState, query: StartQuery, at: number): StartPlan | Rejection {
@@ -61,27 +62,31 @@ export function planStart(state: BookState, query: StartQuery, at: number): Star
   if (old === undefined) return { code: "fixture_not_found", fixtureId };
   const refusal = takenOver(old, query) ?? startFault(old, startsAt, at);
   if (refusal !== undefined) return refusal;
-  const lateFrom = old.inPlay || startsAt > at ? NEVER : startsAt;
-  const span = { from: lateFrom };
+  const moved = withRealStart(old, query, startsAt <= at);
+  const started = amended(moved, momentsOf(state, moved, at));
+  const lateIn = (game: number): Span | undefined => lateSpanOf(started, game);
+  const span = (game: number): Span => lateIn(game) ?? NEVER;
   if (feed !== undefined && old.realStart !== undefined && old.realStart.feed === undefined) {
     const voids = planFirstSingles(state, [], span);
-    return { fixture: old, lateFrom, voids, hasAllVoids: false, restored: [], effect: NOTHING };
+    return { fixture: old, lateIn, voids, hasAllVoids: false, restored: [], effect: NOTHING };
   }
-  const games = marketsOf(state, old).filter((game) => closedToVoids(state, game) === undefined);
+  const games = marketsDecidedBy(state, old)
+    .map((id) => state.games.get(id) as GameRecord)
+    .filter((game) => closedToVoids(state, game) === undefined);
   const all = planVoids(state, games, span);
   const hasAllVoids = !("code" in all);
   const voids = "code" in all ? planFirstSingles(state, games, span) : all;
   if ("code" in all && voids.games.length === 0) return invalid("startsAt", TOO_MUCH);
-  const { restored, count } = voidedBefore(state, games, lateFrom);
+  const { restored, count } = voidedInTime(state, games, started);
   const { voided, legs } = countsOf(voids);
   const sales = voids.listed.filter(({ kind }) => kind === "sale" || kind === "multipleSale").length;
   const effect = {
     voided: voided + legs + sales,
-    restored: Math.min(count, VOIDED_MAX) + legsBefore(state, old, lateFrom),
+    restored: Math.min(count, VOIDED_MAX) + legsBefore(state, old, span),
     isDone: hasAllVoids && count <= VOIDED_MAX,
   };
   const fixture = withRealStart(old, query, startsAt <= at || !effect.isDone);
-  return { fixture, lateFrom, voids, hasAllVoids, restored, effect };
+  return { fixture, lateIn, voids, hasAllVoids, restored, effect };
 }
 
 const TOO_MUCH = "comes before more than one request can void; void shorter spans of time first";
@@ -118,21 +123,23 @@ function withRealStart(old: FixtureRecord, { startsAt, feed }: StartQuery, isKep
   const moved = withTimes(old, { startsAt, provisional: false });
   const realStart = isKept ? { at: startsAt, ...present("feed", feed) } : undefined;
   if (moved === old && JSON.stringify(realStart) === JSON.stringify(old.realStart)) return old;
-  // The start that its own feed gives is no person's.
+  // The fixture's own feed remembers the start, so that it is not taken for a person's change.
   const isOwn = old.feed !== undefined && old.feed.name === feed;
   const marks = isOwn ? amended(old.feed, { startsAt, provisional: undefined }) : old.feed;
   return amended(moved, { realStart, feed: marks });
 }
 
-/** The first singles that an earlier start has voided, and that came before this time. `count` is that of all. */
-function voidedBefore({ bets, departures }: BookState, games: readonly GameRecord[], time: number) {
+/** The first singles that an earlier start has voided, and that are not late by this one. `count` is that of all. */
+function voidedInTime(state: BookState, games: readonly GameRecord[], started: FixtureRecord) {
+  const { bets, departures } = state;
   let count = 0;
   const restored = games.flatMap((game) => {
+    const spans = lateSpansOf(state, game, started);
     const due = departures.ofGame(game.text.id).filter(({ bet, index, byStart }) => {
       const isVoid = byStart === true && departures.has(bet) && departures.of(bet).index === index;
       // A bet on a runner that was withdrawn meanwhile is void in any case.
       const stands = isVoid && !isWithdrawn(game, bets.outcome.get(bet));
-      return stands && bets.at.get(departures.originalOf(bet)) < time;
+      return stands && !spans.some((span) => isIn(span, bets.at.get(departures.originalOf(bet))));
     });
     const taken = due.slice(0, Math.max(0, VOIDED_MAX - count));
     count += due.length;
@@ -141,9 +148,11 @@ function voidedBefore({ bets, departures }: BookState, games: readonly GameRecor
   return { restored, count };
 }
 
-function legsBefore(state: BookState, { gameIds }: FixtureRecord, until: number): number {
-  return gameIds.reduce((sum: number, game) => {
-    const span = state.voidedSpans.get(game)?.find(({ byStart }) => byStart);
-    return sum + (span === undefined ? 0 : legsAfter(state, game, { from: span.from, until }, 0).count);
+function legsBefore(state: BookState, fixture: FixtureRecord, late: (game: number) => Span): number {
+  return marketsDecidedBy(state, fixture).reduce((sum, game) => {
+    const span = state.voidedSpans.get(game)?.find((each) => followsStartOf(fixture, game, each));
+    if (span === undefined) return sum;
+    const until = Math.min(late(game).from, span.until ?? NEVER.from);
+    return sum + legsAfter(state, game, { from: span.from, until }, 0).count;
   }, 0);
 }

@@ -9,20 +9,15 @@ import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { stalePreview } from "../../state/settlements/game-settlement.ts";
+import { marketsDecidedBy } from "../../state/tables/deciding-matches.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import { numberOf } from "../../state/views/house-movement.ts";
 import { applyPlan } from "../fixtures/apply-plan.ts";
 import { suspendIfSilent } from "../fixtures/change-fixture.ts";
 import type { FromFeed } from "../games/follow-fixture.ts";
+import { followsStartOf } from "../multiples/voided-spans.ts";
 import { voidPositions } from "../positions/void-positions.ts";
-import {
-  changesBook,
-  hashOfStart,
-  NEVER,
-  planStart,
-  type StartEffect,
-  type StartPlan,
-} from "./plan-start.ts";
+import { changesBook, hashOfStart, planStart, type StartEffect, type StartPlan } from "./plan-start.ts";
 import { restoreBets } from "./restore-bets.ts";
 
 /** Confirms or corrects the start of a fixture. No margin refuses it: like a corrected result, it states a fact. */
@@ -64,7 +59,7 @@ export const recordStart: Declaration<
   audited: true,
   houseCause: "adjustment",
   ifArchived: "own",
-  subjects: ({ fixtureId }) => [{ fixtureId }],
+  subjects: ({ fixtureId }) => [{ fixtureId, withTie: true, tieSince: SINCE.decidingMatches }],
 
   decide(state, command) {
     const { type, actor, fixtureId, startsAt } = command;
@@ -110,21 +105,27 @@ export const recordStart: Declaration<
   },
 };
 
-/** Leaves each game one span that begins at the real start. If an older one has moved, ticks grade the legs again. */
-function moveSpans(
-  { voidedSpans, multiplesIndex, index }: BookState,
-  { fixture, lateFrom }: StartPlan,
-): void {
+/** Leaves each game one span that begins at this real start. If an older one has moved, ticks grade the legs again. */
+function moveSpans(state: BookState, { fixture, lateIn }: StartPlan): void {
+  const { voidedSpans, multiplesIndex, index } = state;
+  const games = marketsDecidedBy(state, fixture);
   let hasMoved = false;
-  for (const game of fixture.gameIds) {
+  for (const [place, game] of games.entries()) {
     const spans = voidedSpans.get(game) ?? [];
-    const others = spans.filter((span) => span.byStart !== true && span.index !== index);
-    if (others.length === spans.length) continue;
-    hasMoved ||= spans.some(({ byStart }) => byStart);
-    const counts = { legs: 0, waiting: 0, sales: 0 };
-    const own = { from: lateFrom, until: null, index, reason: LATE, ...counts, byStart: true } as const;
-    voidedSpans.put(game, lateFrom === NEVER ? others : [...others, own]);
+    const others = spans.filter((span) => !followsStartOf(fixture, game, span) && span.index !== index);
+    // A leg that another span has voided must stay void if that one moves.
+    const isCovered = state.version >= SINCE.decidingMatches && spans.length > 0;
+    if (others.length === spans.length && !isCovered) continue;
+    hasMoved ||= spans.some((span) => followsStartOf(fixture, game, span));
+    const late = lateIn(game);
+    if (late === undefined) {
+      voidedSpans.put(game, others);
+      continue;
+    }
+    const times = { from: late.from, until: late.until ?? null };
+    const own = { ...times, index, reason: LATE, legs: 0, waiting: 0, sales: 0, byStart: true } as const;
+    voidedSpans.put(game, [...others, place < fixture.gameIds.length ? own : { ...own, match: fixture.id }]);
   }
   // A builder has its span in only one of its games, and needs the grades of all.
-  if (hasMoved) for (const game of fixture.gameIds) multiplesIndex.enqueue(game);
+  if (hasMoved) for (const game of games) multiplesIndex.enqueue(game);
 }

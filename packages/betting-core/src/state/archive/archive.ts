@@ -68,8 +68,8 @@ export interface SegmentDraft {
 export type Subject =
   | { readonly gameId: number }
   | { readonly betId: number }
-  /** `withTie` adds the markets that follow its tie in other fixtures. */
-  | { readonly fixtureId: number; readonly withTie?: true }
+  /** `withTie` adds the markets that follow its tie in other fixtures, in books from version `tieSince` on. */
+  | { readonly fixtureId: number; readonly withTie?: true; readonly tieSince?: number }
   | { readonly ref: string };
 
 /**

@@ -61,12 +61,15 @@ export function hasEndedFor(fixture: FixtureRecord, { period }: MarketKind): boo
   return period === "firstHalf" && halfTimeOf(fixture) !== undefined;
 }
 
+/** The earliest time at which the match may begin. */
+export function earliestStartOf({ startsAt, provisional }: FixtureRecord): number {
+  return provisional === true ? Math.max(0, startsAt - PROVISIONAL_LEAD_MS) : startsAt;
+}
+
 /** The times that a fixture gives to its markets. */
 export function timesOf(fixture: FixtureRecord, version: number): Pick<GameText, "startsAt" | "closesAt"> {
   const { startsAt, inPlay, participants } = fixture;
-  if (fixture.provisional === true)
-    return { startsAt, closesAt: Math.max(0, startsAt - PROVISIONAL_LEAD_MS) };
-  if (!inPlay) return { startsAt, closesAt: startsAt };
+  if (fixture.provisional === true || !inPlay) return { startsAt, closesAt: earliestStartOf(fixture) };
   const hasEnd = version >= SINCE.playHasEnd && participants.length === 2;
   return { startsAt, closesAt: fixture.closesAt ?? (hasEnd ? startsAt + PLAY_MS : NONE) };
 }

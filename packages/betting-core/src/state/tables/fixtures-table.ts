@@ -63,6 +63,10 @@ export interface FixtureRecord {
   /** Its start is not confirmed, so betting closes early: see `timesOf`. */
   readonly provisional?: true;
   readonly realStart?: RealStart;
+  /** In a match that is offered in play: when the prices from before its start ended. */
+  readonly noticedAt?: number;
+  /** In a fixture of a tie: when it got its first result. */
+  readonly endedAt?: number;
 }
 
 /** When a match really began. Unless it is offered in play, what was staked from then on is void. */

@@ -94,6 +94,8 @@ export interface Desk {
   readonly chances?: MarketChances | null;
   /** What sold multiples have gained above their costs, of those whose last open leg is in this game. */
   readonly multipleGains?: number;
+  /** In a market on a tie: what `validUntil` would be without the other legs. */
+  readonly askedUntil?: number;
 }
 
 /** The history of a quoted game's odds. Replaced as a whole. */
@@ -342,6 +344,7 @@ export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Des
     for (const chance of desk.chances.wins) hasher.word(chance);
   }
   if (desk.multipleGains) hasher.integer(desk.multipleGains);
+  if (desk.askedUntil !== undefined) hasher.text("askedUntil").integer(desk.askedUntil);
   return hasher.finish();
 }
 

@@ -72,7 +72,7 @@ it("an approval by its header closes the entry, and a withdrawal ends the header
 it("an admin cannot change the effect of another's request, and then approve it alone", async () => {
   const { node, day, first, press } = await start();
   const { path, result } = await day.open({ inPlay: true, delayMs: 0 });
-  await day.pass(2 * HOUR);
+  await day.kickOff(path, 2 * HOUR);
   await node.post(`${path}/facts`, FINAL, ANN);
   expect((await day.bet("bobs-friend", result)).status).toBe(201);
   expectProblem(await press(await first()), 409, "preview_stale");
@@ -126,7 +126,7 @@ it("an entry whose outcome is unknown stays, and its next press does not act twi
 it("each role sees the work that it may do, once, and its own requests", async () => {
   const { node, day, inbox } = await start();
   const { path, fixtureId, result } = await day.open({ inPlay: true, delayMs: 0, markets: [RESULT] });
-  await day.pass(HOUR);
+  await day.kickOff(path);
   await day.bet("cy", result);
   await day.admin("PUT", `${path}/live`, { phase: "firstHalf", minute: 1, score: [1, 0] });
   await node.post("/api/deposits", { amount: 500 }, { as: "cy" });

@@ -1,0 +1,85 @@
+// When could a customer know how a market is going? From the start of any match that decides it: its own, and for a market
+// on a tie the other legs too. The end of its prices and its late bets both follow from here.
+
+import { SINCE } from "../../base/versions.ts";
+import type { BookState } from "../book-state.ts";
+import { earliestStartOf, hasBegun, isReported, isStaleDue } from "./fixture-life.ts";
+import { type FixtureRecord, isOver } from "./fixtures-table.ts";
+import type { GameRecord } from "./game-record.ts";
+import { followsTie, restOfTie, tieMarketsElsewhere } from "./tie-markets.ts";
+
+/** What a market took in this time came after a real start, at prices that knew nothing of it. */
+export interface LateSpan {
+  readonly from: number;
+  readonly until?: number | undefined;
+}
+
+/** The ids of the markets that a match decides, wholly or in part. Some may be in the archive. */
+export function marketsDecidedBy(state: BookState, fixture: FixtureRecord): readonly number[] {
+  const decidesTie = state.version >= SINCE.decidingMatches && fixture.tie?.leg !== undefined;
+  return decidesTie ? [...fixture.gameIds, ...tieMarketsElsewhere(state, fixture)] : fixture.gameIds;
+}
+
+/** Nothing tells a market on a tie how another leg goes. So it takes no bets from that leg's start until its result. */
+export function blindFrom(state: BookState, game: GameRecord): number | undefined {
+  const startOf = (leg: FixtureRecord): number => {
+    const listed = state.version < SINCE.decidingMatches ? leg.startsAt : earliestStartOf(leg);
+    return isReported(leg) ? Math.min(listed, state.at) : listed;
+  };
+  const starts = otherLegsOf(state, game)
+    .filter((leg) => !isOver(leg) && leg.facts?.state !== "postponed")
+    .map(startOf);
+  return starts.length === 0 ? undefined : Math.min(...starts);
+}
+
+/**
+ * All spans in which a stake or a sale on this market is late.
+ *
+ * @param changed a fixture that counts in place of the stored one
+ */
+export function lateSpansOf(state: BookState, game: GameRecord, changed?: FixtureRecord): LateSpan[] {
+  const own = state.fixtures.of(game);
+  if (own === undefined) return [];
+  const matches = state.version < SINCE.decidingMatches ? [own] : [own, ...otherLegsOf(state, game)];
+  return matches.flatMap(
+    (match) => lateSpanOf(match.id === changed?.id ? changed : match, game.text.id) ?? [],
+  );
+}
+
+/**
+ * The span that the real start of one match makes late in a market that it decides. A market in play has prices for the
+ * running match once the book has noticed the start, and a market on the tie once it has the result.
+ */
+export function lateSpanOf(match: FixtureRecord, game: number): LateSpan | undefined {
+  const from = match.realStart?.at;
+  if (from === undefined) return undefined;
+  const isOwn = match.gameIds.some((id) => id === game);
+  if (isOwn ? !match.inPlay : !isOver(match)) return { from };
+  // An older book kept neither time, and the bets that it took stand.
+  const until = (isOwn ? match.noticedAt : match.endedAt) ?? from;
+  return from < until ? { from, until } : undefined;
+}
+
+/** The two times that end late spans, as they are once `next` has replaced the stored fixture at that time. */
+export function momentsOf(
+  { fixtures, version }: BookState,
+  next: FixtureRecord,
+  at: number,
+): { readonly noticedAt: number | undefined; readonly endedAt: number | undefined } {
+  const old = version < SINCE.decidingMatches ? undefined : fixtures.get(next.id);
+  if (old === undefined) return { noticedAt: undefined, endedAt: undefined };
+  const hadOldPrices = !hasBegun(old, at, version) || (!isReported(old) && isStaleDue(old, at));
+  // Bets of the same millisecond came before this entry.
+  const noticedAt = hadOldPrices ? Math.min(at + 1, old.startsAt) : old.noticedAt;
+  const endsLeg = next.tie !== undefined && isOver(next) && !isOver(old);
+  return {
+    noticedAt: next.inPlay && hasBegun(next, at, version) ? noticedAt : undefined,
+    endedAt: endsLeg ? at : old.endedAt,
+  };
+}
+
+function otherLegsOf(state: BookState, game: GameRecord): FixtureRecord[] {
+  const fixture = state.fixtures.of(game);
+  if (fixture === undefined || !followsTie(fixture, game)) return [];
+  return restOfTie(state, fixture).filter(({ tie }) => tie?.leg !== undefined);
+}

@@ -28,6 +28,7 @@ const KINDS: Readonly<Record<string, string>> = {
     secret: "string",
     otherSecret: "string",
     tls: "object",
+    setAside: "object",
   } satisfies Record<OwnOption, string>),
 };
 
@@ -60,12 +61,27 @@ export function checkOptions(given: unknown): void {
   }
   if (codec !== undefined && codec !== null && !hasMethods(codec, "encode", "decode"))
     throw invalid("codec needs the methods encode(command), which returns bytes, and decode(bytes)");
+  if (isRecord(options["setAside"])) checkSetAside(options["setAside"]);
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || value === null || name === "machine" || name === "codec") continue;
     const kind = Object.hasOwn(KINDS, name) ? KINDS[name] : undefined;
     if (kind === undefined) warnIfMisspelt(name, options);
     // The value may be a secret.
     else if (typeof value !== kind) throw invalid(`${name} must be of the type ${kind}, not ${typeof value}`);
+  }
+}
+
+function checkSetAside(options: Record<string, unknown>): void {
+  if (typeof options["release"] !== "string")
+    throw invalid(
+      mustBe("setAside.release", 'a string that names this program, such as "1.2.0"', options["release"]),
+    );
+  if (["subjectOf", "apply", "reset"].some((name) => typeof options[name] !== "function"))
+    throw invalid("setAside needs the methods subjectOf(error), apply(entry, subject) and reset()");
+  for (const name of ["fromVersion", "perHourMax"]) {
+    const value = options[name] ?? 0;
+    if (!Number.isSafeInteger(value) || (value as number) < 0)
+      throw invalid(mustBe(`setAside.${name}`, "a whole number, 0 or more", value));
   }
 }
 

@@ -13,7 +13,9 @@ export {
 export type { RaftEventHandler, RaftEventType } from "./named-listeners.ts";
 export { encodeBackup } from "./offline/encode-backup.ts";
 export { type OpenedBackup, readBackup } from "./offline/read-backup.ts";
-export { type LoggedEntry, readLog } from "./offline/read-log.ts";
+export type { LoggedEntry } from "./logged-entry.ts";
+export { readFailure } from "./offline/read-failure.ts";
+export { readLog } from "./offline/read-log.ts";
 export { readSnapshot, type StoredSnapshot } from "./offline/read-snapshot.ts";
 export {
   type ForcedConfiguration,
@@ -28,6 +30,9 @@ export {
 export { type DataDirReport, verifyDataDir } from "./offline/verify-data-dir.ts";
 export { RaftStore, type Submitter, type SubmitResult, type WaitOptions } from "./raft-store.ts";
 export type { RaftStoreOptions } from "./raft-store-options.ts";
+export { describeFailure, isSameFailure } from "./driver/aside/describe-failure.ts";
+export type { SetAside } from "./core/verdict.ts";
+export type { Failure, Halt, SetAsideOptions } from "./set-aside.ts";
 export type { LevelDatabase } from "./storage/level-log.ts";
 export type { StoreMember, StoreStatus } from "./store-status.ts";
 export type { TlsCredentials } from "./transport/tcp-link.ts";

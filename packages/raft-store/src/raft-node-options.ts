@@ -4,6 +4,8 @@ import type { CoreStatus, MemberStatus } from "./core/raft-core.ts";
 import type { DataDirectory } from "./driver/disk/recover.ts";
 import type { MachineVersions } from "./driver/members/machine-versions.ts";
 import type { NodeMachine } from "./driver/commands/replica.ts";
+import type { NodeSetAside } from "./driver/aside/obeying-machine.ts";
+import type { Halt } from "./set-aside.ts";
 import type { Runtime } from "./runtime.ts";
 import type { FileSystem } from "./storage/file-system.ts";
 import type { Transport } from "./transport/transport.ts";
@@ -25,6 +27,7 @@ export interface RaftNodeOptions {
   readonly begin?: "majority" | "all" | undefined;
   readonly newFormatsFromVersion?: number | undefined;
   readonly answer?: Answerer | undefined;
+  readonly setAside?: NodeSetAside | undefined;
 }
 
 export interface NodeStatus extends CoreStatus {
@@ -36,5 +39,6 @@ export interface NodeStatus extends CoreStatus {
   /** Messages that were skipped because a newer program sent them. */
   readonly unknownMessages: number;
   readonly clockOffsetMs: number;
+  readonly halt: Halt | undefined;
   readonly members: readonly (MemberStatus & { readonly reachable: boolean; readonly lagMs?: number })[];
 }

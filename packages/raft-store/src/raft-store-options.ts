@@ -1,6 +1,7 @@
 import type { Answerer } from "./driver/messages/questions.ts";
 import type { TlsCredentials } from "./transport/tcp-link.ts";
 import type { RaftTuning } from "./config.ts";
+import type { SetAsideOptions } from "./set-aside.ts";
 import type { CommandCodec, StateMachine } from "./state-machine.ts";
 import type { LevelDatabase } from "./storage/level-log.ts";
 
@@ -63,6 +64,8 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
    * formats change, you can start the old program again.
    */
   readonly newFormatsFromVersion?: number;
+  /** Sets a command aside if `apply` throws on it on every member. Without this option, such a command stops them all. */
+  readonly setAside?: SetAsideOptions<Command, Result> | undefined;
   /** The clock for the entries' time stamps, in whole milliseconds since 1970. Default: `Date.now`. */
   readonly wallClock?: (() => number) | undefined;
   /** Default: MessagePack. */

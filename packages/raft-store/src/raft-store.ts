@@ -1,7 +1,7 @@
 import { resolve as resolvePath } from "node:path";
 import { checkOptions, checkSubmitter, timeoutOf, wrong } from "./check-arguments.ts";
 import { commandSizeLimit, promiseMsOf, type ResolvedTuning, resolveTuning } from "./config.ts";
-import { commandMachine } from "./driver/commands/command-machine.ts";
+import { commandMachine, commandSetAside } from "./driver/commands/command-machine.ts";
 import { configuration, NO_MEMBERS } from "./core/configuration.ts";
 import type { Backup } from "./driver/snapshots/backup.ts";
 import type { RaftListener } from "./driver/raft-events.ts";
@@ -23,7 +23,7 @@ import { FRAME_BYTES_MAX, parseAddress } from "./transport/tcp-options.ts";
 import type { TlsCredentials } from "./transport/tcp-link.ts";
 import { TcpTransport } from "./transport/tcp-transport.ts";
 import { logIndex, type LogIndex, nodeId, type NodeId, type Term, type UnixMillis } from "./units.ts";
-import type { LoggedEntry } from "./offline/read-log.ts";
+import { type LoggedEntry, loggedEntry } from "./logged-entry.ts";
 
 const CHECK_EVERY_MS = 60_000;
 
@@ -165,6 +165,7 @@ export class RaftStore<Command, Result> {
         },
         nodeRuntime,
       );
+      const aside = options.setAside ? commandSetAside(options.setAside, codec) : undefined;
       node = new RaftNode({
         nodeId: id,
         addresses: new Map(named.members.map((member) => [member.nodeId, member.address])),
@@ -176,7 +177,8 @@ export class RaftStore<Command, Result> {
         directory,
         data,
         transport,
-        machine: commandMachine(machine, codec),
+        machine: commandMachine(machine, aside?.codec ?? codec),
+        setAside: aside?.setAside,
         machineVersions,
         tuning,
         begin: options.begin,
@@ -347,6 +349,22 @@ export class RaftStore<Command, Result> {
   }
 
   /**
+   * Sets the entry in `status().halt` aside, where the members cannot do so by themselves. Works on any node that has failed
+   * at it; resolves once the decision is committed. Every member that answers must have failed at the entry.
+   *
+   * It is a risk if a member is out of reach, or had the entry before a restart. That member may have applied the entry and
+   * later ones, and the results that it gave would be void.
+   *
+   * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if this node has not failed there, or a member is known to have passed the
+   *   entry; `RAFT_CONFIG_IN_PROGRESS`; `RAFT_OUTCOME_UNKNOWN`, which a repeat resolves
+   */
+  async setAside(index: number, options: WaitOptions = {}): Promise<void> {
+    if (!Number.isSafeInteger(index))
+      throw wrong("the index", "a number, such as status().halt.index", index);
+    await this.#node.setAside(index, timeoutOf(options) ?? this.#timeoutMs);
+  }
+
+  /**
    * Takes a snapshot of this node's machine now. Resolves once it is durable, with the index that it includes: at least
    * what was applied at the call.
    */
@@ -366,11 +384,12 @@ export class RaftStore<Command, Result> {
 
   /**
    * Committed entries after the index `after`, about `bytesMax` of them, for copying the log elsewhere. Resolves to
-   * undefined if a snapshot has replaced the first of them.
+   * undefined if a snapshot has replaced the first of them. With `setAside`, it gives only entries that this node has
+   * applied, and marks those that are set aside. So a copy can end anywhere.
    */
   async readCommitted(after: number, bytesMax: number): Promise<readonly LoggedEntry[] | undefined> {
     const entries = await this.#node.readCommitted(logIndex(after), bytesMax);
-    return entries && Array.from(entries);
+    return entries && Array.from(entries, (entry) => loggedEntry(entry, this.#node.setAsideAt(entry.index)));
   }
 
   /**
@@ -424,6 +443,7 @@ export class RaftStore<Command, Result> {
       history: rest.history,
       unknownMessages: rest.unknownMessages,
       clockOffsetMs: rest.clockOffsetMs,
+      ...(rest.halt && { halt: rest.halt }),
       members: members.map(({ nodeId: id, address, voter, reachable, matchIndex, lagMs }) => ({
         nodeId: id,
         address,

@@ -28,8 +28,8 @@ export interface AppliedRun<Command> {
  *
  * `apply` must be deterministic: its result and the new state depend only on the state and the entry. It must not
  * depend on clocks, randomness, files, the key order of objects built elsewhere, or process state. To refuse a command,
- * return a value. If `apply` throws, the node stops, because skipping an entry would make it diverge. It also stops
- * if `apply` returns a promise.
+ * return a value. If `apply` throws, the node stops, because skipping an entry would make it diverge; see the option
+ * `setAside` for another way. It also stops if `apply` returns a promise.
  */
 export interface StateMachine<Command, Result> {
   /** Called once per entry, in order. After a restart, the last snapshot is restored and later entries are replayed. */

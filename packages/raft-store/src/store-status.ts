@@ -1,4 +1,5 @@
 import type { Role } from "./core/role.ts";
+import type { Halt } from "./set-aside.ts";
 import type { LogIndex, NodeId, Term } from "./units.ts";
 
 /** How a node sees itself and the cluster. */
@@ -26,6 +27,8 @@ export interface StoreStatus {
   readonly unknownMessages: number;
   /** With `clockSkewMsMax`: this node's wall clock minus the median of the voters'. */
   readonly clockOffsetMs: number;
+  /** With `setAside`: the entry at which this node waits for a decision. */
+  readonly halt?: Halt;
   readonly members: readonly StoreMember[];
 }
 

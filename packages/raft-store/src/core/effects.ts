@@ -5,6 +5,7 @@ import type { EntryList, HardState, SnapshotMeta, LogPart } from "./entry.ts";
 import type { Message, Proposal } from "./messages.ts";
 import type { Role } from "./role.ts";
 import type { StateDigest } from "./state-digest.ts";
+import type { Verdict } from "./verdict.ts";
 
 /** `monotonicMs` is this node's monotonic clock, read before the step. Only lease reads need it. */
 export type Input =
@@ -78,6 +79,8 @@ export type Input =
     }
   /** The digest of the machine at an index, for the leader to compare (state-digest.ts). */
   | { readonly type: "proposeDigest"; readonly digest: StateDigest; readonly now: UnixMillis }
+  /** Logs what becomes of a failed entry; leader only (verdict.ts). */
+  | { readonly type: "appendVerdict"; readonly verdict: Verdict; readonly now: UnixMillis }
   /** Leadership is handed to `to`, or to the most caught-up voter; leader only (thesis §3.10). */
   | { readonly type: "transfer"; readonly to?: NodeId }
   /** The operator has given up the way back to the previous release. */

@@ -9,9 +9,14 @@ import type { Run } from "./run.ts";
  * - `config`: a membership, encoded by `encodeConfiguration`, in force from the moment it is appended (§6);
  * - `version`: switches the machine version (machine-version.ts);
  * - `digest`: the majority's state digest at an earlier index (state-digest.ts);
- * - `cluster`: like `config`, with the voters' incarnations (cluster.ts).
+ * - `cluster`: like `config`, with the voters' incarnations (cluster.ts);
+ * - `verdict`: sets an earlier entry aside, or lets it stand (verdict.ts).
+ *
+ * A type's place in this list is its number in every format.
  */
-export type EntryType = "noop" | "command" | "config" | "version" | "digest" | "cluster";
+export const ENTRY_TYPES = ["noop", "command", "config", "version", "digest", "cluster", "verdict"] as const;
+
+export type EntryType = (typeof ENTRY_TYPES)[number];
 
 export interface Entry {
   readonly index: LogIndex;

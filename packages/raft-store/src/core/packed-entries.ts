@@ -1,11 +1,9 @@
 // Stores older entries in typed arrays. The log keeps hundreds of thousands for lagging followers. As objects, the
 // garbage collector would copy each twice and mark it in every cycle.
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
-import { ENTRY_OVERHEAD_BYTES, type EntryType } from "./entry.ts";
+import { ENTRY_TYPES, ENTRY_OVERHEAD_BYTES, type EntryType } from "./entry.ts";
 import { Run } from "./run.ts";
 import { RunList, runsBetween } from "./run-list.ts";
-
-const TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 
 /** The columns of a run's row. */
 const FIRST = 0;
@@ -69,7 +67,7 @@ class Page {
     rows[row + FIRST] = run.index + from;
     rows[row + TERM] = run.term;
     rows[row + AT] = run.at;
-    rows[row + TYPE] = TYPES.indexOf(run.type);
+    rows[row + TYPE] = ENTRY_TYPES.indexOf(run.type);
     rows[row + SESSION] = run.session;
     rows[row + SEQ] = run.seq + from;
     this.#runs += 1;
@@ -106,7 +104,7 @@ class Page {
       index: from as LogIndex,
       term: this.#column(which, TERM) as Term,
       at: this.#column(which, AT) as UnixMillis,
-      type: TYPES[this.#column(which, TYPE)] as EntryType,
+      type: ENTRY_TYPES[this.#column(which, TYPE)] as EntryType,
       session: this.#column(which, SESSION),
       seq: this.#column(which, SEQ) + from - first,
     };
@@ -115,7 +113,7 @@ class Page {
 
   /** The index of the first entry of this type at or after `index`, if any. */
   nextOf(type: EntryType, index: number): number | undefined {
-    const code = TYPES.indexOf(type);
+    const code = ENTRY_TYPES.indexOf(type);
     for (let run = this.#runOf(index); run < this.#runs; run++) {
       if (this.#column(run, TYPE) === code) return Math.max(index, this.#column(run, FIRST));
     }

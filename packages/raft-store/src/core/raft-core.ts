@@ -41,6 +41,7 @@ import { becomeFollower } from "./roles.ts";
 import { countDigest, proposeDigest } from "./state-digest.ts";
 import { tick } from "./tick.ts";
 import { advanceTransfer, beginTransfer } from "./transfer.ts";
+import { appendVerdict } from "./verdict.ts";
 import { UNNAMED } from "./configuration.ts";
 
 export type { CoreOptions, RecoveredState } from "./core-options.ts";
@@ -173,7 +174,12 @@ export class RaftCore {
     };
   }
 
-  /** The in-memory log, for checkers. */
+  /** The latest snapshot. The log has every entry after it. */
+  get snapshot(): SnapshotMeta | undefined {
+    return this.#state.snapshot;
+  }
+
+  /** The in-memory log. */
   get log(): LogView {
     return this.#state.log;
   }
@@ -229,6 +235,9 @@ export class RaftCore {
         return undefined;
       case "proposeDigest":
         proposeDigest(state, input);
+        return undefined;
+      case "appendVerdict":
+        appendVerdict(state, input.verdict, input.now);
         return undefined;
       case "transfer":
         beginTransfer(state, input.to);

@@ -6,7 +6,7 @@ import { PackedEntries, findBlock } from "./packed-entries.ts";
 import type { Run } from "./run.ts";
 import { EntryRuns, RunList, runsBetween, runsOf } from "./run-list.ts";
 
-/** A read-only view for checkers and status. */
+/** A read-only view for the driver and for checkers. */
 export interface LogView {
   readonly base: LogPosition;
   readonly lastIndex: LogIndex;
@@ -14,6 +14,8 @@ export interface LogView {
   termAt(index: LogIndex): Term | undefined;
   entryAt(index: LogIndex): Entry | undefined;
   slice(from: LogIndex, through: LogIndex, bytesMax?: number): EntryList;
+  read(from: LogIndex, through: LogIndex): EntryList;
+  ofType(type: EntryType): Iterable<Entry>;
 }
 
 interface LogEnd {

@@ -1,11 +1,9 @@
 // The encoding of an entry, on the wire and in the log: index, term, at, session and seq (8 bytes each), type (1), data
 // length (4), data. Little-endian.
 import { readU32, readU64, writeU32, writeU64 } from "./bytes.ts";
-import type { Entry, EntryType } from "../core/entry.ts";
+import { ENTRY_TYPES, type Entry, type EntryType } from "../core/entry.ts";
 import { logIndex, term, unixMillis } from "../units.ts";
 
-/** A type is encoded as its position in this list. Positions are never reused. */
-const ENTRY_TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 const TYPE_OFFSET = 5 * 8;
 const LENGTH_OFFSET = TYPE_OFFSET + 1;
 

@@ -1,6 +1,8 @@
 // Deliberate bugs. Each replaces lines of a module while that is loaded (`import-mutated.ts`), so that the program
 // itself has no switches for them. A space matches any white space; the text must occur exactly once.
 
+import { ASIDE_MUTANTS } from "./aside-mutants.ts";
+
 /** A text replacement in `file`, a path relative to `src` without extension. */
 export type Replacement = readonly [file: string, from: string, to: string];
 
@@ -231,7 +233,7 @@ const found = {
   "read-in-old-round": [["core/read-index", "if (!leased) startRound(state);", ""]],
   /** A read is served before its index is applied here (thesis §6.4). */
   "read-before-apply": [
-    ["raft-node", "outcomes(effects.reads, this.#replica.appliedIndex)", "outcomes(effects.reads, 2 ** 40)"],
+    ["raft-node", "outcomes(effects.reads, this.#readableIndex)", "outcomes(effects.reads, 2 ** 40)"],
   ],
   /** A command without an answer is reported as without effect. */
   "unknown-called-refused": [
@@ -354,6 +356,7 @@ const scripted = {
   "cut-entry-read": [["storage/segment-index", "last: Math.min(block.last, index)", "last: block.last"]],
   /** A node without its log begins a new one. */
   "lost-log-begun-anew": [["driver/disk/recover", "if (identity.begun &&", "if (false &&"]],
+  ...ASIDE_MUTANTS,
 } satisfies Readonly<Record<string, readonly Replacement[]>>;
 
 /** The name of a deliberate bug. Real nodes never load one. */

@@ -1,28 +1,18 @@
 import { checkDataDir } from "../check-arguments.ts";
-import type { Entry, LogPosition } from "../core/entry.ts";
+import type { LogPosition } from "../core/entry.ts";
 import { isSuperseded } from "../driver/disk/recover.ts";
 import { latestSnapshotName, snapshotPosition } from "../storage/file-snapshot-store.ts";
 import type { FileSystem } from "../storage/file-system.ts";
 import { recoverOrSalvage } from "../storage/segment-salvage.ts";
-import type { LogIndex, Term, UnixMillis } from "../units.ts";
+import { runsOf } from "../core/run-list.ts";
+import { Verdicts } from "../driver/aside/verdicts.ts";
+import { type LoggedEntry, loggedEntry } from "../logged-entry.ts";
 import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
-
-/** A log entry on disk, committed or not. */
-export interface LoggedEntry {
-  readonly index: LogIndex;
-  readonly term: Term;
-  /** The leader's clock when it appended it. */
-  readonly at: UnixMillis;
-  /** A leader's first entry in its term, a command, or a configuration (JSON). */
-  readonly type: Entry["type"];
-  /** For a command: its encoded bytes. */
-  readonly data: Uint8Array;
-}
 
 /**
  * The entries of a node's log from `from` on, including those kept before the snapshot. Empty if the snapshot
  * supersedes the log. Writes nothing. Use it on a stopped node or on a copy. Needs as much memory as the log, since
- * later records may truncate earlier ones.
+ * later records may truncate earlier ones. An entry that a later one sets aside is marked.
  *
  * @throws RaftError `RAFT_STORAGE_CORRUPT`, with file and offset, before any entry if the log is damaged anywhere;
  *   Error of the file system if there is no log
@@ -38,8 +28,10 @@ export async function* readLog(
   const { contents } = await recoverOrSalvage(fileSystem, `${dataDir}/log`, snapshot);
   const log = contents.recovered();
   if (snapshot !== undefined && log.base.index <= snapshot.index && isSuperseded(log, snapshot)) return;
-  for (const { index, term, at, type, data } of log.entries) {
-    if (index >= from) yield { index, term, at, type, data };
+  const verdicts = new Verdicts();
+  for (const run of runsOf(log.entries)) if (run.type === "verdict") verdicts.add(run.entryAt(0));
+  for (const entry of log.entries) {
+    if (entry.index >= from) yield loggedEntry(entry, verdicts.setAsideAt(entry.index));
   }
 }
 

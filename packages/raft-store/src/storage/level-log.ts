@@ -7,7 +7,7 @@
 // Each value begins with the CRC-32 of its key and the rest. LevelDB skips damaged writes when it opens its own log, so
 // `open` demands that the entries form one chain from the base to the last index. If the skipped writes were the last
 // ones, the chain is whole. So a mark in the data directory counts the writes too.
-import type { Entry, EntryType, HardState, LogPart, LogPosition } from "../core/entry.ts";
+import { ENTRY_TYPES, type Entry, type HardState, type LogPart, type LogPosition } from "../core/entry.ts";
 import { asBuffer } from "../encoding/bytes.ts";
 import { checksum } from "../encoding/checksum.ts";
 import { RaftError, UnknownFormatError } from "../errors.ts";
@@ -59,8 +59,6 @@ const STATE = "raft/state";
 const BASE = "raft/base";
 const ENCODINGS = { keyEncoding: "utf8", valueEncoding: "view" } as const;
 const START: LogPosition = { index: logIndex(0), term: term(0) };
-/** The place in this list is stored, so only append. */
-const TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 /** The checksum; term, term before, time, session and number of 8 bytes each; the type. */
 const HEAD_BYTES = 45;
 
@@ -228,7 +226,7 @@ export class LevelLog implements LogStorage {
       const index = logIndex(before.index + 1);
       if (key !== keyOf(index)) throw damage(keyOf(index), "the entry is missing");
       const bytes = checked(keyOf(index), value as Uint8Array);
-      const type = TYPES[bytes.readUInt8(44)];
+      const type = ENTRY_TYPES[bytes.readUInt8(44)];
       if (type === undefined) throw unknownFormat(keyOf(index), "its type is not known to this program");
       if (bytes.readDoubleLE(12) !== before.term)
         throw damage(keyOf(index), "it was written after another entry than the one before it");
@@ -269,7 +267,7 @@ function putEntry({ index, term: inTerm, at, type, session, seq, data }: Entry, 
   const value = Buffer.allocUnsafe(HEAD_BYTES + data.length);
   for (const [place, number] of [inTerm, termBefore, at, session, seq].entries())
     value.writeDoubleLE(number, 4 + 8 * place);
-  value.writeUInt8(TYPES.indexOf(type), 44);
+  value.writeUInt8(ENTRY_TYPES.indexOf(type), 44);
   value.set(data, HEAD_BYTES);
   return put(keyOf(index), value);
 }

@@ -11,6 +11,7 @@ import type {
   AdministrationRequest,
 } from "./administration-messages.ts";
 import type { ClockReport } from "./clock-message.ts";
+import type { HaltReport } from "./halt-message.ts";
 import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import type { Answer, Question } from "./question-messages.ts";
 import { WireReader } from "./wire-reader.ts";
@@ -20,7 +21,15 @@ import type { SnapshotAck, SnapshotChunk } from "./snapshot-messages.ts";
 
 /** Everything a driver sends: the core's messages, and the driver's own for snapshots, for operators and of the time. */
 export type WireMessage =
-  Message | SnapshotChunk | SnapshotAck | Administer | AdministerReply | ClockReport | Question | Answer;
+  | Message
+  | SnapshotChunk
+  | SnapshotAck
+  | Administer
+  | AdministerReply
+  | ClockReport
+  | Question
+  | Answer
+  | HaltReport;
 
 /** The first byte of a message. Values are never reused. */
 const TYPE = {
@@ -43,6 +52,7 @@ const TYPE = {
   DigestReport: 19,
   Question: 20,
   Answer: 21,
+  HaltReport: 22,
 } as const satisfies Record<WireMessage["type"], number>;
 
 /** An AppendEntries with runs. */
@@ -142,6 +152,8 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
     case "ClockReport":
       w.u64s(message.wallMs);
       break;
+    case "HaltReport":
+      return [w.done(), message.data];
     case "Question":
     case "Answer":
       w.u64s(message.session, message.request);
@@ -318,6 +330,8 @@ function readMessage(r: WireReader): WireMessage {
       };
     case TYPE.ClockReport:
       return { type: "ClockReport", wallMs: r.u64() };
+    case TYPE.HaltReport:
+      return { type: "HaltReport", data: r.rest() };
     case TYPE.Question:
       return { type: "Question", session: r.u64(), request: r.u64(), data: r.rest() };
     case TYPE.Answer:

@@ -102,6 +102,12 @@ export class ApplyQueue {
     this.#stopped = true;
   }
 
+  /** Goes on after a failure of `apply`. The entries that were queued then are gone. */
+  resume(): void {
+    this.#stopped = false;
+    this.#runLast();
+  }
+
   #runLast(): void {
     if (this.#scheduled) return;
     this.#scheduled = true;
@@ -118,6 +124,7 @@ export class ApplyQueue {
       this.#slice();
     } catch (error) {
       this.#stopped = true;
+      this.#work = [];
       this.#handler.failed(error);
     }
   }

@@ -1,6 +1,8 @@
 import type { Entry } from "../../core/entry.ts";
 import type { Run } from "../../core/run.ts";
 import type { CommandCodec, SnapshotView, StateMachine } from "../../state-machine.ts";
+import type { SetAsideOptions } from "../../set-aside.ts";
+import type { NodeSetAside } from "../aside/obeying-machine.ts";
 import { PredecodedCommands } from "./predecoded-commands.ts";
 import type { NodeMachine } from "./replica.ts";
 import { RaftError } from "../../errors.ts";
@@ -52,6 +54,42 @@ export function commandMachine<Command, Result>(
   };
 }
 
+/** Adapts the option `setAside` in the same way. It returns the codec for the machine, whose errors it then recognises. */
+export function commandSetAside<Command, Result>(
+  options: SetAsideOptions<Command, Result>,
+  codec: CommandCodec<Command>,
+): { readonly setAside: NodeSetAside; readonly codec: CommandCodec<Command> } {
+  const { release, fromVersion, perHourMax } = options;
+  let unreadable: unknown;
+  const decode = (bytes: Uint8Array): Command => {
+    try {
+      return codec.decode(bytes);
+    } catch (error) {
+      throw (unreadable = error);
+    }
+  };
+  return {
+    codec: { encode: (command) => codec.encode(command), decode },
+    setAside: {
+      release,
+      ...(fromVersion !== undefined && { fromVersion }),
+      ...(perHourMax !== undefined && { perHourMax }),
+      // A command that cannot be read cannot be set aside either.
+      subjectOf: (error) => (error === unreadable ? undefined : options.subjectOf(error)),
+      apply({ index, term, at, data }, version, subject) {
+        try {
+          const entry = { index, term, at, command: codec.decode(data), version };
+          return synchronous("setAside.apply", options.apply(entry, subject));
+        } catch (error) {
+          throw namingEntry(error, index);
+        }
+      },
+      reset: () => options.reset(),
+      resume: () => options.resume?.(),
+    },
+  };
+}
+
 /** A chunk of text would be written as other bytes, and nobody would know before the next start. */
 function checkedView(view: SnapshotView): SnapshotView {
   if (typeof (view as Partial<SnapshotView> | undefined)?.encode !== "function") {
@@ -81,8 +119,9 @@ function checkedView(view: SnapshotView): SnapshotView {
 
 /** Adds the index to the message. The error keeps its class and code, by which callers recognise it. */
 function namingEntry(error: unknown, index: number): unknown {
-  if (error instanceof Error)
-    Reflect.set(error, "message", `${error.message} (entry ${index} cannot be applied)`);
+  const words = ` (entry ${index} cannot be applied)`;
+  if (error instanceof Error && !error.message.endsWith(words))
+    Reflect.set(error, "message", error.message + words);
   return error;
 }
 

@@ -5,6 +5,8 @@ import { runsOf } from "../../core/run-list.ts";
 import { FIRST_MACHINE_VERSION } from "../../core/machine-version-codec.ts";
 import { below, type Random } from "../../core/random.ts";
 import type { StateDigest } from "../../core/state-digest.ts";
+import { decodeVerdict } from "../../core/verdict.ts";
+import { RaftError } from "../../errors.ts";
 import type { Runtime } from "../../runtime.ts";
 import type { SnapshotView } from "../../state-machine.ts";
 import type { SnapshotStore } from "../../storage/snapshot-store.ts";
@@ -26,6 +28,8 @@ export interface NodeMachine {
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
   onVersion?(version: number): void;
   stateDigest?(): Uint8Array | string;
+  /** The machine leaves out the entries that are set aside. */
+  readonly obeysVerdicts?: true;
 }
 
 export interface ReplicaHandler {
@@ -167,6 +171,11 @@ export class Replica {
     this.#queue.stop();
   }
 
+  /** Goes on after a failure, with a machine that is at `appliedIndex` again. */
+  resume(): void {
+    if (!this.#stopped) this.#queue.resume();
+  }
+
   #apply(entries: EntryList): void {
     const until = this.#digests?.entriesUntilDue(this.#position.index) ?? entries.length;
     if (until < entries.length) {
@@ -227,6 +236,9 @@ export class Replica {
           this.#machine.onVersion?.(this.#version.current);
         }
         return undefined;
+      case "verdict":
+        if (this.#machine.obeysVerdicts !== true) refuseVerdict(entry);
+        return undefined;
       case "config":
       case "cluster":
         return undefined;
@@ -264,4 +276,13 @@ export class Replica {
     if (this.#trailingLog.bytesSinceSnapshot < this.#snapshotJitter * dueBytes) return;
     this.#handler.snapshotDue(this.#position, () => this.#snapshot());
   }
+}
+
+function refuseVerdict({ data }: Entry): void {
+  const { index, setAside } = decodeVerdict(data);
+  if (setAside === undefined) return;
+  throw new RaftError(
+    "RAFT_CONFIG_INVALID",
+    `the cluster has set entry ${index} aside: open this node with the option setAside`,
+  );
 }

@@ -31,7 +31,7 @@ export async function startOneNode({ sockets, jwksUrl, bankroll }: OneNodeOption
   let log: MemoryLog | undefined;
   const node = await createGameNode({
     openLog: async (machine) => {
-      log = new MemoryLog(machine, Date.now);
+      log = new MemoryLog(machine, Date.now, false);
       return log;
     },
     uws: sockets === "uws" ? loadUws() : undefined,

@@ -156,7 +156,7 @@ function probe({ host, port }: Address, signal: AbortSignal): Promise<Probed> {
       answer.on("data", (chunk: Buffer) => (body += chunk.toString()));
       answer.once("close", () => {
         const { statusCode, headers } = answer;
-        const unready = /"(behind|cut-off)"/.test(body) ? "impaired" : "out";
+        const unready = /"(behind|cut-off|halted)"/.test(body) ? "impaired" : "out";
         const health = statusCode === 200 ? "ready" : unready;
         resolve({
           health,

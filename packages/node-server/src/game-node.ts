@@ -183,6 +183,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const readiness = new ReadinessWatch({
     log,
     opened: () => machine.opened && isNamed() && standing.hasLooked && !tokens.awaitsKeys,
+    isRebuilding: () => machine.isRebuilding,
     onChange: (now) => logger.info({ readiness: now }, "readiness changed"),
   });
   const origin = options.receiptOrigin ?? originOf(options.clusterId);

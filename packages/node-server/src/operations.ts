@@ -1,5 +1,5 @@
 // What the operator's commands share with a node. It loads no server.
-export { namingEntry } from "./replication/book/apply-naming-failure.ts";
+export { namingEntry } from "./replication/book/naming-entry.ts";
 export { VERSION } from "./version.ts";
 export { archiveName, BookCopy, type BookKeys, NO_SNAPSHOT, type Position } from "./backup/book-copy.ts";
 export { decodeEntries } from "./backup/entries-codec.ts";

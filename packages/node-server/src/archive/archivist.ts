@@ -129,10 +129,11 @@ export class Archivist {
 
   async #writeNext(): Promise<boolean> {
     const { log, book, files, policy } = this.#options;
+    const source = book();
     const draft =
       policy === undefined || log.sharedFiles?.acceptsFiles === false
         ? undefined
-        : book().archive.next(policy);
+        : source.archive.next(policy);
     if (draft?.number !== this.#due?.number)
       this.#due = draft && { number: draft.number, since: performance.now() };
     const { nodeId, ready, role } = log.status();
@@ -141,6 +142,8 @@ export class Archivist {
     await this.#requireRoom();
     const hash = await files.folder.write(draft.number, this.#paced(draft));
     files.add({ number: draft.number, hash });
+    // An entry may have failed meanwhile, and left the book that was read half changed.
+    if (book() !== source) return true;
     // Other nodes have stored the segment meanwhile. This file equals theirs, or is cut short and will be deleted.
     if (book().archive.segments.length >= draft.number) return true;
     if (!(await this.#share({ number: draft.number, hash }))) return false;

@@ -146,6 +146,7 @@ export class BetRoute {
       const keyEndsAt = programKeys.endsSoon(identity);
       if (keyEndsAt !== undefined) reply.header("book-key-ends", keyEndsAt);
       if (route.expensive !== undefined) rates.takeExpensive(route.expensive, actor);
+      gateway.requireWholeBook();
       const opening = gateway.ensureAccount(actor, deadline);
       if (opening !== undefined) await opening;
       this.#answer(exchange, head, reply, OF_JSON, JSON.stringify(await handle(call)));

@@ -206,6 +206,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/cluster/leader": [["alone", 0, { nodeId: "node9" }]],
     "POST /api/cluster/version": [["alone", 0, { version: 3 }]],
     "POST /api/admin/payout-hold/lift": [["alone", 0, {}]],
+    "POST /api/cluster/set-aside": [["alone", 0, { index: 1 }]],
     "POST /api/cluster/snapshot": [["alone"]],
     "POST /api/cluster/clock": [["alone", 0, { now: "2030-01-01T00:00:00Z" }]],
   };

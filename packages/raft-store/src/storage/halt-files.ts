@@ -13,8 +13,13 @@ export async function storedFailure(fileSystem: FileSystem, directory: string): 
   if (!(await fileSystem.list(directory)).includes(FAILURE_NAME)) return undefined;
   const path = `${directory}/${FAILURE_NAME}`;
   const file = await fileSystem.open(path, "read");
-  const bytes = Buffer.alloc(await file.size());
-  await file.read(bytes, 0).finally(() => file.close());
+  let bytes: Buffer;
+  try {
+    bytes = Buffer.alloc(await file.size());
+    await file.read(bytes, 0);
+  } finally {
+    await file.close();
+  }
   try {
     const { crc, ...failure } = JSON.parse(bytes.toString()) as Failure & { crc: number };
     if (crc !== crcOf(failure)) throw new Error("its checksum is wrong");

@@ -244,6 +244,12 @@ export function backoffMs(crashesInARow: number): number {
   return Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** (crashesInARow - 1));
 }
 
+/** Whether it is a node that cannot apply an entry, and waits for a decision. */
+export async function answersHalted({ readyUrl }: ProcessSpec): Promise<boolean> {
+  const answer = await httpJson(readyUrl, { timeoutMs: READY_PROBE_MS }).catch(() => undefined);
+  return (answer?.json as { status?: unknown } | undefined)?.status === "halted";
+}
+
 export async function answersReady({ readyUrl }: ProcessSpec): Promise<boolean> {
   try {
     return (await httpJson(readyUrl, { timeoutMs: READY_PROBE_MS })).status === 200;

@@ -2,7 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
-import type { Managed } from "./managed-process.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { answersHalted, type Managed } from "./managed-process.ts";
 
 /** How long all processes together may take until they are ready, in ms: a long log may have to be replayed. */
 export const READY_MS = 120_000;
@@ -42,10 +43,18 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
     await system.beforeEachLook();
     for (const one of waiting) {
       const needed = new Set([...waiting].filter((other) => !awaitingOthers.includes(other)));
-      if (system.isHeldBack(one, needed) || !(await one.isReady())) continue;
+      if (system.isHeldBack(one, needed)) continue;
+      const isReady = await one.isReady();
+      // The operator needs the running system to decide about the entry.
+      if (!isReady && !(nodes.includes(one) && one.state === "up" && (await answersHalted(one.spec))))
+        continue;
       waiting.delete(one);
       restartsWhenReady.set(one, one.restarts);
-      say(`${one.spec.name} is ready (process ${one.identity?.pid})`);
+      say(
+        isReady
+          ? `${one.spec.name} is ready (process ${one.identity?.pid})`
+          : `${one.spec.name} cannot apply an entry, and takes no bets until that is decided: run ${typedCommand("set-aside")}`,
+      );
     }
     // A process that was ready may have crashed while the others started.
     for (const [one, restarts] of restartsWhenReady)

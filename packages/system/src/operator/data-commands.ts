@@ -13,7 +13,7 @@ import type { Output } from "./lib/output.ts";
 import { readCount, readMembers } from "./lib/readers.ts";
 import type { Shell } from "./shell.ts";
 import { commandReader } from "./offline/command-reader.ts";
-import { loadBook } from "./offline/load-book.ts";
+import { replayFolder } from "./offline/load-book.ts";
 import { isContinuous, type SourceOptions, useSource, withSource } from "./backup/open-source.ts";
 import { restoreCommand } from "./backup/restore-command.ts";
 import { successionCommands } from "./backup/succession-commands.ts";
@@ -132,7 +132,7 @@ export function dataCommands(program: Command, shell: Shell): void {
       const { output } = shell.of(command);
       refuseNatsFolder(folder);
       const readCommand = commandReader(folder);
-      for await (const { index, term, at, type, data } of readLog(folder, { from: options.from })) {
+      for await (const { index, term, at, type, data, setAside } of readLog(folder, { from: options.from })) {
         if (index > options.to) break;
         const time = new Date(at).toISOString();
         const what =
@@ -141,8 +141,8 @@ export function dataCommands(program: Command, shell: Shell): void {
             : undefined;
         const words = what === undefined ? type : JSON.stringify(what);
         output.answer(
-          { index, term, at: time, type, ...(what && { command: what }) },
-          `${index} ${time} ${words}`,
+          { index, term, at: time, type, ...(what && { command: what }), ...(setAside && { setAside }) },
+          `${index} ${time} ${words}${setAside ? ` is set aside: ${setAside.error}` : ""}`,
         );
       }
     });
@@ -170,7 +170,7 @@ async function verifyFolder(
     return;
   }
   output.progress("log and snapshot are sound; replaying the book …");
-  const book = await loadBook(path, undefined, index);
+  const { book, halt } = await replayFolder(path, undefined, index);
   checkBook(book);
   const { json: archive, lines } = await verifyArchive(book, archiveIn(path), output.progress);
   const sound = archive.damaged.length === 0;
@@ -178,11 +178,21 @@ async function verifyFolder(
   const { accounts, games, bets } = book.totals();
   const digest = book.digest();
   output.answer(
-    { ...report, sound, advice, book: { index: book.index, digest, accounts, games, bets }, archive },
+    {
+      ...report,
+      sound,
+      advice,
+      book: { index: book.index, digest, accounts, games, bets },
+      archive,
+      ...(halt && { haltedAt: halt.index }),
+    },
     [
       formatIntact(report),
       advice,
       `the book is consistent at entry ${book.index}: ${accounts} accounts, ${games} games, ${bets} bets; digest ${digest}`,
+      ...(halt
+        ? [`entry ${halt.index} waits for a decision, so the replay ends before it: ${halt.error}`]
+        : []),
       ...lines,
     ].join("\n"),
   );

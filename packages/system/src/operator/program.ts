@@ -20,6 +20,7 @@ import { receiptCommand } from "./offline/receipt-command.ts";
 import { replayCommand } from "./offline/replay-command.ts";
 import { checkCommands } from "./online/check-commands.ts";
 import { clusterCommands } from "./online/cluster-commands.ts";
+import { setAsideCommand } from "./online/set-aside-command.ts";
 import { membersCommands } from "./online/members-commands.ts";
 import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
 import { reportCommand } from "./report/report-command.ts";
@@ -68,6 +69,7 @@ export function createProgram(
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
   checkCommands(program, shell);
+  setAsideCommand(program, shell);
   backupCommand(program, shell);
   backupKeyCommand(program, shell);
   membersCommands(program, shell);

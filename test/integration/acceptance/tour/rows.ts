@@ -153,6 +153,8 @@ export const NODE_ROUTES = [
   "DELETE /api/cluster/members/{id}",
   "POST /api/cluster/leader",
   "POST /api/cluster/version",
+  "GET /api/cluster/halt",
+  "POST /api/cluster/set-aside",
   "POST /api/cluster/snapshot",
   "POST /api/admin/payout-hold/lift",
   "GET /api/cluster/backup",
@@ -228,6 +230,8 @@ export const AUTH_ROUTES = [
 export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
   "POST /api/cluster/members/{id}/promote":
     "node-server's integration/membership.test.ts, with a node that joins",
+  "GET /api/cluster/halt": "node-server's http/setting-aside.test.ts, with a bug in the book",
+  "POST /api/cluster/set-aside": "node-server's http/setting-aside.test.ts, with a bug in the book",
   "GET /api/cluster/archive/{id}": "test/integration/archive.test.ts, with nodes that archive at once",
   "GET /api/auth/email/confirm": "auth-server's integration/owner-mails.test.ts, with a mail server",
   "POST /api/auth/email/confirm": "auth-server's integration/owner-mails.test.ts, with a mail server",

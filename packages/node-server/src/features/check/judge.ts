@@ -64,7 +64,19 @@ function ofCluster({ leader, nodes }: ClusterAnswer): Maybe[] {
     nodes.flatMap(({ reachable, digest }) => (reachable && digest) || []),
     ({ index }) => index,
   );
+  const halted = Map.groupBy(
+    nodes.filter(({ reachable, haltedAt }) => reachable && haltedAt !== undefined),
+    ({ haltedAt }) => haltedAt,
+  );
   return [
+    ...[...halted].map(([index, waiting]) =>
+      problemOf(
+        "members",
+        `entry ${index} waits`,
+        `Entry ${index} cannot be applied on ${waiting.map(({ nodeId }) => nodeId).join(", ")}. Nobody can bet there until it is decided.`,
+        "Start every member. If the entry still waits, run quorumbook set-aside, which says why and what it risks.",
+      ),
+    ),
     leader === null &&
       problemOf(
         "members",

@@ -18,7 +18,8 @@ export function ownReport(
   sinceAppliedMs: number,
   missingInStore = 0,
 ): NodeAnswer {
-  const idle = sinceAppliedMs >= IDLE_MS && status.appliedIndex >= machine.book.index;
+  const idle =
+    sinceAppliedMs >= IDLE_MS && !machine.isRebuilding && status.appliedIndex >= machine.book.index;
   return {
     nodeId: status.nodeId,
     role: status.role,
@@ -28,6 +29,7 @@ export function ownReport(
     appliedIndex: status.appliedIndex,
     lagMs: 0,
     digest: idle ? { index: status.appliedIndex, value: machine.book.digest() } : { ...machine.lastDigest },
+    ...(status.halt && { haltedAt: status.halt.index }),
     ...(status.streamUncut && { streamUncut: true }),
     ...(status.objectStore && { objectStore: { ...status.objectStore, filesMissing: missingInStore } }),
   };

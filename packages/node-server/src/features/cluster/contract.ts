@@ -5,11 +5,13 @@ import type { Routes } from "../../contract/route.ts";
 import {
   ClusterAnswer,
   ClusterFiguresAnswer,
+  HaltAnswer,
   LeaderBody,
   LearnerBody,
   LiftAnswer,
   LiftBody,
   MemberParams,
+  SetAsideBody,
   SnapshotAnswer,
   VersionBody,
 } from "./schemas.ts";
@@ -29,7 +31,7 @@ export const CLUSTER_ROUTES = {
       "It names the leader, and each node's progress and digest. With the header `Book-Details: 1`, " +
       "every answer that shows the cluster adds `bookVersion` and `archiveFiles`. Each node then has " +
       "`release`, `bookVersionMax`, `filesMissing`, `streamUncut`, `objectStore` and `backup`. While " +
-      "they apply, it also has `ended`, `storeHold`, `holdLiftedUntil`, `trial` and " +
+      "they apply, it also has `ended`, `storeHold`, `holdLiftedUntil`, `haltedAt`, `trial` and " +
       "`customersWithoutUser`, and the cluster has `accountsOnOneMachine`.",
     query: ReadQuery,
     answer: ClusterAnswer,
@@ -70,6 +72,23 @@ export const CLUSTER_ROUTES = {
     summary: "Raises the book's version, if all members' programs support it",
     description: `The current or an older version changes nothing. ${CHANGE}`,
     body: VersionBody,
+    answer: ClusterAnswer,
+  },
+  "GET /api/cluster/halt": {
+    summary: "The entry that the answering node cannot apply, and why it is not set aside yet; or null",
+    query: ReadQuery,
+    answer: HaltAnswer,
+    access: "operator",
+    scopes: ["read"],
+  },
+  "POST /api/cluster/set-aside": {
+    ...change,
+    summary: "Sets aside the entry at which the nodes wait, where they cannot decide by themselves",
+    description:
+      "A member that is out of reach, or was restarted, may have answered that entry or later ones. Those " +
+      "answers would become void. It is refused with `membership_invalid` if a member is known to have " +
+      "passed the entry. A repeat is safe. docs/operate/recovery.md has the procedure.",
+    body: SetAsideBody,
     answer: ClusterAnswer,
   },
   "POST /api/cluster/snapshot": {

@@ -12,6 +12,7 @@ import type { Services } from "../../services.ts";
 import { changeMembers, withRefusals } from "./change-members.ts";
 import { clusterNow, releasedReport } from "./cluster-answer.ts";
 import { CLUSTER_ROUTES } from "./contract.ts";
+import { haltAnswer, setAside } from "./halt.ts";
 import { type ClusterAnswer, LIFT_MINUTES } from "./schemas.ts";
 
 export function clusterRoutes(app: App, services: Services): void {
@@ -52,6 +53,12 @@ export function clusterRoutes(app: App, services: Services): void {
       if (services.machine.book.version < body.version) {
         await services.gateway.submit({ type: "expire", actor: SYSTEM }, deadline);
       }
+      return answer(reply);
+    },
+    "GET /api/cluster/halt": () => haltAnswer(log),
+    async "POST /api/cluster/set-aside"({ body: { index } }, { actor, deadline, reply }) {
+      await setAside(log, index, deadline);
+      reply.log.warn({ actor, index }, "audit: an operator has set an entry aside");
       return answer(reply);
     },
     async "POST /api/cluster/snapshot"() {

@@ -11,6 +11,20 @@ export const LearnerBody = closed({
 });
 export const LeaderBody = closed({ nodeId: NodeId });
 export const VersionBody = closed({ version: Type.Integer({ minimum: 1, maximum: 999_999_999 }) });
+export const SetAsideBody = closed({ index: Index });
+export const HaltAnswer = closed({
+  nodeId: Type.String(),
+  halt: orNull(
+    closed({
+      index: Index,
+      release: Type.String({ description: "The release that has failed" }),
+      error: Type.String(),
+      obstacles: Type.Array(Type.String(), { description: "Why the nodes do not decide by themselves" }),
+      missing: Type.Array(Type.String(), { description: "The members that have not reported this failure" }),
+    }),
+  ),
+});
+export type HaltAnswer = Type.Static<typeof HaltAnswer>;
 export const LIFT_MINUTES = 60;
 export const LiftBody = closed({
   minutes: Type.Optional(
@@ -59,6 +73,9 @@ export const NodeAnswer = closed({
   storeHold: Type.Optional(Type.String({ description: "Why the node offers its cashier no payout" })),
   holdLiftedUntil: Type.Optional(
     Type.Integer({ description: "An admin has lifted that hold up to this time, in ms since 1970" }),
+  ),
+  haltedAt: Type.Optional(
+    Type.Integer({ description: "The node cannot apply this entry, and waits for a decision" }),
   ),
   trial: Type.Optional(Type.Literal(true, { description: "The book is a trial restore" })),
   customersWithoutUser: Type.Optional(

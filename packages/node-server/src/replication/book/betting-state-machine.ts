@@ -7,14 +7,19 @@ import {
   type BookOptions,
   type Command,
   createBook,
+  type Entry,
+  type FailedWork,
   logIndex,
   type NumberedBet,
   restoreBook,
+  subjectOfFailure,
   unixMillis,
   verifySnapshot,
 } from "@quorumbook/betting-core";
-import { encodeCommand } from "@quorumbook/betting-core/internal";
-import { applyNamingFailure } from "./apply-naming-failure.ts";
+import { encodeCommand, SINCE } from "@quorumbook/betting-core/internal";
+import { describeFailure, type SetAside } from "@quorumbook/raft-store";
+import { VERSION } from "../../version.ts";
+import { namingEntry } from "./naming-entry.ts";
 
 /** A log holds commands and numbered bets. */
 export type LoggedCommand = Command | NumberedBet;
@@ -30,6 +35,9 @@ export interface LogRun {
   readonly commands: readonly LoggedCommand[];
 }
 
+/** One committed command. */
+export type LogEntry = Omit<LogRun, "commands"> & { readonly command: LoggedCommand };
+
 /** An applied entry, for listeners. */
 export interface AppliedEntry {
   readonly index: number;
@@ -43,8 +51,18 @@ export interface AppliedEntry {
 export interface MachineListener {
   /** Called right after the entry was applied: the book is exactly at its index. */
   onApplied(entry: AppliedEntry): void;
-  /** Called after a snapshot replaced the book. Listeners have missed entries up to `index`. */
+  /** Called after a snapshot or a rebuild replaced the book. Listeners have missed entries up to `index`. */
   onRestored(index: number): void;
+  /** Called just before an entry is set aside: the book is as that entry has found it. A restart calls it again. */
+  onSettingAside?(failed: FailedEntry): void;
+}
+
+/** An entry at which the book has thrown, with what it takes to meet the failure again. */
+export interface FailedEntry {
+  readonly book: Book;
+  readonly command: LoggedCommand;
+  readonly entry: Entry;
+  readonly work: FailedWork;
 }
 
 /** A digest of the book at an index at which every node takes one. */
@@ -60,8 +78,8 @@ const DIGEST_EVERY = 1_000;
 const SECRET = getRandomValues(new Uint32Array(4));
 
 /**
- * Owns the book. `apply` throws only where the book contradicts itself; the node must then stop rather than
- * diverge from the others.
+ * Owns the book. `apply` throws only at a bug, and leaves the book half changed. The log then stops the node, or resets the
+ * machine, replays the entries before that one, and has the entry set aside.
  */
 export class BettingStateMachine {
   readonly #options: BookOptions;
@@ -71,6 +89,9 @@ export class BettingStateMachine {
   #passed = 0;
   #logVersion = 1;
   #replayMs = 0;
+  #isRebuilding = false;
+  /** The last error that a rule has thrown. */
+  #ruleError: { readonly error: unknown } | undefined;
   readonly #listeners: MachineListener[] = [];
 
   /** @param archive where queries read old rows */
@@ -83,6 +104,11 @@ export class BettingStateMachine {
   /** The book at this moment. A snapshot from the leader may replace it: do not keep it over an `await`. */
   get book(): Book {
     return this.#book;
+  }
+
+  /** From `reset` until `resume`, the book is somewhere in its past. Nobody may be answered from it. */
+  get isRebuilding(): boolean {
+    return this.#isRebuilding;
   }
 
   /** Whether the first entry, which brings the bankroll, has been applied. */
@@ -122,7 +148,7 @@ export class BettingStateMachine {
     this.#listeners.push(listener);
   }
 
-  apply({ command, ...run }: Omit<LogRun, "commands"> & { readonly command: LoggedCommand }): Applied {
+  apply({ command, ...run }: LogEntry): Applied {
     return this.applyRun({ ...run, commands: [command] })[0] as Applied;
   }
 
@@ -132,21 +158,74 @@ export class BettingStateMachine {
     const count = Math.min(commands.length, this.#passed + DIGEST_EVERY + 1 - index);
     const entry = { index: logIndex(index), at: unixMillis(at), version };
     const began = performance.now();
-    const applied = applyNamingFailure(
-      this.#book,
-      commands.slice(0, count),
-      entry,
-      this.#notifier(index, commands),
-    );
+    const applied = this.#applyAll(commands.slice(0, count), entry);
     this.#replayMs += performance.now() - began;
     if (count === commands.length) return applied;
     const others = { index: index + count, at, version, commands: commands.slice(count) };
     return [...applied, ...this.applyRun(others)];
   }
 
+  #applyAll(commands: readonly LoggedCommand[], entry: Entry): readonly Applied[] {
+    const notify = this.#notifier(entry.index, commands);
+    let [done, isNotifying] = [0, false];
+    try {
+      return this.#book.applyAll(commands, entry, (applied, place) => {
+        isNotifying = true;
+        notify?.(applied, place);
+        isNotifying = false;
+        done = place + 1;
+      });
+    } catch (error) {
+      // A book cannot go on without its opening, or without noting its restore.
+      const isNeeded = ["openBook", "nameBook"].includes(commands[done]?.type ?? "");
+      this.#ruleError = isNotifying || isNeeded ? undefined : { error };
+      throw namingEntry(error, entry.index + done);
+    }
+  }
+
+  /** What the book was working on when `apply` threw this error; undefined if its entry must not be set aside. */
+  subjectOf(error: unknown): FailedWork | undefined {
+    return this.#ruleError !== undefined && this.#ruleError.error === error
+      ? subjectOfFailure(error)
+      : undefined;
+  }
+
+  /** The error in the form in which raft-store reports it, for the other logs; undefined if the node must stop. */
+  failureOf(error: unknown): SetAside | undefined {
+    if (this.version < SINCE.settingAside) return undefined;
+    return describeFailure(error, { release: VERSION, subjectOf: (thrown) => this.subjectOf(thrown) });
+  }
+
+  /** Takes the place of `apply` for an entry that the log has set aside. @param subject what `subjectOf` has said */
+  setAside({ index, at, version = 1, command }: LogEntry, subject: unknown): Applied {
+    this.#noteDigest(index);
+    const notify = this.#notifier(index, [command]);
+    const entry = { index: logIndex(index), at: unixMillis(at), version };
+    const failed = { book: this.#book, command, entry, work: subject as FailedWork };
+    if (!this.#isRebuilding) for (const listener of this.#listeners) listener.onSettingAside?.(failed);
+    const applied = this.#book.setAside(command, entry, failed.work);
+    notify?.(applied, 0);
+    return applied;
+  }
+
+  /** Drops the book. Listeners hear nothing of the replay that follows. */
+  reset(): void {
+    this.#isRebuilding = true;
+    this.#book = createBook(undefined, this.#options);
+    this.#digest = { index: 0, value: this.#book.digest() };
+    this.#passed = 0;
+    this.#replayMs = 0;
+  }
+
+  /** The book is whole again. */
+  resume(): void {
+    this.#isRebuilding = false;
+    for (const listener of this.#listeners) listener.onRestored(this.#book.index);
+  }
+
   /** Calls the listeners after each command, while the book is exactly at its index. */
   #notifier(first: number, commands: readonly LoggedCommand[]) {
-    if (this.#listeners.length === 0) return undefined;
+    if (this.#listeners.length === 0 || this.#isRebuilding) return undefined;
     let began = performance.now();
     return (applied: Applied, place: number): void => {
       const [index, command] = [first + place, commands[place] as LoggedCommand];
@@ -194,6 +273,7 @@ export class BettingStateMachine {
     this.#digest = { index: 0, value: createBook().digest() };
     // The snapshot is newer than the last digest point, so that digest is unknown.
     this.#passed = lastPointBefore(index);
+    if (this.#isRebuilding) return;
     for (const listener of this.#listeners) listener.onRestored(index);
   }
 }

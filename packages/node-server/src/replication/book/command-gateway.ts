@@ -44,6 +44,12 @@ const TIME_IN_DOUBT = {
   retryAfter: 1,
 } as const;
 
+const HALTED = {
+  code: "overloaded",
+  detail: "The book is recovering from a fault; nothing was changed. Try again.",
+  retryAfter: 1,
+} as const;
+
 export class CommandGateway {
   readonly #log: ReplicatedLog;
   readonly #machine: BettingStateMachine;
@@ -89,6 +95,7 @@ export class CommandGateway {
   ): Promise<Applied<Type>> {
     const ended = this.whyEnded();
     if (ended !== undefined) throw new ProblemError({ code: "book_ended", detail: ended, retryAfter: 10 });
+    this.requireWholeBook();
     const waitMs = deadline.within(REQUEST_WAIT_MS);
     // With no time left, refuse safely instead of causing an unknown outcome.
     if (!this.#machine.opened || !this.isNamed() || waitMs === 0)
@@ -102,10 +109,12 @@ export class CommandGateway {
     const began = performance.now();
     let end: "applied" | LogErrorCode | undefined = "applied";
     let applied: Applied;
+    let index: number;
     try {
-      ({ applied } = await this.#log.submit(command, waitMs));
+      ({ applied, index } = await this.#log.submit(command, waitMs));
     } catch (error) {
       end = error instanceof LogError ? error.code : undefined;
+      if (end === "overloaded" && this.#log.status().halt !== undefined) throw new ProblemError(HALTED);
       throw logRefusalOf(error);
     } finally {
       const tookMs = performance.now() - began;
@@ -113,6 +122,7 @@ export class CommandGateway {
       if (end !== undefined) this.onSettled(tookMs / 1000, end);
       if (end === "applied") this.onCommitted(tookMs);
     }
+    if (this.#machine.isRebuilding) await this.#rebuilt(index, deadline);
     const { outcome } = applied;
     if (outcome.status !== "rejected" || outcome.rejection.code !== "archived")
       return applied as Applied<Type>;
@@ -122,6 +132,20 @@ export class CommandGateway {
     // The answer was made later, from the archive. It takes the index of the entry that refused the command, because a
     // newer index belongs to another command.
     return answer.replayed ? answer : { ...answer, commandIndex: applied.commandIndex };
+  }
+
+  /** A later entry has failed in the same turn, and the caller will read the book to make its answer. */
+  async #rebuilt(index: number, deadline: Deadline): Promise<void> {
+    await this.#log
+      .appliedAtLeast(index, Math.max(1, deadline.within(REQUEST_WAIT_MS)))
+      .catch((cause: unknown) => {
+        throw new ProblemError(LOG_REFUSALS.outcome_unknown, { cause });
+      });
+  }
+
+  /** @throws ProblemError `overloaded` while the book is rebuilt after a failed entry */
+  requireWholeBook(): void {
+    if (this.#machine.isRebuilding) throw new ProblemError(HALTED);
   }
 
   /**

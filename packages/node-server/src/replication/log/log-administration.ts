@@ -1,4 +1,5 @@
 // What an operator may ask of the log, from any node.
+import type { SetAside } from "@quorumbook/raft-store";
 
 export type MemberChange =
   /** The node receives the log from now on, without a vote. `address` is host:port of its Raft transport. */
@@ -26,10 +27,24 @@ export interface CommittedEntry {
   readonly version?: number | undefined;
   /** The log's own entries have no command. */
   readonly command?: Uint8Array | undefined;
+  /** A later entry has decided that this one is refused. A replay gives it to `book.setAside`. */
+  readonly setAside?: SetAside | undefined;
+}
+
+/** The book has thrown at this entry, and the node applies nothing until the log decides. */
+export interface LogHalt extends SetAside {
+  readonly index: number;
+  /** Why the nodes do not decide by themselves. It is empty if they are about to. */
+  readonly obstacles: readonly string[];
+  /** The members that have not reported this failure. */
+  readonly missing: readonly string[];
 }
 
 export interface LogAdministration {
-  /** About `bytesMax` of the committed entries after an index. Undefined if this node has dropped the first of them. */
+  /**
+   * About `bytesMax` of the applied entries after an index, so none of them can still be set aside. Undefined if this node
+   * has dropped the first of them.
+   */
   committedAfter?(index: number, bytesMax: number): Promise<readonly CommittedEntry[] | undefined>;
 
   /**
@@ -53,6 +68,14 @@ export interface LogAdministration {
    * @throws LogError `membership_invalid` while a member's program does not support it; otherwise as `changeMembers`
    */
   raiseVersion(version: number, timeoutMs: number): Promise<number>;
+
+  /**
+   * Sets aside the entry at which this node is halted. A repeat is safe.
+   *
+   * @throws LogError `membership_invalid` if it is not halted there, or a member is known to have passed the entry;
+   * `outcome_unknown`. Their messages are for the operator
+   */
+  setAside(index: number, timeoutMs: number): Promise<void>;
 
   /**
    * Takes a snapshot of this node's book.

@@ -1,6 +1,7 @@
 // A log of one node, in memory: each entry is committed and applied at once. For tests, and for trying the node
 // without a cluster; nothing survives the process.
-import { type Command, decodeLogged } from "@quorumbook/betting-core";
+import { type Applied, type Command, decodeLogged } from "@quorumbook/betting-core";
+import { isSameFailure, type SetAside } from "@quorumbook/raft-store";
 import type { BettingStateMachine } from "../book/betting-state-machine.ts";
 import { BOOK_VERSIONS } from "../book/book-versions.ts";
 import type { Backup, MemberChange } from "./log-administration.ts";
@@ -20,12 +21,22 @@ export interface Fault {
   readonly applied?: boolean;
 }
 
+interface Logged {
+  readonly index: number;
+  readonly at: number;
+  readonly version: number;
+  readonly bytes: Uint8Array;
+  readonly setAside?: SetAside;
+}
+
 export class MemoryLog implements ReplicatedLog {
   readonly outageMsMax = 3_000;
   readonly #machine: BettingStateMachine;
   readonly #now: () => number;
   readonly #listeners = new Set<(event: LogEvent) => void>();
   readonly #faults: Fault[] = [];
+  /** The book is rebuilt from these after a failure. */
+  readonly #entries: Logged[] | undefined;
   #index = 0;
   #at = 0;
   #version = 1;
@@ -34,8 +45,12 @@ export class MemoryLog implements ReplicatedLog {
   readonly #members = new Map([["node1", true]]);
   #snapshot: { readonly index: number; readonly digest: string } | undefined;
 
-  /** @param now the leader's clock, in milliseconds */
-  constructor(machine: BettingStateMachine, now: () => number) {
+  /**
+   * @param now the leader's clock, in milliseconds
+   * @param keepsEntries without them the log does not grow, and cannot set a failed entry aside
+   */
+  constructor(machine: BettingStateMachine, now: () => number, keepsEntries = true) {
+    this.#entries = keepsEntries ? [] : undefined;
     this.#machine = machine;
     this.#now = now;
   }
@@ -67,13 +82,46 @@ export class MemoryLog implements ReplicatedLog {
   #append(command: Command): Committed {
     this.#index += 1;
     this.#at = Math.max(this.#at, this.#now());
-    const entry = {
-      index: this.#index,
-      at: this.#at,
-      version: this.#version,
-      command: decodeLogged(this.#machine.encode(command)),
-    };
-    return { index: this.#index, applied: this.#machine.apply(entry) };
+    const index = this.#index;
+    let entry: Logged = { index, at: this.#at, version: this.#version, bytes: this.#machine.encode(command) };
+    let applied: Applied;
+    try {
+      applied = this.#apply(entry);
+    } catch (error) {
+      entry = { ...entry, setAside: this.#confirm(entry, error) };
+      applied = this.#apply(entry);
+    }
+    this.#entries?.push(entry);
+    return { index, applied };
+  }
+
+  #apply({ index, at, version, bytes, setAside }: Logged): Applied {
+    const entry = { index, at, version, command: decodeLogged(bytes) };
+    return setAside === undefined
+      ? this.#machine.apply(entry)
+      : this.#machine.setAside(entry, setAside.subject);
+  }
+
+  /** Tries the entry again on a rebuilt book, and rebuilds that once more. @throws the error, unless it comes again */
+  #confirm(entry: Logged, error: unknown): SetAside {
+    const first = this.#entries && this.#machine.failureOf(error);
+    if (first === undefined) throw error;
+    let second: SetAside | undefined;
+    this.#rebuild();
+    try {
+      this.#apply(entry);
+    } catch (again) {
+      second = this.#machine.failureOf(again);
+    }
+    this.#rebuild();
+    this.#machine.resume();
+    if (second === undefined || !isSameFailure(first, second)) throw error;
+    return first;
+  }
+
+  #rebuild(): void {
+    this.#machine.reset();
+    for (const entry of this.#entries ?? []) this.#apply(entry);
   }
 
   async barrier(_timeoutMs?: number): Promise<number> {
@@ -112,6 +160,13 @@ export class MemoryLog implements ReplicatedLog {
     this.#version = Math.max(this.#version, version);
     this.#machine.onVersion(this.#version);
     return this.#index;
+  }
+
+  /** One node decides by itself, so it never waits for an operator. */
+  async setAside(index: number): Promise<void> {
+    this.#fail();
+    if (this.#entries?.find((entry) => entry.index === index)?.setAside === undefined)
+      throw new LogError("membership_invalid", `this node has not failed at entry ${index}`);
   }
 
   async takeSnapshot(): Promise<number> {

@@ -1,5 +1,6 @@
 // The replicated log on raft-store: entries durable on a majority, applied on every node.
 import { type Applied, type Command, decodeLogged } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import {
   RaftError,
   type RaftErrorCode,
@@ -8,6 +9,7 @@ import {
   type Submitter,
   type TlsCredentials,
 } from "@quorumbook/raft-store";
+import { VERSION } from "../../version.ts";
 import type { BettingStateMachine, LoggedCommand } from "../book/betting-state-machine.ts";
 import { BOOK_VERSIONS } from "../book/book-versions.ts";
 import type { Backup, CommittedEntry, MemberChange } from "./log-administration.ts";
@@ -106,6 +108,14 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     newFormatsFromVersion: 2,
     advertise: options.advertise,
     machine,
+    setAside: {
+      release: VERSION,
+      fromVersion: SINCE.settingAside,
+      subjectOf: (error) => machine.subjectOf(error),
+      apply: (entry, subject) => machine.setAside(entry, subject),
+      reset: () => machine.reset(),
+      resume: () => machine.resume(),
+    },
     // The gateway checks what it submits, whatever the log is.
     codec: { encode: (command) => machine.encode(command), decode: decodeLogged, checked: true },
     ...(clusterSecret === undefined ? {} : { secret: clusterSecret }),
@@ -202,6 +212,14 @@ export class RaftLog implements ReplicatedLog {
     }
   }
 
+  async setAside(index: number, timeoutMs: number): Promise<void> {
+    try {
+      await this.#store.setAside(index, { timeoutMs });
+    } catch (error) {
+      throw asLogError(error);
+    }
+  }
+
   async takeSnapshot(): Promise<number> {
     try {
       return await this.#store.takeSnapshot();
@@ -279,6 +297,7 @@ export class RaftLog implements ReplicatedLog {
       ready,
       clockOffsetMs,
       history: status.history,
+      ...(status.halt && { halt: status.halt }),
       members,
     };
   }

@@ -10,7 +10,9 @@ export type Readiness =
   | "stopping"
   /** The node knows no leader that a majority follows. */
   | "cut-off"
-  /** The node has a leader, and does not keep up with it. */
+  /** The node cannot apply an entry, and waits for a decision. */
+  | "halted"
+  /** The node has a leader, and does not keep up with it, or it rebuilds its book. */
   | "behind";
 
 /** The node asks for this many read points within `outageMsMax`. */
@@ -21,6 +23,7 @@ export interface ReadinessOptions {
   readonly log: ReplicatedLog;
   /** Whether the book has been opened, and the node has what it needs to serve it. */
   readonly opened: () => boolean;
+  readonly isRebuilding?: () => boolean;
   readonly onChange: (readiness: Readiness) => void;
 }
 
@@ -40,7 +43,9 @@ export class ReadinessWatch {
   get readiness(): Readiness {
     const { log, opened } = this.#options;
     if (this.#stopped) return "stopping";
-    const { ready, leader } = log.status();
+    const { ready, leader, halt } = log.status();
+    if (halt !== undefined) return "halted";
+    if (this.#options.isRebuilding?.() === true) return "behind";
     if (!opened() || !ready) return "starting";
     // Before the first check, only the log's own status is known.
     if (!this.#watching || performance.now() - this.#currentAt < log.outageMsMax) return "ready";

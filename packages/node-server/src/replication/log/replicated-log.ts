@@ -1,6 +1,6 @@
 // The log as a port: what a game node needs from whatever orders and replicates its commands.
 import type { Applied, Command } from "@quorumbook/betting-core";
-import type { LogAdministration } from "./log-administration.ts";
+import type { LogAdministration, LogHalt } from "./log-administration.ts";
 
 export type LogRole = "leader" | "follower" | "candidate" | "learner";
 
@@ -28,8 +28,9 @@ export interface LogStatus {
   readonly appliedIndex: number;
   /** The last index in this node's newest snapshot; 0 without one. */
   readonly snapshotIndex: number;
-  /** Whether what was committed when this node started has been applied. */
+  /** Whether what was committed when this node started has been applied, and no failed entry holds it up. */
   readonly ready: boolean;
+  readonly halt?: LogHalt | undefined;
   /** By how much this machine's clock is ahead of the others', in milliseconds, where that is known. */
   readonly clockOffsetMs?: number;
   /** Names the history that indexes belong to; empty if it has no name. Undefined while this node does not know it. */
@@ -117,8 +118,8 @@ export type LogEvent =
  * The log that orders all commands. Every node applies them in that order, with the {@link BettingStateMachine} that
  * the log was opened with.
  *
- * An implementation calls `apply` synchronously, in log order, once for each entry. The promise of `submit` settles
- * only after this node has applied the entry.
+ * An implementation calls `apply` synchronously, in log order, once for each entry, and again in a rebuild. The promise
+ * of `submit` settles only after this node has applied the entry.
  */
 export interface ReplicatedLog extends LogAdministration {
   /** How long an election may take after the leader fails, in milliseconds. Nodes stay ready during that time. */

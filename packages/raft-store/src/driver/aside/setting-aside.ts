@@ -151,7 +151,7 @@ export class SettingAside {
 
   /** The replica has applied entries, or restored a snapshot. */
   progressed(): void {
-    if (this.isHalted) this.#advance();
+    this.#advance();
   }
 
   /** The replica has stopped on this error. */
@@ -319,14 +319,16 @@ export class SettingAside {
   /** No entry is applied until the work is done. */
   #run(work: () => Promise<void>): void {
     this.#work = work()
-      .then(() => {
-        this.#work = undefined;
-        if (this.#stopped) return;
-        this.progressed();
-        const entries = this.#take([]);
-        if (entries.length > 0) this.#host.replica().apply(entries, "last");
-      })
+      .then(() => this.#afterWork())
       .catch((error: unknown) => this.#host.failed(error));
+  }
+
+  #afterWork(): void {
+    this.#work = undefined;
+    if (this.#stopped) return;
+    this.#advance();
+    const entries = this.#take([]);
+    if (entries.length > 0) this.#host.replica().apply(entries, "last");
   }
 
   #take(committed: EntryList): EntryList {

@@ -1,6 +1,6 @@
 // Loads the book of a stopped node from its snapshot and log, or that of a backup.
 import { type ArchiveFiles, type Book, restoreBook } from "@quorumbook/betting-core";
-import { readBackup, readLog, readSnapshot } from "@quorumbook/raft-store";
+import { readBackup, readFailure, readLog, readSnapshot } from "@quorumbook/raft-store";
 import { archiveIn } from "../archive/needed-segments.ts";
 import { BOOK_OPTIONS } from "./book-options.ts";
 import { Replay } from "./replay.ts";
@@ -9,7 +9,7 @@ import { refuseNatsFolder } from "./refuse-nats-folder.ts";
 
 /**
  * Applies the log up to the entry `until`, although its last entries may not be committed. If the snapshot is later than
- * that, the book is the snapshot's.
+ * that, the book is the snapshot's. It ends before a failed entry that the log has not decided yet.
  *
  * @throws RaftError `RAFT_STORAGE_CORRUPT`; CodecError or InvariantError if the book is damaged
  */
@@ -20,8 +20,13 @@ export async function replayFolder(
 ): Promise<Replay> {
   refuseNatsFolder(dataDir);
   const replay = await Replay.from(await readSnapshot(dataDir), archive);
+  const failure = await readFailure(dataDir);
   for await (const entry of readLog(dataDir, { from: replay.index + 1 })) {
     if (entry.index > until) break;
+    if (entry.index === failure?.index && entry.setAside === undefined) {
+      replay.halt = failure;
+      break;
+    }
     replay.take(committedEntryOf(entry));
   }
   return replay;

@@ -3,6 +3,7 @@ import {
   type Book,
   createBook,
   decodeLogged,
+  type FailedWork,
   logIndex,
   restoreBook,
   unixMillis,
@@ -17,6 +18,8 @@ export class Replay {
   /** The last entry that was taken, with or without a command, and its time. */
   index: number;
   at: number;
+  /** The node was waiting for a decision on the next entry, so the replay has ended before it. */
+  halt: raft.Failure | undefined;
   #version: number;
   readonly #history: string | undefined;
 
@@ -36,11 +39,13 @@ export class Replay {
   }
 
   /** @throws CodecError or InvariantError, whose message names the entry. The book is unusable afterwards */
-  take({ index, at, version = 0, command }: CommittedEntry): void {
+  take({ index, at, version = 0, command, setAside }: CommittedEntry): void {
     this.#version = Math.max(this.#version, version);
     try {
       const entry = { index: logIndex(index), at: unixMillis(at), version: this.#version };
-      if (command !== undefined) this.book.applyAll([decodeLogged(command)], entry);
+      if (command !== undefined && setAside === undefined) this.book.applyAll([decodeLogged(command)], entry);
+      else if (command !== undefined)
+        this.book.setAside(decodeLogged(command), entry, setAside?.subject as FailedWork);
     } catch (error) {
       throw namingEntry(error, index);
     }

@@ -14,6 +14,7 @@ const HELP = `
 A key with the scope read is enough. The exit code is 0 if all is well. These are problems:
 
   members      There is no leader, a node is silent or 10 s behind, or two nodes have different books.
+               A node cannot apply an entry, and waits for a decision.
   disk         A node or auth-server has less than 1 GiB free. Nodes refuse bets at 64 MiB.
   clock        A clock has jumped or is more than a second off, or the book's time is ahead.
   backup       It fails, is two minutes old or is not set on all nodes, or another book has replaced this one.

@@ -1,4 +1,5 @@
 // One message of the stream: its sender, its number and its commands.
+import type { SetAside } from "@quorumbook/raft-store";
 
 /** A batch as its sender describes it. */
 export interface BatchHead {
@@ -20,6 +21,10 @@ export interface BatchHead {
   readonly follows?: { readonly nodeId: string; readonly agoMs: number };
   /** The book has this version from here on. */
   readonly raisesTo?: number;
+  /** The sender cannot apply this entry, and waits for a verdict. */
+  readonly haltedAt?: number;
+  /** An operator's verdict on an earlier entry. Only books from version 5 on have one, so no older program reads it. */
+  readonly setsAside?: SetAside & { readonly index: number };
   /** The sender is still catching up. */
   readonly catchingUp?: true;
   /** The sender is shutting down. */

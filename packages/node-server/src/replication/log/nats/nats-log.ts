@@ -20,7 +20,7 @@ import { IndexWaits } from "./index-waits.ts";
 import { membersOf } from "./members-of.ts";
 import type { NatsSettings } from "./nats-settings.ts";
 import { Outbox, type Sent } from "./outbox.ts";
-import { Replica, type StreamMessage } from "./replica.ts";
+import { EMPTY, EntryFailed, Replica, type ReplicaState, type StreamMessage } from "./replica.ts";
 import { AWAY_MS, HEARTBEAT_MS } from "./roster.ts";
 import { BookStream } from "./stream.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
@@ -31,6 +31,7 @@ import { type HeardSign, Presence, type Sign } from "./presence.ts";
 import { OBJECTS_FROM_VERSION, sendRestored } from "./shared-snapshots.ts";
 import { backupOf } from "./snapshot-backup.ts";
 import { removeIfDamaged, SnapshotKeeper } from "./snapshot-keeper.ts";
+import { SettingAside } from "./setting-aside.ts";
 import { StoreWatch, type WatchHost } from "./store-watch.ts";
 
 export interface NatsLogOptions {
@@ -59,7 +60,7 @@ export async function openNatsLog(options: NatsLogOptions, machine: BettingState
   // A folder without an identity may be from a restore, and then has the only snapshot.
   if (identity !== undefined) await removeIfDamaged(folder, options.onWarning);
   const state = await folder.restore((chunks) => machine.restore(chunks));
-  return new NatsLog(options, machine, folder, identity, new Replica(machine, state));
+  return new NatsLog(options, machine, folder, identity, state);
 }
 
 /** The stream begins after what this node has applied. */
@@ -76,7 +77,7 @@ export class NatsLog implements ReplicatedLog {
   readonly #outbox: Outbox;
   readonly #session = randomBytes(8).toString("hex");
   readonly #listeners = new Set<(event: LogEvent) => void>();
-  readonly #waits = new IndexWaits(() => this.#replica.index);
+  readonly #waits = new IndexWaits(() => (this.#machine.isRebuilding ? 0 : this.#replica.index));
   readonly #stopping = new AbortController();
   readonly #echo = new EchoWatch();
   readonly #heartbeat: NodeJS.Timeout;
@@ -91,6 +92,7 @@ export class NatsLog implements ReplicatedLog {
   /** The nodes whose digest has differed from this node's. Each causes one warning. */
   readonly #differing = new Set<string>();
   #digestReported = 0;
+  readonly #aside: SettingAside;
   readonly #snapshots: SnapshotKeeper;
   readonly #storeWatch: StoreWatch;
   readonly sharedFiles: ArchiveObjects = new ArchiveObjects({
@@ -104,12 +106,28 @@ export class NatsLog implements ReplicatedLog {
     machine: BettingStateMachine,
     folder: DataFolder,
     identity: StreamIdentity | undefined,
-    replica: Replica,
+    state: ReplicaState | undefined,
   ) {
     this.#options = options;
     this.#machine = machine;
     this.#folder = folder;
-    this.#replica = replica;
+    this.#aside = new SettingAside({
+      ...options,
+      session: this.#session,
+      machine,
+      presence: this.#presence,
+      replica: () => this.#replica,
+      applyBefore: (stream, seq) => this.#applyBefore(stream, seq),
+      reload: () => this.#snapshots.loadOwn(),
+      onLookedAt: (message, head) => this.#onHeard(message, head),
+      sendBehind: (after, says, timeoutMs) => this.#sendAlone(says, timeoutMs, after),
+      onChanged: () => {
+        this.#waits.release();
+        this.#emit({ type: "changed" });
+      },
+    });
+    const { verdicts } = this.#aside;
+    this.#replica = new Replica(machine, state, verdicts);
     this.#history = identity && (identity.history ?? "");
     const host: WatchHost = {
       machine,
@@ -117,13 +135,15 @@ export class NatsLog implements ReplicatedLog {
       replica: () => this.#replica,
       stream: () => this.#stream,
       leads: () => this.#leads,
+      verdicts,
+      maySnapshot: () => this.#aside.maySnapshot,
       onLoaded: (loaded) => {
         this.#replica = loaded;
         this.#waits.release();
         this.#emit({ type: "changed" });
       },
       onWarning: options.onWarning,
-      isReady: () => this.#ready && this.#stream?.connected === true,
+      isReady: () => this.#serves && this.#stream?.connected === true,
       isAsked: () => this.#presence.all(performance.now()).some(({ isStranded }) => isStranded),
     };
     this.#snapshots = new SnapshotKeeper(host);
@@ -139,6 +159,7 @@ export class NatsLog implements ReplicatedLog {
   }
 
   async submit(command: Command, timeoutMs: number): Promise<Committed> {
+    if (this.#aside.isHalted) throw new LogError("overloaded", "an entry has failed, and is not decided yet");
     return this.#outbox.submit(encodeCommand(command), timeoutMs);
   }
 
@@ -177,10 +198,14 @@ export class NatsLog implements ReplicatedLog {
     return this.#waits.until(index, timeoutMs);
   }
 
+  get #serves(): boolean {
+    return this.#ready && !this.#aside.isHalted;
+  }
+
   /** While a node catches up, old messages may name it as the leader. */
   get #leads(): boolean {
     return (
-      this.#stream?.connected === true && this.#ready && this.#replica.roster.leader === this.#options.nodeId
+      this.#stream?.connected === true && this.#serves && this.#replica.roster.leader === this.#options.nodeId
     );
   }
 
@@ -189,6 +214,7 @@ export class NatsLog implements ReplicatedLog {
     const { index, roster } = this.#replica;
     const connected = this.#stream?.connected === true;
     const leads = this.#leads;
+    const { halt } = this.#aside;
     return {
       nodeId,
       role: leads ? "leader" : "follower",
@@ -198,7 +224,8 @@ export class NatsLog implements ReplicatedLog {
       commitIndex: index,
       appliedIndex: index,
       snapshotIndex: this.#snapshots.index,
-      ready: this.#ready,
+      ready: this.#serves,
+      ...(halt && { halt }),
       clockOffsetMs: this.#stream?.clockOffsetMs ?? 0,
       history: this.#history,
       ...(this.#stream?.canBeCut === false && { streamUncut: true }),
@@ -255,6 +282,10 @@ export class NatsLog implements ReplicatedLog {
     });
   }
 
+  setAside(index: number, timeoutMs: number): Promise<void> {
+    return this.#aside.order(index, timeoutMs);
+  }
+
   takeSnapshot(): Promise<number> {
     return this.#snapshots.take(true);
   }
@@ -307,18 +338,24 @@ export class NatsLog implements ReplicatedLog {
       void this.#storeWatch.run(stream, this.#stopping.signal);
       if (stream.isRestored && this.#replica.index === 0)
         await this.#snapshots.loadShared(stream, this.#stopping.signal);
-      await this.#read(stream);
+      await this.#aside.lookAhead(stream);
+      await this.#aside.follow(stream);
     } catch (error) {
       if (!this.#stopping.signal.aborted) this.#fail(error);
     }
   }
 
-  async #read(stream: BookStream): Promise<void> {
-    for (;;) {
+  /** Applies the messages before `seq`. */
+  async #applyBefore(stream: BookStream, seq: number): Promise<void> {
+    const isDone = (): boolean => this.#replica.position + 1 >= seq;
+    while (!isDone()) {
       try {
         return await stream.read(
           () => this.#replica.position,
-          (message) => this.#onMessage(message),
+          (message) => {
+            this.#onMessage(message);
+            return isDone() ? "enough" : undefined;
+          },
         );
       } catch (error) {
         if (!(error instanceof BehindTheCut)) throw error;
@@ -371,6 +408,7 @@ export class NatsLog implements ReplicatedLog {
     const { index, value } = this.#machine.lastDigest;
     const isNews = index > this.#digestReported;
     if (isNews) this.#digestReported = index;
+    const { halt } = this.#aside;
     const sign = this.#leaderSign;
     const follows = sign && { nodeId: sign.nodeId, agoMs: Math.round(performance.now() - sign.at) };
     return {
@@ -379,24 +417,21 @@ export class NatsLog implements ReplicatedLog {
       knows: BOOK_VERSIONS.max,
       ...(follows !== undefined && { follows }),
       ...(isNews && { digest: { index, value } }),
-      ...(!this.#ready && { catchingUp: true as const }),
+      ...(!this.#serves && { catchingUp: true as const }),
+      ...(halt && { haltedAt: halt.index }),
     };
   }
 
   #onMessage(message: StreamMessage): void {
     if (message.seq > this.#replica.position + 1 && this.#stream?.canBeCut === true)
       throw new BehindTheCut("", { cause: message.seq });
-    const taken = this.#replica.take(message);
+    const taken = this.#take(message);
     if (taken === undefined) return;
     const { head, results, rosterChanged, differs } = taken;
-    // This node's messages come after the backlog that it still reads.
-    if (!this.#ready || head?.session === this.#session) this.#echo.heard();
+    this.#onHeard(message, head);
     if (head === undefined) {
       this.#options.onWarning(`message ${message.seq} of the stream is not from a game node and is skipped`);
     } else if (head.session === this.#session && results !== undefined) {
-      const sentAt = this.#sentAt.get(head.seq);
-      if (sentAt !== undefined) this.#stream?.noteStamp(sentAt, message.at, Date.now());
-      this.#sentAt.delete(head.seq);
       this.#inTouchAt = performance.now();
       this.#outbox.applied(head.seq, results);
     }
@@ -406,15 +441,43 @@ export class NatsLog implements ReplicatedLog {
         `${head.nodeId} has another book than this node at index ${head.digest?.index}`,
       );
     }
+    // An idle node writes nothing, but a node that fails alone must learn that.
+    const haltedAt = head?.haltedAt;
+    if (haltedAt !== undefined && this.#serves && this.#aside.verdicts.at(haltedAt) === undefined)
+      this.#outbox.pass(HEARTBEAT_MS).catch(() => undefined);
     this.#waits.release();
     if (rosterChanged) this.#emit({ type: "changed" });
     this.#snapshots.count(message.data.length);
   }
 
+  /** Nobody may see the book that a failed entry has left, so it goes in the same turn. */
+  #take(message: StreamMessage): ReturnType<Replica["take"]> {
+    try {
+      return this.#replica.take(message);
+    } catch (error) {
+      if (error instanceof EntryFailed) {
+        this.#machine.reset();
+        this.#replica = new Replica(this.#machine, EMPTY, this.#aside.verdicts);
+      }
+      throw error;
+    }
+  }
+
+  /** A message has come, whether it is applied or only looked at. */
+  #onHeard({ at }: StreamMessage, head: BatchHead | undefined): void {
+    const isOwn = head?.session === this.#session;
+    // This node's messages come after the backlog that it still reads.
+    if (!this.#serves || isOwn) this.#echo.heard();
+    if (!isOwn) return;
+    const sentAt = this.#sentAt.get(head.seq);
+    if (sentAt !== undefined) this.#stream?.noteStamp(sentAt, at, Date.now());
+    this.#sentAt.delete(head.seq);
+  }
+
   /** Whether this node's signs of life travel outside the stream. */
   get #isQuiet(): boolean {
     const isHeard = this.#presence.of(this.#options.nodeId, performance.now()) !== undefined;
-    return isHeard && this.#ready && this.#machine.logVersion >= OBJECTS_FROM_VERSION;
+    return isHeard && this.#serves && this.#machine.logVersion >= OBJECTS_FROM_VERSION;
   }
 
   /** The leader's last sign of life outside the stream, if it is fit to lead. */
@@ -426,7 +489,7 @@ export class NatsLog implements ReplicatedLog {
   }
 
   #sign(leaving?: true): void {
-    const isReady = this.#ready && performance.now() - this.#inTouchAt < AWAY_MS;
+    const isReady = this.#serves && performance.now() - this.#inTouchAt < AWAY_MS;
     const lacks = this.sharedFiles.lacks();
     const sign: Sign = {
       nodeId: this.#options.nodeId,
@@ -461,11 +524,16 @@ export class NatsLog implements ReplicatedLog {
   }
 
   /** Sends a batch without commands, once, in a session of its own. */
-  async #sendAlone(says: Pick<BatchHead, "leaving" | "raisesTo">, timeoutMs: number): Promise<Sent> {
+  async #sendAlone(
+    says: Pick<BatchHead, "leaving" | "raisesTo" | "setsAside">,
+    timeoutMs: number,
+    behind?: number,
+  ): Promise<Sent> {
     const session = `${this.#session}-${randomBytes(4).toString("hex")}`;
     const head = { ...this.#describe(), session, seq: 1, floor: 1, ...says };
     return (
-      (await this.#stream?.send(`${session}.1`, encodeBatch({ head, commands: [] }), timeoutMs)) ?? "nobody"
+      (await this.#stream?.send(`${session}.1`, encodeBatch({ head, commands: [] }), timeoutMs, behind)) ??
+      "nobody"
     );
   }
 

@@ -1,3 +1,4 @@
+import type { SetAside } from "@quorumbook/raft-store";
 import type { CommittedEntry } from "../log-administration.ts";
 
 interface AppliedBatch {
@@ -20,6 +21,11 @@ const OVERHEAD_BYTES = 128;
 export class RecentCommands {
   #batches: AppliedBatch[] = [];
   #bytes = 0;
+  readonly #setAsideAt: (index: number) => SetAside | undefined;
+
+  constructor(setAsideAt: (index: number) => SetAside | undefined) {
+    this.#setAsideAt = setAsideAt;
+  }
 
   add(batch: AppliedBatch): void {
     if (batch.commands.length === 0) return;
@@ -37,8 +43,11 @@ export class RecentCommands {
     for (let place = start, bytes = 0; bytes < bytesMax && place < this.#batches.length; place++) {
       const batch = this.#batches[place] as AppliedBatch;
       const { first, at, version, commands } = batch;
-      for (const [offset, command] of commands.entries())
-        if (first + offset > index) entries.push({ index: first + offset, at, version, command });
+      for (const [offset, command] of commands.entries()) {
+        const setAside = this.#setAsideAt(first + offset);
+        if (first + offset > index)
+          entries.push({ index: first + offset, at, version, command, ...(setAside && { setAside }) });
+      }
       if (entries.length > 0) bytes += sizeOf(batch);
     }
     return entries;

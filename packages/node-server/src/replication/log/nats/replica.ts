@@ -1,13 +1,14 @@
 // Applies the stream's messages to the book. The result depends only on the stream, so all nodes get the same indexes,
 // times and digests. It does not depend on NATS.
 import { type Applied, type Command, decodeCommand } from "@quorumbook/betting-core";
-import type { BettingStateMachine, DigestPoint } from "../../book/betting-state-machine.ts";
+import type { BettingStateMachine, DigestPoint, LogEntry } from "../../book/betting-state-machine.ts";
 import { type BatchHead, BatchDamage, decodeBatch } from "./batch-codec.ts";
 import { Roster, type RosterRow } from "./roster.ts";
 import { type SessionRow, Sessions } from "./sessions.ts";
 import { StreamUnusable } from "./stream-unusable.ts";
-import { namingEntry } from "../../book/apply-naming-failure.ts";
+import { namingEntry } from "../../book/naming-entry.ts";
 import { BOOK_VERSIONS } from "../../book/book-versions.ts";
+import { type Failed, StreamVerdicts } from "./halt-watch.ts";
 import { RecentCommands } from "./recent-commands.ts";
 
 /** The state that a snapshot holds in addition to the book. */
@@ -56,6 +57,17 @@ export class StateDiverged extends Error {
   }
 }
 
+/** A rule has thrown, and its entry may be set aside. The book and the replica are of no use any more. */
+export class EntryFailed extends Error {
+  readonly failed: Failed;
+
+  constructor(failed: Failed) {
+    super(`${failed.failure.error} (entry ${failed.index} cannot be applied)`, { cause: failed.cause });
+    this.name = "EntryFailed";
+    this.failed = failed;
+  }
+}
+
 /** A digest of this book, and what other nodes have said of theirs at the same index. */
 interface Compared extends DigestPoint {
   readonly said: Map<string, string>;
@@ -87,10 +99,16 @@ export class Replica {
   #index: number;
   #at: number;
   #version: number;
-  readonly recent = new RecentCommands();
+  readonly #verdicts: StreamVerdicts;
+  readonly #obeyed = new Set<number>();
+  readonly recent = new RecentCommands((index) => this.#verdicts.at(index));
 
-  /** @param state the state that was stored with the book that the machine has */
-  constructor(machine: BettingStateMachine, state: ReplicaState = EMPTY) {
+  /**
+   * @param state the state that was stored with the book that the machine has
+   * @param verdicts those that the node has found by reading ahead
+   */
+  constructor(machine: BettingStateMachine, state: ReplicaState = EMPTY, verdicts = new StreamVerdicts()) {
+    this.#verdicts = verdicts;
     this.#machine = machine;
     this.#sessions = new Sessions(state.sessions);
     this.roster = new Roster({ clock: state.at, ...state.roster });
@@ -125,6 +143,7 @@ export class Replica {
    *
    * @returns undefined for a message that was already applied
    * @throws if messages are missing, changed or unreadable, or most nodes have another book; the node must then stop
+   * @throws EntryFailed
    */
   take({ seq, at, data }: StreamMessage): Taken | undefined {
     if (seq <= this.#position) {
@@ -140,7 +159,7 @@ export class Replica {
         `the stream continues at ${seq} instead of ${this.#position + 1}: messages are missing`,
       );
     }
-    const batch = read(data);
+    const batch = batchIn(data);
     this.#position = seq;
     this.roster.pass(at - this.stamp);
     this.#stamp = at;
@@ -149,6 +168,9 @@ export class Replica {
       return { head: undefined, results: undefined, rosterChanged: false, differs: false };
     }
     const { head, commands } = batch;
+    // No snapshot lies between an entry and its verdict, so this very replica must have obeyed it.
+    if (head.setsAside !== undefined && !this.#obeyed.has(head.setsAside.index))
+      throw passedError(head.setsAside.index);
     const isNew = this.#sessions.note(head.session, head.seq, head.floor);
     const rosterChanged = isNew && this.roster.note(head);
     const differs = this.#compare(head);
@@ -182,7 +204,7 @@ export class Replica {
   #apply(bytes: Uint8Array): { index: number; applied: Applied } {
     this.#index += 1;
     const index = this.#index;
-    const applied = this.#machine.apply({
+    const applied = this.#decide({
       index,
       at: this.#at,
       version: this.#version,
@@ -194,6 +216,21 @@ export class Replica {
       if (this.#digests.length > DIGESTS_MAX) this.#digests.shift();
     }
     return { index, applied };
+  }
+
+  #decide(entry: LogEntry): Applied {
+    const { index } = entry;
+    const setAside = this.#verdicts.at(index);
+    if (setAside !== undefined) {
+      this.#obeyed.add(index);
+      return this.#machine.setAside(entry, setAside.subject);
+    }
+    try {
+      return this.#machine.apply(entry);
+    } catch (cause) {
+      const failure = this.#machine.failureOf(cause);
+      throw failure === undefined ? cause : new EntryFailed({ index, seq: this.#position, failure, cause });
+    }
   }
 
   #compare({ nodeId, digest }: BatchHead): boolean {
@@ -210,6 +247,13 @@ export class Replica {
   }
 }
 
+function passedError(index: number): Error {
+  return new Error(
+    `an operator has set entry ${index} aside, but this node has applied it, so its answers from there on are void. ` +
+      "Start it with an empty data folder",
+  );
+}
+
 function commandAt(index: number, bytes: Uint8Array): Command {
   try {
     return decodeCommand(bytes);
@@ -219,7 +263,7 @@ function commandAt(index: number, bytes: Uint8Array): Command {
 }
 
 /** Decodes a batch. It returns undefined for a message that no game node wrote; every node skips that. */
-function read(data: Uint8Array): ReturnType<typeof decodeBatch> | undefined {
+export function batchIn(data: Uint8Array): ReturnType<typeof decodeBatch> | undefined {
   try {
     return decodeBatch(data);
   } catch (error) {

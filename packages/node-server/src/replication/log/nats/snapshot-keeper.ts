@@ -2,6 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { BettingStateMachine } from "../../book/betting-state-machine.ts";
 import { checkSnapshot, DataDamaged, type DataFolder } from "./data-folder.ts";
+import { LogError } from "../replicated-log.ts";
+import type { StreamVerdicts } from "./halt-watch.ts";
 import { Replica } from "./replica.ts";
 import { fetchSnapshot, OBJECTS_FROM_VERSION, sendSnapshot } from "./shared-snapshots.ts";
 import type { BookStream } from "./stream.ts";
@@ -17,6 +19,9 @@ export interface SnapshotHost {
   /** Undefined until the servers are connected. */
   readonly stream: () => BookStream | undefined;
   readonly leads: () => boolean;
+  readonly verdicts: StreamVerdicts;
+  /** False while the book is rebuilt, and between an entry that is set aside and its verdict. */
+  readonly maySnapshot: () => boolean;
   /** Receives the replica that continues a shared snapshot. */
   readonly onLoaded: (replica: Replica) => void;
   readonly onWarning: (message: string) => void;
@@ -70,7 +75,8 @@ export class SnapshotKeeper {
   /** Counts an applied message, and takes a snapshot if one is due. */
   count(bytes: number): void {
     this.#bytesSince += bytes;
-    if (this.#bytesSince < SNAPSHOT_EVERY_BYTES || this.#running !== undefined) return;
+    if (this.#bytesSince < SNAPSHOT_EVERY_BYTES || this.#running !== undefined || !this.#host.maySnapshot())
+      return;
     // A failed snapshot only makes the next start slower. The next try comes after the same number of bytes.
     this.take(this.#host.leads()).catch((error: unknown) => {
       this.#host.onWarning(`no snapshot could be written: ${String(error)}`);
@@ -100,6 +106,11 @@ export class SnapshotKeeper {
     return this.#runNext(() => this.#load(stream, signal, next));
   }
 
+  /** Loads this node's own snapshot again, into a machine that was reset. */
+  loadOwn(): Promise<void> {
+    return this.#runNext(() => this.#restore());
+  }
+
   async #runNext(work: () => Promise<number>): Promise<void> {
     while (this.#running !== undefined) await this.settled();
     this.#running = work().finally(() => {
@@ -114,6 +125,7 @@ export class SnapshotKeeper {
 
   async #write(shares: boolean): Promise<number> {
     const { machine, replica, folder, onWarning } = this.#host;
+    if (!this.#host.maySnapshot()) throw new LogError("overloaded", "a failed entry is being set aside");
     // Both are taken in one turn, so no message is applied in between.
     const snapshot = machine.snapshot();
     const state = replica().state();
@@ -143,7 +155,7 @@ export class SnapshotKeeper {
   }
 
   async #load({ objects, identity }: BookStream, signal: AbortSignal, next: number): Promise<number> {
-    const { machine, folder, onLoaded, onWarning } = this.#host;
+    const { folder, onWarning } = this.#host;
     for (let told = ""; ; await sleep(FETCH_PAUSE_MS, undefined, { signal })) {
       try {
         await fetchSnapshot(folder, objects, identity.history ?? "", next);
@@ -159,7 +171,12 @@ export class SnapshotKeeper {
       }
     }
     this.#isStranded = false;
-    const replica = new Replica(machine, await folder.restore((chunks) => machine.restore(chunks)));
+    return await this.#restore();
+  }
+
+  async #restore(): Promise<number> {
+    const { machine, folder, verdicts, onLoaded } = this.#host;
+    const replica = new Replica(machine, await folder.restore((chunks) => machine.restore(chunks)), verdicts);
     this.#own = this.#describe(replica);
     this.#bytesSince = 0;
     onLoaded(replica);

@@ -60,6 +60,10 @@ const CONSUMER_IDLE_MS = 30_000;
 /** Beyond this offset, log time is trusted instead of the local clock. */
 const CLOCK_SKEW_MS_MAX = 1_000;
 
+const ENOUGH = "enough";
+
+type Take = (message: StreamMessage) => typeof ENOUGH | undefined;
+
 export interface StreamOptions {
   readonly settings: NatsSettings;
   readonly nodeId: string;
@@ -188,15 +192,24 @@ export class BookStream {
       : Date.now();
   }
 
-  /** Puts a message into the stream: see `OutboxOptions.send`. */
-  async send(id: string, message: Uint8Array, timeoutMs: number): Promise<Sent> {
+  /**
+   * Puts a message into the stream: see `OutboxOptions.send`.
+   *
+   * @param behind it is stored only if the stream still ends with this message
+   */
+  async send(id: string, message: Uint8Array, timeoutMs: number, behind?: number): Promise<Sent> {
     if (!this.#connected) {
       // The client would buffer it, and send it at some unknown later time.
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_WAIT_MS));
       return "nobody";
     }
     try {
-      await this.#client.publish(this.#subject, message, { msgID: id, timeout: timeoutMs, retries: 1 });
+      await this.#client.publish(this.#subject, message, {
+        msgID: id,
+        timeout: timeoutMs,
+        retries: 1,
+        ...(behind !== undefined && { expect: { lastSequence: behind } }),
+      });
       return "stored";
     } catch (error) {
       return publishOutcome(error);
@@ -226,14 +239,15 @@ export class BookStream {
    *
    * @param position the sequence of the last applied message
    * @param take gets messages in order, from the last applied one or, from a lagging server, an earlier one; if it
-   * throws, reading ends
+   * throws or has "enough", reading ends
    * @throws StreamUnusable
    */
-  async read(position: () => number, take: (message: StreamMessage) => void): Promise<void> {
+  async read(position: () => number, take: Take): Promise<void> {
     while (!this.#closing) {
       try {
         await this.#readOnce(position(), take);
       } catch (error) {
+        if (error instanceof ReadingFailed && error.cause === ENOUGH) return;
         if (error instanceof ReadingFailed) throw error.cause;
         if (this.#connection.isClosed() && !this.#closing) throw error;
         // No server answers: try again.
@@ -242,7 +256,7 @@ export class BookStream {
     }
   }
 
-  async #readOnce(position: number, take: (message: StreamMessage) => void): Promise<void> {
+  async #readOnce(position: number, take: Take): Promise<void> {
     const consumer = await this.#client.consumers.get(this.identity.name, {
       deliver_policy: DeliverPolicy.StartSequence,
       opt_start_seq: Math.max(1, position),
@@ -262,11 +276,8 @@ export class BookStream {
         if (failure !== undefined || this.#reader !== reader) return;
         heardAt = performance.now();
         try {
-          take({
-            seq: message.seq,
-            at: Math.floor(message.info.timestampNanos / 1e6),
-            data: message.data,
-          });
+          const at = Math.floor(message.info.timestampNanos / 1e6);
+          if (take({ seq: message.seq, at, data: message.data }) === ENOUGH) fail(ENOUGH);
         } catch (cause) {
           fail(cause);
         }
@@ -345,7 +356,7 @@ export class BookStream {
   }
 }
 
-/** Ends reading permanently. Its cause is the error of `take`, or a fault of the stream. */
+/** Ends reading permanently. Its cause is what `take` has thrown or said, or a fault of the stream. */
 class ReadingFailed extends Error {
   constructor(cause: unknown) {
     super("cannot continue to read the stream", { cause });

@@ -17,6 +17,7 @@ const FLOORS = [
   "state/requests",
   "state/history",
   "state/payouts",
+  "state/due",
   "state/archive",
   "state/results",
   "state/settlements",

@@ -7,26 +7,37 @@ import { invariant } from "./base/errors.ts";
 import type { GameId } from "./base/units.ts";
 import type { Book } from "./book.ts";
 import type { MarketRecord } from "./features/fixtures/markets-of.ts";
-import { limitOf } from "./state/payouts/margin.ts";
 import { checkMultiples } from "./features/multiples/check-multiples.ts";
 import { openingHouseMoney } from "./queries/house-statement.ts";
 import { partsHex, rehash } from "./snapshot/book-digest.ts";
 import type { BookState } from "./state/book-state.ts";
+import { type Due, dueOf } from "./state/due/due.ts";
+import { factsOf } from "./state/due/facts.ts";
+import { movesDue } from "./state/due/moves.ts";
+import { recordOfSingle } from "./state/due/read-single.ts";
+import { openCostOf } from "./state/due/unsold.ts";
 import { recomputedRun } from "./state/history/tree.ts";
+import { limitOf } from "./state/payouts/margin.ts";
 import { pricesOf, strategyOf } from "./state/payouts/market-prices.ts";
-import { liabilityOf, payoutUnder, promiseOf } from "./state/payouts/payout-rule.ts";
+import { liabilityOf, promiseOf } from "./state/payouts/payout-rule.ts";
 import { slackOn, worstCaseOf } from "./state/payouts/risk.ts";
-import { heldStakes, isWithdrawn, cashOutGainOf } from "./state/payouts/standing.ts";
+import {
+  cashOutGainOf,
+  heldStakes,
+  isWithdrawn,
+  postedCashOutsOf,
+  standingStakeOf,
+  stands,
+} from "./state/payouts/standing.ts";
 import { type ComingRow, comingRows } from "./state/settlements/coming-rows.ts";
 import { paidUnder } from "./state/settlements/game-settlement.ts";
 import { ownBetsOn } from "./state/settlements/own-bets.ts";
 import { accountNow } from "./state/settlements/unwritten-rows.ts";
 import { stateOf } from "./state/state-of.ts";
-import type { CashOutRecord } from "./state/tables/departures-table.ts";
 import { isOver } from "./state/tables/fixtures-table.ts";
 import { copyGame, type GameRecord, STOP } from "./state/tables/game-record.ts";
 import { RUN_LEAVES } from "./state/tables/history-table.ts";
-import { fateOf } from "./state/views/bet-view.ts";
+import { betViewUnder, fateOf } from "./state/views/bet-view.ts";
 
 /**
  * All money is somewhere: balances + held + escrow + house = openingBankroll + deposits − chargebacks − withdrawals. O(1).
@@ -75,6 +86,7 @@ export function checkBook(book: Book): void {
   checkConservation(book);
   checkAccounts(state);
   checkLedger(state);
+  checkDue(state);
   checkPaid(state);
   const bets = sumsOfBets(state);
   let escrow = state.multiplesFund.amount;
@@ -139,18 +151,17 @@ function eachBet({ archive: { kept }, bets }: BookState, visit: (bet: number) =>
 }
 
 function checkAccounts(state: BookState): void {
-  const { accounts, bets } = state;
+  const { accounts } = state;
   let balances = 0;
   let owed = 0;
   let debts = 0;
   const openStakes = new Float64Array(accounts.count + 1);
   eachBet(state, (bet) => {
     const owner = state.ownerOf(bet);
-    if (fateOf(state, bet) === null) openStakes[owner] = (openStakes[owner] as number) + bets.stake.get(bet);
+    if (fateOf(state, bet) === null)
+      openStakes[owner] = (openStakes[owner] as number) + standingStakeOf(state, bet);
   });
-  for (const [, { account, status, cost }] of state.multiples.allHeld()) {
-    if (status === "open") openStakes[account]! += cost;
-  }
+  for (const [, multiple] of state.multiples.allHeld()) openStakes[multiple.account]! += openCostOf(multiple);
   for (let row = 1; row <= accounts.count; row++) {
     const now = accountNow(state, row);
     balances += now.balance;
@@ -259,9 +270,28 @@ function checkHistory(state: BookState): void {
   }
 }
 
-/** Rows, written or not, close each settled bet once and pay it what its game's result says; none pays an open one. */
+/** Each single in memory has got what its record and the present facts say. */
+function checkDue(state: BookState): void {
+  const facts = factsOf(state);
+  eachBet(state, (bet) => {
+    const record = recordOfSingle(state, bet);
+    if (facts.spansOf(record.game).some(({ isBehind }) => isBehind)) return;
+    const due = dueOf(record, facts);
+    const { status, payout } = postedTo(state, bet);
+    invariant(status === due.status, () => `bet ${bet} is ${status}, but should be ${due.status}`);
+    same(payout, due.payout, `what bet ${bet} is due`);
+    same(movesDue(state, bet, facts, record).length, 0, `moves that bet ${bet} lacks`);
+  });
+}
+
+function postedTo(state: BookState, bet: number): Pick<Due, "status" | "payout"> {
+  const { status, payout, cashOuts = [] } = betViewUnder(state, bet, fateOf(state, bet));
+  return { status, payout: payout ?? cashOuts.reduce((sum, { price }) => sum + price, 0) };
+}
+
+/** Rows, written or not, pay each bet what it shows. They close it once if it has ended. */
 function checkPaid(state: BookState): void {
-  const { accounts, archive, bets, games, ledger, settlements } = state;
+  const { accounts, archive, bets, departures, ledger, settlements } = state;
   // Some rows of older bets may be archived.
   const floor = archive.floor.bets;
   const paid = new Float64Array(bets.count + 1 - floor);
@@ -322,11 +352,13 @@ function checkPaid(state: BookState): void {
     take(ledger.cause.get(row), ledger.reference.get(row), ledger.amountOf(row));
   }
   for (let bet = floor + 1; bet <= bets.count; bet++) {
-    const game = games.get(bets.game.get(bet)) as GameRecord;
-    const fate = fateOf(state, bet);
-    const payout = payoutUnder(state, game, fate, bet);
+    const { status, payout } = postedTo(state, bet);
     same(paid[bet - floor], payout, `paid to bet ${bet}`);
-    same(closed[bet - floor], fate === null ? 0 : 1, `closing rows of bet ${bet}`);
+    // Each part of a bet has a closing row of its own. `checkAccounts` tests what they leave open.
+    const hasParts = departures
+      .historyOf(bet)
+      .some(({ posted }) => posted && posted.before * posted.after > 0);
+    if (!hasParts) same(closed[bet - floor], status === "open" ? 0 : 1, `closing rows of bet ${bet}`);
   }
 }
 
@@ -363,15 +395,11 @@ function sumsOfBets(state: BookState): Map<number, BetSums> {
     const sum = sums.get(game.text.id) ?? emptySums(game);
     sums.set(game.text.id, sum);
     const position = bets.outcome.get(bet);
-    const stake = bets.stake.get(bet);
-    const promise = liabilityOf(state, game, bet);
     const place = (places.get(game.text.id) ?? 0) + 1;
     places.set(game.text.id, place);
     same(state.order.placeOf(game.text.id, bet), place, `place of bet ${bet} in its game`);
     same(state.order.betAt(game.text.id, place), bet, `bet in place ${place} of game ${game.text.id}`);
-    const fate = fateOf(state, bet);
-    if (fate?.type === "cashOut") {
-      const { price, hedge } = state.departures.of(bet).cashOut as CashOutRecord;
+    for (const { price, hedge, stake } of postedCashOutsOf(state, bet)) {
       const promised = hedge.reduce((all, added) => all + added, price);
       for (const [at, added] of hedge.entries()) {
         sum.staked[at] = (sum.staked[at] as number) + added + (at === position ? stake : 0);
@@ -379,9 +407,10 @@ function sumsOfBets(state: BookState): Map<number, BetSums> {
         sum.sold[at] = (sum.sold[at] as number) + added + (at === position ? stake : 0);
       }
       sum.promised += promised;
-      return;
     }
-    if (state.departures.has(bet) || isWithdrawn(game, position)) return;
+    if (!stands(state, game, bet)) return;
+    const stake = standingStakeOf(state, bet);
+    const promise = liabilityOf(state, game, bet, stake);
     sum.staked[position] = (sum.staked[position] as number) + stake;
     sum.liabilities[position] = (sum.liabilities[position] as number) + promise;
     sum.betCounts[position] = (sum.betCounts[position] as number) + 1;
@@ -452,9 +481,8 @@ function checkBettorSums(state: BookState, game: GameRecord): void {
     const agreed = game.staked.map(() => 0);
     const newest = state.accounts.lastPosting.get(account);
     for (const bet of ownBetsOn(state, account, id, state.order.firstOf(id), newest)) {
-      if (state.departures.has(bet)) continue;
       const position = state.bets.outcome.get(bet);
-      const stake = state.bets.stake.get(bet);
+      const stake = standingStakeOf(state, bet);
       staked[position] = (staked[position] as number) + stake;
       agreed[position] = (agreed[position] as number) + promiseOf(game, stake, state.bets.odds.get(bet));
     }

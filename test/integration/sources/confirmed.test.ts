@@ -143,7 +143,7 @@ test("one source alone voids no bet that has its result, and two do", async () =
   expect(book.statuses()).toBe("void");
 });
 
-test("one source alone undoes no sale, because no later start would bring it back", async () => {
+test("one source alone undoes no cash-out", async () => {
   const book = await following();
   await book.once({ [A]: row(LISTED, PRICED) });
   await book.bets(REAL - 1);
@@ -157,7 +157,7 @@ test("one source alone undoes no sale, because no later start would bring it bac
   expect((await book.say({ [A]: played(REAL, 1) })).state).toBe("scheduled");
   expect([book.statuses(), book.waiting()]).toEqual([
     "cashedOut",
-    [expect.stringMatching(/and no correction could take that back$/)],
+    [expect.stringMatching(/it undoes a cash-out$/)],
   ]);
 });
 

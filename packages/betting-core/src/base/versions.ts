@@ -137,6 +137,8 @@ export const SINCE = {
   decidingMatches: 5,
   /** A market that lacks the half-time score waits for it after any result, so its void favours no side. */
   evenVoids: 5,
+  /** What a bet is due follows from its record and the present facts, so a corrected start also brings cash-outs back. */
+  dueFromFacts: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

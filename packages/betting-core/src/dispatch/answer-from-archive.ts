@@ -9,7 +9,9 @@ import type { Command, CommandOf } from "../commands.ts";
 import { cashOutOffer } from "../features/bets/cash-out.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { numberedOf } from "../features/bets/numbered-bet.ts";
+import { closedToVoidOf } from "../features/bets/void-bet.ts";
 import { beingDrawn, closedToVoids } from "../features/bets/voiding.ts";
+import { whatCanCount } from "../features/bets/what-can-count.ts";
 import { marketsOf } from "../features/fixtures/markets-of.ts";
 import { checkFacts } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
@@ -22,7 +24,6 @@ import { findBetByKey } from "../state/archive/find-bet-by-key.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
 import type { BookState } from "../state/book-state.ts";
 import { decisionOf, sameResult } from "../state/payouts/decision.ts";
-import { stands } from "../state/payouts/standing.ts";
 import type { RequestHash } from "../state/requests/hash-request.ts";
 import type { RequestRecord } from "../state/requests/requests-table.ts";
 import type { GameRecord } from "../state/tables/game-record.ts";
@@ -61,7 +62,7 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
   const { at } = state;
   if (command.type === "placeBet") return refusedOrAgain(decideBet(state, numberedOf(state, command), at));
   if (command.type === "cashOut" || command.type === "requestCashOut")
-    return refusedOrAgain(cashOutOffer(state, command.betId, command.actor, at));
+    return refusedOrAgain(cashOutOffer(state, command, at));
   if (command.type === "resettleGame")
     return mayResettle(state, command) ? undefined : decidedUnchanged(state, command);
   if (command.type === "voidBet" || command.type === "voidBets")
@@ -126,11 +127,13 @@ function mayResettle({ draws, games }: BookState, command: CommandOf<"resettleGa
 }
 
 function mayVoid(state: BookState, command: CommandOf<"voidBet" | "voidBets">): boolean {
-  if (command.type === "voidBet" && mayUndoSale(state, command.betId)) return true;
-  const game = command.type === "voidBet" ? gameOfBet(state, command.betId) : state.games.get(command.gameId);
-  if (game === undefined || (closedToVoids(state, game) ?? beingDrawn(state, game)) !== undefined)
-    return false;
-  return command.type === "voidBets" || stands(state, game, command.betId);
+  if (command.type === "voidBet") {
+    const { betId } = command;
+    if (state.departures.isSold(betId)) return mayUndoSale(state, betId);
+    return whatCanCount(state, betId).bet && closedToVoidOf(state, betId) === undefined;
+  }
+  const game = state.games.get(command.gameId);
+  return game !== undefined && (closedToVoids(state, game) ?? beingDrawn(state, game)) === undefined;
 }
 
 /** A market with a bet since the span's start is recalled at once, because the plan would read all such bets from files. */
@@ -144,7 +147,7 @@ function mayVoidInFixture(state: BookState, command: CommandOf<"voidFixtureBets"
 }
 
 function mayUndoSale(state: BookState, bet: number): boolean {
-  const isSold = state.version >= SINCE.salesCanBeUndone && state.departures.isSold(bet);
+  const isSold = state.version >= SINCE.salesCanBeUndone && whatCanCount(state, bet).cashOuts.length > 0;
   return isSold && beingDrawn(state, gameOfBet(state, bet)) === undefined;
 }
 

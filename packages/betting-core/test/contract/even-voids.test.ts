@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { type Facts, type MarketKind, type Score, type Sport, unixMillis } from "../../src/index.ts";
-import { gradeOfLeg } from "../../src/features/multiples/payout.ts";
+import { gradeOfLeg } from "../../src/state/due/lines.ts";
 import type { Grade } from "../../src/markets/grade.ts";
 import { kindFault, PERIODS } from "../../src/markets/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";

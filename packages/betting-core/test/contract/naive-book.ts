@@ -120,9 +120,7 @@ export class NaiveBook {
         : changeFixture(command, markets);
     }
     if (command.type === "voidFixtureBets") {
-      const markets = this.markets.filter(
-        ({ fixtureId, status }) => fixtureId === command.fixtureId && status !== "voided",
-      );
+      const markets = this.markets.filter(({ fixtureId }) => fixtureId === command.fixtureId);
       return this.#voidSpan(command, markets);
     }
     if (command.type === "putFixture") return this.#putFixture(command);

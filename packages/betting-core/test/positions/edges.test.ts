@@ -78,13 +78,13 @@ test("a result elsewhere outdates a preview without need only above 512 multiple
   expect(outdates(6)).toBe(true);
 });
 
-test("a sold multiple after 256 other legs still has its sale undone, and an earlier void of its leg hides it", () => {
+test("a sold multiple after 256 other legs still has its sale undone, also after an earlier void of its leg", () => {
   const desk = fundedDesk();
   for (let count = 0; count < 257; count++) double(desk, 100);
   desk.now++;
   sell(desk, 257);
   desk.accept("voidFixtureBets", { ...MATCH, fixtureId: 2, until: START + 1 });
-  expect(previewVoids(desk, { ...MATCH, fixtureId: 2 }).sales).toBeUndefined();
+  expect(previewVoids(desk, { ...MATCH, fixtureId: 2 }).sales).toBe(1);
   expect(desk.accept("voidFixtureBets", { ...MATCH, until: START + 1 })).toMatchObject({
     legs: 257,
     sales: 1,

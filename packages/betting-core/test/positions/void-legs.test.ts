@@ -359,7 +359,7 @@ describe("all markets of a fixture", () => {
     desk.accept("closeGame", { gameId: 1 });
     desk.accept("settleGame", { gameId: 1, winner: "opt1" });
     desk.accept("voidGame", { gameId: 3, reason });
-    expect(desk.accept("voidFixtureBets", MATCH)).toMatchObject({ voided: 2, refunded: 2_000 });
+    expect(desk.accept("voidFixtureBets", MATCH)).toMatchObject({ voided: 3, refunded: 3_000 });
     expect(desk.gain()).toBe(0);
     expect(desk.book.houseStatement().items[0]).toMatchObject({
       cause: "adjustment",

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { CAUSE } from "../../src/base/codes.ts";
 import { changeMultiple } from "../../src/features/multiples/change-multiple.ts";
-import { type Leg, standingOf } from "../../src/features/multiples/payout.ts";
+import { type Leg, standingOf } from "../../src/state/due/lines.ts";
 import { checkBook, type Grade, unixMillis } from "../../src/index.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { stateOf } from "../../src/state/state-of.ts";
@@ -461,7 +461,7 @@ test("the check of a book finds a payout that the grades do not give", () => {
   const state = stateOf.get(desk.book)!;
   const held = state.multiples.held(1)!;
   state.multiplesFund.add({
-    paid: changeMultiple(state, 1, held, { parts: held.parts, status: "won", payout: 400 }),
+    paid: changeMultiple(state, 1, held, { ...held, status: "won", payout: 400 }),
   });
   expect(() => checkBook(desk.book)).toThrow("status and payout of multiple 1");
 });

@@ -1,8 +1,10 @@
 // The boundaries and rare ways of sales.
 
 import { describe, expect, it } from "vitest";
-import { standingAfter } from "../../src/features/multiples/sale-price.ts";
 import { lowerQuote, type MarketQuote } from "../../src/match-model/price-markets.ts";
+import { dueOf } from "../../src/state/due/due.ts";
+import { factsOf } from "../../src/state/due/facts.ts";
+import { standingStakeOf } from "../../src/state/payouts/standing.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { withCorrections } from "../../src/state/views/corrections.ts";
 import { betViewUnder } from "../../src/state/views/bet-view.ts";
@@ -131,8 +133,11 @@ describe("the price", () => {
     const { balance, seq } = desk.accept("cashOutMultiple", sale(place(desk, 100, DOUBLE)));
     expect(desk.book.account(ALICE)).toMatchObject({ balance, seq });
     raise(desk);
-    const sold = stateOf.get(desk.book)!.multiples.held(2)!;
-    expect(standingAfter(sold, sold.parts)).toEqual({ status: "cashedOut", payout: 83 });
+    const state = stateOf.get(desk.book)!;
+    expect(dueOf(state.multiples.held(2)!, factsOf(state))).toMatchObject({
+      status: "cashedOut",
+      payout: 83,
+    });
   });
 });
 
@@ -213,7 +218,7 @@ describe("the sale of a multiple", () => {
     expect(stateOf.get(desk.book)!.multiples.held(1)).toMatchObject({
       status: "won",
       payout: 3800,
-      sale: undefined,
+      cashOuts: [],
     });
     desk.now += 40 * DAY;
     const late = { ...unsold, key: "late" };
@@ -293,8 +298,8 @@ describe("the void of a single's sale", () => {
       () => desk.place(1, 1, 10),
       () => desk.accept("voidSale", { betId: 1, reason }),
     ].map((step) => step() && desk.book.index) as [number, number, number];
-    const away = [sold - 1, sold, sold + 1, undone, undone + 1].map((index) =>
-      state.departures.wasAway(1, index),
+    const away = [sold - 1, sold, sold + 1, undone, undone + 1].map(
+      (index) => standingStakeOf(state, 1, index) === 0,
     );
     expect(away).toEqual([false, false, true, true, false]);
     sell(desk, 1);

@@ -129,12 +129,12 @@ describe("the real start", () => {
     expect([desk.bet(2).status, desk.bet(4).status]).toEqual(["void", "open"]);
   });
 
-  test("undoes a late sale for good", () => {
+  test("undoes a late sale, until it is corrected", () => {
     const desk = withBets();
     desk.accept("cashOut", { actor: "alice", betId: 1, price: 1, accept: "any" });
     expect(preview(desk, REAL + 2)).toMatchObject({ voided: 1, sales: 1 });
     expect(start(desk, REAL + 2).voided).toBe(1);
-    expect([start(desk, LATER + 1).restored, statuses(desk)]).toEqual([0, "open,open,open"]);
+    expect([start(desk, LATER + 1).restored, statuses(desk)]).toEqual([1, "cashedOut,open,open"]);
   });
 
   test("leaves a bet void whose runner was withdrawn meanwhile, and deducts from the others", () => {
@@ -231,15 +231,17 @@ describe("the real start", () => {
         [1, true],
       ],
     ],
-  ] as const)("takes %i singles in entries of 1000, and the legs with the last one", (count, parts) => {
+  ] as const)("takes %i singles in entries of 1000, and the legs with the first one", (count, parts) => {
     const desk = fundedDesk();
     desk.now = REAL;
     for (let bet = 0; bet < count; bet++) desk.place(1 + (bet % 2), 1, 10);
     double(desk);
-    const legIn = (isDone: boolean) => (isDone ? 1 : 0);
-    for (const [voided, isDone] of parts) {
-      expect(start(desk, REAL)).toMatchObject({ voided: voided + legIn(isDone), isDone });
-      expect(gradesOf(desk, 1)[0]).toBe(isDone ? "void" : undefined);
+    const legIn = (isFirst: boolean) => (isFirst ? 1 : 0);
+    for (const [place, [voided, isDone]] of parts.entries()) {
+      expect(start(desk, REAL)).toMatchObject({ voided: voided + legIn(place === 0), isDone });
+      payAll(desk);
+      checkBook(desk.book);
+      expect(gradesOf(desk, 1)[0]).toBe("void");
     }
     for (const [place, [singles, isDone]] of parts.entries()) {
       expect(start(desk, KICK_OFF)).toMatchObject({ restored: singles + legIn(place === 0), isDone });

@@ -96,7 +96,7 @@ function tooGrave({ fixture }: Turn, { voided, sales, hasMore }: Preview): strin
   if (voided === 0) return undefined;
   if (isOver(fixture)) return "the match is settled";
   if (hasMore === true) return "more bets follow than a dry run counts";
-  return sales === undefined ? undefined : "it undoes a sale, and no correction could take that back";
+  return sales === undefined ? undefined : "it undoes a cash-out";
 }
 
 /** One source alone undoes neither another source's start nor a person's. */

@@ -9,8 +9,8 @@
 import { mulDiv } from "../../base/numbers/mul-div.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { lossOfEarlierSales } from "./earlier-sales.ts";
-import { isOpenBet } from "./is-open.ts";
-import { isSame, type OwnStake, type Purses, type SaleChange, type Staked } from "./purses-table.ts";
+import { isOpenBet, openShareOf } from "./is-open.ts";
+import { isSame, type OwnStake, type Purses, type SaleChange } from "./purses-table.ts";
 
 /** Further open stakes count as the gift's. That frees the gift's part of the balance sooner, and never more of it. */
 export const OWN_STAKES_MAX = 16;
@@ -33,7 +33,7 @@ export function giftPurseOf(state: BookState, account: number, change?: SaleChan
   const purses = state.purses.get(account);
   const result = purses?.giftResult ?? lossOfEarlierSales(state, account, standing, change);
   let ownOpen = 0;
-  for (const { of, amount } of purses?.ownStakes ?? []) if (isOpenBet(state, of)) ownOpen += amount;
+  for (const { of, amount } of purses?.ownStakes ?? []) ownOpen += openShareOf(state, of, amount);
   return { unrisked, left: unrisked - Math.max(0, openStake - ownOpen) + result, result };
 }
 
@@ -43,8 +43,13 @@ export function lockedIn({ unrisked, left }: GiftPurse, change = 0): number {
 }
 
 /** Returns the gift's share of what a sale has gained or lost. */
-export function giftShareOf({ ownStakes }: Purses, sold: Staked, stake: number, price: number): number {
-  const ofGift = stake - (ownStakes.find(({ of }) => isSame(of, sold))?.amount ?? 0);
+export function giftShareOf(
+  { ownStakes }: Purses,
+  { position, stake, wholeStake }: SaleChange,
+  price: number,
+): number {
+  const own = ownStakes.find(({ of }) => isSame(of, position))?.amount ?? 0;
+  const ofGift = stake - mulDiv(own, stake, wholeStake);
   return mulDiv(price, ofGift, stake) - ofGift;
 }
 

@@ -3,14 +3,16 @@
 
 import { BET, CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
-import { ownBetsOn } from "../../state/settlements/own-bets.ts";
-import { settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
-import { betStatusOf } from "../../state/views/bet-view.ts";
 import type { LimitKind, LimitWindow } from "../../base/rejections.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { unsoldOf } from "../../state/due/unsold.ts";
+import { standingStakeOf } from "../../state/payouts/standing.ts";
+import { ownBetsOn } from "../../state/settlements/own-bets.ts";
 import type { PendingSettlements } from "../../state/settlements/pending-settlements.ts";
+import { settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
 import type { AccountsTable } from "../../state/tables/accounts-table.ts";
 import type { LedgerTable } from "../../state/tables/ledger-table.ts";
+import { betStatusOf } from "../../state/views/bet-view.ts";
 import { LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 
 /** Rows that have left all windows are dropped in batches of this size. */
@@ -144,8 +146,11 @@ export class LimitUsage {
     const tooOld = archive.floor.at > at - WINDOW_MS.month ? 0 : archive.floor.bets;
     const original = bet > tooOld ? departures.originalOf(bet) : 0;
     if (original <= tooOld) return;
-    const isVoid = betStatusOf(this.#state, departures.successorOf(original)) === BET.void;
-    this.#setReturned(usage, bets.posting.get(original), isVoid ? bets.stake.get(original) : 0);
+    const newest = departures.successorOf(original);
+    const isVoid = betStatusOf(this.#state, newest) === BET.void;
+    // A void bet has no stake standing, and one that a result has voided has what was not sold.
+    const returned = isVoid ? standingStakeOf(this.#state, newest) || bets.stake.get(newest) : 0;
+    this.#setReturned(usage, bets.posting.get(original), returned);
   }
 
   /** Sets how much of a stake row went back. */
@@ -180,7 +185,7 @@ export class LimitUsage {
         cause.get(row) === CAUSE.multipleStake
           ? this.#state.multiples.held(this.#ledger.reference.get(row))
           : undefined;
-      if (multiple?.status === "void") this.#setReturned(usage, row, multiple.cost);
+      if (multiple?.status === "void") this.#setReturned(usage, row, unsoldOf(multiple).cost);
       // A bet that becomes void, or stops being void, gets such a row.
       if (CHANGES_VOID.has(cause.get(row))) this.#reviewBet(usage, this.#ledger.reference.get(row));
     }

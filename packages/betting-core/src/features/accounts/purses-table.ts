@@ -13,7 +13,11 @@ export type Staked = { readonly bet: number; readonly game: number } | { readonl
 export interface SaleChange {
   readonly account: number;
   readonly position: Staked;
+  /** The cash-out sold this much, of a bet that cost `wholeStake`. */
   readonly stake: number;
+  readonly wholeStake: number;
+  /** The customer made it earlier, and a corrected start lets it count again. */
+  readonly isRestored: boolean;
   readonly games: readonly number[];
   /** The price before and after the change. Null while the bet is not sold. */
   readonly before: number | null;

@@ -80,7 +80,7 @@ export function noteSale(state: BookState, change: SaleChange): void {
   const [before, after] = [change.before ?? stake, change.after ?? stake];
   const purses = state.purses.get(account) ?? EMPTY;
   const gift = giftPurseOf(state, account, change);
-  const share = giftShareOf(purses, position, stake, after) - giftShareOf(purses, position, stake, before);
+  const share = giftShareOf(purses, change, after) - giftShareOf(purses, change, before);
   const locked = lockedIn(gift, share);
   const cash = state.balanceOf(account) - locked;
   const gain = Math.max(stake, after) - Math.max(stake, before);

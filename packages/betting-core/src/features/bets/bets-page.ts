@@ -1,15 +1,16 @@
 // Lists of bets: of a user, of a game, or of the whole book.
 
-import { rowToSearchFrom } from "../../state/archive/search-by-date.ts";
-import type { BetsQuery } from "../../book.ts";
-import { countWhile } from "../../base/numbers/count-while.ts";
-import { accountNow } from "../../state/settlements/unwritten-rows.ts";
-import type { BookState } from "../../state/book-state.ts";
 import { BET, BET_STATUSES, CAUSE } from "../../base/codes.ts";
+import { countWhile } from "../../base/numbers/count-while.ts";
+import type { BetsQuery } from "../../book.ts";
+import { rowToSearchFrom } from "../../state/archive/search-by-date.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { standingStakeOf } from "../../state/payouts/standing.ts";
+import { accountNow } from "../../state/settlements/unwritten-rows.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import type { BetDetailView, Page } from "../../views.ts";
 import { betDetailView, betStatusOf } from "../../state/views/bet-view.ts";
 import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
+import type { BetDetailView, Page } from "../../views.ts";
 
 /** Rows in which bets are found, newest first. */
 interface BetRows {
@@ -45,7 +46,7 @@ export function betsPage(state: BookState, query: BetsQuery): Page<BetDetailView
       const bet = rows.betAt(row);
       if (bet === 0) return undefined;
       if (status >= 0 && betStatusOf(state, bet) !== status) return undefined;
-      if (isOpen) openLeft -= bets.stake.get(bet);
+      if (isOpen) openLeft -= standingStakeOf(state, bet);
       if (game !== undefined && bets.game.get(bet) !== game.text.id) return undefined;
       return bets.at.get(bet) < to ? betDetailView(state, bet) : undefined;
     },

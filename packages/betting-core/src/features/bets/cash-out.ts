@@ -2,26 +2,25 @@
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
 import { added, fieldsOf, money, whole } from "../../base/bytes/layout.ts";
-import { BET_STATUSES, CAUSE, isAccepted, acceptPolicy } from "../../base/codes.ts";
+import { acceptPolicy, BET_STATUSES, isAccepted } from "../../base/codes.ts";
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
-import { type BetId, type MinorUnits, trusted, type UserId } from "../../base/units.ts";
+import { type BetId, type MinorUnits, trusted } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Decided, Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { countSold } from "../../state/payouts/change-sums.ts";
+import { countMove } from "../../state/payouts/change-sums.ts";
 import { growMargin } from "../../state/payouts/margin.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
 import { lossToCover } from "../../state/payouts/risk.ts";
-import { countSingle } from "../../state/results/count-result.ts";
-import type { CashOutRecord } from "../../state/tables/departures-table.ts";
+import { standingStakeOf } from "../../state/payouts/standing.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
-import { betView, fateOf } from "../../state/views/bet-view.ts";
+import { fateOf } from "../../state/views/bet-view.ts";
 import type { BetStatus } from "../../views.ts";
-import { noteSale } from "../accounts/purses.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import { statusAt } from "../games/stops.ts";
-import { saleOffer } from "./sale-offer.ts";
+import { bookGain, emitSettled, postMove } from "./post-moves.ts";
+import { type SaleMove, saleOffer } from "./sale-offer.ts";
 import { delayOf } from "./waiting-bets.ts";
 
 /** Sells one of the actor's bets back while its game is open, for what `cashOutPrice` says. */
@@ -46,6 +45,11 @@ export interface Sold extends Booked {
 
 type Sale = Omit<CashOut, "type" | "key">;
 
+/** What a price depends on, besides the book and the time. */
+interface SaleAsked extends Pick<CashOut, "betId" | "actor"> {
+  readonly gainMax?: MinorUnits | undefined;
+}
+
 export const cashOut: Declaration<CashOut, Sold, false> = {
   type: "cashOut",
   since: 1,
@@ -61,7 +65,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
 
   decide(state, command) {
     const offer = acceptedOffer(state, command, false);
-    return "code" in offer ? offer : sell(state, command.betId, offer);
+    return "code" in offer ? offer : sell(state, offer);
   },
 
   answer: soldAnswer,
@@ -69,50 +73,25 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
 };
 
 /** The offer of this moment, if the seller takes its price. */
-export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): CashOutRecord | Rejection {
-  const offer = cashOutOffer(state, sale.betId, sale.actor, state.at, mayWait, sale.gainMax);
-  if ("code" in offer || isAccepted(sale.accept, sale.price, offer.price)) return offer;
-  return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.price) };
+export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): SaleMove | Rejection {
+  const offer = cashOutOffer(state, sale, state.at, mayWait);
+  if ("code" in offer || isAccepted(sale.accept, sale.price, offer.cashOut.price)) return offer;
+  return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.cashOut.price) };
 }
 
-/** Sells the bet for the offer's price. @returns the ledger row of that payment */
-export function sell(state: BookState, betId: BetId, offer: CashOutRecord): number {
-  const { price } = offer;
-  const { bets, games, departures, counters } = state;
-  const id = bets.game.get(betId);
-  const stake = bets.stake.get(betId);
-  const { index, at } = state;
-  state.large.remove(games.get(id) as GameRecord, betId);
-  departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: offer });
-  const game = games.change(id, (record) => countSold(state, record, betId, offer));
-  counters.escrow -= price;
+/** Adds the cash-out to the bet's record, and pays its price. @returns the ledger row of that payment */
+export function sell(state: BookState, offer: SaleMove): number {
+  const { bet } = offer;
+  const game = state.games.change(state.bets.game.get(bet), (record) => countMove(state, record, offer));
+  bookGain(state, game, offer.cashOut.price);
   growMargin(state, game, lossToCover(game));
   state.exposeGame(game);
-  const account = state.ownerOf(betId);
-  const seq = state.post(account, CAUSE.payout, betId, price, -stake);
-  countSingle(state, at, betId, game, {
-    result: price - stake,
-    staked: stake,
-    bets: 1,
-    sold: stake,
-  });
-  noteSale(state, {
-    account,
-    position: { bet: betId, game: id },
-    stake,
-    games: [id],
-    before: null,
-    after: price,
-  });
-  state.events.push(oddsChanged(state, game), {
-    type: "betSettled",
-    userId: state.accounts.nameOf(account),
-    betId,
-    bet: betView(state, betId),
-  });
-  state.emitBalance(account, "settlement");
+  const row = postMove(state, game, offer, { forced: false });
+  state.events.push(oddsChanged(state, game));
+  emitSettled(state, bet);
+  state.emitBalance(state.ownerOf(bet), "settlement");
   state.emitBook();
-  return seq;
+  return row;
 }
 
 export function soldAnswer(state: BookState, sale: Sale, decided: Decided): Sold {
@@ -130,21 +109,19 @@ export function priceChangedAgain(
   mayWait: boolean,
 ): Rejection | undefined {
   if (code !== "price_changed") return undefined;
-  const offer = cashOutOffer(state, betId, actor, state.at, mayWait);
-  return { code, currentPrice: "code" in offer ? null : trusted<MinorUnits>(offer.price) };
+  const offer = cashOutOffer(state, { betId, actor }, state.at, mayWait);
+  return { code, currentPrice: "code" in offer ? null : trusted<MinorUnits>(offer.cashOut.price) };
 }
 
 /** What the bet can be sold for at that time, or why it cannot. */
 export function cashOutOffer(
   state: BookState,
-  bet: number,
-  user: UserId,
+  { betId: bet, actor, gainMax }: SaleAsked,
   at: number,
   mayWait = false,
-  gainMax?: number,
-): CashOutRecord | Rejection {
+): SaleMove | Rejection {
   const { bets, accounts, games } = state;
-  const account = accounts.find(user);
+  const account = accounts.find(actor);
   if (bet > bets.count || account === 0 || state.ownerOf(bet) !== account) {
     return { code: "bet_not_found", betId: trusted(bet) };
   }
@@ -158,5 +135,9 @@ export function cashOutOffer(
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   // Without the wait, whoever sees a goal first could sell the losing side at its old price.
   if (!mayWait && delayOf(state, game, at) > 0) return { code: "no_cash_out" };
-  return saleOffer(state, game, bet, at, gainMax) ?? { code: "no_cash_out" };
+  return (
+    saleOffer(state, game, { bet, stake: standingStakeOf(state, bet) }, at, gainMax) ?? {
+      code: "no_cash_out",
+    }
+  );
 }

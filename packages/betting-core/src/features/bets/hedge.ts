@@ -20,6 +20,7 @@ import { oddsFor, positionsLeft, priceOf, strategyOf } from "../../state/payouts
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
 import type { CashOutRecord } from "../../state/tables/departures-table.ts";
 import { copyGame, type GameRecord, isDecided, placesIn } from "../../state/tables/game-record.ts";
+import type { StakeOfBet } from "./sale-offer.ts";
 import { pushBpAtMost } from "./worth.ts";
 
 /**
@@ -29,7 +30,7 @@ import { pushBpAtMost } from "./worth.ts";
 export function hedgeOf(
   state: BookState,
   game: GameRecord,
-  bet: number,
+  { bet, stake }: StakeOfBet,
   at: number,
 ): CashOutRecord | undefined {
   const { bets } = state;
@@ -37,8 +38,7 @@ export function hedgeOf(
   if (strategy.pool || placesIn(game) > 1) return undefined;
   const own = bets.outcome.get(bet);
   if (isDecided(game, own)) return undefined;
-  const stake = bets.stake.get(bet);
-  const payout = liabilityOf(state, game, bet);
+  const payout = liabilityOf(state, game, bet, stake);
   const reach = reachOf(state, game);
   const market = copyGame(game, game.generation);
   const stakes = game.staked.map(() => 0);

@@ -42,13 +42,13 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
     if ("code" in offer) return offer;
     const game = gameOfBet(state, betId);
     const delayMs = delayOf(state, game, state.at);
-    if (delayMs === 0) return sell(state, betId, offer);
+    if (delayMs === 0) return sell(state, offer);
     const account = state.ownerOf(betId);
     const crowded = tooManyWaiting(state, account);
     if (crowded !== undefined) return crowded;
     const gameId = trusted<GameId>(game.text.id);
     // No price is above the payout, and no bet of a hedge promises more.
-    const reserve = reserveFor(state, game, liabilityOf(state, game, betId));
+    const reserve = reserveFor(state, game, liabilityOf(state, game, betId, offer.cashOut.stake));
     const record = {
       type,
       ...waitingFrom(state, command, account, delayMs),
@@ -79,7 +79,7 @@ export function decideWaitingSale(state: BookState, record: WaitingSale): void {
   const { gameId, betId, key } = record;
   const actor = state.accounts.nameOf(record.account);
   const offer = stoppedSince(state, gameId, record) ?? acceptedOffer(state, { ...record, actor }, true);
-  recordDecision(state, record, "code" in offer ? offer : sell(state, betId, offer), PERMANENT);
+  recordDecision(state, record, "code" in offer ? offer : sell(state, offer), PERMANENT);
   if ("code" in offer)
     state.events.push({
       type: "betRefused",

@@ -3,16 +3,28 @@
 
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { countSold } from "../../state/payouts/change-sums.ts";
+import { priceAfterCut } from "../../state/due/lines.ts";
+import { recordOfSingle } from "../../state/due/read-single.ts";
+import { gameAfterMoves } from "../../state/payouts/change-sums.ts";
 import { reachOf } from "../../state/payouts/margin.ts";
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
 import { excessOf } from "../../state/payouts/risk.ts";
-import { cashOutGainOf } from "../../state/payouts/standing.ts";
+import { cashOutGainOf, standingStakeOf } from "../../state/payouts/standing.ts";
+import type { Move, SingleCashOut } from "../../state/tables/bet-history.ts";
 import type { CashOutRecord } from "../../state/tables/departures-table.ts";
-import { copyGame, type GameRecord, unsettledGainOf } from "../../state/tables/game-record.ts";
+import { type GameRecord, unsettledGainOf } from "../../state/tables/game-record.ts";
 import { saleCutOf } from "../house/rules.ts";
 import { hedgeOf } from "./hedge.ts";
-import { priceAfterCut, worthOf } from "./worth.ts";
+import { worthOf } from "./worth.ts";
+
+/** So much of a bet's stake. */
+export interface StakeOfBet {
+  readonly bet: number;
+  readonly stake: number;
+}
+
+/** The move that a new cash-out makes. */
+export type SaleMove = Move & { readonly cashOut: SingleCashOut };
 
 /**
  * Returns the sale of a standing bet at that time. There is none without a price, or if the game could then lose more
@@ -23,27 +35,35 @@ import { priceAfterCut, worthOf } from "./worth.ts";
 export function saleOffer(
   state: BookState,
   game: GameRecord,
-  bet: number,
+  sold: StakeOfBet,
   at: number,
   gainMax = Number.POSITIVE_INFINITY,
-): CashOutRecord | undefined {
+): SaleMove | undefined {
+  const { bet, stake } = sold;
   const byWorth = state.version >= SINCE.salesByWorth && game.text.pricing.strategy === "quoted";
-  const sale = byWorth ? saleByWorth(state, game, bet, at) : hedgeOf(state, game, bet, at);
+  const sale = byWorth ? saleByWorth(state, game, sold, at) : hedgeOf(state, game, sold, at);
   if (sale === undefined) return undefined;
-  const after = copyGame(game, game.generation);
-  countSold(state, after, bet, sale);
+  const before = standingStakeOf(state, bet);
+  const number = recordOfSingle(state, bet).cashOuts.length;
+  const cashOut = { ...sale, number, at, index: state.index, stake, isPosted: false };
+  const move = { bet, before, after: before - stake, cashOut };
+  const after = gameAfterMoves(state, game, [move]);
   const reach = reachOf(state, game);
   // Each bet of a hedge has passed the risk test by itself.
   if (byWorth && excessOf(game, after, reach) > 0) return undefined;
   // The risk test does not cover refunds. If all stakes go back, the margin must cover the gains of all sales.
   if (reach + cashOutGainOf(after) < 0) return undefined;
   const gains = state.games.unsettledGains - unsettledGainOf(game) + unsettledGainOf(after);
-  return sale.price > state.bets.stake.get(bet) && gains > gainMax ? undefined : sale;
+  return sale.price > stake && gains > gainMax ? undefined : move;
 }
 
-function saleByWorth(state: BookState, game: GameRecord, bet: number, at: number): CashOutRecord | undefined {
-  const stake = state.bets.stake.get(bet);
-  const ifWon = [BigInt(liabilityOf(state, game, bet)), BigInt(stake)] as const;
+function saleByWorth(
+  state: BookState,
+  game: GameRecord,
+  { bet, stake }: StakeOfBet,
+  at: number,
+): CashOutRecord | undefined {
+  const ifWon = [BigInt(liabilityOf(state, game, bet, stake)), BigInt(stake)] as const;
   const worth = worthOf(state, game, state.bets.outcome.get(bet), ifWon, at);
   const price = worth === undefined ? 0 : priceAfterCut(stake, worth, saleCutOf(state));
   return price === 0 ? undefined : { price, hedge: game.staked.map(() => 0) };

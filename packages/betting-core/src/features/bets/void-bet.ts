@@ -19,12 +19,18 @@ import { SINCE } from "../../base/versions.ts";
 import type { Body, Declaration } from "../../dispatch/declaration.ts";
 import { POOL_MAX } from "../../pricing/parameters.ts";
 import { isQuotable } from "../../pricing/quoted.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { factsOf } from "../../state/due/facts.ts";
+import { movesDue } from "../../state/due/moves.ts";
+import { recordOfSingle } from "../../state/due/read-single.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
-import { isWithdrawn, stands } from "../../state/payouts/standing.ts";
+import { isWithdrawn, postedCashOutsOf, stands } from "../../state/payouts/standing.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import type { Changed } from "../../state/views/answers.ts";
 import { betView, gameOfBet } from "../../state/views/bet-view.ts";
-import { beingDrawn, closedToVoids, excessOfVoiding, voidAll } from "./voiding.ts";
+import { noteDecision } from "./post-moves.ts";
+import { beingDrawn, closedToVoids, excessOfVoiding, voidAll, type Voiding } from "./voiding.ts";
+import { whatCanCount } from "./what-can-count.ts";
 
 /** Voids one bet; from version 2 on also after the result, and from version 4 on also a sold one. */
 export interface VoidBet extends Envelope, Explained {
@@ -63,17 +69,19 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
       if (betId > state.bets.count) return { code: "bet_not_found", betId };
       const game = gameOfBet(state, betId);
       const { status, gameId, userId, outcome, stake, odds: oddsBefore } = betView(state, betId);
-      const isSold = status === "cashedOut";
+      const isSold = postedCashOutsOf(state, betId).length > 0;
       if (isSold && state.version < SINCE.salesCanBeUndone) return { code: "bet_closed", betStatus: status };
-      if (!isSold && !stands(state, game, betId)) return 0;
+      if (!whatCanCount(state, betId).bet) return 0;
       if (odds !== undefined && isWithdrawn(game, outcomePosition(outcome)))
         return { code: "outcome_withdrawn", outcome };
-      // A void of the whole game has not reached a sold bet, so this one still can.
-      const closed = isSold && odds === undefined ? undefined : closedToVoids(state, game);
-      const refusal = closed ?? beingDrawn(state, game) ?? oddsFault(game, stake, odds);
-      const audit =
-        refusal ?? voidAll(state, { game, bets: [betId], odds, publicReason: command.publicReason }, force);
+      // Its replacement would be late too.
+      if (odds !== undefined && !isSold && !stands(state, game, betId))
+        return { code: "bet_closed", betStatus: status };
+      const closed = odds === undefined ? undefined : closedToVoids(state, game);
+      const refusal = closed ?? closedToVoidOf(state, betId) ?? oddsFault(game, stake, odds);
+      const audit = refusal ?? voidAll(state, voidingOf(state, game, command), force);
       if ("code" in audit) return audit;
+      noteDecision(state, betId, "void");
 
       const before = { betId, status, ...audit.before };
       const after = { betId, status: "void", ...audit.after };
@@ -95,14 +103,26 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
       ...present("replacedBy", betView(state, betId).replacedBy),
     }),
 
-    refusal(state, { betId, odds }, code) {
+    refusal(state, command, code) {
       if (code !== "margin_exceeded") return undefined;
-      const game = gameOfBet(state, betId);
+      const game = gameOfBet(state, command.betId);
       // Version 1 tests the worst outcome even if the game has a result.
       const tested = state.version < SINCE.voidsAfterResult ? { ...game, result: null } : game;
-      return { code, excess: trusted(excessOfVoiding(state, { game: tested, bets: [betId], odds })) };
+      return { code, excess: trusted(excessOfVoiding(state, voidingOf(state, tested, command))) };
     },
   };
+
+/** Why a bet cannot be voided now. The end of its game has reached neither a cash-out, nor a bet that a start has voided. */
+export function closedToVoidOf(state: BookState, bet: number): Rejection | undefined {
+  const game = gameOfBet(state, bet);
+  const isReached = stands(state, game, bet) && whatCanCount(state, bet).cashOuts.length === 0;
+  return (isReached ? closedToVoids(state, game) : undefined) ?? beingDrawn(state, game);
+}
+
+function voidingOf(state: BookState, game: GameRecord, { betId, odds, publicReason }: VoidBet): Voiding {
+  const record = { ...recordOfSingle(state, betId), isVoidedByHand: true };
+  return { game, bets: [betId], moves: movesDue(state, betId, factsOf(state), record), odds, publicReason };
+}
 
 function oddsFault(game: GameRecord, stake: MinorUnits, odds: Odds | undefined): Rejection | undefined {
   if (odds === undefined) return undefined;

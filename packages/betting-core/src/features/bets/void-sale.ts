@@ -1,4 +1,4 @@
-// Voids the sale of a single bet, such as one at a wrong price. The bet stands again.
+// Voids the cash-outs of a single bet, such as one at a wrong price. The bet stands again.
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
 import { fieldsOf, flag, optional, publicReason, reason } from "../../base/bytes/layout.ts";
@@ -6,10 +6,17 @@ import { type BetId, trusted } from "../../base/units.ts";
 import type { Envelope, Explained } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { withoutCashOuts } from "../../state/due/due.ts";
+import { factsOf } from "../../state/due/facts.ts";
+import { movesDue } from "../../state/due/moves.ts";
+import { recordOfSingle } from "../../state/due/read-single.ts";
 import { betView, gameOfBet } from "../../state/views/bet-view.ts";
-import { beingDrawn, excessOfVoiding, voidAll } from "./voiding.ts";
+import { noteDecision } from "./post-moves.ts";
+import { beingDrawn, excessOfVoiding, voidAll, type Voiding } from "./voiding.ts";
+import { whatCanCount } from "./what-can-count.ts";
 
-/** Takes the price of a sale back. If the game has a result by now, that result pays the bet at once. */
+/** Takes the prices of a bet's cash-outs back. If the game has a result by now, that result pays the bet at once. */
 export interface VoidSale extends Envelope, Explained {
   readonly type: "voidSale";
   readonly betId: BetId;
@@ -33,12 +40,12 @@ export const voidSale: Declaration<VoidSale, { readonly betId: BetId }> = {
   decide(state, command) {
     const { type, actor, betId, reason, force } = command;
     if (betId > state.bets.count) return { code: "bet_not_found", betId };
-    if (!state.departures.isSold(betId)) return { code: "no_cash_out" };
+    if (whatCanCount(state, betId).cashOuts.length === 0) return { code: "no_cash_out" };
     const game = gameOfBet(state, betId);
     const { gameId, userId, status, payout } = betView(state, betId);
-    const voiding = { game, bets: [], unsold: [betId], publicReason: command.publicReason };
-    const audit = beingDrawn(state, game) ?? voidAll(state, voiding, force);
+    const audit = beingDrawn(state, game) ?? voidAll(state, voidingOf(state, command), force);
     if ("code" in audit) return audit;
+    noteDecision(state, betId, "undoCashOuts");
     const now = betView(state, betId);
     const before = { betId, status, payout, ...audit.before };
     const after = { betId, status: now.status, payout: now.payout, ...audit.after };
@@ -48,12 +55,13 @@ export const voidSale: Declaration<VoidSale, { readonly betId: BetId }> = {
 
   answer: (_state, { betId }) => ({ betId }),
 
-  refusal(state, { betId }, code) {
-    if (code !== "margin_exceeded") return undefined;
-    const unsold = state.departures.isSold(betId) ? [betId] : [];
-    return {
-      code,
-      excess: trusted(excessOfVoiding(state, { game: gameOfBet(state, betId), bets: [], unsold })),
-    };
-  },
+  refusal: (state, command, code) =>
+    code === "margin_exceeded"
+      ? { code, excess: trusted(excessOfVoiding(state, voidingOf(state, command))) }
+      : undefined,
 };
+
+function voidingOf(state: BookState, { betId, publicReason }: VoidSale): Voiding {
+  const moves = movesDue(state, betId, factsOf(state), withoutCashOuts(recordOfSingle(state, betId)));
+  return { game: gameOfBet(state, betId), bets: [], moves, publicReason };
+}

@@ -1,45 +1,38 @@
-// Voids bets and undoes sales, and says beforehand what that would cost. A voided stake stops covering other bets, so a void can make
+// Corrects singles, and says beforehand what that would cost. A voided stake stops covering other bets, so a void can make
 // the game cost the house more than its margin.
 
+import type { Rejection } from "../../base/rejections.ts";
+import { type MinorUnits, type Odds, trusted } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
+import { paidFor } from "../../markets/grade.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { gainOfMove } from "../../state/due/moves.ts";
+import { gameAfterMoves } from "../../state/payouts/change-sums.ts";
 import { freeMoneyOf, growMargin, limitOf, marginFor, reachOf } from "../../state/payouts/margin.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
-import { countUnsold } from "../../state/payouts/change-sums.ts";
-import { cashOutGainOf, isWithdrawn } from "../../state/payouts/standing.ts";
-import { oddsChanged } from "../games/odds-changed.ts";
-import { overridden } from "../games/overridden.ts";
-import {
-  gradeUnder,
-  standingLiabilityOf,
-  liabilityOf,
-  payoutUnder,
-  promiseOf,
-} from "../../state/payouts/payout-rule.ts";
+import { gradeUnder, promiseOf } from "../../state/payouts/payout-rule.ts";
+import { bearableLossOf, excessOf, lossToCover } from "../../state/payouts/risk.ts";
+import { cashOutGainOf } from "../../state/payouts/standing.ts";
 import { noteMoneyOfBet } from "../../state/results/count-in-season.ts";
 import { settlementOf } from "../../state/settlements/game-settlement.ts";
-import { paidFor } from "../../markets/grade.ts";
-import { present } from "../../base/present.ts";
-import { betView, betViewAsPlaced, fateOf } from "../../state/views/bet-view.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { bearableLossOf, excessOf, lossToCover } from "../../state/payouts/risk.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { CAUSE } from "../../base/codes.ts";
-import { copyGame, countBet, type GameRecord, NONE } from "../../state/tables/game-record.ts";
+import { comesBack, type Move, type SingleCashOut } from "../../state/tables/bet-history.ts";
+import { countBet, type GameRecord, NONE } from "../../state/tables/game-record.ts";
 import type { GameResult } from "../../state/tables/game-result.ts";
-import { type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+import { betViewAsPlaced } from "../../state/views/bet-view.ts";
 import type { AuditFacts } from "../../views.ts";
-import { countLate, payLate } from "./pay-late.ts";
+import { oddsChanged } from "../games/odds-changed.ts";
+import { overridden } from "../games/overridden.ts";
 import { AcceptedBet, placeBet } from "./place-bet.ts";
-import { saleOfBet, undoSale } from "./undo-sale.ts";
+import { bookGain, emitSettled, postMoves, settleMoved } from "./post-moves.ts";
 
 /** What an admin takes back on one game. */
 export interface Voiding {
   readonly game: GameRecord;
-  /** These bets become void. Each stands or is sold; a sale is undone first. */
+  /** These bets become void. */
   readonly bets: readonly number[];
-  /** The sales of these bets are undone, and the bets stay. None of them is in `bets`. */
-  readonly unsold?: readonly number[];
-  /** If set, each stake is placed again at these odds. */
+  /** These moves post the difference, also for bets that only lose a cash-out. */
+  readonly moves: readonly Move[];
+  /** If set, the stake of the one bet is placed again at these odds. */
   readonly odds?: Odds | undefined;
   readonly publicReason?: string | undefined;
   /** The bets came after the real start, so a correction of that start can restore them. */
@@ -52,6 +45,14 @@ export function closedToVoids(state: BookState, game: GameRecord): Rejection | u
     game.result !== null &&
     (state.version < SINCE.voidsAfterResult || game.status === "voided" || strategyOf(game).pool);
   return isFinal ? { code: "wrong_status", gameStatus: game.status } : undefined;
+}
+
+/** Whether a span of the game's fixture reaches it. A voided game can still be settled, but a pool's dividend is final. */
+export function takesSpans(state: BookState, game: GameRecord): boolean {
+  return (
+    closedToVoids(state, game) === undefined ||
+    (game.status === "voided" && state.version >= SINCE.dueFromFacts)
+  );
 }
 
 /**
@@ -90,43 +91,26 @@ export function spentOnVoiding(state: BookState, voiding: Voiding, spent: number
     : Math.max(0, costUnder(state, voiding, game.result));
 }
 
-/** The bets whose sales are undone. */
-function salesIn({ departures }: BookState, { bets, unsold = [] }: Voiding): number[] {
-  return [...unsold, ...bets.filter((bet) => departures.isSold(bet))];
-}
-
-/** The bets that leave the game. A sold one is void without that, if its outcome was withdrawn meanwhile. */
-function voidsIn(state: BookState, { game, bets }: Voiding): readonly number[] {
-  return bets.filter((bet) => !isWithdrawn(game, state.bets.outcome.get(bet)));
-}
-
 /** A copy of the game with the sums that the voiding would leave. */
-function gameAfter(state: BookState, voiding: Voiding): GameRecord {
-  const { game, odds } = voiding;
-  const after = copyGame(game, game.generation);
-  for (const bet of salesIn(state, voiding)) countUnsold(state, after, bet, saleOfBet(state, bet));
-  for (const bet of voidsIn(state, voiding)) {
-    const [position, stake] = [state.bets.outcome.get(bet), state.bets.stake.get(bet)];
-    countBet(after, position, stake, standingLiabilityOf(state, game, bet), -1);
-    if (odds !== undefined) countBet(after, position, stake, promiseOf(game, stake, odds), 1);
+function gameAfter(state: BookState, { game, bets, moves, odds }: Voiding): GameRecord {
+  const after = gameAfterMoves(state, game, moves);
+  if (odds === undefined) return after;
+  for (const bet of bets) {
+    const stake = state.bets.stake.get(bet);
+    countBet(after, state.bets.outcome.get(bet), stake, promiseOf(game, stake, odds), 1);
   }
   return after;
 }
 
 /** How much more the customers get after the voiding than the result has paid them. */
-function costUnder(state: BookState, { game, bets, unsold = [], odds }: Voiding, result: GameResult): number {
-  const paidAt = (bet: number, promise: number): number => {
-    const position = state.bets.outcome.get(bet);
-    const grade = isWithdrawn(game, position) ? "void" : gradeUnder(result, position);
-    return paidFor(grade, state.bets.stake.get(bet), promise);
-  };
-  let cost = 0;
-  for (const bet of unsold) cost += paidAt(bet, standingLiabilityOf(state, game, bet));
+function costUnder(state: BookState, { game, bets, moves, odds }: Voiding, result: GameResult): number {
+  let cost = moves.reduce((sum, move) => sum + gainOfMove(state, game, move), 0);
+  if (odds === undefined) return cost;
   for (const bet of bets) {
     const stake = state.bets.stake.get(bet);
-    cost += odds === undefined ? stake : paidAt(bet, promiseOf(game, stake, odds));
+    cost +=
+      paidFor(gradeUnder(result, state.bets.outcome.get(bet)), stake, promiseOf(game, stake, odds)) - stake;
   }
-  for (const bet of [...unsold, ...bets]) cost -= payoutUnder(state, game, fateOf(state, bet), bet);
   return cost;
 }
 
@@ -139,15 +123,14 @@ function excessUnder(state: BookState, voiding: Voiding, result: GameResult, spe
   return Math.max(0, cost - Math.max(0, game.text.pricing.margin + bookResult, beyond));
 }
 
-/** Undoes the sales and voids the bets, unless that breaks the margin. @returns what the audit log is to keep of it, or the refusal */
+/** Posts the moves, unless that breaks the margin. @returns what the audit log is to keep of it, or the refusal */
 export function voidAll(
   state: BookState,
   voiding: Voiding,
   force = false,
 ): { readonly before: AuditFacts; readonly after: AuditFacts } | Rejection {
-  const { counters, departures, index, at } = state;
-  const { game, odds } = voiding;
-  const { id } = game.text;
+  const { counters, departures } = state;
+  const { game, bets, moves, odds, publicReason, byStart } = voiding;
   const excess = excessOfVoiding(state, voiding);
   if (excess > 0 && !force) return { code: "margin_exceeded", excess: trusted(excess) };
 
@@ -155,55 +138,30 @@ export function voidAll(
   // The margin grows first. A refund can turn up a customer's debt, which lowers the free money that was just counted.
   if (game.result === null) growMargin(state, game, lossToCover(gameAfter(state, voiding)));
   const { house } = counters;
-  const late = game.result === null ? undefined : (true as const);
-  const [sales, bets] = [salesIn(state, voiding), voidsIn(state, voiding)];
-  const takenBack = sales.reduce((sum, bet) => sum + saleOfBet(state, bet).price, 0);
-  const leaving = new Set(bets);
-  for (const bet of sales) {
-    undoSale(state, bet, beyondMargin > 0, voiding.publicReason);
-    if (leaving.has(bet)) continue;
-    emitSettled(state, bet);
-    state.emitBalance(state.ownerOf(bet), "adjustment");
-  }
-  const changed = state.games.change(id, (record) => {
-    for (const bet of bets) {
-      countBet(
-        record,
-        state.bets.outcome.get(bet),
-        state.bets.stake.get(bet),
-        liabilityOf(state, record, bet),
-        -1,
-      );
-    }
-  });
-  for (const bet of bets) {
-    const account = state.ownerOf(bet);
-    const replacedBy = odds === undefined ? undefined : state.bets.count + 1;
-    const original =
-      odds === undefined || state.version < SINCE.shownCorrections ? undefined : departures.originalOf(bet);
-    const rare = {
-      ...present("late", late),
-      ...present("replacedBy", replacedBy),
-      ...present("original", original),
-      ...present("reason", voiding.publicReason),
-      ...present("byStart", voiding.byStart),
-    };
-    refund(state, changed, account, bet);
-    state.large.remove(changed, bet);
-    departures.append({ bet, game: id, index, at, forced: beyondMargin > 0, ...rare });
-    emitSettled(state, bet);
-    if (odds !== undefined) placeReplacement(state, changed, bet, odds);
-    state.emitBalance(account, late === true ? "adjustment" : "refund");
-  }
+  const replaced = odds === undefined ? undefined : bets[0]!;
+  const marks = {
+    forced: beyondMargin > 0,
+    reason: publicReason,
+    byStart,
+    ...(replaced !== undefined && { replacedBy: state.bets.count + 1 }),
+    ...(replaced !== undefined &&
+      state.version >= SINCE.shownCorrections && { original: departures.originalOf(replaced) }),
+  };
+  const undone = cashOutsUndoneBy(moves);
+  const changed = postMoves(state, game.text.id, moves, marks, undone.length + 1);
+  if (replaced !== undefined) placeReplacement(state, changed, replaced, odds!);
   state.exposeGame(changed);
   state.events.push(oddsChanged(state, changed));
   state.emitBook();
   const after = {
-    refunded: stakesOf(state, voiding.bets),
-    ...(sales.length > 0 && { salesUndone: sales.length, takenBack }),
+    refunded: stakesOf(state, bets),
+    ...(undone.length > 0 && {
+      salesUndone: undone.length,
+      takenBack: undone.reduce((sum, { price }) => sum + price, 0),
+    }),
     ...overridden(excess, beyondMargin),
   };
-  return late === true
+  return game.result !== null
     ? { before: { house }, after: { ...after, house: counters.house } }
     : { before: {}, after };
 }
@@ -212,18 +170,8 @@ export function stakesOf(state: BookState, bets: readonly number[]): MinorUnits 
   return trusted(bets.reduce((sum, bet) => sum + state.bets.stake.get(bet), 0));
 }
 
-/** After the result, one adjustment takes back the payout and returns the stake. */
-function refund(state: BookState, game: GameRecord, account: number, bet: number): void {
-  const stake = state.bets.stake.get(bet);
-  if (game.result === null) {
-    state.post(account, CAUSE.refund, bet, stake, -stake);
-    state.counters.escrow -= stake;
-    return;
-  }
-  const gain = stake - payoutUnder(state, game, game.result, bet);
-  state.post(account, CAUSE.adjustment, bet, gain, 0);
-  state.counters.house -= gain;
-  countLate(state, game, bet, -1);
+export function cashOutsUndoneBy(moves: readonly Move[]): SingleCashOut[] {
+  return moves.filter(comesBack).flatMap(({ cashOut }) => cashOut ?? []);
 }
 
 /** Places the stake of a void bet again. After the result the new bet is paid at once. */
@@ -236,14 +184,12 @@ function placeReplacement(state: BookState, game: GameRecord, voided: number, od
   noteMoneyOfBet(state, account, id, 0 - stake);
   const { bet, balance, seq } = new AcceptedBet(state, id);
   state.events.push({ type: "betPlaced", userId, bet, balance, seq });
-  if (game.result === null) return;
-  const paid = payLate(state, game, id);
-  state.counters.escrow -= stake;
-  state.counters.house += stake - paid;
-  emitSettled(state, id);
-}
-
-export function emitSettled(state: BookState, id: number): void {
-  const bet = betView(state, id);
-  state.events.push({ type: "betSettled", userId: bet.userId, betId: bet.id, bet });
+  if (game.result !== null) {
+    const move = { bet: id, before: 0, after: stake, cashOut: undefined };
+    settleMoved(state, game, move);
+    state.counters.escrow -= stake;
+    bookGain(state, game, gainOfMove(state, game, move));
+    emitSettled(state, id);
+  }
+  state.emitBalance(account, game.result === null ? "refund" : "adjustment");
 }

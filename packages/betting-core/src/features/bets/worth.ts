@@ -11,11 +11,11 @@ import { SINCE } from "../../base/versions.ts";
 import { defaultPushBp } from "../../markets/market-kind.ts";
 import { chanceBehind } from "../../markets/overround.ts";
 import type { BookState } from "../../state/book-state.ts";
+import type { Fraction } from "../../state/due/lines.ts";
 import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
 import { hasBegun } from "../../state/tables/fixture-life.ts";
 import { type GameRecord, isDecided, placesIn } from "../../state/tables/game-record.ts";
 import { hasPassed } from "../games/stops.ts";
-import type { Fraction } from "../multiples/payout.ts";
 
 const SURE = BigInt(CERTAIN);
 const SCALE = BigInt(ODDS_SCALE);
@@ -44,11 +44,6 @@ export function worthOf(
   const assumed = decided > whole ? pushBpAtMost(state, game, at) * (CERTAIN / BASIS_POINTS) : 0;
   const returned = BigInt(known?.returned ?? assumed);
   return [returned * whole + (SURE - returned) * decided, SURE * whole];
-}
-
-/** The price of a sale in minor units, rounded down. @param worth what a stake of 1 is worth */
-export function priceAfterCut(stake: number, [worth, whole]: Fraction, cutBp: number): number {
-  return Number((BigInt(stake) * worth * BigInt(BASIS_POINTS - cutBp)) / (whole * BigInt(BASIS_POINTS)));
 }
 
 /**

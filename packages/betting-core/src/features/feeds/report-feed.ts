@@ -11,12 +11,12 @@ import {
   time,
   word,
 } from "../../base/bytes/layout.ts";
+import { canonicalJson } from "../../base/canonical-json.ts";
 import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Envelope } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
-import { canonicalJson } from "../../state/archive/archived-game.ts";
 import { factsLayout } from "../fixtures/record-facts.ts";
 import { type FeedProposal, type FeedReport, FEEDS_MAX, type FeedsTable } from "./feeds-table.ts";
 

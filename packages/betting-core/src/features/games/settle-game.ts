@@ -13,6 +13,7 @@ import {
   settlementOf,
   stalePreview,
 } from "../../state/settlements/game-settlement.ts";
+import { comesBack, moveIn, priceOfMove, stakeOfMove } from "../../state/tables/bet-history.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { gameMovement, type HouseMovement, numberOf } from "../../state/views/house-movement.ts";
 import type { AuditView } from "../../views.ts";
@@ -87,13 +88,14 @@ function resultMovement(state: BookState, row: AuditView): HouseMovement {
   return gameMovement("result", row, escrowed - numberOf(row.after, "paid"));
 }
 
-/** What has left the game's escrowed stakes after its result, less what undone sales have brought back. */
+/** What moves have taken out of the game's escrowed stakes after its result. */
 function voidedLate({ bets, departures }: BookState, game: GameRecord): number {
   let sum = 0;
-  for (const { bet, late, replacedBy, undoes } of departures.ofGame(game.text.id)) {
-    if (late !== true || replacedBy !== undefined) continue;
-    const isGone = undoes === undefined || isWithdrawn(game, bets.outcome.get(bet));
-    sum += (isGone ? bets.stake.get(bet) : 0) - (undoes?.price ?? 0);
+  for (const record of departures.ofGame(game.text.id)) {
+    if (record.late !== true || record.replacedBy !== undefined) continue;
+    const move = moveIn(record, bets.stake.get(record.bet))!;
+    const returned = isWithdrawn(game, bets.outcome.get(record.bet)) ? stakeOfMove(move) : 0;
+    sum += (comesBack(move) ? -1 : 1) * (priceOfMove(move) - returned);
   }
   return sum;
 }

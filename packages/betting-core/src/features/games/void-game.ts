@@ -10,6 +10,7 @@ import { cashOutGainOf, standingStakes } from "../../state/payouts/standing.ts";
 import { retireGame } from "../../state/settlements/game-settlement.ts";
 import { explainRulings } from "../../state/settlements/rulings.ts";
 import { settleBets } from "../../state/settlements/settle-bets.ts";
+import { comesBack, moveIn, priceOfMove, stakeOfMove } from "../../state/tables/bet-history.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { VOID } from "../../state/tables/game-result.ts";
 import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
@@ -32,9 +33,11 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
   houseCause: ({ bets, departures, games }, row) => {
     const game = games.get(row.gameId ?? 0) as GameRecord;
     let gain = cashOutGainOf(game);
-    // These sales still stood when the game was voided.
-    for (const { bet, late, undoes } of departures.ofGame(game.text.id))
-      if (late === true && undoes !== undefined) gain += bets.stake.get(bet) - undoes.price;
+    // The sales counted otherwise when the game was voided.
+    for (const record of departures.ofGame(game.text.id).filter(({ late }) => late)) {
+      const move = moveIn(record, bets.stake.get(record.bet))!;
+      gain += (comesBack(move) ? 1 : -1) * (stakeOfMove(move) - priceOfMove(move));
+    }
     return gameMovement("margin", row, game.text.pricing.margin + gain);
   },
   ifArchived: "unchanged",

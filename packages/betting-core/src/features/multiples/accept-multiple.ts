@@ -41,6 +41,7 @@ export function acceptMultiple(
     changedAt: null,
     isVoidedByHand: false,
     corrections: [],
+    cashOuts: [],
     keyId: keyId ?? null,
   };
   const userId = state.accounts.nameOf(account);

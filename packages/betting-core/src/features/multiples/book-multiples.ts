@@ -18,9 +18,11 @@ import {
 import { SINCE } from "../../base/versions.ts";
 import type { PageQuery } from "../../book.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { type GradedPick, linesOf, openPick } from "../../state/due/lines.ts";
 import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { openedNames } from "../../state/history/named-leaf.ts";
 import { hashHistory, inclusionPath } from "../../state/history/tree.ts";
+import { partsSoldOf } from "../../state/views/bet-view.ts";
 import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
 import type { BetStatus, Page } from "../../views.ts";
 import type { Receipt } from "../receipts/verify-receipt.ts";
@@ -29,7 +31,6 @@ import { Risk } from "./cap.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { type MultipleRow, recordOf } from "./multiple-row.ts";
 import { Offer } from "./offer.ts";
-import { type GradedPick, linesOf, openPick } from "./payout.ts";
 import { saleOf } from "./sale-price.ts";
 import { type BuilderPrice, foldsOf, type Slip, slipFault, type SlipLeg } from "./slip.ts";
 import type {
@@ -77,7 +78,7 @@ export class BookMultiples {
         picks: picks.map(({ game, position }) => openPick(game, position)),
       })),
     );
-    return this.#viewOf(id, { ...record, parts, status: "open", corrections: [] });
+    return this.#viewOf(id, { ...record, parts, status: "open", corrections: [], cashOuts: [] });
   }
 
   /** Shows the multiple that an event carries. */
@@ -117,6 +118,10 @@ export class BookMultiples {
       payout: status === "open" ? null : trusted(record.payout),
       settledAt: status === "open" ? null : trusted(record.changedAt!),
       legs,
+      ...partsSoldOf(
+        stake,
+        record.cashOuts.flatMap((each) => (each.price === null ? [] : [{ ...each, price: each.price }])),
+      ),
       ...(record.keyId !== null && { keyId: record.keyId }),
       ...(corrections.length > 0 && { corrections }),
       ...(this.#isFrozen(id, record) && { underReview: true }),

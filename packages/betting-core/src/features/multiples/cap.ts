@@ -2,11 +2,19 @@
 
 import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
+import {
+  type Fraction,
+  type Leg,
+  linesOf,
+  oddsFactor,
+  paidOn,
+  returnOf,
+  type StakedLegs,
+} from "../../state/due/lines.ts";
 import { limitOf } from "../../state/payouts/margin.ts";
 import { multipleRulesOf } from "../house/multiple-rules.ts";
 import { hasOneWinner } from "./combinable.ts";
 import type { Anchor, Claim } from "./multiple-record.ts";
-import { type Fraction, type Leg, linesOf, type StakedLegs, oddsFactor, paidOn, returnOf } from "./payout.ts";
 
 type Shape = Omit<StakedLegs, "stake">;
 

@@ -51,12 +51,11 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
     const { multipleId, accept } = command;
     const sale = saleFor(state, command);
     if ("code" in sale) return sale;
-    const { price, ...stored } = sale;
+    const { price, after } = sale;
     if (!isAccepted(accept, command.price, price))
       return { code: "price_changed", currentPrice: trusted(price) };
-    const change = { ...stored, status: "cashedOut", payout: price } as const;
     state.multiplesFund.add({
-      paid: changeMultiple(state, multipleId, state.multiples.held(multipleId)!, change),
+      paid: changeMultiple(state, multipleId, state.multiples.held(multipleId)!, after),
     });
     state.emitBook();
     // Later rows can follow that of the sale, so a repeat needs the row. It is always above the multiple's id.

@@ -1,62 +1,101 @@
-// Gives a multiple another status or payout, and moves the difference. Results, sales and voids all come through here.
+// Posts the difference between what a multiple has got and what it is due. Results, sales and voids all come through here.
 
 import { CAUSE } from "../../base/codes.ts";
 import type { BalanceCause } from "../../events.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { dueOf } from "../../state/due/due.ts";
+import type { Facts } from "../../state/due/facts.ts";
+import { openCostOf, unsoldOf } from "../../state/due/unsold.ts";
 import { countInSeason } from "../../state/results/count-in-season.ts";
 import { ALL_MULTIPLES, countResult, NO_MATCH } from "../../state/results/count-result.ts";
+import type { ResultSums } from "../../state/results/results-table.ts";
 import { setDesk } from "../../state/tables/game-record.ts";
 import { noteSale } from "../accounts/purses.ts";
-import { type MultipleRecord, picksOf } from "./multiple-record.ts";
+import { type MultipleCashOut, type MultipleRecord, picksOf, withDue } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";
 
-export interface Change extends Pick<MultipleRecord, "parts" | "status" | "payout" | "sale"> {
-  readonly isVoidedByHand?: true;
-  /** This is set if the change is a correction. The customer may read its reason. */
-  readonly correction?: { readonly reason: string | null } | undefined;
+/** This marks a change as a correction. The customer may read its reason. */
+export interface Correction {
+  readonly reason: string | null;
+}
+
+/** A cash-out whose price changes. A price is null while it does not count. */
+interface Repriced {
+  readonly cashOut: MultipleCashOut;
+  readonly isNew: boolean;
+  readonly before: number | null;
+  readonly after: number | null;
 }
 
 /** A multiple shows its newest corrections. The statement has all of them. */
 const CORRECTIONS_MAX = 20;
+/** Only the events of recent settlements read `partRows`. */
+const PART_ROWS_MAX = 32;
 
-/** Writes one ledger row. The caller takes the result out of the fund. @returns what the owner gains */
-export function changeMultiple(state: BookState, id: number, before: MultipleRecord, change: Change): number {
+/** Returns the multiple as it is due. @param record the multiple, perhaps with a new decision or cash-out */
+export function asDue(record: MultipleRecord, facts: Facts): MultipleRecord {
+  return withDue(record, dueOf(record, facts));
+}
+
+/** Returns how much less than its reserve the fund would have after the change. */
+export function shortfallAfter(state: BookState, before: MultipleRecord, after: MultipleRecord): number {
+  const reserved = state.multiplesIndex.reserves.after(before, after);
+  return Math.max(0, reserved - (state.multiplesFund.amount + before.payout - after.payout));
+}
+
+export function repricedBy(before: MultipleRecord, due: MultipleRecord): Repriced[] {
+  return due.cashOuts.flatMap((cashOut, at) => {
+    const old = before.cashOuts[at];
+    const prices = { before: old?.price ?? null, after: cashOut.price };
+    return prices.before === prices.after ? [] : [{ cashOut, isNew: old === undefined, ...prices }];
+  });
+}
+
+/**
+ * Writes one ledger row. The caller takes the result out of the fund.
+ *
+ * @param due what `asDue` gives
+ * @returns what the owner gains
+ */
+export function changeMultiple(
+  state: BookState,
+  id: number,
+  before: MultipleRecord,
+  due: MultipleRecord,
+  correction?: Correction,
+): number {
   const { account, cost } = before;
-  const { parts, status, payout, isVoidedByHand = false, correction } = change;
+  const { status, payout, isVoidedByHand } = due;
   const { at } = state;
   const gain = payout - before.payout;
-  const opens = Number(status === "open") - Number(before.status === "open");
-  const cause: BalanceCause =
-    before.endedAt !== null ? "adjustment" : status === "void" ? "refund" : "settlement";
+  const opens = openCostOf(due) - openCostOf(before);
+  const repriced = repricedBy(before, due);
+  const isAdjustment = before.endedAt !== null || repriced.some(({ isNew }) => !isNew);
+  const cause: BalanceCause = isAdjustment ? "adjustment" : status === "void" ? "refund" : "settlement";
+  const lastRow = state.post(account, ledgerCauseOf(cause, opens), id, gain, opens);
+  const hasEnded = before.endedAt !== null || status !== "open";
+  const endsFirst = before.endedAt === null && hasEnded;
   const after: MultipleRecord = {
-    ...before,
-    parts,
-    lastRow: state.post(account, ledgerCauseOf(cause, opens), id, gain, opens * cost),
-    status,
-    payout,
-    endedAt: before.endedAt ?? at,
-    changedAt: at,
-    isVoidedByHand,
-    sale: status === "cashedOut" ? (change.sale ?? before.sale) : undefined,
-    match:
-      before.endedAt === null && state.seasons.count > 0 ? decidingMatch(state, before, parts) : before.match,
+    ...due,
+    lastRow,
+    endedAt: endsFirst ? at : before.endedAt,
+    changedAt: hasEnded ? at : null,
+    cashOuts: isVoidedByHand ? [] : due.cashOuts.filter((each) => each.isVoidedByHand !== true),
+    partRows:
+      opens % cost === 0
+        ? before.partRows
+        : [...(before.partRows ?? []), [lastRow, opens] as const].slice(-PART_ROWS_MAX),
+    match: endsFirst && state.seasons.count > 0 ? decidingMatch(state, before, due.parts) : before.match,
     corrections:
       correction === undefined
         ? before.corrections
         : [...before.corrections, { at, amount: gain, reason: correction.reason }].slice(-CORRECTIONS_MAX),
   };
   const record = storeMultiple(state, id, before, after);
-  if (status === "void" || before.status === "void") {
-    state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? cost : 0);
-  }
+  if (status === "void" || before.status === "void")
+    state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? unsoldOf(after).cost : 0);
   countChange(state, id, before, after);
-  countUnsettledGain(state, before, -1);
-  countUnsettledGain(state, after, 1);
-  if (before.status === "cashedOut" || status === "cashedOut") {
-    const games = [...new Set(picksOf(after).map(({ game }) => game))];
-    const prices = { before: salePriceOf(before), after: salePriceOf(after) };
-    noteSale(state, { account, position: { multiple: id }, stake: cost, games, ...prices });
-  }
+  for (const each of repriced) countCashOut(state, id, after, each);
   state.events.push({
     type: "multipleSettled",
     userId: state.accounts.nameOf(account),
@@ -67,40 +106,86 @@ export function changeMultiple(state: BookState, id: number, before: MultipleRec
   return gain;
 }
 
-function salePriceOf({ status, payout }: MultipleRecord): number | null {
-  return status === "cashedOut" ? payout : null;
-}
-
 function ledgerCauseOf(cause: BalanceCause, opens: number): number {
   if (cause !== "adjustment") return cause === "refund" ? CAUSE.multipleRefund : CAUSE.multiplePayout;
   if (opens === 0) return CAUSE.multipleAdjustment;
   return opens > 0 ? CAUSE.multipleOpenAgain : CAUSE.multipleEndedAgain;
 }
 
-/** The sums by day feed the reports, the club's table and the welcome gift. Open and void multiples count nowhere. */
+/**
+ * The sums by day feed the reports, the club's table and the welcome gift. A multiple counts on the day of its first end,
+ * without its partial cash-outs. An open or void stake counts nowhere.
+ */
 function countChange(state: BookState, id: number, before: MultipleRecord, after: MultipleRecord): void {
-  const { account, cost } = before;
-  const [was, is] = [counts(before), counts(after)];
-  if (was + is === 0) return;
+  const [was, is] = [sumsOf(before), sumsOf(after)];
+  if (was.bets + is.bets === 0) return;
   const change = {
-    result: is * (after.payout - cost) - was * (before.payout - cost),
-    staked: (is - was) * cost,
-    bets: is - was,
-    sold: (Number(after.status === "cashedOut") - Number(before.status === "cashedOut")) * cost,
+    result: is.result - was.result,
+    staked: is.staked - was.staked,
+    bets: is.bets - was.bets,
+    sold: is.sold - was.sold,
   };
-  countResult(state, after.endedAt!, account, ALL_MULTIPLES, change);
-  if (after.match !== undefined)
-    countInSeason(state, state.seasons.of("multiple", id), account, after.match, change);
+  count(state, id, after.account, after.endedAt!, after.match, change);
+}
+
+function sumsOf({ status, stake, cost, payout, cashOuts }: MultipleRecord): ResultSums {
+  if (status === "open" || status === "void") return { result: 0, staked: 0, bets: 0, sold: 0 };
+  let [staked, paid] = [cost, payout];
+  for (const part of cashOuts) {
+    if (part.price === null || part.stake === stake) continue;
+    staked -= (cost / stake) * part.stake;
+    paid -= part.price;
+  }
+  return { result: paid - staked, staked, bets: 1, sold: status === "cashedOut" ? staked : 0 };
+}
+
+function count(
+  state: BookState,
+  id: number,
+  account: number,
+  at: number,
+  match: number | undefined,
+  change: ResultSums,
+): void {
+  countResult(state, at, account, ALL_MULTIPLES, change);
+  if (match !== undefined) countInSeason(state, state.seasons.of("multiple", id), account, match, change);
+}
+
+/** Takes a cash-out's new price to the bound on gains and to the purses. A partial one also counts on its own day. */
+function countCashOut(state: BookState, id: number, multiple: MultipleRecord, repriced: Repriced): void {
+  const { account, cost } = multiple;
+  const { cashOut, isNew, before, after } = repriced;
+  const stake = (cost / multiple.stake) * cashOut.stake;
+  if (stake < cost) {
+    const staked = (Number(after !== null) - Number(before !== null)) * stake;
+    const result = (after ?? 0) - (before ?? 0) - staked;
+    count(state, id, account, cashOut.at, cashOut.match, { result, staked, bets: 0, sold: staked });
+  }
+  const gainAt = (price: number | null): number => Math.max(0, (price ?? 0) - stake);
+  if (cashOut.fixedPrice === undefined && gainAt(before) + gainAt(after) > 0)
+    countUnsettledGain(state, cashOut.lastGame, gainAt(after) - gainAt(before));
+  const games = [...new Set(picksOf(multiple).map(({ game }) => game))];
+  const isRestored = !isNew && before === null;
+  noteSale(state, {
+    account,
+    position: { multiple: id },
+    stake,
+    wholeStake: cost,
+    games,
+    before,
+    after,
+    isRestored,
+  });
 }
 
 /**
  * Returns the fixture in whose round a multiple counts: the last one that has just graded it, or else the next that it
  * waits for. A voided leg also grades its picks in archived games, which `apply` must not read.
  */
-function decidingMatch(
+export function decidingMatch(
   { fixtures, games }: BookState,
   before: MultipleRecord,
-  parts: Change["parts"],
+  parts: MultipleRecord["parts"],
 ): number {
   const stored = picksOf(before);
   const picks = picksOf({ parts });
@@ -113,17 +198,7 @@ function decidingMatch(
 }
 
 /** Keeps a sale's gain with its last game, where the bound on all sales finds it. A result there ends that. */
-function countUnsettledGain(
-  { games }: BookState,
-  { sale, payout, cost }: MultipleRecord,
-  sign: 1 | -1,
-): void {
-  if (sale === undefined || payout <= cost || games.isArchived(sale.lastGame)) return;
-  games.amend(sale.lastGame, (game) =>
-    setDesk(game, { multipleGains: (game.desk!.multipleGains ?? 0) + sign * (payout - cost) }),
-  );
-}
-
-function counts({ status }: MultipleRecord): number {
-  return status === "open" || status === "void" ? 0 : 1;
+function countUnsettledGain({ games }: BookState, lastGame: number, gain: number): void {
+  if (games.isArchived(lastGame)) return;
+  games.amend(lastGame, (game) => setDesk(game, { multipleGains: (game.desk!.multipleGains ?? 0) + gain }));
 }

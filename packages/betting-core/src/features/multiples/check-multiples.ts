@@ -3,12 +3,14 @@
 import { multipleCauseOf } from "../../base/codes.ts";
 import { invariant } from "../../base/errors.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { factsOf } from "../../state/due/facts.ts";
+import { type StakedLegs, standingOf } from "../../state/due/lines.ts";
+import { priceOf } from "../../state/due/read-multiple.ts";
+import { unsoldOf } from "../../state/due/unsold.ts";
 import { loadsOf } from "./cap.ts";
-import { gradedParts } from "./grade-picks.ts";
-import { picksOf } from "./multiple-record.ts";
+import { asDue } from "./change-multiple.ts";
+import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { MultiplesIndex } from "./multiples-index.ts";
-import type { StakedLegs } from "./payout.ts";
-import { standingAfter } from "./sale-price.ts";
 import { followsResults } from "./visit-multiples.ts";
 
 export function checkMultiples(state: BookState): void {
@@ -18,11 +20,26 @@ export function checkMultiples(state: BookState): void {
   for (const [id, multiple] of state.multiples.allHeld()) {
     if (!followsResults(state.multiples.inMemory(id)!, state.at) || state.freezes.hasId("multiple", id))
       continue;
-    const { status, payout } = standingAfter(multiple, multiple.parts);
-    equal([multiple.status, multiple.payout], [status, payout], `status and payout of multiple ${id}`);
-    if (picksOf(multiple).some(({ game }) => queued.has(game))) continue;
-    equal(multiple.parts, gradedParts(state, multiple), `grades of multiple ${id}`);
+    if (!picksOf(multiple).some(({ game }) => queued.has(game))) {
+      const due = asDue(multiple, factsOf(state));
+      equal(standing(multiple), standing(due), `status and payout of multiple ${id}`);
+      equal(multiple.parts, due.parts, `grades of multiple ${id}`);
+    }
+    checkStored(id, multiple);
   }
+}
+
+/** A multiple that waits for a visit has still got what its stored grades say. */
+function checkStored(id: number, multiple: MultipleRecord): void {
+  const unsold = unsoldOf(multiple);
+  const { status, payout } = unsold.stake === 0 ? { status: "cashedOut", payout: 0 } : standingOf(unsold);
+  const prices = multiple.cashOuts.map((each) => (each.price === null ? null : priceOf(multiple, each)));
+  const paid = prices.reduce((sum: number, price) => sum + (price ?? 0), payout);
+  equal(standing(multiple), [status, paid, ...prices], `status and payout of multiple ${id}`);
+}
+
+function standing({ status, payout, cashOuts }: MultipleRecord): unknown {
+  return [status, payout, ...cashOuts.map(({ price }) => price)];
 }
 
 function checkIndex(state: BookState): void {

@@ -3,8 +3,6 @@
 import { mulDivCeil } from "../../base/numbers/mul-div.ts";
 import { BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
-import { hasOneWinner } from "./combinable.ts";
 import {
   factorOf,
   type Fraction,
@@ -13,7 +11,9 @@ import {
   paidOn,
   returnOf,
   type StakedLegs,
-} from "./payout.ts";
+} from "../../state/due/lines.ts";
+import { pricesOf } from "../../state/payouts/market-prices.ts";
+import { hasOneWinner } from "./combinable.ts";
 
 /** The price is 0 if an open leg has no hedge. */
 export function hedgedPriceOf(state: BookState, { stake, folds, parts }: StakedLegs): number {

@@ -1,7 +1,8 @@
 // A multiple as the book works with it. multiple-row.ts has its stored form.
 
+import type { CashOutMade, MultipleDue } from "../../state/due/due.ts";
+import type { GradedPick, StakedLegs } from "../../state/due/lines.ts";
 import type { BetStatus } from "../../views.ts";
-import type { GradedPick, StakedLegs } from "./payout.ts";
 
 /**
  * A multiple of one line is reserved in the game of one of its legs, the anchor. reserves.ts explains why that is
@@ -42,13 +43,33 @@ export interface MultipleRecord extends Claim {
   /** The id of the program's key that placed it. */
   readonly keyId: number | null;
   readonly corrections: readonly MultipleCorrection[];
-  /** A multiple has this while it is sold; from version 4 on. */
-  readonly sale?: MultipleSale | undefined;
+  /** Oldest first. One that staff have undone leaves the list. */
+  readonly cashOuts: readonly MultipleCashOut[];
+  /** The newest ledger rows that changed the open stake by a part of the cost, each with that change. */
+  readonly partRows?: readonly (readonly [row: number, opens: number])[] | undefined;
   /** In a book with seasons, it counts for this fixture from its first end on. It is 0 for a game without one. */
   readonly match?: number | undefined;
 }
 
-/** What held when a multiple was sold. A corrected leg prices the sale again by it. */
+/** What held when a multiple, or a part of it, was sold. A corrected leg prices the cash-out again by it. */
+export interface MultipleCashOut extends CashOutMade {
+  readonly cutBp: number;
+  /**
+   * For each leg of each part: what a stake of 1 on it was worth, in hundred-millionths. It is null for a leg that had a
+   * result, and "void" for one that had none, but lay in a voided span.
+   */
+  readonly worths: readonly (readonly (number | "void" | null)[])[];
+  /** The game of the open leg that starts last. The gain counts as unsettled until that game has a result. */
+  readonly lastGame: number;
+  /** A sale of version 3 is never priced again. Its `worths` only say which legs were open. */
+  readonly fixedPrice?: number;
+  /** In a book with seasons, a partial cash-out counts for this fixture. */
+  readonly match?: number;
+  /** The owner has got this much for it. It is null while the cash-out does not count. */
+  readonly price: number | null;
+}
+
+/** The form in which version 4 stores the one cash-out that a multiple can have there. */
 export interface MultipleSale {
   readonly at: number;
   readonly cutBp: number;
@@ -72,6 +93,15 @@ export const FINAL_AFTER_MS = 30 * 86_400_000;
 /** Nothing can change a final multiple. */
 export function isFinal({ status, changedAt }: MultipleRecord, at: number): boolean {
   return status !== "open" && at >= changedAt! + FINAL_AFTER_MS;
+}
+
+/** Returns the multiple as it is once that has been posted. */
+export function withDue(
+  multiple: MultipleRecord,
+  { parts, status, payout, prices }: MultipleDue,
+): MultipleRecord {
+  const cashOuts = multiple.cashOuts.map((cashOut, at) => ({ ...cashOut, price: prices[at] ?? null }));
+  return { ...multiple, parts, status, payout, cashOuts };
 }
 
 /** Returns all picks, with those of the places last. */

@@ -5,20 +5,26 @@
 //   and for each leg of each part: its odds, the count of its picks, and for each pick its game and its state
 
 import { BET, BET_STATUSES } from "../../base/codes.ts";
+import { SINCE } from "../../base/versions.ts";
 import { type Grade, partOf } from "../../markets/grade.ts";
+import type { Moment } from "../../state/due/facts.ts";
+import { type GradedPick, gradeOfLeg, type Leg } from "../../state/due/lines.ts";
 import {
   FINAL_AFTER_MS,
+  type MultipleCashOut,
   type MultipleCorrection,
   type MultipleRecord,
   type MultipleSale,
 } from "./multiple-record.ts";
-import type { GradedPick, Leg } from "./payout.ts";
 
 /** A multiple as the book stores it. It is plain data, and never changed in place. */
 export interface MultipleRow {
   readonly numbers: readonly number[];
   readonly corrections?: readonly MultipleCorrection[];
+  /** Version 4 stores a cash-out as `sale`, and later ones have `cashOuts`. */
   readonly sale?: MultipleSale;
+  readonly cashOuts?: readonly MultipleCashOut[];
+  readonly partRows?: MultipleRecord["partRows"];
   readonly match?: number;
 }
 
@@ -56,8 +62,9 @@ const PART = 64;
 const DEDUCTION_AT = 5;
 const GRADE_AT = 12;
 
-export function rowOf(multiple: MultipleRecord): MultipleRow {
-  const { anchor, folds, parts, corrections, sale, match } = multiple;
+/** @param version that of the book, which decides how cash-outs are stored */
+export function rowOf(multiple: MultipleRecord, version: number): MultipleRow {
+  const { anchor, folds, parts, corrections, cashOuts, partRows, match } = multiple;
   const all = [
     multiple.account,
     multiple.stake,
@@ -90,13 +97,40 @@ export function rowOf(multiple: MultipleRecord): MultipleRow {
   // A list that has grown keeps spare room, and its copy does not.
   const numbers = all.slice();
   const row = corrections.length === 0 ? { numbers } : { numbers, corrections };
-  const sold = sale === undefined ? row : { ...row, sale };
-  return match === undefined ? sold : { ...sold, match };
+  const sold = cashOuts.length === 0 ? row : { ...row, ...storedCashOuts(cashOuts, version) };
+  const parted = partRows === undefined ? sold : { ...sold, partRows };
+  return match === undefined ? parted : { ...parted, match };
 }
 
-/** Returns when a sold multiple was sold. One from before version 4 has not changed since. */
-export function soldAtOf({ numbers, sale }: MultipleRow): number {
-  return sale?.at ?? numbers[HEAD.changedAt]!;
+function storedCashOuts(cashOuts: readonly MultipleCashOut[], version: number): Partial<MultipleRow> {
+  if (version >= SINCE.dueFromFacts) return { cashOuts };
+  const { at, cutBp, worths, lastGame, fixedPrice } = cashOuts[0]!;
+  return fixedPrice === undefined
+    ? { sale: { at, cutBp, worths: worths as MultipleSale["worths"], lastGame } }
+    : {};
+}
+
+const NO_CASH_OUTS: readonly MultipleCashOut[] = [];
+
+/** An older sale took the whole stake, and has no log index. One of version 3 has not changed since it was made. */
+function cashOutsOf(
+  { numbers, sale, cashOuts }: MultipleRow,
+  parts: MultipleRecord["parts"],
+): readonly MultipleCashOut[] {
+  if (cashOuts !== undefined || numbers[HEAD.status] !== BET.cashedOut) return cashOuts ?? NO_CASH_OUTS;
+  const made = { index: 0, stake: numbers[HEAD.stake]!, price: numbers[HEAD.payout]! };
+  if (sale !== undefined) return [{ ...made, ...sale }];
+  const worths = parts.map((part) => part.map((leg) => (gradeOfLeg(leg) === undefined ? 0 : null)));
+  return [{ ...made, at: numbers[HEAD.changedAt]!, cutBp: 0, worths, lastGame: 0, fixedPrice: made.price }];
+}
+
+/** Returns the times of a sold multiple's cash-outs, whether or not they count. This unpacks no row. */
+export function cashOutTimesOf({ numbers, sale, cashOuts }: MultipleRow): number[] {
+  return cashOuts?.map(({ at }) => at) ?? [sale?.at ?? numbers[HEAD.changedAt]!];
+}
+
+export function placingOf({ numbers }: MultipleRow): Moment {
+  return { at: numbers[HEAD.placedAt]!, index: numbers[HEAD.index]! };
 }
 
 /** Whether the multiple is neither final nor voided by an admin. This unpacks no row: a caller may pass over a season's. */
@@ -117,12 +151,8 @@ export function isVoidedIn({ numbers }: MultipleRow, game: number): boolean {
 
 const NO_CORRECTIONS: readonly MultipleCorrection[] = [];
 
-export function recordOf({
-  numbers,
-  corrections = NO_CORRECTIONS,
-  sale,
-  match,
-}: MultipleRow): MultipleRecord {
+export function recordOf(row: MultipleRow): MultipleRecord {
+  const { numbers, corrections = NO_CORRECTIONS, partRows, match } = row;
   let at = HEAD_LENGTH + 1 + numbers[HEAD_LENGTH]!;
   const folds = numbers.slice(HEAD_LENGTH + 1, at);
   const parts = Array<Leg[]>(numbers[at++]!);
@@ -159,7 +189,8 @@ export function recordOf({
     isVoidedByHand: numbers[HEAD.isVoidedByHand] === 1,
     keyId: numbers[HEAD.keyId] === NONE ? null : numbers[HEAD.keyId]!,
     corrections,
-    sale,
+    cashOuts: cashOutsOf(row, parts),
+    partRows,
     match,
   };
 }

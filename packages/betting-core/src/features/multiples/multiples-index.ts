@@ -7,6 +7,7 @@ import { countWhile } from "../../base/numbers/count-while.ts";
 import { TAG } from "../../base/tags.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { openCostOf, unsoldOf } from "../../state/due/unsold.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { packedPick } from "./multiple-row.ts";
 import { Reserves } from "./reserves.ts";
@@ -32,7 +33,7 @@ export class GameLegs {
   readonly ids: number[] = [];
   /** These have left, and ascend too. */
   readonly gone: number[] = [];
-  /** These of them are sold. */
+  /** These of them have a cash-out in their record. */
   readonly sold = new Set<number>();
   /** Those that have ended could win this much more, if their lost legs were void. */
   unpaid = 0;
@@ -137,10 +138,11 @@ export class MultiplesIndex {
 
   /** Counts a multiple into the sums, or takes it out with a sign of −1. */
   #count(id: number, multiple: MultipleRecord, sign: 1 | -1): void {
-    const { account, status, payout, cost } = multiple;
+    const { account, status, payout, cashOuts } = multiple;
     const picks = picksOf(multiple);
     hasher.start(TAG.preview).integer(id).word(BET[status]).integer(payout);
     for (const pick of picks) hasher.word(packedPick(pick));
+    if (cashOuts.length > 0 && status !== "cashedOut") hasher.integer(unsoldOf(multiple).stake);
     hasher.finish();
     for (const { game } of picks) {
       const legs = this.byGame.get(game)!;
@@ -148,7 +150,7 @@ export class MultiplesIndex {
       if (status === "won" || status === "lost") legs.unpaid += sign * (multiple.potentialPayout - payout);
       if (sign === 1) mark.add(hasher);
       else mark.remove(hasher);
-      if (status !== "cashedOut") continue;
+      if (cashOuts.length === 0) continue;
       if (sign === 1) sold.add(id);
       else sold.delete(id);
     }
@@ -157,7 +159,7 @@ export class MultiplesIndex {
     if (sign === 1) this.openByAccount.set(account, open.add(id));
     else if (open.delete(id) && open.size === 0) this.openByAccount.delete(account);
     this.count += sign;
-    this.cost += sign * cost;
+    this.cost += sign * openCostOf(multiple);
     this.reserves.count(multiple, sign);
   }
 }

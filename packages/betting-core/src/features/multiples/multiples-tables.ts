@@ -1,5 +1,6 @@
 // The tables of multiples.
 
+import { canonicalJson } from "../../base/canonical-json.ts";
 import { BET } from "../../base/codes.ts";
 import { Hasher } from "../../base/hash/hasher.ts";
 import { ArchivedTable } from "../../state/archive/archived-table.ts";
@@ -30,13 +31,14 @@ export class MultiplesTable extends ArchivedTable<MultipleRow> {
       endedAt: ({ numbers }) => (numbers[HEAD.status] === BET.open ? undefined : numbers[HEAD.changedAt]),
       finalAfterMs: FINAL_AFTER_MS,
       onLeave: ({ multiplesIndex }, id, row) => multiplesIndex.remove(id, recordOf(row)),
-      hash(to, { numbers, corrections, sale }) {
+      hash(to, { numbers, corrections, sale, cashOuts, partRows }) {
         for (let at = 0; at < numbers.length; at++) scratch[at] = numbers[at]!;
         const { low, high } = rowHasher.row(0, 0, words, 0, 2 * numbers.length);
         to.word(low)
           .word(high)
           .text(corrections === undefined ? "" : JSON.stringify(corrections));
         if (sale !== undefined) to.text(JSON.stringify([sale.at, sale.cutBp, sale.worths, sale.lastGame]));
+        if ((cashOuts ?? partRows) !== undefined) to.text(canonicalJson([cashOuts, partRows]));
       },
     });
   }

@@ -5,15 +5,15 @@ import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type GameId, type Odds, ODDS_MAX, ODDS_SCALE, outcomePosition, trusted } from "../../base/units.ts";
 import type { AcceptPolicy } from "../../base/values.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { type Leg, openPick } from "../../state/due/lines.ts";
 import { pricesOf } from "../../state/payouts/market-prices.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
+import { hasStopped, type Waiting } from "../../state/tables/waiting-table.ts";
 import { excluded } from "../accounts/breaks.ts";
 import { notVerified } from "../accounts/not-verified.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
-import { hasStopped, type Waiting } from "../../state/tables/waiting-table.ts";
 import { statusAt } from "../games/stops.ts";
 import { type LegGames, whyNotCombinable } from "./combinable.ts";
-import { type Leg, openPick } from "./payout.ts";
 import type { BuilderPrice, Slip, SlipLeg } from "./slip.ts";
 
 /** A slip with the prices that a node made for its builders. */

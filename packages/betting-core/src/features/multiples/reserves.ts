@@ -12,8 +12,9 @@
 // A tighter bound is not worth its state. A tree of all legs needs a node for each leg. Moving anchors after each
 // result would add states and no safety. Holding reserves until multiples are final would tie up a month's money.
 
-import type { Anchor, Claim } from "./multiple-record.ts";
-import type { GradedPick } from "./payout.ts";
+import type { GradedPick } from "../../state/due/lines.ts";
+import { unsoldOf } from "../../state/due/unsold.ts";
+import type { Anchor, Claim, MultipleRecord } from "./multiple-record.ts";
 
 /** The multiples that are anchored in one game pay at most these sums. */
 export interface AnchorSums {
@@ -32,9 +33,9 @@ export class Reserves {
   /** This sums the potential payouts of each account that has some. */
   readonly byAccount = new Map<number, number>();
 
-  /** Adds a claim, or takes it out with a sign of −1. */
+  /** Adds what is not sold of a claim, or takes it out with a sign of −1. */
   count(claim: Claim, sign: 1 | -1): void {
-    const { account, potentialPayout, anchor } = claim;
+    const { account, potentialPayout, anchor } = unsoldOf(claim);
     const ofAccount = (this.byAccount.get(account) ?? 0) + sign * potentialPayout;
     if (ofAccount === 0) this.byAccount.delete(account);
     else this.byAccount.set(account, ofAccount);
@@ -73,11 +74,11 @@ export class Reserves {
     return total;
   }
 
-  /** Returns what `total` would be without this claim, which must be counted in it. */
-  without(claim: Claim): number {
-    this.count(claim, -1);
-    const { total } = this;
-    this.count(claim, 1);
+  /** Returns what `total` would be after this change of a multiple, which must be counted as it is before. */
+  after(before: MultipleRecord, after: MultipleRecord): number {
+    if (before.status === "open") this.count(before, -1);
+    const total = after.status === "open" ? this.with(after) : this.total;
+    if (before.status === "open") this.count(before, 1);
     return total;
   }
 }

@@ -6,20 +6,22 @@ import type { Rejection } from "../../base/rejections.ts";
 import { CERTAIN, trusted } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { dueOf } from "../../state/due/due.ts";
+import { factsOf } from "../../state/due/facts.ts";
+import { factorOf, gradeOfLeg, type Leg } from "../../state/due/lines.ts";
+import { gradedParts } from "../../state/due/read-multiple.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
-import { priceAfterCut, worthOf } from "../bets/worth.ts";
+import { worthOf } from "../bets/worth.ts";
 import { statusAt } from "../games/stops.ts";
 import { saleCutOf } from "../house/rules.ts";
-import { gradedParts } from "./grade-picks.ts";
+import { asDue, shortfallAfter } from "./change-multiple.ts";
 import { hedgedPriceOf } from "./hedged-price.ts";
-import { type MultipleRecord, type MultipleSale, picksOf } from "./multiple-record.ts";
-import { factorOf, type Fraction, gradeOfLeg, type Leg, ONE, returnOf, standingOf } from "./payout.ts";
+import { type MultipleCashOut, type MultipleRecord, picksOf } from "./multiple-record.ts";
 
-type Parts = MultipleRecord["parts"];
-
-/** A multiple's price, and what is stored with the sale. The parts have the games' present grades. */
-export interface SaleOffer extends Pick<MultipleRecord, "parts" | "sale"> {
+/** A price, and the multiple as it would be after that cash-out. */
+export interface SaleOffer {
   readonly price: number;
+  readonly after: MultipleRecord;
 }
 
 const NO_CASH_OUT: Rejection = { code: "no_cash_out" };
@@ -37,7 +39,8 @@ export function saleOf(
 ): SaleOffer | Rejection {
   if (multiple?.account !== account) return { code: "bet_not_found", betId: trusted(id) };
   if (multiple.status !== "open") return { code: "bet_closed", betStatus: multiple.status };
-  const parts = gradedParts(state, multiple);
+  const facts = factsOf(state);
+  const { parts, unsold: stake } = dueOf(multiple, facts);
   const open = picksOf({ parts }).flatMap(({ game, grade }) =>
     grade === undefined ? [state.games.get(game)!] : [],
   );
@@ -51,39 +54,38 @@ export function saleOf(
     return NO_CASH_OUT;
   const lastGame = open.reduce((last, game) => (game.text.startsAt < last.text.startsAt ? last : game)).text
     .id;
-  const offer =
-    state.version >= SINCE.salesByWorth
-      ? offerByWorth(state, { ...multiple, parts }, at, lastGame)
-      : { parts, price: hedgedPriceOf(state, { ...multiple, parts }) };
-  if (offer === undefined || offer.price === 0) return NO_CASH_OUT;
-  const free = state.multiplesFund.amount - offer.price - state.multiplesIndex.reserves.without(multiple);
-  const gain = offer.price - multiple.cost;
-  return free < 0 || (gain > 0 && state.games.unsettledGains + gain > gainMax) ? NO_CASH_OUT : offer;
+  const graded = { ...multiple, parts };
+  const terms =
+    state.version >= SINCE.salesByWorth ? termsByWorth(state, graded, at) : termsByHedge(state, graded);
+  if (terms === undefined) return NO_CASH_OUT;
+  const cashOut = { at, index: state.index, stake, lastGame, ...terms, price: null };
+  const after = asDue({ ...multiple, cashOuts: [...multiple.cashOuts, cashOut] }, facts);
+  const price = after.cashOuts.at(-1)!.price ?? 0;
+  if (price === 0 || shortfallAfter(state, multiple, after) > 0) return NO_CASH_OUT;
+  const gain = price - (multiple.cost / multiple.stake) * stake;
+  return gain > 0 && state.games.unsettledGains + gain > gainMax ? NO_CASH_OUT : { price, after };
 }
 
-/** The status and payout that these grades give to a multiple. A sold one stays sold, at the price that they give. */
-export function standingAfter(
-  multiple: MultipleRecord,
-  parts: Parts,
-): Pick<MultipleRecord, "status" | "payout"> {
-  const { stake, folds, status, payout, sale } = multiple;
-  if (status !== "cashedOut") return standingOf({ stake, folds, parts });
-  return { status, payout: sale === undefined ? payout : priceOf(multiple, parts, sale) };
-}
+type Terms = Pick<MultipleCashOut, "cutBp" | "worths" | "fixedPrice">;
 
-function offerByWorth(
-  state: BookState,
-  multiple: MultipleRecord,
-  at: number,
-  lastGame: number,
-): SaleOffer | undefined {
-  const { parts } = multiple;
-  const worths = parts.map((part) =>
-    part.map((leg) => (gradeOfLeg(leg) === undefined ? worthOfLeg(state, leg, at) : null)),
+/** Returns undefined if an open leg has no worth. */
+function termsByWorth(state: BookState, multiple: MultipleRecord, at: number): Terms | undefined {
+  const byResults = gradedParts(multiple, { ...factsOf(state), spansOf: () => [] });
+  const worths = multiple.parts.map((legs, part) =>
+    legs.map((leg, number) => {
+      if (gradeOfLeg(leg) === undefined) return worthOfLeg(state, leg, at);
+      const lacksResult = gradeOfLeg(byResults[part]![number]!) === undefined;
+      return lacksResult && state.version >= SINCE.dueFromFacts ? "void" : null;
+    }),
   );
-  if (worths.flat().includes(undefined)) return undefined;
-  const sale = { at, cutBp: saleCutOf(state), worths: worths as MultipleSale["worths"], lastGame };
-  return { parts, sale, price: priceOf(multiple, parts, sale) };
+  return worths.flat().includes(undefined)
+    ? undefined
+    : { cutBp: saleCutOf(state), worths: worths as Terms["worths"] };
+}
+
+function termsByHedge(state: BookState, multiple: MultipleRecord): Terms {
+  const worths = multiple.parts.map((legs) => legs.map(() => null));
+  return { cutBp: 0, worths, fixedPrice: hedgedPriceOf(state, multiple) };
 }
 
 function worthOfLeg(state: BookState, { odds, picks }: Leg, at: number): number | undefined {
@@ -91,19 +93,4 @@ function worthOfLeg(state: BookState, { odds, picks }: Leg, at: number): number 
   const ifWon = factorOf({ odds, picks: [{ ...pick, grade: "won" }] })!;
   const worth = worthOf(state, state.games.get(pick.game)!, pick.position, ifWon, at);
   return worth === undefined ? undefined : Number((worth[0] * SURE) / worth[1]);
-}
-
-/**
- * A leg that was open at the sale keeps its worth, whatever its game does later. Only an admin's void reaches it.
- * A leg that was void at the sale has no worth. If a corrected start opens it again, it counts as void until it has a grade.
- */
-function priceOf({ stake, folds }: MultipleRecord, parts: Parts, { worths, cutBp }: MultipleSale): number {
-  const factors = parts.map((legs, part) =>
-    legs.map((leg, number): Fraction => {
-      const worth = worths[part]![number] ?? null;
-      if (worth !== null && leg.picks[0]!.isVoided !== true) return [BigInt(worth), SURE];
-      return factorOf(leg) ?? ONE;
-    }),
-  );
-  return priceAfterCut(stake, returnOf(folds, factors), cutBp);
 }

@@ -3,7 +3,7 @@
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { AMOUNT_MAX, type GameId, type MinorUnits, type Odds } from "../../base/units.ts";
-import { linesOf } from "./payout.ts";
+import { linesOf } from "../../state/due/lines.ts";
 
 /** An outcome of a quoted market of a fixture. */
 export interface SlipPick {

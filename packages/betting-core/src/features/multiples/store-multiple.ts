@@ -6,12 +6,12 @@ import { type MultipleRow, rowOf } from "./multiple-row.ts";
 
 /** @param before the multiple as it is stored, or undefined for a new one */
 export function storeMultiple(
-  { multiples, multiplesIndex }: BookState,
+  { multiples, multiplesIndex, version }: BookState,
   id: number,
   before: MultipleRecord | undefined,
   after: MultipleRecord,
 ): MultipleRow {
-  const row = rowOf(after);
+  const row = rowOf(after, version);
   multiples.put(id, row);
   if (before === undefined) multiplesIndex.add(id, after);
   else multiplesIndex.change(id, before, after);

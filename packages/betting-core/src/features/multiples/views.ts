@@ -2,7 +2,7 @@
 
 import type { GameId, LogIndex, MinorUnits, Odds, OutcomeKey, UnixMillis, UserId } from "../../base/units.ts";
 import type { Grade } from "../../markets/grade.ts";
-import type { BetStatus } from "../../views.ts";
+import type { BetStatus, PartsSold } from "../../views.ts";
 import type { MultipleCorrection } from "./multiple-record.ts";
 import type { SlipLeg } from "./slip.ts";
 
@@ -24,7 +24,7 @@ export interface LegView {
 }
 
 /** An accumulator, a system, an each-way bet or a builder. */
-export interface MultipleView {
+export interface MultipleView extends PartsSold {
   readonly id: number;
   readonly userId: UserId;
   /** Each line has this stake. */

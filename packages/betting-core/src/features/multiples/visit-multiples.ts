@@ -3,14 +3,14 @@
 
 import { BET } from "../../base/codes.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { type Facts, factsOf } from "../../state/due/facts.ts";
+import { spanOverCashOut } from "../../state/due/read-multiple.ts";
+import { spanOverLeg, START_CORRECTED } from "../../state/due/voided-spans.ts";
 import { isWithdrawn } from "../../state/payouts/standing.ts";
-import { type Change, changeMultiple } from "./change-multiple.ts";
-import { gradedParts } from "./grade-picks.ts";
+import { asDue, changeMultiple, type Correction, repricedBy } from "./change-multiple.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.ts";
-import { standingAfter } from "./sale-price.ts";
 import { storeMultiple } from "./store-multiple.ts";
-import { spanOver } from "./voided-spans.ts";
 import { workOn } from "../freezes/failed-work.ts";
 
 /** A tick that reaches either limit takes about 10 ms. */
@@ -39,7 +39,7 @@ export function visitMultiples(state: BookState): void {
       if (row === undefined || !followsResults(row, state.at)) continue;
       const multiple = recordOf(row);
       picksLeft -= picksOf(multiple).length;
-      visitsLeft -= row.sale === undefined ? 1 : VISITS_OF_SALE;
+      visitsLeft -= Math.max(1, VISITS_OF_SALE * multiple.cashOuts.length);
       if (visitsLeft < 0 || picksLeft < 0) break;
       paid += visitMultiple(state, id, multiple);
       after = id;
@@ -57,10 +57,13 @@ export function visitMultiples(state: BookState): void {
 
 /** A multiple follows results unless it is voided by an admin, final, or was sold before version 4. */
 export function followsResults(row: MultipleRow, at: number): boolean {
-  return (row.numbers[HEAD.status] !== BET.cashedOut || row.sale !== undefined) && isChangeable(row, at);
+  return (
+    (row.numbers[HEAD.status] !== BET.cashedOut || (row.sale ?? row.cashOuts) !== undefined) &&
+    isChangeable(row, at)
+  );
 }
 
-/** Gives a multiple its present grades. The caller takes the result out of the fund. @returns what the owner gains */
+/** Gives a multiple what it is due. The caller takes the result out of the fund. @returns what the owner gains */
 export function visitMultiple(state: BookState, id: number, multiple: MultipleRecord): number {
   // A frozen multiple catches up when it is released.
   if (state.freezes.hasId("multiple", id)) return 0;
@@ -68,40 +71,45 @@ export function visitMultiple(state: BookState, id: number, multiple: MultipleRe
 }
 
 function regrade(state: BookState, id: number, multiple: MultipleRecord): number {
-  const parts = gradedParts(state, multiple);
-  if (parts === multiple.parts) return 0;
-  const { status, payout } = standingAfter(multiple, parts);
-  if (status !== multiple.status || payout !== multiple.payout) {
-    return changeMultiple(state, id, multiple, {
-      parts,
-      status,
-      payout,
-      correction: correctionOf(state, multiple, parts, status),
-    });
-  }
-  storeMultiple(state, id, multiple, { ...multiple, parts });
+  const facts = factsOf(state);
+  const due = asDue(multiple, facts);
+  if (
+    due.status !== multiple.status ||
+    due.payout !== multiple.payout ||
+    repricedBy(multiple, due).length > 0
+  )
+    return changeMultiple(state, id, multiple, due, correctionOf(state, multiple, due, facts));
+  if (due.parts !== multiple.parts) storeMultiple(state, id, multiple, due);
   return 0;
 }
 
-/** Every change after the first end is a correction. So is a void that comes from a voided leg or game, or a non-runner. */
+/**
+ * Every change of a cash-out is a correction, and so is every change after the first end. So is a void that comes from a
+ * voided leg or game, or a non-runner.
+ */
 function correctionOf(
   state: BookState,
   before: MultipleRecord,
-  parts: MultipleRecord["parts"],
-  status: string,
-): Change["correction"] {
-  if (before.endedAt === null && status !== "void") return undefined;
+  due: MultipleRecord,
+  facts: Facts,
+): Correction | undefined {
+  const repriced = repricedBy(before, due);
+  const wasPaid = before.endedAt !== null || repriced.length > 0;
+  if (!wasPaid && due.status !== "void") return undefined;
   const stored = picksOf(before);
-  const changed = picksOf({ parts }).filter((pick, at) => pick !== stored[at]);
-  for (const { game } of changed) {
-    const span = spanOver(state, game, before.placedAt, before.index);
-    if (span !== undefined) return { reason: span.reason };
-  }
+  const changed = picksOf(due).filter((pick, at) => pick !== stored[at]);
+  const placed = { at: before.placedAt, index: before.index };
+  const span = [
+    ...changed.map(({ game }) => spanOverLeg(facts.spansOf(game), placed)),
+    ...repriced.map(({ cashOut }) => spanOverCashOut(due, cashOut, facts)),
+  ].find((each) => each !== undefined);
+  if (span !== undefined) return { reason: span.reason };
+  if (repriced.some((each) => each.before === null)) return { reason: START_CORRECTED };
   const causes = changed.map(({ game, position }) => ({ game: state.games.get(game)!, position }));
   const wasVoided = causes.some(
     ({ game, position }) => game.result?.type === "void" || isWithdrawn(game, position),
   );
-  if (before.endedAt === null && !wasVoided) return undefined;
+  if (!wasPaid && !wasVoided) return undefined;
   return {
     reason: causes.map(({ game }) => game.rulings.at(-1)?.reason).find((text) => text !== undefined) ?? null,
   };

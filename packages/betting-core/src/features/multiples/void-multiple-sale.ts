@@ -1,4 +1,4 @@
-// An admin voids the sale of a multiple. The multiple then is what the grades of its legs make it.
+// An admin voids the cash-outs of a multiple. The multiple then is what the grades of its legs make it.
 
 import { fieldsOf, flag, number, optional, publicReason, reason } from "../../base/bytes/layout.ts";
 import type { Rejection } from "../../base/rejections.ts";
@@ -7,10 +7,10 @@ import type { Envelope, Explained } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { changeMultiple } from "./change-multiple.ts";
-import { gradedParts } from "./grade-picks.ts";
+import { withoutCashOuts } from "../../state/due/due.ts";
+import { factsOf } from "../../state/due/facts.ts";
+import { asDue, changeMultiple, shortfallAfter } from "./change-multiple.ts";
 import { isFinal, type MultipleRecord } from "./multiple-record.ts";
-import { standingOf } from "./payout.ts";
 
 /** Takes the price of a sold multiple back. It is open again, or paid at once if its legs have ended it meanwhile. */
 export interface VoidMultipleSale extends Envelope, Explained {
@@ -38,7 +38,7 @@ export const voidMultipleSale: Declaration<VoidMultipleSale, { readonly multiple
     if (multiple === undefined) return { code: "bet_not_found", betId: trusted(multipleId) };
     const { account, status, payout } = multiple;
     if (isFinal(multiple, state.at)) return { code: "bet_closed", betStatus: status };
-    if (status !== "cashedOut") return { code: "no_cash_out" };
+    if (multiple.cashOuts.length === 0) return { code: "no_cash_out" };
     const excess = excessOfUndoing(state, multiple);
     if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
     undoMultipleSale(state, multipleId, command.publicReason);
@@ -67,27 +67,19 @@ export const voidMultipleSale: Declaration<VoidMultipleSale, { readonly multiple
       return { code: "bet_not_found", betId: trusted(multipleId) };
     if (code === "bet_closed") return { code, betStatus: multiple.status };
     if (code !== "margin_exceeded") return undefined;
-    return { code, excess: trusted(multiple.status === "cashedOut" ? excessOfUndoing(state, multiple) : 0) };
+    return { code, excess: trusted(multiple.cashOuts.length > 0 ? excessOfUndoing(state, multiple) : 0) };
   },
 };
 
 /** Undoes the sale of a multiple without any test, and books the difference to the fund. The caller emits `bookChanged`. */
 export function undoMultipleSale(state: BookState, id: number, reasonShown: string | undefined): void {
   const multiple = state.multiples.held(id)!;
-  const parts = gradedParts(state, multiple);
-  const change = {
-    parts,
-    ...standingOf({ ...multiple, parts }),
-    correction: { reason: reasonShown ?? null },
-  };
-  state.multiplesFund.add({ paid: changeMultiple(state, id, multiple, change) });
+  const due = asDue(withoutCashOuts(multiple), factsOf(state));
+  state.multiplesFund.add({
+    paid: changeMultiple(state, id, multiple, due, { reason: reasonShown ?? null }),
+  });
 }
 
-/** Returns how much less than its reserve the fund would have without this sale. */
 function excessOfUndoing(state: BookState, sold: MultipleRecord): number {
-  const { reserves } = state.multiplesIndex;
-  const multiple = { ...sold, parts: gradedParts(state, sold) };
-  const { status, payout } = standingOf(multiple);
-  const reserved = status === "open" ? reserves.with(multiple) : reserves.total;
-  return Math.max(0, reserved - (state.multiplesFund.amount + sold.payout - payout));
+  return shortfallAfter(state, sold, asDue(withoutCashOuts(sold), factsOf(state)));
 }

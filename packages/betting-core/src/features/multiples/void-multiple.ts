@@ -7,7 +7,8 @@ import type { Envelope } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { changeMultiple } from "./change-multiple.ts";
+import { factsOf } from "../../state/due/facts.ts";
+import { asDue, changeMultiple, shortfallAfter } from "./change-multiple.ts";
 import { isFinal, type MultipleRecord } from "./multiple-record.ts";
 
 /** Makes a multiple's payout equal to its cost. Later results do not change it. */
@@ -35,21 +36,19 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   decide(state, { type, actor, multipleId, reason, publicReason, force }) {
     const multiple = state.multiples.held(multipleId);
     if (multiple === undefined) return { code: "bet_not_found", betId: trusted(multipleId) };
-    const { account, parts, status, payout, cost } = multiple;
+    const { account, status, payout, cost } = multiple;
     const isSoldForGood = status === "cashedOut" && state.version < SINCE.salesCanBeUndone;
-    if (status === "void" || isSoldForGood || isFinal(multiple, state.at)) {
+    // A multiple that facts have voided would come back with their correction.
+    const isVoid = state.version < SINCE.dueFromFacts ? status === "void" : multiple.isVoidedByHand;
+    if (isVoid || isSoldForGood || isFinal(multiple, state.at)) {
       return { code: "bet_closed", betStatus: status };
     }
-    const excess = excessOf(state, multiple);
+    const due = voided(state, multiple);
+    const excess = shortfallAfter(state, multiple, due);
     if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
-    const change = {
-      parts,
-      status: "void",
-      payout: cost,
-      isVoidedByHand: true,
-      correction: { reason: publicReason ?? null },
-    } as const;
-    state.multiplesFund.add({ paid: changeMultiple(state, multipleId, multiple, change) });
+    state.multiplesFund.add({
+      paid: changeMultiple(state, multipleId, multiple, due, { reason: publicReason ?? null }),
+    });
     state.note(type, {
       actor,
       userId: state.accounts.nameOf(account),
@@ -67,14 +66,12 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
     const multiple = state.multiples.held(multipleId);
     if (multiple === undefined || code === "bet_not_found")
       return { code: "bet_not_found", betId: trusted(multipleId) };
-    if (code === "margin_exceeded") return { code, excess: trusted(excessOf(state, multiple)) };
+    if (code === "margin_exceeded")
+      return { code, excess: trusted(shortfallAfter(state, multiple, voided(state, multiple))) };
     return { code: "bet_closed", betStatus: multiple.status };
   },
 };
 
-/** Returns how much less than its reserve the fund would have after the void. */
-function excessOf(state: BookState, multiple: MultipleRecord): number {
-  const { reserves } = state.multiplesIndex;
-  const reserved = multiple.status === "open" ? reserves.without(multiple) : reserves.total;
-  return Math.max(0, reserved - (state.multiplesFund.amount + multiple.payout - multiple.cost));
+function voided(state: BookState, multiple: MultipleRecord): MultipleRecord {
+  return asDue({ ...multiple, isVoidedByHand: true }, factsOf(state));
 }

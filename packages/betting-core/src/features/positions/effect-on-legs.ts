@@ -5,11 +5,10 @@ import { type MinorUnits, trusted } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Grade } from "../../markets/grade.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { type Due, dueOf } from "../../state/due/due.ts";
+import { factsOf } from "../../state/due/facts.ts";
 import type { MultiplesEffectView } from "../../views.ts";
-import { gradedParts } from "../multiples/grade-picks.ts";
-import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
-import { standingAfter } from "../multiples/sale-price.ts";
 import { followsResults } from "../multiples/visit-multiples.ts";
 import { legsOf } from "./positions.ts";
 import { LEGS_PER_STEP, type Steps } from "./steps.ts";
@@ -17,13 +16,12 @@ import { LEGS_PER_STEP, type Steps } from "./steps.ts";
 /** Some games, each with the grades that it would get. */
 export type Results = ReadonlyMap<number, readonly Grade[]>;
 
-type Standing = Pick<MultipleRecord, "status" | "payout">;
-
 interface Effect {
   readonly id: number;
-  readonly cost: number;
-  readonly before: Standing;
-  readonly after: Standing;
+  /** The multiple has this many lines. */
+  readonly lines: number;
+  readonly before: Due;
+  readonly after: Due;
 }
 
 /** A hash grades at most this many multiples, which takes a few milliseconds. */
@@ -33,14 +31,14 @@ const GRADED_MAX = 512;
 export function* effectOnLegs(state: BookState, results: Results): Steps<MultiplesEffectView | undefined> {
   const sums = { changed: 0, open: 0, paid: 0, takenBack: 0, bookResult: 0 };
   let count = 0;
-  for (const { cost, before, after } of effectsOf(state, results)) {
+  for (const { lines, before, after } of effectsOf(state, results)) {
     const gain = after.payout - before.payout;
     const ended = Number(before.status === "open") - Number(after.status === "open");
     if (gain !== 0 || after.status !== before.status) sums.changed++;
     if (after.status === "open") sums.open++;
     sums.paid += Math.max(0, gain);
     sums.takenBack += Math.max(0, -gain);
-    sums.bookResult += ended * cost - gain;
+    sums.bookResult += ended * before.unsold * lines - gain;
     if (++count % LEGS_PER_STEP === 0) yield;
   }
   const money = (name: keyof typeof sums): MinorUnits => trusted(sums[name]);
@@ -75,12 +73,13 @@ export function hashEffectOnLegs(state: BookState, hasher: Hasher, results: Resu
   return hasher;
 }
 
-function opensAgain(before: Standing, after: Standing): boolean {
+function opensAgain(before: Due, after: Due): boolean {
   return before.status !== "open" && after.status === "open";
 }
 
 function* effectsOf(state: BookState, results: Results): Generator<Effect> {
   const grades = new Map([...results].filter(([game]) => state.multiplesIndex.follows(game)));
+  const [facts, assumed] = [factsOf(state), factsOf(state, { grades })];
   const seen = new Set<number>();
   for (const game of grades.keys()) {
     for (const { multiple: id, row } of legsOf(state, game)) {
@@ -88,13 +87,8 @@ function* effectsOf(state: BookState, results: Results): Generator<Effect> {
       seen.add(id);
       const multiple = recordOf(row);
       // A result that ticks have yet to pay is no part of the effect.
-      const before = standingWith(multiple, gradedParts(state, multiple));
-      const after = standingWith(multiple, gradedParts(state, multiple, { grades }));
-      yield { id, cost: multiple.cost, before, after };
+      const [before, after] = [dueOf(multiple, facts), dueOf(multiple, assumed)];
+      yield { id, lines: multiple.cost / multiple.stake, before, after };
     }
   }
-}
-
-function standingWith(multiple: MultipleRecord, parts: MultipleRecord["parts"]): Standing {
-  return parts === multiple.parts ? multiple : standingAfter(multiple, parts);
 }

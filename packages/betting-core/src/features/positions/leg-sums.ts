@@ -4,9 +4,10 @@
 import { BET } from "../../base/codes.ts";
 import type { Grade } from "../../markets/grade.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { type GradedPick, type Leg, standingOf } from "../../state/due/lines.ts";
+import { unsoldOf } from "../../state/due/unsold.ts";
 import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
 import type { GameLegs } from "../multiples/multiples-index.ts";
-import { type GradedPick, type Leg, standingOf } from "../multiples/payout.ts";
 import { atOnce, LEGS_PER_STEP, type Steps } from "./steps.ts";
 
 /** A score gives a leg one of these grades. */
@@ -68,7 +69,7 @@ export function* refreshLegSums(state: BookState, game: number): Steps<LegSums |
 }
 
 function count({ groups }: LegSums, game: number, row: MultipleRow, sign: 1 | -1): void {
-  const { stake, folds, parts, cost } = recordOf(row);
+  const { stake, folds, parts, cost } = unsoldOf(recordOf(row));
   const isHere = ({ picks }: Leg): boolean => picks.some((pick) => pick.game === game && isOpen(pick));
   const own = Math.max(...parts.map((part) => part.findIndex(isHere)));
   if (own < 0) return;

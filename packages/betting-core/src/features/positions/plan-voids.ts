@@ -6,15 +6,18 @@ import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { isWithdrawn } from "../../state/payouts/standing.ts";
+import { withoutCashOuts } from "../../state/due/due.ts";
+import { type Facts, factsOf } from "../../state/due/facts.ts";
+import { movesDue } from "../../state/due/moves.ts";
+import { plannedSpan, type VoidedSpan } from "../../state/due/voided-spans.ts";
+import { isVoid, type Move } from "../../state/tables/bet-history.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
-import type { Voiding } from "../bets/voiding.ts";
-import { gradedParts } from "../multiples/grade-picks.ts";
+import { cashOutsUndoneBy, type Voiding } from "../bets/voiding.ts";
+import { asDue, repricedBy } from "../multiples/change-multiple.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
-import { standingOf } from "../multiples/payout.ts";
-import { standingAfter } from "../multiples/sale-price.ts";
+import { isSpanNeeded } from "./is-span-needed.ts";
 import {
   isIn,
   legsAfter,
@@ -31,9 +34,10 @@ export const VOIDED_MAX = 1_000;
 /** The entry itself brings this many multiples up to date, and ticks do the rest. */
 const LEGS_AT_ONCE = 256;
 /** It reads this many legs, in a few milliseconds. It only counts any further ones. */
-const LEGS_READ_MAX = 4_096;
-/** A game remembers this many spans. */
-const SPANS_MAX = 100;
+export const LEGS_READ_MAX = 4_096;
+/** A game remembers this many spans, and this many that have voided more than singles. */
+const SPANS_MAX = 500;
+const LARGE_SPANS_MAX = 100;
 
 const TOO_MANY = invalid(
   "from",
@@ -44,6 +48,7 @@ const TOO_MANY = invalid(
 export interface GameVoids extends Voiding {
   readonly span: Span;
   readonly bets: number[];
+  /** These singles stay, and lose a cash-out. */
   readonly unsold: number[];
   readonly waiting: WaitingRecord[];
   legs: number;
@@ -65,57 +70,113 @@ interface PlannedMultiple {
   readonly id: number;
   readonly before: MultipleRecord;
   readonly after: MultipleRecord;
+  /** Version 4 undoes a sale for good, by a decision. */
+  readonly undoesSale?: true;
 }
 
-/** @param games none of them may be closed to voids */
+/** Plans an admin's void of a span. @param games all of them must take spans */
+export function planSpan(state: BookState, games: readonly GameRecord[], span: Span): VoidsPlan | Rejection {
+  const assumed: VoidedSpan = { ...plannedSpan(span), coversAll: true };
+  const plan = planVoids(
+    state,
+    games,
+    span,
+    factsWithSpan(state, games, () => assumed),
+  );
+  if ("code" in plan || state.version < SINCE.dueFromFacts) return plan;
+  // A span that voids nothing now is still kept if a corrected start could bring back what it covers.
+  const all = games.flatMap((game): GameVoids | [] => {
+    const voids = plan.games.find((each) => each.game.text.id === game.text.id);
+    return voids ?? (isSpanNeeded(state, game, span) ? noVoids(game, span) : []);
+  });
+  return tooManySpans(state, all) ?? { ...plan, games: all };
+}
+
+/** @param facts as they are with the spans */
 export function planVoids(
   state: BookState,
   games: readonly GameRecord[],
-  span: Spans,
+  spans: Spans,
+  facts: Facts,
 ): VoidsPlan | Rejection {
-  const planner = new VoidsPlanner(state, games, span);
-  for (const position of positionsOf(state, games, span, LEGS_READ_MAX)) {
+  const planner = new VoidsPlanner(state, games, spans, facts);
+  for (const position of positionsOf(state, games, spans, LEGS_READ_MAX)) {
     planner.add(position);
     if (planner.work > VOIDED_MAX) return TOO_MANY;
   }
   planner.addUnreadLegs();
   if (planner.work > VOIDED_MAX) return TOO_MANY;
   const { plan } = planner;
-  const full = plan.games.find(
-    (voids) => needsSpan(voids) && state.voidedSpans.get(voids.game.text.id)?.length === SPANS_MAX,
+  return (
+    (state.version < SINCE.dueFromFacts
+      ? tooManySpans(state, plan.games.filter(hasMoreThanSingles))
+      : undefined) ?? plan
   );
-  if (full === undefined) return plan;
-  return invalid("from", `game ${full.game.text.id} has ${SPANS_MAX} voided spans; void its bets one by one`);
 }
 
-/** Plans as many singles of a span as one entry takes. It notes no span, so the legs wait for a later entry. */
-export function planFirstSingles(state: BookState, games: readonly GameRecord[], span: Spans): VoidsPlan {
-  const planner = new VoidsPlanner(state, games, span);
-  for (const position of positionsOf(state, games, span, 0)) {
+/** Plans as many singles of a span as one entry takes, and no legs. `hasAll` says whether that was all of them. */
+export function planFirstSingles(
+  state: BookState,
+  games: readonly GameRecord[],
+  spans: Spans,
+  facts: Facts,
+): VoidsPlan & { readonly hasAll: boolean } {
+  const planner = new VoidsPlanner(state, games, spans, facts);
+  for (const position of positionsOf(state, games, spans, 0)) {
     if (position.kind === "single" || position.kind === "sale") planner.add(position);
     if (planner.work >= VOIDED_MAX) break;
   }
   const { plan } = planner;
   for (const voids of plan.games) voids.sales = 0;
-  return plan;
+  return { ...plan, hasAll: planner.work < VOIDED_MAX };
+}
+
+function tooManySpans({ voidedSpans }: BookState, games: readonly GameVoids[]): Rejection | undefined {
+  for (const voids of games) {
+    const { id } = voids.game.text;
+    const spans = voidedSpans.get(id) ?? [];
+    const large = spans.filter(
+      ({ legs, waiting, sales, byStart }) => byStart === true || legs + waiting + sales > 0,
+    );
+    if (spans.length >= SPANS_MAX || (hasMoreThanSingles(voids) && large.length >= LARGE_SPANS_MAX))
+      return invalid("from", `game ${id} has ${spans.length} voided spans; void its bets one by one`);
+  }
+  return undefined;
+}
+
+function factsWithSpan(
+  state: BookState,
+  games: readonly GameRecord[],
+  spanOf: (game: number) => VoidedSpan,
+): Facts {
+  const spans = games.map(
+    ({ text: { id } }) => [id, [...(state.voidedSpans.get(id) ?? []), spanOf(id)]] as const,
+  );
+  return factsOf(state, { spans: new Map(spans) });
 }
 
 /** Sorts positions into a plan. It needs a game's singles before its sales, as `positionsOf` lists them. */
 class VoidsPlanner {
   readonly #state: BookState;
+  readonly #facts: Facts;
+  /** The spans of version 4 reach a multiple only through its legs. */
+  readonly #oldFacts: Facts;
   readonly #byGame: ReadonlyMap<number, GameVoids>;
   readonly #listed: Position[] = [];
   #soldSingles = 0;
-  readonly #bets = new Set<number>();
+  readonly #bets = new Map<number, readonly Move[]>();
   readonly #late = new Set<number>();
   readonly #multiples = new Map<number, PlannedMultiple>();
   /** Each game has the multiple of its last leg here. */
   readonly #lastLegs = new Map<number, number>();
   #legsRead = 0;
+  #plainMultiples = 0;
   #soldMultiples = 0;
 
-  constructor(state: BookState, games: readonly GameRecord[], spans: Spans) {
+  constructor(state: BookState, games: readonly GameRecord[], spans: Spans, facts: Facts) {
     this.#state = state;
+    this.#facts = facts;
+    this.#oldFacts = factsWithSpan(state, games, (game) => plannedSpan(spanIn(spans, game)));
     this.#byGame = new Map(games.map((game) => [game.text.id, noVoids(game, spanIn(spans, game.text.id))]));
   }
 
@@ -125,7 +186,12 @@ class VoidsPlanner {
   }
 
   get plan(): VoidsPlan {
-    const games = [...this.#byGame.values()].filter((voids) => hasSingles(voids) || needsSpan(voids));
+    const games = [...this.#byGame.values()]
+      .filter((voids) => hasSingles(voids) || hasMoreThanSingles(voids))
+      .map((voids) => ({
+        ...voids,
+        moves: [...voids.unsold, ...voids.bets].flatMap((bet) => this.#bets.get(bet)!),
+      }));
     return { games, multiples: [...this.#multiples.values()], listed: this.#listed };
   }
 
@@ -172,16 +238,13 @@ class VoidsPlanner {
     }
   }
 
-  #takeBet({ kind, bet }: PositionOf<"single" | "sale">, voids: GameVoids): void {
-    const { bets, departures } = this.#state;
-    this.#bets.add(bet);
-    if (departures.isSold(bet)) {
-      voids.sales++;
-      this.#soldSingles++;
-    }
-    // Without its sale, a bet on a withdrawn outcome is void already.
-    const stays = kind === "sale" || isWithdrawn(voids.game, bets.outcome.get(bet));
-    (stays ? voids.unsold : voids.bets).push(bet);
+  #takeBet({ bet }: PositionOf<"single" | "sale">, voids: GameVoids): void {
+    const moves = movesDue(this.#state, bet, this.#facts);
+    const sales = cashOutsUndoneBy(moves).length;
+    this.#bets.set(bet, moves);
+    voids.sales += sales;
+    this.#soldSingles += sales;
+    (moves.some(isVoid) ? voids.bets : voids.unsold).push(bet);
   }
 
   #takeLeg(position: PositionOf<"leg">, voids: GameVoids): boolean {
@@ -190,39 +253,60 @@ class VoidsPlanner {
     this.#lastLegs.set(game, multiple);
     if (this.#byGame.size > 1 && this.#late.size === this.#late.add(multiple).size) return false;
     voids.legs++;
-    const isSold = row.numbers[HEAD.status] === BET.cashedOut;
-    if (!isSold && this.#multiples.size - this.#soldMultiples === LEGS_AT_ONCE) {
+    const isSold = row.numbers[HEAD.status] === BET.cashedOut || row.cashOuts !== undefined;
+    if (!isSold && this.#plainMultiples === LEGS_AT_ONCE) {
       voids.later++;
       voids.reserve += mostThatVoidCosts(row);
     } else if (!this.#multiples.has(multiple)) this.#takeMultiple(position, voids);
     return true;
   }
 
-  /**
-   * A sale outside the span stays, at the price that it has without the late leg. It is undone too if it has no such
-   * price, or if no leg is left.
-   */
   #takeMultiple({ multiple: id, row }: PositionOf<"leg" | "multipleSale">, voids: GameVoids): void {
     const before = recordOf(row);
-    const late = [...this.#byGame].filter(([, { span }]) => isIn(span, before.placedAt));
-    const parts = gradedParts(this.#state, before, { voided: new Set(late.map(([game]) => game)) });
-    let standing: Pick<MultipleRecord, "status" | "payout"> = standingOf({ ...before, parts });
-    if (before.status === "cashedOut") {
-      this.#soldMultiples++;
-      const stays =
-        before.sale !== undefined && !isIn(voids.span, before.sale.at) && standing.status !== "void";
-      if (stays) standing = standingAfter(before, parts);
-      else voids.sales++;
-    }
-    this.#multiples.set(id, { id, before, after: { ...before, parts, ...standing } });
+    const planned =
+      this.#state.version >= SINCE.dueFromFacts
+        ? { after: asDue(before, this.#facts) }
+        : decideAsVersion4(before, voids.span, this.#oldFacts);
+    if (before.cashOuts.length === 0) this.#plainMultiples++;
+    this.#soldMultiples += before.cashOuts.length;
+    voids.sales += repricedBy(before, planned.after).filter(({ after }) => after === null).length;
+    this.#multiples.set(id, { id, before, ...planned });
   }
 }
 
-function noVoids(game: GameRecord, span: Span): GameVoids {
-  return { game, span, bets: [], unsold: [], waiting: [], legs: 0, sales: 0, later: 0, reserve: 0 };
+/**
+ * A sale outside the span stays, at the price that it has without the late leg. It is undone too if it has no such
+ * price, or if no leg is left.
+ */
+function decideAsVersion4(
+  before: MultipleRecord,
+  span: Span,
+  facts: Facts,
+): Omit<PlannedMultiple, "id" | "before"> {
+  const [sale] = before.cashOuts;
+  const unsold = asDue(withoutCashOuts(before), facts);
+  if (sale === undefined) return { after: unsold };
+  const stays = sale.fixedPrice === undefined && !isIn(span, sale.at) && unsold.status !== "void";
+  return stays ? { after: asDue(before, facts) } : { after: unsold, undoesSale: true };
 }
 
-export function needsSpan({ legs, waiting, sales }: GameVoids): boolean {
+function noVoids(game: GameRecord, span: Span): GameVoids {
+  return {
+    game,
+    span,
+    bets: [],
+    unsold: [],
+    moves: [],
+    waiting: [],
+    legs: 0,
+    sales: 0,
+    later: 0,
+    reserve: 0,
+  };
+}
+
+/** Before version 5, only such voids leave a span. */
+export function hasMoreThanSingles({ legs, waiting, sales }: GameVoids): boolean {
   return legs + waiting.length + sales > 0;
 }
 

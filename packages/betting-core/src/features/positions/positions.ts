@@ -2,14 +2,26 @@
 // Whatever protects the house or a customer reads this list, so that it cannot forget a way to stake.
 
 import { countWhile } from "../../base/numbers/count-while.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { stands } from "../../state/payouts/standing.ts";
+import { gamesOpenAt } from "../../state/due/read-multiple.ts";
+import { spanOverLeg } from "../../state/due/voided-spans.ts";
+import { postedCashOutsOf, stands } from "../../state/payouts/standing.ts";
 import { decidedAtOf } from "../../state/results/count-result.ts";
+import { cashOutsIn, type SingleCashOut } from "../../state/tables/bet-history.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { gamesOfWaiting, type WaitingRecord } from "../../state/tables/waiting-table.ts";
-import { HEAD, isChangeable, isVoidedIn, type MultipleRow, soldAtOf } from "../multiples/multiple-row.ts";
+import type { MultipleCashOut } from "../multiples/multiple-record.ts";
+import {
+  cashOutTimesOf,
+  HEAD,
+  isChangeable,
+  isVoidedIn,
+  type MultipleRow,
+  placingOf,
+  recordOf,
+} from "../multiples/multiple-row.ts";
 import { countUpTo } from "../multiples/multiples-index.ts";
-import { spanOver } from "../multiples/voided-spans.ts";
 
 /** Log times with `from` ≤ time < `until`. Without `until`, the span has no end. */
 export interface Span {
@@ -29,9 +41,14 @@ const ALL_TIME: Span = { from: 0 };
 /** `at` is the time of the acceptance, of the sale, or of a waiting request's arrival. */
 export type Position = { readonly game: number; readonly at: number } & (
   | { readonly kind: "single"; readonly bet: number }
-  | { readonly kind: "sale"; readonly bet: number }
+  | { readonly kind: "sale"; readonly bet: number; readonly price: number }
   | { readonly kind: "leg"; readonly multiple: number; readonly row: MultipleRow }
-  | { readonly kind: "multipleSale"; readonly multiple: number; readonly row: MultipleRow }
+  | {
+      readonly kind: "multipleSale";
+      readonly multiple: number;
+      readonly row: MultipleRow;
+      readonly price: number;
+    }
   | { readonly kind: "waiting"; readonly record: WaitingRecord }
 );
 
@@ -39,7 +56,7 @@ export type PositionOf<Kind extends Position["kind"]> = Extract<Position, { read
 
 /**
  * Lists the positions of these games in a span of time, by game and kind. What is void or final is no position. A sold
- * bet is two: the bet at its own time, and the sale. A multiple is listed for each of the games that it has picked.
+ * bet is several: the bet at its own time, and each cash-out. A multiple is listed for each of the games that it has picked.
  *
  * @param legsMax the list leaves out all legs after so many; `legsAfter` counts them
  */
@@ -63,15 +80,22 @@ export function* positionsOf(
 }
 
 function* singlesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {
+  for (const { bet, at } of betsMadeIn(state, game, span))
+    if (stands(state, game, bet) || postedCashOutsOf(state, bet).length > 0)
+      yield { kind: "single", game: game.text.id, at, bet };
+}
+
+/** Lists the singles that customers made in a span, also void ones. A bet with corrected odds has the time of the original. */
+export function* betsMadeIn(
+  state: BookState,
+  game: GameRecord,
+  span: Span,
+): Generator<{ bet: number; at: number }> {
   const { bets, departures, games } = state;
   const { id } = game.text;
-  for (const made of games.isArchived(id) ? archivedBetsIn(state, game, span) : betsIn(state, id, span)) {
-    // A corrected bet counts at the time when its owner made it.
-    if (departures.originalOf(made) !== made) continue;
-    const bet = departures.successorOf(made);
-    if (stands(state, game, bet) || departures.isSold(bet))
-      yield { kind: "single", game: id, at: bets.at.get(made), bet };
-  }
+  for (const made of games.isArchived(id) ? archivedBetsIn(state, game, span) : betsIn(state, id, span))
+    if (departures.originalOf(made) === made)
+      yield { bet: departures.successorOf(made), at: bets.at.get(made) };
 }
 
 function* betsIn({ bets, order }: BookState, game: number, { from, until }: Span): Generator<number> {
@@ -90,29 +114,60 @@ function archivedBetsIn({ bets }: BookState, { lastBet }: GameRecord, span: Span
 }
 
 function* salesOf(state: BookState, game: GameRecord, span: Span): Generator<Position> {
-  const { departures, multiples, multiplesIndex } = state;
   const { id } = game.text;
-  const left = departures.ofGame(id);
-  const first = countWhile(left.length, (place) => left[place]!.at < span.from);
-  for (let place = first; place < left.length && isIn(span, left[place]!.at); place++) {
-    const { bet, at, index } = left[place]!;
-    if (departures.isSold(bet) && departures.of(bet).index === index)
-      yield { kind: "sale", game: id, at, bet };
+  for (const { bet, cashOut } of cashOutsMadeIn(state, id, span))
+    if (cashOut.isPosted) yield { kind: "sale", game: id, at: cashOut.at, bet, price: cashOut.price };
+  for (const { multiple, row, cashOut } of multipleCashOutsMadeIn(state, game, span)) {
+    const { at, price } = cashOut;
+    if (price !== null) yield { kind: "multipleSale", game: id, at, multiple, row, price };
   }
-  // A multiple that was sold after the game's result had nothing at stake on that game any more.
+}
+
+/** Lists the cash-outs of singles that customers made in a span, whether or not they count. */
+export function* cashOutsMadeIn(
+  { bets, departures }: BookState,
+  game: number,
+  span: Span,
+): Generator<{ bet: number; cashOut: SingleCashOut }> {
+  const records = departures.ofGame(game);
+  const first = countWhile(records.length, (place) => records[place]!.at < span.from);
+  for (let place = first; place < records.length && isIn(span, records[place]!.at); place++) {
+    const { bet, index, cashOut: sale, posted } = records[place]!;
+    if (sale === undefined) continue;
+    // A cash-out that counts again has a second record, at a later index.
+    const cashOut = cashOutsIn(departures.historyOf(bet), bets.stake.get(bet)).find(
+      (each) => each.index === index && each.number === (posted?.cashOut ?? each.number),
+    );
+    if (cashOut !== undefined) yield { bet, cashOut };
+  }
+}
+
+/** Lists the cash-outs of multiples that were made in a span and priced by this game, whether or not they count. */
+export function* multipleCashOutsMadeIn(
+  state: BookState,
+  game: GameRecord,
+  span: Span,
+): Generator<{ multiple: number; row: MultipleRow; cashOut: MultipleCashOut }> {
+  const { id } = game.text;
   const decidedAt = decidedAtOf(game) ?? Number.POSITIVE_INFINITY;
   // A restore fills the set in another order, so it is sorted.
-  for (const multiple of Uint32Array.from(multiplesIndex.byGame.get(id)?.sold ?? []).toSorted()) {
-    const row = multiples.inMemory(multiple)!;
-    const at = soldAtOf(row);
-    if (isIn(span, at) && at <= decidedAt && isLeg(state, id, row))
-      yield { kind: "multipleSale", game: id, at, multiple, row };
+  for (const multiple of Uint32Array.from(state.multiplesIndex.byGame.get(id)?.sold ?? []).toSorted()) {
+    const row = state.multiples.inMemory(multiple)!;
+    if (!isChangeable(row, state.at) || !cashOutTimesOf(row).some((at) => isIn(span, at))) continue;
+    const { parts, cashOuts } = recordOf(row);
+    for (const cashOut of cashOuts) {
+      const wasOpen =
+        state.version >= SINCE.dueFromFacts
+          ? gamesOpenAt(parts, cashOut).includes(id)
+          : cashOut.at <= decidedAt && isLeg(state, id, row);
+      if (wasOpen && isIn(span, cashOut.at)) yield { multiple, row, cashOut };
+    }
   }
 }
 
 /** Lists only the legs, oldest first. It unpacks no row. */
 export function* legsOf(state: BookState, game: number, span: Span = ALL_TIME): Generator<PositionOf<"leg">> {
-  for (const multiple of idsIn(state, game, span)) {
+  for (const multiple of multiplesMadeIn(state, game, span)) {
     const leg = legOf(state, game, multiple);
     if (leg !== undefined) yield leg;
   }
@@ -128,7 +183,7 @@ export function legsAfter(
   span: Span,
   last: number,
 ): { readonly count: number; readonly sold: PositionOf<"leg">[] } {
-  const ids = idsIn(state, game, span);
+  const ids = multiplesMadeIn(state, game, span);
   const rest = ids.slice(countUpTo(ids, last));
   if (rest.length === 0) return { count: 0, sold: [] };
   const legs = state.multiplesIndex.byGame.get(game)!;
@@ -142,7 +197,11 @@ export function legsAfter(
 }
 
 /** Returns the ids of the game's multiples that were placed in the span. Some may have left memory. */
-function idsIn({ multiples, multiplesIndex }: BookState, game: number, { from, until }: Span): number[] {
+export function multiplesMadeIn(
+  { multiples, multiplesIndex }: BookState,
+  game: number,
+  { from, until }: Span,
+): number[] {
   const ids = multiplesIndex.byGame.get(game)?.ids ?? [];
   // A multiple that has left memory has no time, so the next one in memory stands in for it.
   const timeFrom = (start: number): number => {
@@ -163,12 +222,11 @@ function legOf(state: BookState, game: number, multiple: number): PositionOf<"le
 }
 
 function isLeg(state: BookState, game: number, row: MultipleRow): boolean {
-  const { numbers } = row;
   return (
     isChangeable(row, state.at) &&
     // A builder's leg may have been voided in another of its games, and a span may not have reached the row yet.
     !isVoidedIn(row, game) &&
-    spanOver(state, game, numbers[HEAD.placedAt]!, numbers[HEAD.index]!) === undefined
+    spanOverLeg(state.voidedSpans.get(game) ?? [], placingOf(row)) === undefined
   );
 }
 

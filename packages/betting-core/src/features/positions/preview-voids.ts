@@ -1,6 +1,5 @@
 // What voiding a span of time would do, and the positions that it would reach, as people read them.
 
-import { present } from "../../base/present.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import {
   type BetId,
@@ -78,17 +77,15 @@ function stakedOf(state: BookState, position: Position): Staked {
   switch (position.kind) {
     case "single":
       return ofBet(state, position.bet);
-    case "sale": {
-      const price = state.departures.of(position.bet).cashOut?.price;
-      return { ...ofBet(state, position.bet), ...present("price", price as MinorUnits | undefined) };
-    }
+    case "sale":
+      return { ...ofBet(state, position.bet), price: trusted(position.price) };
     case "leg":
     case "multipleSale": {
       const multiple = recordOf(position.row);
       return {
         ...ofLeg(state, multiple, position.game),
         multipleId: position.multiple,
-        ...(position.kind === "multipleSale" && { price: trusted<MinorUnits>(multiple.payout) }),
+        ...(position.kind === "multipleSale" && { price: trusted<MinorUnits>(position.price) }),
       };
     }
     case "waiting": {

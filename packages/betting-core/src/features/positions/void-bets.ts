@@ -20,9 +20,9 @@ import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { stalePreview } from "../../state/settlements/game-settlement.ts";
-import { beingDrawn, closedToVoids, stakesOf } from "../bets/voiding.ts";
+import { beingDrawn, closedToVoids, stakesOf, takesSpans } from "../bets/voiding.ts";
 import { marketsOf } from "../fixtures/markets-of.ts";
-import { planVoids, type VoidsPlan } from "./plan-voids.ts";
+import { planSpan, type VoidsPlan } from "./plan-voids.ts";
 import { voidPositions } from "./void-positions.ts";
 import { excessOfPlan, hashOfPlan } from "./weigh-voids.ts";
 
@@ -43,7 +43,7 @@ export interface VoidBets extends VoidSpan {
   readonly gameId: GameId;
 }
 
-/** Voids what the markets of a fixture took in a span of time. It passes over markets that are closed to voids. */
+/** Voids what the markets of a fixture took in a span of time. It passes over settled pools. */
 export interface VoidFixtureBets extends VoidSpan {
   readonly type: "voidFixtureBets";
   readonly fixtureId: number;
@@ -133,14 +133,14 @@ export function planFor(state: BookState, query: VoidBetsQuery): VoidsPlan | Rej
   if ("gameId" in query) {
     const game = state.games.get(query.gameId);
     if (game === undefined) return { code: "game_not_found", gameId: query.gameId };
-    return beingDrawn(state, game) ?? closedToVoids(state, game) ?? planVoids(state, [game], query);
+    return beingDrawn(state, game) ?? closedToVoids(state, game) ?? planSpan(state, [game], query);
   }
   const { version } = state;
   if (version < SINCE.positions) return { code: "book_version", version, needs: SINCE.positions };
   const fixture = state.fixtures.get(query.fixtureId);
   if (fixture === undefined) return { code: "fixture_not_found", fixtureId: query.fixtureId };
-  const games = marketsOf(state, fixture).filter((game) => closedToVoids(state, game) === undefined);
-  return planVoids(state, games, query);
+  const games = marketsOf(state, fixture).filter((game) => takesSpans(state, game));
+  return planSpan(state, games, query);
 }
 
 /** Reads from the book what the entry with that log index has voided. */
@@ -148,7 +148,7 @@ function voidedBy(state: BookState, games: readonly number[], index: number): Be
   const isOwn = (record: { readonly index: number }): boolean => record.index === index;
   const bets = games
     .flatMap((game) => state.departures.ofGame(game).filter(isOwn))
-    .filter(({ undoes }) => undoes === undefined)
+    .filter(({ undoes, cashOut }) => (undoes ?? cashOut) === undefined)
     .map(({ bet }) => bet);
   const spans = games.flatMap((game) => state.voidedSpans.get(game) ?? []).filter(isOwn);
   const sum = (name: "legs" | "waiting" | "sales"): number =>

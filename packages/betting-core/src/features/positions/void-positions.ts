@@ -3,13 +3,15 @@
 import { invariant } from "../../base/errors.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { trusted } from "../../base/units.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { hasOldSpans, plannedSpan } from "../../state/due/voided-spans.ts";
 import { numberOf } from "../../state/views/house-movement.ts";
 import type { AuditFacts } from "../../views.ts";
 import { voidAll, type Voiding } from "../bets/voiding.ts";
 import { visitMultiple } from "../multiples/visit-multiples.ts";
 import { undoMultipleSale } from "../multiples/void-multiple-sale.ts";
-import { type GameVoids, needsSpan, singlesInTurn, type VoidsPlan } from "./plan-voids.ts";
+import { type GameVoids, hasMoreThanSingles, singlesInTurn, type VoidsPlan } from "./plan-voids.ts";
 import { excessOfFund, excessOfPlan } from "./weigh-voids.ts";
 
 type Marks = Pick<Voiding, "publicReason" | "byStart">;
@@ -35,12 +37,11 @@ export function voidPositions(
   if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
   const fundExceededBy = excessOfFund(state, plan);
   const { before, after } = voidSingles(state, singlesInTurn(plan), { publicReason, byStart });
-  for (const voids of plan.games) noteSpan(state, voids, publicReason);
+  for (const voids of plan.games) noteSpan(state, voids, { publicReason, byStart });
   if (plan.multiples.length > 0) {
     let paid = 0;
-    for (const { id, before: multiple, after: planned } of plan.multiples) {
-      if (multiple.status === "cashedOut" && planned.status !== "cashedOut")
-        undoMultipleSale(state, id, publicReason);
+    for (const { id, before: multiple, undoesSale } of plan.multiples) {
+      if (undoesSale === true) undoMultipleSale(state, id, publicReason);
       else paid += visitMultiple(state, id, multiple);
     }
     state.multiplesFund.add({ paid });
@@ -76,14 +77,24 @@ function voidSingles(state: BookState, games: readonly GameVoids[], marks: Marks
   return { before, after };
 }
 
-function noteSpan(state: BookState, voids: GameVoids, reason: string | undefined): void {
-  if (!needsSpan(voids)) return;
-  const { index, multiplesIndex, voidedSpans } = state;
+function noteSpan(state: BookState, voids: GameVoids, { publicReason, byStart }: Marks): void {
+  const { index, multiplesIndex, version, voidedSpans } = state;
   const { game, span, legs, waiting, sales, later, reserve } = voids;
   const { id } = game.text;
-  const { from, until = null } = span;
-  const noted = { from, until, index, reason: reason ?? null, legs, waiting: waiting.length, sales };
-  voidedSpans.put(id, [...(voidedSpans.get(id) ?? []), noted]);
+  const coversAll = version >= SINCE.dueFromFacts;
+  // A real start has put its own spans already.
+  if (coversAll ? byStart !== true : hasMoreThanSingles(voids)) {
+    const noted = {
+      ...plannedSpan(span),
+      index,
+      reason: publicReason ?? null,
+      legs,
+      waiting: waiting.length,
+      sales,
+    };
+    voidedSpans.put(id, [...(voidedSpans.get(id) ?? []), coversAll ? { ...noted, coversAll } : noted]);
+  }
   for (const record of waiting) state.waiting.markVoided(record, id);
-  if (later > 0) multiplesIndex.enqueue(id, reserve);
+  // A leg that an older book has voided is no position, but a newer span over it can undo a cash-out.
+  if (later > 0 || (coversAll && hasOldSpans(voidedSpans.get(id)))) multiplesIndex.enqueue(id, reserve);
 }

@@ -6,20 +6,24 @@ import type { Rejection } from "../../base/rejections.ts";
 import { TAG } from "../../base/tags.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { isWithdrawn } from "../../state/payouts/standing.ts";
-import { lateSpanOf, lateSpansOf, marketsDecidedBy, momentsOf } from "../../state/tables/deciding-matches.ts";
+import type { Facts } from "../../state/due/facts.ts";
+import type { VoidedSpan } from "../../state/due/voided-spans.ts";
+import { lateSpanOf, marketsDecidedBy, momentsOf } from "../../state/tables/deciding-matches.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
 import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import { closedToVoids } from "../bets/voiding.ts";
+import { takesSpans } from "../bets/voiding.ts";
 import { withTimes } from "../fixtures/fixture-details.ts";
 import { takenOver } from "../games/follow-fixture.ts";
-import { followsStartOf } from "../multiples/voided-spans.ts";
-import { planFirstSingles, planVoids, VOIDED_MAX, type VoidsPlan } from "../positions/plan-voids.ts";
-import { isIn, legsAfter, type Span } from "../positions/positions.ts";
+import { asDue, repricedBy } from "../multiples/change-multiple.ts";
+import { isChangeable, recordOf } from "../multiples/multiple-row.ts";
+import { LEGS_READ_MAX, planFirstSingles, planVoids, type VoidsPlan } from "../positions/plan-voids.ts";
+import { legsAfter, multiplesMadeIn, type Span } from "../positions/positions.ts";
 import { countsOf } from "../positions/void-positions.ts";
 import { hashOfPlan } from "../positions/weigh-voids.ts";
 import type { RecordStart } from "./record-start.ts";
+import { planRestores, type Restored } from "./restore-bets.ts";
+import { factsAfterStart, NEVER, spanOfStart, spansChangedBy, type StartSpans } from "./start-spans.ts";
 
 /** The fixture, its real start, and who says so. */
 export type StartQuery = Pick<RecordStart, "fixtureId" | "startsAt" | "feed" | "byKey">;
@@ -28,7 +32,7 @@ export type StartQuery = Pick<RecordStart, "fixtureId" | "startsAt" | "feed" | "
 export interface StartEffect {
   /** So many singles, legs and sales are void because they came after it. */
   readonly voided: number;
-  /** So many singles and legs that an earlier start had voided stand again. */
+  /** So many singles, legs and sales that an earlier start had voided stand again. */
   readonly restored: number;
   /** False if one entry cannot take all singles. The same command then goes on with the rest. */
   readonly isDone: boolean;
@@ -36,7 +40,7 @@ export interface StartEffect {
 
 /** What `recordStart` would do now. */
 export interface StartPreview extends StartEffect {
-  /** So many sales would be undone, if any. No later start brings them back. Only counted with `isDone`. */
+  /** So many sales would be undone, if any. Before version 5, no later start brings them back. Only counted with `isDone`. */
   readonly sales?: number;
   readonly previewHash: string;
 }
@@ -44,16 +48,17 @@ export interface StartPreview extends StartEffect {
 export interface StartPlan {
   /** The fixture as it will be. It is the stored record if that does not change. */
   readonly fixture: FixtureRecord;
-  /** When stakes on one of the markets that the match decides are late, if ever. */
-  readonly lateIn: (game: number) => Span | undefined;
+  readonly start: StartSpans;
+  /** From version 5 on: the games in which the start's span changes, each with the new one. */
+  readonly spans: ReadonlyMap<number, VoidedSpan | undefined>;
   readonly voids: VoidsPlan;
-  /** Whether `voids` has all that is late. Only then do the legs follow the start. */
+  /** Whether `voids` has all that is late. If not, ticks void the legs; in version 4 a later entry does. */
   readonly hasAllVoids: boolean;
-  readonly restored: readonly { readonly game: GameRecord; readonly bets: readonly number[] }[];
+  readonly restored: readonly Restored[];
   readonly effect: StartEffect;
 }
 
-const NEVER: Span = { from: Number.MAX_SAFE_INTEGER };
+const NO_VOIDS: VoidsPlan = { games: [], multiples: [], listed: [] };
 const NOTHING: StartEffect = { voided: 0, restored: 0, isDone: true };
 
 export function planStart(state: BookState, query: StartQuery, at: number): StartPlan | Rejection {
@@ -65,28 +70,49 @@ export function planStart(state: BookState, query: StartQuery, at: number): Star
   const moved = withRealStart(old, query, startsAt <= at);
   const started = amended(moved, momentsOf(state, moved, at));
   const lateIn = (game: number): Span | undefined => lateSpanOf(started, game);
-  const span = (game: number): Span => lateIn(game) ?? NEVER;
   if (feed !== undefined && old.realStart !== undefined && old.realStart.feed === undefined) {
-    const voids = planFirstSingles(state, [], span);
-    return { fixture: old, lateIn, voids, hasAllVoids: false, restored: [], effect: NOTHING };
+    const start = { match: old, games: [], lateIn };
+    return {
+      fixture: old,
+      start,
+      spans: new Map(),
+      voids: NO_VOIDS,
+      hasAllVoids: false,
+      restored: [],
+      effect: NOTHING,
+    };
   }
   const games = marketsDecidedBy(state, old)
     .map((id) => state.games.get(id) as GameRecord)
-    .filter((game) => closedToVoids(state, game) === undefined);
-  const all = planVoids(state, games, span);
+    .filter((game) => takesSpans(state, game));
+  const plan = planBets(state, { match: old, games, lateIn });
+  return "code" in plan
+    ? plan
+    : { ...plan, fixture: withRealStart(old, query, startsAt <= at || !plan.effect.isDone) };
+}
+
+function planBets(state: BookState, start: StartSpans): Omit<StartPlan, "fixture"> | Rejection {
+  const { games, lateIn } = start;
+  const countsAtOnce = state.version >= SINCE.dueFromFacts;
+  const late = (game: number): Span => lateIn(game) ?? NEVER;
+  const facts = factsAfterStart(state, start);
+  const all = planVoids(state, games, late, facts);
   const hasAllVoids = !("code" in all);
-  const voids = "code" in all ? planFirstSingles(state, games, span) : all;
-  if ("code" in all && voids.games.length === 0) return invalid("startsAt", TOO_MUCH);
-  const { restored, count } = voidedInTime(state, games, started);
+  const voids = "code" in all ? planFirstSingles(state, games, late, facts) : { ...all, hasAll: true };
+  if (!hasAllVoids && !countsAtOnce && voids.games.length === 0) return invalid("startsAt", TOO_MUCH);
+  const { restored, hasAll } = planRestores(state, start, facts, voids);
+  const isDone = hasAll && (countsAtOnce ? voids.hasAll : hasAllVoids);
   const { voided, legs } = countsOf(voids);
   const sales = voids.listed.filter(({ kind }) => kind === "sale" || kind === "multipleSale").length;
+  const moved = legsMovedBy(state, start);
   const effect = {
-    voided: voided + legs + sales,
-    restored: Math.min(count, VOIDED_MAX) + legsBefore(state, old, span),
-    isDone: hasAllVoids && count <= VOIDED_MAX,
+    voided: voided + sales + (hasAllVoids || !countsAtOnce ? legs : moved.voided),
+    restored:
+      restored.flatMap(({ bets }) => bets).length + moved.restored + cashOutsBack(state, start, facts),
+    isDone,
   };
-  const fixture = withRealStart(old, query, startsAt <= at || !effect.isDone);
-  return { fixture, lateIn, voids, hasAllVoids, restored, effect };
+  const spans = countsAtOnce ? spansChangedBy(state, start, isDone) : new Map();
+  return { start, spans, voids, hasAllVoids, restored, effect };
 }
 
 const TOO_MUCH = "comes before more than one request can void; void shorter spans of time first";
@@ -100,8 +126,8 @@ export function previewStart(state: BookState, query: StartQuery, at: number): S
   return { ...plan.effect, ...present("sales", sales), previewHash: hashOfStart(state, plan) };
 }
 
-export function changesBook(state: BookState, { fixture, voids, effect }: StartPlan): boolean {
-  return fixture !== state.fixtures.get(fixture.id) || voids.games.length + effect.restored > 0;
+export function changesBook(state: BookState, { fixture, spans, voids, effect }: StartPlan): boolean {
+  return fixture !== state.fixtures.get(fixture.id) || spans.size + voids.games.length + effect.restored > 0;
 }
 
 export function hashOfStart(state: BookState, { voids, restored, effect }: StartPlan): string {
@@ -129,30 +155,50 @@ function withRealStart(old: FixtureRecord, { startsAt, feed }: StartQuery, isKep
   return amended(moved, { realStart, feed: marks });
 }
 
-/** The first singles that an earlier start has voided, and that are not late by this one. `count` is that of all. */
-function voidedInTime(state: BookState, games: readonly GameRecord[], started: FixtureRecord) {
-  const { bets, departures } = state;
-  let count = 0;
-  const restored = games.flatMap((game) => {
-    const spans = lateSpansOf(state, game, started);
-    const due = departures.ofGame(game.text.id).filter(({ bet, index, byStart }) => {
-      const isVoid = byStart === true && departures.has(bet) && departures.of(bet).index === index;
-      // A bet on a runner that was withdrawn meanwhile is void in any case.
-      const stands = isVoid && !isWithdrawn(game, bets.outcome.get(bet));
-      return stands && !spans.some((span) => isIn(span, bets.at.get(departures.originalOf(bet))));
-    });
-    const taken = due.slice(0, Math.max(0, VOIDED_MAX - count));
-    count += due.length;
-    return taken.length === 0 ? [] : [{ game, bets: taken.map(({ bet }) => bet) }];
+/** Counts the legs between the old beginning of the start's spans and the new one. */
+function legsMovedBy(state: BookState, { match, lateIn }: StartSpans): Omit<StartEffect, "isDone"> {
+  const moves = marketsDecidedBy(state, match).map((game) => {
+    const span = spanOfStart(state, match, game);
+    const was: Span = span === undefined ? NEVER : { from: span.from, until: span.until ?? undefined };
+    return { game, was, is: lateIn(game) ?? NEVER };
   });
-  return { restored, count };
+  const before = ({ from, until = NEVER.from }: Span, other: Span): Span => ({
+    from,
+    until: Math.min(until, other.from),
+  });
+  return {
+    voided: countLegs(
+      state,
+      moves.map(({ game, was, is }) => [game, before(is, was)]),
+    ),
+    restored: countLegs(
+      state,
+      moves.map(({ game, was, is }) => [game, before(was, is)]),
+    ),
+  };
 }
 
-function legsBefore(state: BookState, fixture: FixtureRecord, late: (game: number) => Span): number {
-  return marketsDecidedBy(state, fixture).reduce((sum, game) => {
-    const span = state.voidedSpans.get(game)?.find((each) => followsStartOf(fixture, game, each));
-    if (span === undefined) return sum;
-    const until = Math.min(late(game).from, span.until ?? NEVER.from);
-    return sum + legsAfter(state, game, { from: span.from, until }, 0).count;
-  }, 0);
+/** A builder is in several of the games. It counts once, unless the legs are too many to read. */
+function countLegs(state: BookState, spans: readonly (readonly [game: number, span: Span])[]): number {
+  const count = spans.reduce((sum, [game, span]) => sum + legsAfter(state, game, span, 0).count, 0);
+  if (state.version < SINCE.dueFromFacts || count > LEGS_READ_MAX) return count;
+  const ids = new Set(spans.flatMap(([game, span]) => multiplesMadeIn(state, game, span)));
+  return [...ids].filter((id) => {
+    const row = state.multiples.inMemory(id);
+    return row !== undefined && isChangeable(row, state.at);
+  }).length;
+}
+
+/** Counts the multiples with a cash-out that is to count again. */
+function cashOutsBack(state: BookState, { match, games }: StartSpans, facts: Facts): number {
+  const sold = games
+    .filter(({ text }) => spanOfStart(state, match, text.id) !== undefined)
+    .flatMap(({ text }) => [...(state.multiplesIndex.byGame.get(text.id)?.sold ?? [])]);
+  return [...new Set(sold)].filter((id) => {
+    const row = state.multiples.inMemory(id)!;
+    if (row.cashOuts?.some(({ price }) => price === null) !== true || !isChangeable(row, state.at))
+      return false;
+    const multiple = recordOf(row);
+    return repricedBy(multiple, asDue(multiple, facts)).some(({ before }) => before === null);
+  }).length;
 }

@@ -7,7 +7,7 @@ import type { UnixMillis } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { AFTER_START, hasOldSpans } from "../../state/due/voided-spans.ts";
 import { stalePreview } from "../../state/settlements/game-settlement.ts";
 import { marketsDecidedBy } from "../../state/tables/deciding-matches.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
@@ -15,10 +15,10 @@ import { numberOf } from "../../state/views/house-movement.ts";
 import { applyPlan } from "../fixtures/apply-plan.ts";
 import { suspendIfSilent } from "../fixtures/change-fixture.ts";
 import type { FromFeed } from "../games/follow-fixture.ts";
-import { followsStartOf } from "../multiples/voided-spans.ts";
 import { voidPositions } from "../positions/void-positions.ts";
-import { changesBook, hashOfStart, planStart, type StartEffect, type StartPlan } from "./plan-start.ts";
+import { changesBook, hashOfStart, planStart, type StartEffect } from "./plan-start.ts";
 import { restoreBets } from "./restore-bets.ts";
+import { moveOldSpans, moveSpans, spanOfStart } from "./start-spans.ts";
 
 /** Confirms or corrects the start of a fixture. No margin refuses it: like a corrected result, it states a fact. */
 export interface RecordStart extends Envelope, FromFeed {
@@ -33,9 +33,6 @@ export interface RecordStart extends Envelope, FromFeed {
   readonly previewHash?: string;
 }
 
-/** Customers read these reasons. */
-const LATE = "Placed after the start of the match";
-const IN_TIME = "The start of the match was corrected";
 /** The reference holds two flags, and above them two counts of this size. */
 const COUNTS = 1 << 24;
 
@@ -70,11 +67,20 @@ export const recordStart: Declaration<
     if (stale !== undefined) return stale;
 
     const old = state.fixtures.get(fixtureId) as FixtureRecord;
-    const audit = voidPositions(state, plan.voids, { force: true, publicReason: LATE, byStart: true });
+    const { start, spans, hasAllVoids } = plan;
+    const decided = marketsDecidedBy(state, old);
+    const hadSpan = decided.some((game) => spanOfStart(state, old, game) !== undefined);
+    const hadOldSpans = decided.some((game) => hasOldSpans(state.voidedSpans.get(game)));
+    moveSpans(state, start, spans);
+    const audit = voidPositions(state, plan.voids, { force: true, publicReason: AFTER_START, byStart: true });
     invariant(!("code" in audit), "a forced void is never refused");
     let gain = numberOf(audit.after, "house") - numberOf(audit.before, "house");
-    for (const { game, bets } of plan.restored) gain += restoreBets(state, game.text.id, bets, IN_TIME);
-    if (plan.hasAllVoids) moveSpans(state, plan);
+    for (const { game, moves } of plan.restored) gain += restoreBets(state, game.text.id, moves);
+    const isOld = state.version < SINCE.dueFromFacts;
+    if (isOld && hasAllVoids) moveOldSpans(state, start);
+    // Ticks bring up to date the multiples that the plan lacks. A builder needs the grades of all its games.
+    if (isOld ? hadSpan && hasAllVoids : spans.size > 0 && (hadSpan || hadOldSpans || !hasAllVoids))
+      for (const game of decided) state.multiplesIndex.enqueue(game);
     applyPlan(state, { fixture: plan.fixture, markets: [], prices: [] }, actor);
     const { house } = state.counters;
     const { voided, restored, isDone } = plan.effect;
@@ -104,28 +110,3 @@ export const recordStart: Declaration<
     return { code, previewHash: "code" in plan ? "" : hashOfStart(state, plan) };
   },
 };
-
-/** Leaves each game one span that begins at this real start. If an older one has moved, ticks grade the legs again. */
-function moveSpans(state: BookState, { fixture, lateIn }: StartPlan): void {
-  const { voidedSpans, multiplesIndex, index } = state;
-  const games = marketsDecidedBy(state, fixture);
-  let hasMoved = false;
-  for (const [place, game] of games.entries()) {
-    const spans = voidedSpans.get(game) ?? [];
-    const others = spans.filter((span) => !followsStartOf(fixture, game, span) && span.index !== index);
-    // A leg that another span has voided must stay void if that one moves.
-    const isCovered = state.version >= SINCE.decidingMatches && spans.length > 0;
-    if (others.length === spans.length && !isCovered) continue;
-    hasMoved ||= spans.some((span) => followsStartOf(fixture, game, span));
-    const late = lateIn(game);
-    if (late === undefined) {
-      voidedSpans.put(game, others);
-      continue;
-    }
-    const times = { from: late.from, until: late.until ?? null };
-    const own = { ...times, index, reason: LATE, legs: 0, waiting: 0, sales: 0, byStart: true } as const;
-    voidedSpans.put(game, [...others, place < fixture.gameIds.length ? own : { ...own, match: fixture.id }]);
-  }
-  // A builder has its span in only one of its games, and needs the grades of all.
-  if (hasMoved) for (const game of games) multiplesIndex.enqueue(game);
-}

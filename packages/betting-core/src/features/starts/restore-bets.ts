@@ -1,73 +1,89 @@
-// Takes back the void of singles that did not come after the real start after all. Each keeps its id, odds and receipt.
+// Brings back the singles and cash-outs that did not come after the real start after all. Each keeps its id, odds and receipt.
 
-import { CAUSE } from "../../base/codes.ts";
-import { present } from "../../base/present.ts";
 import type { BookState } from "../../state/book-state.ts";
+import type { Facts } from "../../state/due/facts.ts";
+import { movesDue } from "../../state/due/moves.ts";
+import { START_CORRECTED } from "../../state/due/voided-spans.ts";
+import { gameAfterMoves } from "../../state/payouts/change-sums.ts";
 import { growMargin, reachOf } from "../../state/payouts/margin.ts";
-import { standingLiabilityOf } from "../../state/payouts/payout-rule.ts";
 import { lossToCover } from "../../state/payouts/risk.ts";
-import { copyGame, countBet, type GameRecord } from "../../state/tables/game-record.ts";
-import { payLate } from "../bets/pay-late.ts";
-import { emitSettled } from "../bets/voiding.ts";
+import type { Move } from "../../state/tables/bet-history.ts";
+import type { DepartureRecord } from "../../state/tables/departures-table.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { postMoves } from "../bets/post-moves.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
+import { VOIDED_MAX, type VoidsPlan } from "../positions/plan-voids.ts";
+import { isIn } from "../positions/positions.ts";
+import { NEVER, type StartSpans } from "./start-spans.ts";
+
+/** What comes back in one game. */
+export interface Restored {
+  readonly game: GameRecord;
+  readonly bets: readonly number[];
+  readonly moves: readonly Move[];
+}
+
+/**
+ * Plans the first singles that get a stake or a cash-out back under the new facts.
+ *
+ * @param voids the bets in this plan get all their moves there
+ */
+export function planRestores(
+  state: BookState,
+  { games, lateIn }: StartSpans,
+  facts: Facts,
+  voids: VoidsPlan,
+): { readonly restored: readonly Restored[]; readonly hasAll: boolean } {
+  const { bets, departures } = state;
+  const seen = new Set(voids.games.flatMap(({ moves }) => moves.map(({ bet }) => bet)));
+  const restored: Restored[] = [];
+  let room = VOIDED_MAX;
+  for (const game of games) {
+    const late = lateIn(game.text.id) ?? NEVER;
+    const found: Move[][] = [];
+    for (const record of departures.ofGame(game.text.id)) {
+      const { bet } = record;
+      if (!mayComeBack(state, record) || seen.has(bet) || isIn(late, bets.at.get(departures.originalOf(bet))))
+        continue;
+      seen.add(bet);
+      const moves = movesDue(state, bet, facts);
+      if (moves.length === 0) continue;
+      if (--room < 0) break;
+      found.push(moves);
+    }
+    if (found.length > 0)
+      restored.push({ game, bets: found.map(([first]) => first!.bet), moves: found.flat() });
+    if (room < 0) break;
+  }
+  return { restored, hasAll: room >= 0 };
+}
+
+/** Whether the record is the present void of a bet by a start, or has undone a cash-out that is still in the bet's record. */
+function mayComeBack({ departures }: BookState, record: DepartureRecord): boolean {
+  const { bet, byStart, undoes, posted } = record;
+  if (byStart !== true) return undoes !== undefined && posted !== undefined;
+  return departures.has(bet) && departures.of(bet).index === record.index;
+}
 
 /**
  * Takes each stake again, even if that leaves a debt. A result that came meanwhile pays the bet at once.
  *
  * @returns what the house has gained by such results
  */
-export function restoreBets(
-  state: BookState,
-  id: number,
-  restored: readonly number[],
-  reason: string,
-): number {
-  const { bets, counters, departures, games, index, at } = state;
-  const before = games.get(id) as GameRecord;
-  const late = before.result === null ? undefined : (true as const);
-  const forced = late === undefined && !growFor(state, before, restored);
-  let gain = 0;
-  for (const bet of restored) {
-    const [account, stake] = [state.ownerOf(bet), bets.stake.get(bet)];
-    // This credits what pending settlements owe to the account, so it comes while their sums still lack the bet.
-    state.post(account, CAUSE.saleUndone, bet, 0 - stake, stake);
-    const game = games.change(id, (record) => countIn(state, record, bet));
-    const undoes = { price: stake, hedge: [] };
-    departures.append({
-      bet,
-      game: id,
-      index,
-      at,
-      forced,
-      undoes,
-      ...present("late", late),
-      reason,
-      byStart: true,
-    });
-    state.large.putBack(game, bet);
-    if (late === undefined) counters.escrow += stake;
-    else gain += stake - payLate(state, game, bet);
-    emitSettled(state, bet);
-    state.emitBalance(account, "adjustment");
-  }
-  counters.house += gain;
-  const changed = games.get(id) as GameRecord;
+export function restoreBets(state: BookState, id: number, moves: readonly Move[]): number {
+  const game = state.games.get(id) as GameRecord;
+  const forced = game.result === null && !growFor(state, game, moves);
+  const { house } = state.counters;
+  const changed = postMoves(state, id, moves, { forced, reason: START_CORRECTED }, moves.length);
   state.exposeGame(changed);
   state.events.push(oddsChanged(state, changed));
   state.emitBook();
-  return gain;
+  return state.counters.house - house;
 }
 
 /** Grows the margin for the bets, before their stakes can turn into debts. @returns whether it covers them */
-function growFor(state: BookState, game: GameRecord, restored: readonly number[]): boolean {
-  const after = copyGame(game, game.generation);
-  for (const bet of restored) countIn(state, after, bet);
-  const [loss, reach] = [lossToCover(after), reachOf(state, game)];
+function growFor(state: BookState, game: GameRecord, moves: readonly Move[]): boolean {
+  const [loss, reach] = [lossToCover(gameAfterMoves(state, game, moves)), reachOf(state, game)];
   growMargin(state, game, loss);
   return loss <= reach;
-}
-
-function countIn(state: BookState, game: GameRecord, bet: number): void {
-  const { outcome, stake } = state.bets;
-  countBet(game, outcome.get(bet), stake.get(bet), standingLiabilityOf(state, game, bet), 1);
 }

@@ -1,9 +1,10 @@
 // An archived game: its record, the bets that left it, and what its result paid.
 
-import { gameOfStored, type StoredGame, storedGame } from "./snapshot-rows.ts";
+import { canonicalJson } from "../../base/canonical-json.ts";
 import { DepartureIndex } from "../tables/departure-index.ts";
 import type { DepartureRecord } from "../tables/departures-table.ts";
 import type { GameRecord } from "../tables/game-record.ts";
+import { gameOfStored, type StoredGame, storedGame } from "./snapshot-rows.ts";
 
 export interface ArchivedGame {
   readonly game: GameRecord;
@@ -26,13 +27,4 @@ export function decodeArchivedGame(text: string): ArchivedGame {
   const index = new DepartureIndex();
   for (const record of departures) index.add(record);
   return { game: gameOfStored(stored), paid, departures, index };
-}
-
-/** Writes JSON with sorted fields, because their order in memory depends on which program made the record. */
-export function canonicalJson(value: unknown): string {
-  return JSON.stringify(value, (_name, field: unknown) =>
-    typeof field === "object" && field !== null && !Array.isArray(field)
-      ? Object.fromEntries(Object.entries(field).sort(([one], [other]) => (one < other ? -1 : 1)))
-      : field,
-  );
 }

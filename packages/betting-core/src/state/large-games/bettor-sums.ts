@@ -2,9 +2,10 @@
 // games at fixed odds have these sums, and only if their bettors have many bets each. They are derived from the bets,
 // so no snapshot or digest has them.
 
-import { strategyOf } from "../payouts/market-prices.ts";
 import { payoutOf } from "../../base/money.ts";
 import { type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+import { strategyOf } from "../payouts/market-prices.ts";
+import { standingStakeOf } from "../payouts/standing.ts";
 import type { BetOrder } from "../tables/bet-order.ts";
 import type { BetsTable } from "../tables/bets-table.ts";
 import type { DeparturesTable } from "../tables/departures-table.ts";
@@ -43,15 +44,13 @@ interface Watched {
 export class BettorSums {
   /** Only tests change these limits. */
   limits: BettorSumsLimits = LIMITS;
-  readonly #bets: BetsTable;
+  readonly #tables: { readonly bets: BetsTable; readonly departures: DeparturesTable };
   readonly #order: BetOrder;
-  readonly #departures: DeparturesTable;
   readonly #games = new Map<number, Watched>();
 
   constructor(bets: BetsTable, order: BetOrder, departures: DeparturesTable) {
-    this.#bets = bets;
+    this.#tables = { bets, departures };
     this.#order = order;
-    this.#departures = departures;
   }
 
   /** Call it after each bet on a large game. Amortized O(1). */
@@ -113,11 +112,11 @@ export class BettorSums {
     }
   }
 
-  /** Adds a bet that stands to the sums of its game, or takes it out of them. */
-  take(sums: GameSums, bet: number, sign: 1 | -1): void {
-    if (this.#departures.has(bet)) return;
-    const { account, outcome, stake, odds } = this.#bets;
-    const staked = stake.get(bet);
+  /** Adds what stands of a bet to the sums of its game, or takes it out. @param index see `standingStakeOf` */
+  take(sums: GameSums, bet: number, sign: 1 | -1, index?: number): void {
+    const staked = standingStakeOf(this.#tables, bet, index);
+    if (staked === 0) return;
+    const { account, outcome, odds } = this.#tables.bets;
     const payout = payoutOf(trusted<MinorUnits>(staked), trusted<Odds>(odds.get(bet)));
     sums.take(account.get(bet), bet, outcome.get(bet), sign * staked, sign * payout);
   }

@@ -1,14 +1,15 @@
 // The sums and samples that only large games have.
 
+import { ODDS_SCALE } from "../../base/units.ts";
+import type { BookState } from "../book-state.ts";
+import { OddsReplay } from "../odds-history/odds-replay.ts";
 import { strategyOf } from "../payouts/market-prices.ts";
 import { promiseOf } from "../payouts/payout-rule.ts";
-import { OddsReplay } from "../odds-history/odds-replay.ts";
-import { OddsSamples } from "./odds-samples.ts";
-import { ODDS_SCALE } from "../../base/units.ts";
+import { standingStakeOf } from "../payouts/standing.ts";
 import { gameIn, oddsIn, positionIn, type RowVisitor, stakeIn } from "../tables/bets-table.ts";
-import type { BookState } from "../book-state.ts";
-import { DeadHeats } from "./dead-heats.ts";
 import type { GameRecord } from "../tables/game-record.ts";
+import { DeadHeats } from "./dead-heats.ts";
+import { OddsSamples } from "./odds-samples.ts";
 import { StakeResidues } from "./stake-residues.ts";
 
 /**
@@ -19,8 +20,7 @@ import { StakeResidues } from "./stake-residues.ts";
  * `deadHeats` count the remainders that make the total exact. `samples` has the points of the odds chart.
  *
  * - A game gets them in the entry in which it reaches a size of `from`. That entry reads its bets once.
- * - `add` must follow every bet, and `remove` must precede every void or cash-out of a single bet. `putBack` must
- *   follow every undone sale.
+ * - `add` must follow every bet, and `count` must take a bet out before each of its moves, and add it afterwards.
  * - An amount from the sums equals the amount from the bets, so no money depends on whether a game has them.
  * - They are derived from the bets: no snapshot or digest has them, and a restore builds them again.
  */
@@ -56,22 +56,11 @@ export class LargeGames {
     if (place === samples || place === sums) this.#catchUp(game, place);
   }
 
-  /** Takes a bet out of the sums before it leaves its game. The bet keeps its place in the game's order. */
-  remove(game: GameRecord, bet: number): void {
+  /** Takes what stands of a bet out of the sums with a sign of −1, or adds it. The bet keeps its place in the game's order. */
+  count(game: GameRecord, bet: number, sign: 1 | -1): void {
     if (!this.hasSums(game)) return;
-    const { bets, bettorSums } = this.#state;
-    const stake = bets.stake.get(bet);
-    this.#sum(game, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)), -1);
-    bettorSums.count(game, bet, -1);
-  }
-
-  /** Takes a bet in again, after the record that undoes its sale. */
-  putBack(game: GameRecord, bet: number): void {
-    if (!this.hasSums(game)) return;
-    const { bets, bettorSums } = this.#state;
-    const stake = bets.stake.get(bet);
-    this.#sum(game, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)), 1);
-    bettorSums.count(game, bet, 1);
+    this.#sumStanding(game, bet, sign);
+    this.#state.bettorSums.count(game, bet, sign);
   }
 
   /** Builds the sums and samples of restored games in one pass over their bets. `BetOrder` must be restored first. */
@@ -132,12 +121,19 @@ export class LargeGames {
       const stake = stakeIn(words, at);
       const promise = promiseOf(game, stake, oddsIn(words, at));
       place++;
-      if (makesSums && !departures.has(bet)) this.#sum(game, position, stake, promise, 1);
+      if (makesSums && departures.historyOf(bet).length === 0) this.#sum(game, position, stake, promise, 1);
+      else if (makesSums) this.#sumStanding(game, bet, 1);
       if (makesSums) bettorSums.add(game, place);
       if (replay === undefined) return;
       replay.playBet(bet, position, stake, promise);
       this.samples.take(replay.game, bet, place);
     };
+  }
+
+  #sumStanding(game: GameRecord, bet: number, sign: 1 | -1): void {
+    const { outcome, odds } = this.#state.bets;
+    const stake = standingStakeOf(this.#state, bet);
+    if (stake > 0) this.#sum(game, outcome.get(bet), stake, promiseOf(game, stake, odds.get(bet)), sign);
   }
 
   #sum(game: GameRecord, position: number, stake: number, promise: number, sign: 1 | -1): void {

@@ -1,8 +1,8 @@
 // Plays the bets, voids, cash-outs and withdrawals of a game again, to get the odds that it had after each.
 
-import { countSold, countUnsold, takeOutcomeOut } from "../payouts/change-sums.ts";
-import { promiseOf } from "../payouts/payout-rule.ts";
 import type { BookState } from "../book-state.ts";
+import { countMove, takeOutcomeOut } from "../payouts/change-sums.ts";
+import { moveIn } from "../tables/bet-history.ts";
 import type { DepartureRecord } from "../tables/departures-table.ts";
 import { countBet, emptyGame, type GameRecord, type Withdrawal } from "../tables/game-record.ts";
 
@@ -36,18 +36,14 @@ export class OddsReplay {
     for (let move = moves.at(-1); move !== undefined && move.index <= upTo; move = moves.at(-1)) {
       moves.pop();
       if ("outcome" in move) takeOutcomeOut(this.game, move);
-      else if (move.byStart === true) this.#count(move.bet, move.undoes === undefined ? -1 : 1);
-      else if (move.undoes !== undefined) countUnsold(this.#state, this.game, move.bet, move.undoes);
-      else if (move.cashOut === undefined) this.#count(move.bet, -1);
-      else countSold(this.#state, this.game, move.bet, move.cashOut);
+      else this.#play(move);
       this.game.prices = null;
       if (moves.at(-1)?.index !== move.index) played?.(move);
     }
   }
 
-  #count(bet: number, sign: 1 | -1): void {
-    const { bets } = this.#state;
-    const stake = bets.stake.get(bet);
-    countBet(this.game, bets.outcome.get(bet), stake, promiseOf(this.game, stake, bets.odds.get(bet)), sign);
+  #play(record: DepartureRecord): void {
+    const move = moveIn(record, this.#state.bets.stake.get(record.bet));
+    if (move !== undefined) countMove(this.#state, this.game, move);
   }
 }

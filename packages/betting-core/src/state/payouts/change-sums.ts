@@ -1,24 +1,32 @@
-// A sale, its undoing and a withdrawal change the sums of a game. The command and a replay of the odds both do it here.
+// The moves of singles and withdrawals change the sums of a game. The commands and a replay of the odds both do it here.
 
 import type { BookState } from "../book-state.ts";
+import { comesBack, type Move, stakeOfMove } from "../tables/bet-history.ts";
 import type { CashOutRecord } from "../tables/departures-table.ts";
-import { countBet, type GameRecord, type Withdrawal } from "../tables/game-record.ts";
-import { standingLiabilityOf, liabilityOf } from "./payout-rule.ts";
+import { copyGame, countBet, type GameRecord, type Withdrawal } from "../tables/game-record.ts";
+import { liabilityOf } from "./payout-rule.ts";
 import { isWithdrawn, standingOn } from "./standing.ts";
 
-/** Takes a standing bet out of the game's sums, and puts its sale in its place. */
-export function countSold(state: BookState, game: GameRecord, bet: number, sale: CashOutRecord): void {
-  const { outcome, stake } = state.bets;
-  countBet(game, outcome.get(bet), stake.get(bet), liabilityOf(state, game, bet), -1);
-  countSale(state, game, bet, sale, 1);
+/** Counts the stake that stands after a move in place of the one before it. A withdrawn outcome has no standing bets. */
+export function countMove(state: BookState, game: GameRecord, move: Move<CashOutRecord>): void {
+  const { bet, before, after, cashOut } = move;
+  const position = state.bets.outcome.get(bet);
+  if (!isWithdrawn(game, position)) {
+    if (before > 0) countBet(game, position, before, liabilityOf(state, game, bet, before), -1);
+    if (after > 0) countBet(game, position, after, liabilityOf(state, game, bet, after), 1);
+  }
+  if (cashOut !== undefined) countSale(game, position, stakeOfMove(move), cashOut, comesBack(move) ? -1 : 1);
 }
 
-/** Takes a sale out of the game's sums, and puts its bet back, unless its outcome was withdrawn meanwhile. */
-export function countUnsold(state: BookState, game: GameRecord, bet: number, sale: CashOutRecord): void {
-  const position = state.bets.outcome.get(bet);
-  countSale(state, game, bet, sale, -1);
-  if (!isWithdrawn(game, position))
-    countBet(game, position, state.bets.stake.get(bet), standingLiabilityOf(state, game, bet), 1);
+/** Returns a copy of the game with the sums that the moves would leave. */
+export function gameAfterMoves(
+  state: BookState,
+  game: GameRecord,
+  moves: readonly Move<CashOutRecord>[],
+): GameRecord {
+  const after = copyGame(game, game.generation);
+  for (const move of moves) countMove(state, after, move);
+  return after;
 }
 
 /**
@@ -26,17 +34,16 @@ export function countUnsold(state: BookState, game: GameRecord, bet: number, sal
  * pays the price and the hedge on every result. So the house's result on each outcome moves by the stake less the price.
  */
 function countSale(
-  { bets }: BookState,
   game: GameRecord,
-  bet: number,
+  own: number,
+  sold: number,
   { price, hedge }: CashOutRecord,
   sign: 1 | -1,
 ): void {
-  const own = bets.outcome.get(bet);
   const promise = sign * hedge.reduce((sum, stake) => sum + stake, price);
   const before = game.cashedOut;
   const staked = hedge.map((stake, position) => {
-    const added = sign * (stake + (position === own ? bets.stake.get(bet) : 0));
+    const added = sign * (stake + (position === own ? sold : 0));
     game.staked[position] = (game.staked[position] as number) + added;
     game.totalStaked += added;
     // Withdrawn outcomes get the promise too, because `promised` counts for all.

@@ -17,45 +17,25 @@ export function promiseOf(game: GameRecord, stake: number, odds: number): number
   return strategyOf(game).pool ? stake : agreedPayout(stake, odds);
 }
 
-/** What the bet counts for in its outcome's liability: its promise after deductions. */
-export function liabilityOf(state: BookState, game: GameRecord, bet: number): number {
-  const stake = state.bets.stake.get(bet);
-  const promise = promiseOf(game, stake, state.bets.odds.get(bet));
-  return game.withdrawn.length === 0
-    ? promise
-    : afterDeduction(stake, promise, deductionOf(state, game, bet));
+/** What so much of a bet's stake counts for in its outcome's liability: its promise after deductions. */
+export function liabilityOf({ bets }: BookState, game: GameRecord, bet: number, stake: number): number {
+  const promise = promiseOf(game, stake, bets.odds.get(bet));
+  if (game.withdrawn.length === 0) return promise;
+  return afterDeduction(stake, promise, deductionOn(game, bets.outcome.get(bet), bets.index.get(bet)));
 }
 
-/** The percent that withdrawals took off the bet's winnings while it stood. */
-export function deductionOf(state: BookState, game: GameRecord, bet: number): number {
-  const { departures } = state;
-  if (game.withdrawn.length === 0) return 0;
-  return deductionUpTo(
-    state,
-    game,
-    bet,
-    departures.has(bet) ? departures.of(bet).index : Number.POSITIVE_INFINITY,
-  );
-}
-
-/** What a bet counts for if it stands, also one that is sold now. Withdrawals since its sale then deduct too. */
-export function standingLiabilityOf(state: BookState, game: GameRecord, bet: number): number {
-  const stake = state.bets.stake.get(bet);
-  const promise = promiseOf(game, stake, state.bets.odds.get(bet));
-  return afterDeduction(stake, promise, deductionUpTo(state, game, bet, Number.POSITIVE_INFINITY));
-}
-
-function deductionUpTo(
-  { bets }: BookState,
+/** The percent that withdrawals take off the winnings of a bet or a leg, between two log indexes. */
+export function deductionOn(
   { withdrawn }: GameRecord,
-  bet: number,
-  lastIndex: number,
+  position: number,
+  placedIndex: number,
+  lastIndex = Number.POSITIVE_INFINITY,
 ): number {
   let sum = 0;
   for (const { outcome, index, deduction = 0 } of withdrawn) {
     if (index > lastIndex) break;
-    if (outcome === bets.outcome.get(bet)) return 0;
-    if (index > bets.index.get(bet)) sum += deduction;
+    if (outcome === position) return 0;
+    if (index > placedIndex) sum += deduction;
   }
   return Math.min(DEDUCTION_MAX, sum);
 }
@@ -103,8 +83,8 @@ export type PayoutRule = {
   readonly status: number;
 } & (
   | { readonly pays: "nothing" | "stake" | "agreed" }
-  /** `rate` is a pool's dividend in ten-thousandths, or the price of a cash-out. */
-  | { readonly pays: "share" | "price"; readonly rate: number }
+  /** `rate` is a pool's dividend in ten-thousandths. */
+  | { readonly pays: "share"; readonly rate: number }
   /** With halves, parts and deductions, each bet's payout is rounded by itself. */
   | { readonly pays: "graded"; readonly grade: Grade; readonly game: GameRecord }
 );
@@ -112,8 +92,7 @@ export type PayoutRule = {
 /** Returns how the bets on an outcome are paid under a fate. Callers look it up once for many bets. */
 export function payoutRuleOf(game: GameRecord, fate: BetFate | null, position: number): PayoutRule {
   const status = statusUnder(game, fate, position);
-  if (fate === null || status === BET.open) return { status, pays: "nothing" };
-  if (fate.type === "cashOut") return { status, pays: "price", rate: fate.price };
+  if (fate === null || fate.type === "cashOut" || status === BET.open) return { status, pays: "nothing" };
   if (status === BET.void) return { status, pays: "stake" };
   const grade = gradeUnder(fate, position);
   if (grade === "lost") return { status, pays: "nothing" };
@@ -125,10 +104,15 @@ export function payoutRuleOf(game: GameRecord, fate: BetFate | null, position: n
     : { status, pays: "graded", grade, game };
 }
 
-/** What a bet gets under this rule, stake included; 0 if it is open or lost. */
-export function paidByRule(state: BookState, rule: PayoutRule, bet: number): number {
-  const stake = state.bets.stake.get(bet);
-  const odds = state.bets.odds.get(bet);
+/** What so much of a bet's stake gets under this rule. */
+export function paidByRule({ bets }: BookState, rule: PayoutRule, bet: number, stake: number): number {
+  const deduction =
+    rule.pays === "graded" ? deductionOn(rule.game, bets.outcome.get(bet), bets.index.get(bet)) : 0;
+  return paidOnStake(rule, stake, bets.odds.get(bet), deduction);
+}
+
+/** What a stake gets under this rule, itself included; 0 if it is open or lost. @param deduction in percent */
+export function paidOnStake(rule: PayoutRule, stake: number, odds: number, deduction: number): number {
   switch (rule.pays) {
     case "nothing":
       return 0;
@@ -137,20 +121,24 @@ export function paidByRule(state: BookState, rule: PayoutRule, bet: number): num
     case "agreed":
       return agreedPayout(stake, odds);
     case "graded":
-      return paidFor(rule.grade, stake, liabilityOf(state, rule.game, bet));
+      return paidFor(rule.grade, stake, agreedPayout(stake, odds), deduction);
     case "share":
       // The stake is part of what was backed, so the product is at most pool · scale: below 2^53.
       return Math.floor((stake * rule.rate) / ODDS_SCALE);
-    case "price":
-      return rule.rate;
     default:
       return rule satisfies never;
   }
 }
 
-/** What a bet with this fate gets, stake included; 0 if it is open or lost. */
-export function payoutUnder(state: BookState, game: GameRecord, fate: BetFate | null, bet: number): number {
-  return paidByRule(state, payoutRuleOf(game, fate, state.bets.outcome.get(bet)), bet);
+/** What so much of a bet's stake gets with this fate. */
+export function payoutUnder(
+  state: BookState,
+  game: GameRecord,
+  fate: BetFate | null,
+  bet: number,
+  stake: number,
+): number {
+  return paidByRule(state, payoutRuleOf(game, fate, state.bets.outcome.get(bet)), bet, stake);
 }
 
 /** Whether a result returns all stakes. A pool does so if no bet is on a winner. */

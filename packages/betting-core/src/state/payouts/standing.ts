@@ -2,6 +2,7 @@
 // not.
 
 import type { BookState } from "../book-state.ts";
+import { cashOutsIn, type SingleCashOut, standingIn } from "../tables/bet-history.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 
 export function isWithdrawn({ withdrawn }: GameRecord, position: number): boolean {
@@ -37,7 +38,28 @@ function stakesOf(cashedOut: GameRecord["cashedOut"]): number {
   return cashedOut === null ? 0 : cashedOut.staked.reduce((sum, stake) => sum + stake, 0);
 }
 
-/** Whether the bet was neither voided, sold nor withdrawn. */
+/** How much of a bet's stake is neither sold nor voided: now, or when the entry with that log index began. */
+export function standingStakeOf(
+  { bets, departures }: Pick<BookState, "bets" | "departures">,
+  bet: number,
+  index = Number.POSITIVE_INFINITY,
+): number {
+  const history = departures.historyOf(bet);
+  return history.length === 0 ? bets.stake.get(bet) : standingIn(history, bets.stake.get(bet), index);
+}
+
+/** The cash-outs whose prices the customer has: now, or when the entry with that log index began. */
+export function postedCashOutsOf(
+  { bets, departures }: BookState,
+  bet: number,
+  index?: number,
+): SingleCashOut[] {
+  const history = departures.historyOf(bet);
+  if (history.length === 0) return [];
+  return cashOutsIn(history, bets.stake.get(bet), index).filter(({ isPosted }) => isPosted);
+}
+
+/** Whether the bet was neither voided, wholly sold nor withdrawn. */
 export function stands({ bets, departures }: BookState, game: GameRecord, bet: number): boolean {
   return !departures.has(bet) && !isWithdrawn(game, bets.outcome.get(bet));
 }

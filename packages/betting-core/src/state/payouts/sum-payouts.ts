@@ -1,13 +1,13 @@
 // Sums what grades pay by one pass over a game's bets. Each payout is rounded by itself, so deductions and parts such as
 // 2/3 cannot be computed from the game's sums.
 
+import { payoutOf } from "../../base/money.ts";
+import { trusted } from "../../base/units.ts";
 import { DEDUCTION_MAX } from "../../markets/deduction.ts";
 import { afterDeduction, type Grade, partOf } from "../../markets/grade.ts";
-import { payoutOf } from "../../base/money.ts";
 import type { BookState } from "../book-state.ts";
 import type { GameRecord } from "../tables/game-record.ts";
-import { trusted } from "../../base/units.ts";
-import { isWithdrawn } from "./standing.ts";
+import { isWithdrawn, standingStakeOf } from "./standing.ts";
 
 /** A grade pays ⌊(stake × first + payout × second) / third⌋. Payouts stay below 2e12, so every product is exact. */
 const WEIGHTS: Readonly<Partial<Record<Grade, readonly number[]>>> = {
@@ -19,26 +19,23 @@ const WEIGHTS: Readonly<Partial<Record<Grade, readonly number[]>>> = {
 };
 
 /** What the standing bets on each outcome of a game at fixed odds get. O(bets of the game). */
-export function sumPayouts(
-  { bets, departures }: BookState,
-  game: GameRecord,
-  grades: readonly Grade[],
-): number[] {
+export function sumPayouts(state: BookState, game: GameRecord, grades: readonly Grade[]): number[] {
+  const { bets, departures } = state;
   const weights = Float64Array.from(
     grades.flatMap((grade) => WEIGHTS[grade] ?? [0].concat(partOf(grade) ?? [])),
   );
   const sums = new Float64Array(grades.length);
   // Bets are visited newest first, so the sorted lists of departures and withdrawals are read backwards.
-  const left = departures.ofGame(game.text.id).filter((record) => departures.of(record.bet) === record);
-  const gone = Float64Array.from(left, ({ bet }) => bet).sort();
+  const moved = Float64Array.from(new Set(departures.ofGame(game.text.id).map(({ bet }) => bet))).sort();
   const { withdrawn } = game;
-  let goneLeft = gone.length;
+  let movedLeft = moved.length;
   let withdrawalsLeft = withdrawn.length;
   let percent = 0;
-  bets.eachOfGame(game.lastBet, (bet, position, stake, odds) => {
-    if (goneLeft > 0 && gone[goneLeft - 1] === bet) {
-      goneLeft--;
-      return;
+  bets.eachOfGame(game.lastBet, (bet, position, placed, odds) => {
+    let stake = placed;
+    if (movedLeft > 0 && moved[movedLeft - 1] === bet) {
+      movedLeft--;
+      stake = standingStakeOf(state, bet);
     }
     while (withdrawalsLeft > 0 && bets.index.get(bet) < (withdrawn[withdrawalsLeft - 1]?.index ?? 0)) {
       percent = Math.min(DEDUCTION_MAX, percent + (withdrawn[--withdrawalsLeft]?.deduction ?? 0));

@@ -3,6 +3,7 @@
 import { BET } from "../../base/codes.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../book-state.ts";
+import { standingStakeOf } from "../payouts/standing.ts";
 import type { PendingSettlement } from "../settlements/pending-settlements.ts";
 import type { OwedRow } from "../settlements/settlement.ts";
 import type { GameRecord } from "../tables/game-record.ts";
@@ -56,19 +57,23 @@ export function countSingle(
 
 /** Returns what the ledger rows that a settlement gives to one bet change in the sums. */
 export function resultChangeOf(
-  { bets }: BookState,
-  { effects }: PendingSettlement,
+  state: BookState,
+  { effects, index }: PendingSettlement,
   bet: number,
   rows: readonly OwedRow[],
 ): ResultSums | undefined {
-  const effect = effects[bets.outcome.get(bet)];
+  const effect = effects[state.bets.outcome.get(bet)];
   if (effect === undefined || rows.length === 0) return undefined;
   let result = 0;
-  for (const { gain, released } of rows) result += gain - released;
+  let released = 0;
+  for (const row of rows) {
+    result += row.gain - row.released;
+    released += row.released;
+  }
   const more = countOf(effect.after.status) - countOf(effect.before.status);
   return more === 0 && result === 0
     ? undefined
-    : { result, staked: more * bets.stake.get(bet), bets: more, sold: 0 };
+    : { result, staked: more * (released || standingStakeOf(state, bet, index)), bets: more, sold: 0 };
 }
 
 export function countOf(status: number): number {

@@ -1,12 +1,26 @@
 // Computes what a result pays, and moves the money when a game gets that result.
 
 import type { Hasher } from "../../base/hash/hasher.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { TAG } from "../../base/tags.ts";
+import { type MinorUnits, ODDS_SCALE, trusted } from "../../base/units.ts";
 import type { Grade } from "../../markets/grade.ts";
 import { dividendOf } from "../../pricing/tote.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { limitOf } from "../payouts/margin.ts";
-import { settleBets } from "./settle-bets.ts";
+import type { SettlementView } from "../../views.ts";
 import type { BookState } from "../book-state.ts";
+import { gradesUnder, resultOf, sameResult } from "../payouts/decision.ts";
+import { limitOf } from "../payouts/margin.ts";
+import { strategyOf } from "../payouts/market-prices.ts";
+import { hasDeductions, isRefunded, payoutUnder } from "../payouts/payout-rule.ts";
+import {
+  heldStakes,
+  promisedOn,
+  standingOn,
+  standingStakeOf,
+  standingStakes,
+  stands,
+} from "../payouts/standing.ts";
+import { sumPayouts } from "../payouts/sum-payouts.ts";
 import { type GameRecord, NONE, setDesk } from "../tables/game-record.ts";
 import {
   type Decision,
@@ -15,14 +29,7 @@ import {
   type Ruling,
   winnersOf,
 } from "../tables/game-result.ts";
-import { TAG } from "../../base/tags.ts";
-import { type MinorUnits, ODDS_SCALE, trusted } from "../../base/units.ts";
-import type { SettlementView } from "../../views.ts";
-import { gradesUnder, resultOf, sameResult } from "../payouts/decision.ts";
-import { strategyOf } from "../payouts/market-prices.ts";
-import { hasDeductions, isRefunded, payoutUnder } from "../payouts/payout-rule.ts";
-import { heldStakes, promisedOn, standingOn, standingStakes, stands } from "../payouts/standing.ts";
-import { sumPayouts } from "../payouts/sum-payouts.ts";
+import { settleBets } from "./settle-bets.ts";
 
 /** What settling by that decision pays. */
 export function settlementOf(state: BookState, game: GameRecord, decision: GameResult): SettlementView {
@@ -64,7 +71,7 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
 function paidByBets(state: BookState, game: GameRecord, result: GameResult): number {
   let paid = 0;
   state.bets.eachOfGame(game.lastBet, (bet) => {
-    if (stands(state, game, bet)) paid += payoutUnder(state, game, result, bet);
+    if (stands(state, game, bet)) paid += payoutUnder(state, game, result, bet, standingStakeOf(state, bet));
   });
   return paid;
 }

@@ -2,12 +2,12 @@
 // share the sums, because each closes other outcomes.
 
 import { InvariantError } from "../../base/errors.ts";
-import type { GameSums } from "../large-games/bettor-sums.ts";
 import type { BookState } from "../book-state.ts";
+import type { GameSums } from "../large-games/bettor-sums.ts";
 import { ownBetsOn } from "./own-bets.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 import { type AccountTotals, NO_TOTALS, type SettlementSums } from "./settlement-sums.ts";
-import { covers, type Effect, type Settlement } from "./settlement.ts";
+import { type Effect, type Settlement, stakeCovered } from "./settlement.ts";
 
 export class ReadySums implements SettlementSums {
   readonly #sums: GameSums;
@@ -50,8 +50,13 @@ export class ReadySums implements SettlementSums {
     return 0;
   }
 
-  turn({ bets, bettorSums }: BookState, { effects }: PendingSettlement, _place: number, bet: number): void {
-    if (effects[bets.outcome.get(bet)] !== undefined) bettorSums.take(this.#sums, bet, -1);
+  turn(
+    { bets, bettorSums }: BookState,
+    { effects, index }: PendingSettlement,
+    _place: number,
+    bet: number,
+  ): void {
+    if (effects[bets.outcome.get(bet)] !== undefined) bettorSums.take(this.#sums, bet, -1, index);
   }
 }
 
@@ -72,7 +77,7 @@ function newestClosed(
   const { bets, order } = state;
   const { game, effects } = settlement;
   for (const bet of ownBetsOn(state, account, game, order.firstOf(game), bets.posting.get(newest))) {
-    if (effects[bets.outcome.get(bet)] !== undefined && covers(state, settlement, bet)) return bet;
+    if (effects[bets.outcome.get(bet)] !== undefined && stakeCovered(state, settlement, bet) > 0) return bet;
   }
   throw new InvariantError(`game ${game} has stakes in its sums, and none of their bets`);
 }

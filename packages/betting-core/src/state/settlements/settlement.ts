@@ -1,14 +1,14 @@
 // What one entry decided about all bets of a game: its result, the one before, and the ledger rows that it reserved.
 // Everything that follows for a bet or an account is a function of this.
 
-import type { BalanceCause } from "../../events.ts";
-import { paidByRule, type PayoutRule, payoutRuleOf } from "../payouts/payout-rule.ts";
-import { isWithdrawn } from "../payouts/standing.ts";
-import type { BookState } from "../book-state.ts";
 import { BET, CAUSE } from "../../base/codes.ts";
+import type { LogIndex, UnixMillis } from "../../base/units.ts";
+import type { BalanceCause } from "../../events.ts";
+import type { BookState } from "../book-state.ts";
+import { paidByRule, type PayoutRule, payoutRuleOf } from "../payouts/payout-rule.ts";
+import { isWithdrawn, standingStakeOf } from "../payouts/standing.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import type { Ruling } from "../tables/game-result.ts";
-import type { LogIndex, UnixMillis } from "../../base/units.ts";
 
 export interface Settlement {
   readonly game: number;
@@ -92,21 +92,24 @@ export function closingCause({ status, pays }: PayoutRule): number {
   return pays === "nothing" ? CAUSE.settled : CAUSE.refund;
 }
 
-/** Whether the bet stood when the settlement was made. A void or an undone sale after the result writes its own rows. */
-export function covers(
-  { bets, departures, games }: BookState,
-  { game, index }: Settlement,
-  bet: number,
-): boolean {
-  if (departures.count === 0 && !games.isArchived(game)) return true;
-  return bets.index.get(bet) <= index && !departures.wasAway(bet, index);
+/** How much of the bet's stake stood when the settlement was made. A move after the result writes its own rows. */
+export function stakeCovered(state: BookState, { game, index }: Settlement, bet: number): number {
+  const { bets, departures, games } = state;
+  if (departures.count === 0 && !games.isArchived(game)) return bets.stake.get(bet);
+  return bets.index.get(bet) <= index ? standingStakeOf(state, bet, index) : 0;
 }
 
-/** The sum of a bet's rows; undefined if it gets none. */
-export function gainOf(state: BookState, { before, after }: Effect, bet: number): number | undefined {
-  const given = paidByRule(state, after, bet);
+/** The sum of a bet's rows; undefined if it gets none. @param stake what the settlement covers of it */
+export function gainOf(
+  state: BookState,
+  { before, after }: Effect,
+  bet: number,
+  stake: number,
+): number | undefined {
+  if (stake === 0) return undefined;
+  const given = paidByRule(state, after, bet, stake);
   if (before.status === BET.open) return given;
-  const taken = paidByRule(state, before, bet);
+  const taken = paidByRule(state, before, bet, stake);
   if (given === 0 && taken === 0) return undefined;
   return given === taken && before.status === after.status ? undefined : given - taken;
 }
@@ -126,12 +129,12 @@ export function owedRows(
 ): OwedRow[] {
   const { bets } = state;
   const effect = effects[bets.outcome.get(bet)];
-  if (effect === undefined || !covers(state, settlement, bet)) return [];
-  const stake = bets.stake.get(bet);
+  const stake = effect === undefined ? 0 : stakeCovered(state, settlement, bet);
+  if (effect === undefined || stake === 0) return [];
   const { before, after, cause } = effect;
-  const given = paidByRule(state, after, bet);
+  const given = paidByRule(state, after, bet, stake);
   if (settlement.before === null) return [{ row, bet, cause, gain: given, released: stake }];
-  const taken = paidByRule(state, before, bet);
+  const taken = paidByRule(state, before, bet, stake);
   if (given === taken && before.status === after.status) return [];
   const rows: OwedRow[] = [];
   if (taken !== 0) rows.push({ row, bet, cause: CAUSE.adjustment, gain: 0 - taken, released: 0 });

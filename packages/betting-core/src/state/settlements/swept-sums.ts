@@ -4,7 +4,7 @@
 import type { BookState } from "../book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 import { type AccountTotals, NO_TOTALS, type SettlementSums } from "./settlement-sums.ts";
-import { covers, gainOf } from "./settlement.ts";
+import { gainOf, stakeCovered } from "./settlement.ts";
 
 const [GAIN, RELEASED, NEWEST, PLACE, FIELDS] = [0, 1, 2, 3, 4];
 
@@ -74,14 +74,15 @@ export class SweptSums implements SettlementSums {
     const { bets } = state;
     const { before, effects } = settlement;
     const effect = effects[bets.outcome.get(bet)];
-    if (effect === undefined || !covers(state, settlement, bet)) return;
-    const gain = gainOf(state, effect, bet);
+    if (effect === undefined) return;
+    const stake = stakeCovered(state, settlement, bet);
+    const gain = gainOf(state, effect, bet, stake);
     if (gain === undefined) return;
     if (this.#slots?.has(account) === false) this.#slots.set(account, this.#slots.size + 1);
     const sums = this.#sums;
     const at = this.#slotOf(account) * FIELDS;
     sums[at + GAIN] = (sums[at + GAIN] as number) + sign * gain;
-    if (before === null) sums[at + RELEASED] = (sums[at + RELEASED] as number) + sign * bets.stake.get(bet);
+    if (before === null) sums[at + RELEASED] = (sums[at + RELEASED] as number) + sign * stake;
     if (place < (sums[at + PLACE] as number)) return;
     sums[at + NEWEST] = bet;
     sums[at + PLACE] = place;

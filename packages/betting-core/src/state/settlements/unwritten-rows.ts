@@ -4,7 +4,7 @@ import type { BookState } from "../book-state.ts";
 import { eachOwnBet, gamesOfOwnBets } from "./own-bets.ts";
 import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.ts";
 import type { AccountTotals } from "./settlement-sums.ts";
-import { covers, firstRowOf, gainOf, type OwedRow, owedRows } from "./settlement.ts";
+import { firstRowOf, gainOf, type OwedRow, owedRows, stakeCovered } from "./settlement.ts";
 
 /** Marks an account that no pending settlement affects. */
 const NOTHING: readonly Owed[] = [];
@@ -104,9 +104,9 @@ function walkBack(state: BookState, account: number, walks: readonly Walk[]): vo
     for (const walk of byGame.get(game) as Walk[]) {
       if (bet < walk.from) continue;
       const effect = walk.settlement.effects[bets.outcome.get(bet)];
-      if (effect === undefined || !covers(state, walk.settlement, bet)) continue;
-      const stake = bets.stake.get(bet);
-      const gain = gainOf(state, effect, bet);
+      if (effect === undefined) continue;
+      const stake = stakeCovered(state, walk.settlement, bet);
+      const gain = gainOf(state, effect, bet, stake);
       if (gain === undefined) continue;
       walk.gain += gain;
       if (walk.settlement.before === null) walk.released += stake;

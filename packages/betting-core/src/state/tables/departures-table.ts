@@ -1,11 +1,13 @@
-// Bets that left their game one by one: voided, or cashed out. A sale that is undone gets a second record, and its bet
-// is back. The records leave memory with their game.
+// All that has happened to single bets one by one: the decisions of staff, and each time that a stake left its game by a
+// void or a cash-out, or came back. bet-history.ts reads the records of a bet. They leave memory with their game.
 
-import type { ArchivedGame } from "../archive/archived-game.ts";
+import { canonicalJson } from "../../base/canonical-json.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
-import { DepartureIndex, type UndoneSale } from "./departure-index.ts";
+import type { ArchivedGame } from "../archive/archived-game.ts";
+import type { BetHistory } from "./bet-history.ts";
+import { DepartureIndex } from "./departure-index.ts";
 
 export interface DepartureRecord {
   readonly bet: number;
@@ -29,6 +31,20 @@ export interface DepartureRecord {
   readonly reason?: string;
   /** The bet was voided because it came after the real start. With `undoes`, it is restored, and that price is its stake. */
   readonly byStart?: true;
+  /** From version 5 on, every move has this. Earlier ones moved the whole stake, and were decisions of staff too. */
+  readonly posted?: PostedMove;
+  /** Staff have voided the bet, or undone all its cash-outs so far. Such a record moves nothing; from version 5 on. */
+  readonly decision?: "void" | "undoCashOuts";
+}
+
+interface PostedMove {
+  /** How much of the stake stood before and after. */
+  readonly before: number;
+  readonly after: number;
+  /** The move's first ledger row. */
+  readonly row: number;
+  /** The number of its cash-out, if it has one. */
+  readonly cashOut?: number;
 }
 
 /** What a bet was cashed out for; see features/bets/sale-offer.ts. */
@@ -44,7 +60,7 @@ export interface ArchivedGames {
   ofGame(game: number): ArchivedGame | undefined;
 }
 
-const NONE_UNDONE: readonly UndoneSale[] = [];
+const NO_HISTORY: BetHistory = [];
 
 export class DeparturesTable {
   readonly digest = new DigestSum();
@@ -93,7 +109,7 @@ export class DeparturesTable {
     this.#byGame.delete(game);
   }
 
-  /** Whether the bet is void or sold now. */
+  /** Whether the bet is void or wholly sold now. */
   has(bet: number): boolean {
     const records = this.#indexOf(bet).byBet;
     return records.size > 0 && records.has(bet);
@@ -104,24 +120,14 @@ export class DeparturesTable {
     return this.#indexOf(bet).byBet.get(bet) as DepartureRecord;
   }
 
-  /** Whether the bet is sold now. */
+  /** Whether the bet is wholly sold now. */
   isSold(bet: number): boolean {
     return this.has(bet) && this.of(bet).cashOut !== undefined;
   }
 
-  /** Returns the bet's sales and voids that were undone, oldest first. */
-  undoneOf(bet: number): readonly UndoneSale[] {
-    return this.#indexOf(bet).undone.get(bet) ?? NONE_UNDONE;
-  }
-
-  /** Whether the bet was void or sold when the entry with this log index began. */
-  wasAway(bet: number, index: number): boolean {
-    const { byBet, undone } = this.#indexOf(bet);
-    if ((byBet.get(bet)?.index ?? index) < index) return true;
-    return (
-      undone.size > 0 &&
-      this.undoneOf(bet).some(({ sale, undo }) => sale.index < index && index <= undo.index)
-    );
+  historyOf(bet: number): BetHistory {
+    const { histories } = this.#indexOf(bet);
+    return (histories.size === 0 ? undefined : histories.get(bet)) ?? NO_HISTORY;
   }
 
   /** The bet that this one replaces, if any. */
@@ -166,20 +172,11 @@ export class DeparturesTable {
     return this.#archived.ofBet(bet)?.index ?? this.#index;
   }
 
-  #hash({
-    bet,
-    game,
-    index,
-    at,
-    forced,
-    cashOut,
-    undoes,
-    late,
-    replacedBy,
-    original,
-    reason,
-    byStart,
-  }: DepartureRecord): Hasher {
+  #hash(record: DepartureRecord): Hasher {
+    const { bet, game, index, at, forced, cashOut, undoes, late, replacedBy, original, reason, byStart } =
+      record;
+    if ((record.posted ?? record.decision) !== undefined)
+      return this.#hasher.start(TAG.departure).text(canonicalJson(record)).finish();
     const { values } = this.#hasher;
     values[0] = bet;
     values[1] = game;

@@ -30,8 +30,8 @@ export type Ruling =
 /** What became of a bet. */
 export type BetFate =
   | Ruling
-  /** The bettor took the price that was offered for it. */
-  | { readonly type: "cashOut"; readonly price: number };
+  /** The bettor has sold all of it, so no stake is left for a result. */
+  | { readonly type: "cashOut" };
 
 export const VOID: GameResult = { type: "void" };
 

@@ -1,13 +1,8 @@
 // A bet as queries show it.
 
-import { SINCE } from "../../base/versions.ts";
-import { deductionOf, gradeUnder, paidByRule, statusUnder, payoutRuleOf } from "../payouts/payout-rule.ts";
-import { isWithdrawn } from "../payouts/standing.ts";
-import { payoutOf } from "../../base/money.ts";
-import type { BookState } from "../book-state.ts";
 import { BET_STATUSES } from "../../base/codes.ts";
-import type { GameRecord } from "../tables/game-record.ts";
-import { type BetFate, VOID } from "../tables/game-result.ts";
+import { payoutOf } from "../../base/money.ts";
+import { present } from "../../base/present.ts";
 import {
   type BetId,
   type GameId,
@@ -18,16 +13,20 @@ import {
   trusted,
   type UnixMillis,
 } from "../../base/units.ts";
-import type { BetDetailView, BetStatus, BetView } from "../../views.ts";
+import { SINCE } from "../../base/versions.ts";
+import type { BetDetailView, BetStatus, BetView, CashOutView, PartsSold } from "../../views.ts";
+import type { BookState } from "../book-state.ts";
+import { deductionOn, gradeUnder, paidByRule, payoutRuleOf, statusUnder } from "../payouts/payout-rule.ts";
+import { isWithdrawn, postedCashOutsOf } from "../payouts/standing.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import { type BetFate, VOID } from "../tables/game-result.ts";
 import { withCorrections } from "./corrections.ts";
-import { present } from "../../base/present.ts";
 
 /** The bet as it is now. */
 export function betView(state: BookState, bet: number): BetView {
   const fate = fateOf(state, bet);
   const view = betViewUnder(state, bet, fate);
   const { departures } = state;
-  if (fate === null) return withCorrections(state, withDeduction(state, view));
   const replacedBy = departures.has(bet) ? departures.of(bet).replacedBy : undefined;
   return withCorrections(
     state,
@@ -79,32 +78,54 @@ export function betDetailView(state: BookState, bet: number): BetDetailView {
   };
 }
 
-/** The bet as it is under this fate. */
-export function betViewUnder(state: BookState, bet: number, fate: BetFate | null): BetView {
+/** The bet as it is under this fate. @param index the cash-outs count as they did when that entry began */
+export function betViewUnder(state: BookState, bet: number, fate: BetFate | null, index?: number): BetView {
+  const cashOuts = postedCashOutsOf(state, bet, index);
   const placed = betViewAsPlaced(state, bet);
-  if (fate === null) return placed;
+  const view = withDeduction(state, { ...placed, ...partsSoldOf(placed.stake, cashOuts) });
+  if (fate === null) return view;
   const position = state.bets.outcome.get(bet);
   const rule = payoutRuleOf(gameOfBet(state, bet), fate, position);
   const status = BET_STATUSES[rule.status] as BetStatus;
-  const payout = trusted<MinorUnits>(paidByRule(state, rule, bet));
-  if (state.version < SINCE.grades || fate.type === "cashOut")
-    return withDeduction(state, { ...placed, status, payout });
-  const grade = status === "void" ? status : gradeUnder(fate, position);
-  return withDeduction(state, { ...placed, status, payout, grade });
+  const unsold = cashOuts.reduce((left: number, { stake }) => left - stake, placed.stake);
+  const payout = trusted<MinorUnits>(
+    cashOuts.reduce((sum, { price }) => sum + price, paidByRule(state, rule, bet, unsold)),
+  );
+  if (state.version < SINCE.grades || fate.type === "cashOut") return { ...view, status, payout };
+  return { ...view, status, payout, grade: status === "void" ? status : gradeUnder(fate, position) };
 }
 
+/** What a view says about the cash-outs that count. A bet that was sold in one piece needs no list. */
+export function partsSoldOf(
+  whole: number,
+  cashOuts: readonly { readonly at: number; readonly stake: number; readonly price: number }[],
+): PartsSold {
+  if (cashOuts.every(({ stake }) => stake === whole)) return {};
+  return {
+    stakeLeft: trusted(cashOuts.reduce((left, { stake }) => left - stake, whole)),
+    cashOuts: cashOuts.map(
+      ({ at, stake, price }): CashOutView => ({
+        at: trusted(at),
+        stake: trusted(stake),
+        price: trusted(price),
+      }),
+    ),
+  };
+}
+
+/** A bet shows the deductions up to the entry in which it left its game. */
 function withDeduction(state: BookState, view: BetView): BetView {
-  const deduction = deductionOf(state, gameOfBet(state, view.id), view.id);
+  const { bets, departures } = state;
+  const { id, index } = view;
+  const left = departures.has(id) ? departures.of(id).index : undefined;
+  const deduction = deductionOn(gameOfBet(state, id), bets.outcome.get(id), index, left);
   return deduction === 0 ? view : { ...view, deduction };
 }
 
 /** What became of the bet: its game's result, unless it left before; null while it is open. */
 export function fateOf(state: BookState, bet: number): BetFate | null {
   const { departures, bets } = state;
-  if (departures.has(bet)) {
-    const { cashOut } = departures.of(bet);
-    return cashOut === undefined ? VOID : { type: "cashOut", price: cashOut.price };
-  }
+  if (departures.has(bet)) return departures.isSold(bet) ? { type: "cashOut" } : VOID;
   const game = gameOfBet(state, bet);
   return isWithdrawn(game, bets.outcome.get(bet)) ? VOID : game.result;
 }

@@ -6,24 +6,23 @@ import type { BetView, CorrectionView, TakenBackView } from "../../views.ts";
 import type { BookState } from "../book-state.ts";
 import {
   paidByRule,
-  payoutUnder,
-  statusUnder,
   type PayoutRule,
   payoutRuleOf,
+  payoutUnder,
+  statusUnder,
 } from "../payouts/payout-rule.ts";
-import { isWithdrawn, stands } from "../payouts/standing.ts";
-import type { CashOutRecord } from "../tables/departures-table.ts";
+import { isWithdrawn, standingStakeOf, stands } from "../payouts/standing.ts";
+import { cashOutsIn } from "../tables/bet-history.ts";
 import type { GameRecord, Ruled } from "../tables/game-record.ts";
 import type { Decision } from "../tables/game-result.ts";
 
 /** Adds a bet's corrections to its view. @param upTo the log index of the last entry that counts */
 export function withCorrections(state: BookState, view: BetView, upTo = Number.POSITIVE_INFINITY): BetView {
   if (state.version < SINCE.shownCorrections) return view;
-  const undone = state.departures.undoneOf(view.id);
   const isDecided = view.status !== "open" && view.status !== "cashedOut";
-  if (!isDecided && undone.length === 0) return view;
+  if (!isDecided && state.departures.historyOf(view.id).length === 0) return view;
   const changes = [
-    ...undone.map(({ undo }): Change => [undo, 0 - (undo.undoes as CashOutRecord).price]),
+    ...changesByMoves(state, view),
     ...(isDecided ? changesByRulings(state, view) : []),
   ].filter(([{ index }]) => index <= upTo);
   const corrections = changes
@@ -41,12 +40,24 @@ export function withCorrections(state: BookState, view: BetView, upTo = Number.P
 /** An entry, and by how much it changed the balance. */
 type Change = readonly [Pick<Ruled, "index" | "at" | "reason">, number];
 
+/** A stake that came back is a correction, and so is a cash-out that counts again. */
+function changesByMoves({ departures }: BookState, { id, stake }: BetView): Change[] {
+  const history = departures.historyOf(id);
+  const made = cashOutsIn(history, stake);
+  return history.flatMap((record): Change[] => {
+    const { undoes, cashOut, posted, index } = record;
+    if (undoes !== undefined) return [[record, 0 - undoes.price]];
+    const isAgain = posted?.cashOut !== undefined && made[posted.cashOut]!.index < index;
+    return isAgain ? [[record, cashOut!.price]] : [];
+  });
+}
+
 function changesByRulings(state: BookState, view: BetView): Change[] {
   const { departures } = state;
   const { id: bet, stake } = view;
   const game = state.games.get(view.gameId) as GameRecord;
   const position = state.bets.outcome.get(bet);
-  const left = departures.has(bet) ? departures.of(bet) : undefined;
+  const left = departures.has(bet) && !departures.isSold(bet) ? departures.of(bet) : undefined;
   const changes: Change[] = [];
   const add = (...change: Change): void => void changes.push(change);
 
@@ -54,19 +65,21 @@ function changesByRulings(state: BookState, view: BetView): Change[] {
     const { index, before, after } = ruled;
     if (index < view.index) continue;
     if (index > (left?.index ?? index)) break;
+    const standing = standingStakeOf(state, bet, index);
     if (before === null) {
       if (after.type === "void" || (after.type === "withdrawn" && after.outcome === position))
-        add(ruled, stake);
+        add(ruled, view.stakeLeft ?? stake);
       if (after.type === "withdrawn" && after.outcome === position) break;
-    } else if (!isWithdrawn(game, position) && !departures.wasAway(bet, index)) {
-      const amount = payoutUnder(state, game, after, bet) - payoutUnder(state, game, before, bet);
+    } else if (!isWithdrawn(game, position) && standing > 0) {
+      const amount =
+        payoutUnder(state, game, after, bet, standing) - payoutUnder(state, game, before, bet, standing);
       if (amount !== 0 || statusUnder(game, before, position) !== statusUnder(game, after, position))
         add(ruled, amount);
     }
   }
   if (left !== undefined) {
     const result = game.rulings.find(({ index }) => index > left.index)?.before ?? game.result;
-    add(left, left.late === true ? stake - payoutUnder(state, game, result, bet) : stake);
+    add(left, left.late === true ? stake - payoutUnder(state, game, result, bet, stake) : stake);
   }
   return changes;
 }
@@ -88,7 +101,8 @@ export function takenBackBy(
     state.bets.eachOfGame(game.lastBet, (bet, position) => {
       const [before, after] = rules[position] as readonly [PayoutRule, PayoutRule];
       if (before.pays === "nothing" || !stands(state, game, bet)) return;
-      const less = paidByRule(state, before, bet) - paidByRule(state, after, bet);
+      const stake = standingStakeOf(state, bet);
+      const less = paidByRule(state, before, bet, stake) - paidByRule(state, after, bet, stake);
       if (less <= 0) return;
       takenBack += less;
       owners.add(state.ownerOf(bet));

@@ -4,6 +4,7 @@ import { CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import { type BetId, type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { BalanceChanged, BetSettled } from "../../events.ts";
 import type { BookState } from "../book-state.ts";
+import { standingStakeOf } from "../payouts/standing.ts";
 import { comingRows } from "../settlements/coming-rows.ts";
 import { eachOwnBet } from "../settlements/own-bets.ts";
 import type { Owed } from "../settlements/pending-settlements.ts";
@@ -15,6 +16,7 @@ import {
   type Settlement,
 } from "../settlements/settlement.ts";
 import { owedTo } from "../settlements/unwritten-rows.ts";
+import { moveIn, stakeOfMove } from "../tables/bet-history.ts";
 import { betViewUnder } from "./bet-view.ts";
 import { withCorrections } from "./corrections.ts";
 
@@ -56,7 +58,11 @@ export function settledFor(
       const last = rows.at(-1);
       if (last === undefined) continue;
       seq = last.row;
-      const view = withCorrections(state, betViewUnder(state, bet, settlement.after), settlement.index);
+      const view = withCorrections(
+        state,
+        betViewUnder(state, bet, settlement.after, settlement.index),
+        settlement.index,
+      );
       list.push({ type: "betSettled", userId, betId: trusted<BetId>(bet), bet: view });
     }
     // An entry that settles many games gives the balance once, after the last of them.
@@ -168,19 +174,23 @@ class BalanceHistory {
   }
 
   #openStakeChangeOf(row: number): number {
-    const { ledger, bets, multiples } = this.#state;
-    const ofMultiple = multipleCauseOf(ledger.cause.get(row));
-    if (ofMultiple !== undefined) return ofMultiple.opens * multiples.read(ledger.reference.get(row))!.cost;
-    switch (ledger.cause.get(row)) {
-      case CAUSE.stake:
-      case CAUSE.saleUndone:
-        return bets.stake.get(ledger.reference.get(row));
-      case CAUSE.payout:
-      case CAUSE.refund:
-      case CAUSE.settled:
-        return 0 - bets.stake.get(ledger.reference.get(row));
-      default:
-        return 0;
+    const { ledger, bets, departures, multiples } = this.#state;
+    const [cause, id] = [ledger.cause.get(row), ledger.reference.get(row)];
+    const ofMultiple = multipleCauseOf(cause);
+    if (ofMultiple !== undefined) {
+      const { cost, partRows } = multiples.read(id)!;
+      return partRows?.find(([own]) => own === row)?.[1] ?? ofMultiple.opens * cost;
     }
+    if (cause === CAUSE.stake) return bets.stake.get(id);
+    const closes = cause === CAUSE.payout || cause === CAUSE.refund || cause === CAUSE.settled;
+    if (!closes && cause !== CAUSE.saleUndone) return 0;
+    // A move has one row, and a second one if it comes back to a result. Any other row is that of a settlement.
+    const index = ledger.index.get(row);
+    const last = departures
+      .historyOf(id)
+      .findLast((record) => record.index === index && (record.posted?.row ?? row) <= row);
+    const move = last && moveIn(last, bets.stake.get(id));
+    const stake = move === undefined ? standingStakeOf(this.#state, id, index) : stakeOfMove(move);
+    return closes ? 0 - stake : stake;
   }
 }

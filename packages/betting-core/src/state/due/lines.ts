@@ -1,7 +1,7 @@
-// Computes what a multiple pays. Fractions are exact, and the payout is rounded once.
+// Computes what the lines of a multiple pay. Fractions are exact, and the payout is rounded once.
 
 import { checkList } from "../../base/arguments.ts";
-import { ODDS_SCALE } from "../../base/units.ts";
+import { BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
 import { type Grade, partOf } from "../../markets/grade.ts";
 
 /** The numerator comes first. */
@@ -151,6 +151,11 @@ export function returnOf(folds: readonly number[], parts: readonly (readonly Fra
 
 export function paidOn(stake: number, [numerator, denominator]: Fraction): number {
   return Number((BigInt(stake) * numerator) / denominator);
+}
+
+/** The price of a sale in minor units, rounded down. @param worth what a stake of 1 is worth */
+export function priceAfterCut(stake: number, [worth, whole]: Fraction, cutBp: number): number {
+  return Number((BigInt(stake) * worth * BigInt(BASIS_POINTS - cutBp)) / (whole * BigInt(BASIS_POINTS)));
 }
 
 /** This needs no list of the lines: `sums[k]` is the sum over all lines of k of the legs so far, over one denominator. */

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { type CommandOf, type FactsPreviewView, unixMillis } from "../../src/index.ts";
-import { command, type Desk, deskWith, KICK_OFF, reason } from "../contract/desk.ts";
+import { command, type Desk, deskWith, reason } from "../contract/desk.ts";
 import { finish, MARKETS, numberedMatch, payAll } from "../multiples/multiples-desk.ts";
 import { Purse } from "../purses/purse-desk.ts";
 

@@ -1,5 +1,6 @@
 // Finds the mutants of a source file, and rewrites it in memory so that a number switches each of them on.
 import { type ESTree, parseSync } from "rolldown/utils";
+import { partnerOf, TWINS } from "./swaps.ts";
 
 export interface Mutant {
   /** The number that switches it on. */
@@ -9,8 +10,11 @@ export interface Mutant {
   readonly lastLine: number;
   /** The function, the text and its change, such as `decide: stake > cap → false`. It outlasts a move of the lines. */
   readonly name: string;
-  /** A condition is removed, turned, or moved at its boundary. An amount loses a term, a rounding or a step. */
-  readonly kind: "condition" | "amount";
+  /**
+   * A condition is removed, turned, or moved at its boundary. A call is dropped. A swap reads a similar value in place of
+   * the right one. An amount loses a term, a rounding or an assignment.
+   */
+  readonly kind: "condition" | "call" | "swap" | "amount";
 }
 
 type Node = ESTree.Node;
@@ -63,14 +67,15 @@ class Rewriter {
     if (this.#isAssertion(node)) return this.#textOf(node);
     // Code outside of functions runs once, before any mutant is switched on.
     if (!path.some(isFunction)) return this.#children(path);
-    const inner = this.#operation(path) ?? this.#children(path);
+    const inner = this.#operation(path) ?? this.#swap(path) ?? this.#children(path);
     if (isCondition(path)) {
       const id = this.#add(path, "condition", "false");
       this.#add(path, "condition", "true");
       return `$switches.condition(${id}, ${inner})`;
     }
     if (isAlternative(path)) return `$switches.value(${this.#add(path, "condition", "undefined")}, ${inner})`;
-    if (isStep(path)) return `$switches.runs(${this.#add(path, "amount", "left out")}) && (${inner})`;
+    if (isStep(path))
+      return `$switches.runs(${this.#add(path, isCall(node) ? "call" : "amount", "left out")}) && (${inner})`;
     const neutral = this.#neutralOf(path);
     if (neutral === undefined) return inner;
     return `$switches.term(${this.#add(path, "amount", neutral)}, ${inner}, ${neutral})`;
@@ -94,6 +99,31 @@ class Rewriter {
     if (!Object.hasOwn(QUOTIENTS, callee)) return undefined;
     const id = this.#add(path, "amount", QUOTIENTS[callee]!);
     return `$switches.quotient(${id}, ${callee}, ${callee === "mulDiv" ? 1 : -1}, ${operands(node.arguments)})`;
+  }
+
+  /** Rewrites a field, a method, a variable or a flag that has a partner. */
+  #swap(path: Path): string | undefined {
+    const [node, parent] = path;
+    if (node.type === "MemberExpression" && !node.computed) {
+      const name = this.#textOf(node.property);
+      const partner = partnerOf(
+        name,
+        (other) => TWINS.has(other) || new RegExp(`\\.${other}\\b`).test(this.#text),
+      );
+      if (partner === undefined) return undefined;
+      const object = this.rewrite([node.object, ...path]) + (node.optional ? "?." : "");
+      return `${object}[$switches.runs(${this.#add(path, "swap", `.${partner}`)}) ? "${name}" : "${partner}"]`;
+    }
+    if ((node.type !== "Identifier" && node.type !== "Literal") || !isRead(path)) return undefined;
+    const name = this.#textOf(node);
+    const partner = partnerOf(
+      name,
+      (other) =>
+        node.type === "Literal" || path.some((each) => isFunction(each) && declares(each, other, node.start)),
+    );
+    if (partner === undefined) return undefined;
+    const id = this.#add([parent!, ...path.slice(2)], "swap", `${partner} for ${name}`);
+    return `($switches.runs(${id}) ? ${name} : ${partner})`;
   }
 
   /** Returns the value with which an operand would have no effect. */
@@ -201,4 +231,38 @@ function isAlternative([node, parent]: Path): boolean {
 function isStep([node, parent]: Path): boolean {
   if (parent?.type !== "ExpressionStatement") return false;
   return node.type === "CallExpression" ? node.callee.type !== "Super" : node.type !== "Literal";
+}
+
+function isCall(node: Node): boolean {
+  if (node.type === "AwaitExpression" || node.type === "UnaryExpression") return isCall(node.argument);
+  return node.type === "ChainExpression" ? isCall(node.expression) : node.type === "CallExpression";
+}
+
+/** Says whether the node is a value that is passed on, stored, returned, or asked for a field. */
+function isRead([node, parent, grandparent]: Path): boolean {
+  if (parent?.type === "CallExpression") return node !== parent.callee;
+  if (parent?.type === "MemberExpression") return node === parent.object;
+  if (parent?.type === "AssignmentExpression") return node === parent.right;
+  if (parent?.type === "Property")
+    return node === parent.value && !parent.shorthand && grandparent?.type === "ObjectExpression";
+  return parent?.type === "ReturnStatement";
+}
+
+/** Says whether a function has a variable of that name, among its parameters or its own statements before that offset. */
+function declares(node: Node, name: string, offset: number): boolean {
+  if (!("params" in node) || !("body" in node)) return false;
+  const statements = childrenOf(node.body as Node).filter(({ end }) => end <= offset);
+  const variables = statements.flatMap((each) =>
+    each.type === "VariableDeclaration" ? each.declarations : [],
+  );
+  return [...(node.params as Node[]), ...variables.map(({ id }) => id)].some((each) => binds(each, name));
+}
+
+function binds(pattern: Node, name: string): boolean {
+  if (pattern.type === "Identifier") return pattern.name === name;
+  if (pattern.type === "Property") return binds(pattern.value, name);
+  if (pattern.type === "AssignmentPattern") return binds(pattern.left, name);
+  return (
+    /^(Object|Array)Pattern$/.test(pattern.type) && childrenOf(pattern).some((each) => binds(each, name))
+  );
 }

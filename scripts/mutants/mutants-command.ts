@@ -20,14 +20,15 @@ const SAVE_MS = 5_000;
 const KILLERS_FILE = "node_modules/.cache/mutants/killers.json";
 const DAY_MS = 86_400_000;
 
-const HELP = `Shows that the tests notice a wrong rule. It makes each condition true, then false, and moves each boundary
-(< against <=). Each such mutant must fail a unit test of its package. The files on disk never change.
+const HELP = `Shows that the tests notice a wrong rule. It makes each condition true, then false, moves each boundary
+(< against <=), drops each call that stands alone, and swaps similar values (stake against cost). Each such mutant must
+fail a unit test of its package. The files on disk never change.
 
-  npm run mutants                       the book's features, and the guards of both servers
+  npm run mutants                       all code that decides about money or access
   npm run mutants -- bets payments      these features of the book, or any folders and files of a package's src
   npm run mutants -- main..             only the lines that differ from main, committed or not
 
-  --amounts      also drop each term, factor, bound and statement, and turn each rounding
+  --amounts      also drop each term, factor, bound and assignment, and turn each rounding
   --quick        leave out the random searches, so that only examples kill
   --tests A,B    look for new killers only in test files with one of these words in their path: much quicker
   --living       trust the kills of earlier runs, and try only the other mutants
@@ -72,7 +73,7 @@ export async function mutantsCommand(argv: readonly string[], { root, out } = PR
   const excused = new Set(reasons.map(keyOf));
   const chosen = all.filter(
     (mutant) =>
-      (mutant.kind === "condition" || options.has("amounts")) &&
+      (mutant.kind !== "amount" || options.has("amounts")) &&
       (changes?.get(mutant.file)!(mutant.firstLine, mutant.lastLine) ?? true) &&
       hash("sha256", keyOf(mutant), "buffer").readUInt32BE() % slices === seed % slices,
   );

@@ -4,10 +4,14 @@ import { existsSync, globSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CommandError } from "@quorumbook/system/command";
 
-/** The rules of the book, and the guards of both servers. */
+/** What decides about money or access: the book's rules, the servers' guards, and what feeds them their facts. */
 export const RULES = [
   "packages/betting-core/src/features",
   "packages/node-server/src/features/approvals",
+  "packages/node-server/src/features/club/rounds.ts",
+  "packages/node-server/src/features/inbox",
+  "packages/node-server/src/features/payments/payout-hold.ts",
+  "packages/node-server/src/features/reconciliation",
   "packages/node-server/src/http/authorize.ts",
   "packages/node-server/src/security/roles.ts",
   "packages/node-server/src/security/scopes.ts",
@@ -17,6 +21,11 @@ export const RULES = [
   "packages/auth-server/src/routes/confirmed-caller.ts",
   "packages/auth-server/src/routes/keys.ts",
   "packages/auth-server/src/routes/users.ts",
+  "packages/sources/src/pairing",
+  "packages/system/src/join/admit.ts",
+  "packages/system/src/join/issued-tokens.ts",
+  "packages/system/src/join/shared-settings.ts",
+  "packages/system/src/join/token.ts",
 ];
 
 /** Returns the source files at a path of the project, or in the book's feature of that name. */

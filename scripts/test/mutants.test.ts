@@ -61,6 +61,22 @@ test("each condition is turned both ways, each boundary is moved, and an invaria
   ]);
 });
 
+test("a call that stands alone is dropped, and a value is swapped for a similar one that is at hand", () => {
+  const text = `async function f(bet, { before }) {
+    note(before); const after = bet?.stake; await save(after, { isSold: true }); bet.from = bet.legs.some(g); return bet.cost; }`;
+  const { mutants, source } = instrument("f.ts", text, 0);
+  expect(mutants.filter(({ kind }) => kind === "call" || kind === "swap").map(({ name }) => name)).toEqual([
+    "f: note(before) → left out",
+    "f: bet?.stake → .cost",
+    "f: save(after, { isSold: true }) → before for after",
+    "f: isSold: true → false for true",
+    "f: await save(after, { isSold: true }) → left out",
+    "f: bet.legs.some → .every",
+    "f: bet.cost → .stake",
+  ]);
+  expect(source).toContain('bet?.[$switches.runs(1) ? "stake" : "cost"]');
+});
+
 test("survivors and stale reasons are named, and a test that cannot run alone kills nothing by that", async () => {
   const { root, run } = project({
     [REASONS_FILE]: `${SOURCE}\n  pay: price === 0 → true\n    It is gone.\n`,
@@ -86,10 +102,11 @@ test("a survivor with a reason passes, and a mutant that ends the process is kil
   pay: isOpen → true    # line 2
   pay: balance < price → <=
   pay: price === 0 → false
+  pay: process.exit() → left out
     The shop has its reasons.`,
   });
   const { code, lines } = await run(SOURCE);
-  expect(lines.at(-1)).toContain("4 killed, 3 with a reason, 0 survived");
+  expect(lines.at(-1)).toContain("4 killed, 4 with a reason, 0 survived");
   expect(code).toBe(0);
 });
 

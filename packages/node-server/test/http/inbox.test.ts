@@ -1,9 +1,9 @@
 import { hash } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";
-import { INBOX_ROUTES, type WaitingRequest } from "../../../src/features/inbox/contract.ts";
-import { lifeOf } from "../../../src/features/inbox/watched.ts";
-import { HOUR, MatchDay, RESULT } from "../../support/match-day.ts";
-import { type Call, conforms, expectProblem, startMemoryNode } from "../../support/memory-node.ts";
+import { INBOX_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";
+import { lifeOf } from "../../src/features/inbox/watched.ts";
+import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
+import { type Call, conforms, expectProblem, startMemoryNode } from "../support/memory-node.ts";
 
 const BANKROLL = ["/api/admin/bankroll", { amount: 500, reason: "More room" }] as const;
 const reason = "A wrong price";

@@ -1,7 +1,7 @@
 // A club's rounds, seasons and visits, as they are on the wire.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { HOUR, MatchDay } from "../../support/match-day.ts";
-import { expectProblem, freshKey, startMemoryNode } from "../../support/memory-node.ts";
+import { HOUR, MatchDay } from "../support/match-day.ts";
+import { expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
 
 const DAY = 24 * HOUR;
 const reason = "A test";

@@ -121,18 +121,21 @@ function titled(title: string): string {
 function declarer(declare: (title: string, body: Step) => unknown) {
   const bodyIn = (rest: readonly unknown[]) =>
     rest.find((each) => typeof each === "function") as (...row: unknown[]) => unknown;
+  const forRows =
+    (isOn: boolean, spreads: boolean) =>
+    (rows: readonly unknown[]) =>
+    (title: string, ...rest: unknown[]) => {
+      const areLists = rows.every((row) => Array.isArray(row));
+      for (const row of isOn ? rows : []) {
+        const values = areLists ? (row as unknown[]) : [row];
+        const shown = values.slice(0, title.match(/%[sdifjo]/g)?.length ?? 0);
+        declare(format(title, ...shown), () => bodyIn(rest)(...(spreads ? values : [row])));
+      }
+    };
   const variant = (isOn: boolean) =>
     Object.assign((title: string, ...rest: unknown[]) => isOn && declare(title, bodyIn(rest)), {
-      each:
-        (rows: readonly unknown[]) =>
-        (title: string, ...rest: unknown[]) => {
-          const areLists = rows.every((row) => Array.isArray(row));
-          for (const row of isOn ? rows : []) {
-            const values = areLists ? (row as unknown[]) : [row];
-            const shown = values.slice(0, title.match(/%[sdifjo]/g)?.length ?? 0);
-            declare(format(title, ...shown), () => bodyIn(rest)(...values));
-          }
-        },
+      each: forRows(isOn, true),
+      for: forRows(isOn, false),
     });
   return Object.assign(variant(true), {
     skip: variant(false),

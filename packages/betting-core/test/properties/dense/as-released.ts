@@ -1,0 +1,68 @@
+// A life of a released version runs on the newest stored release too. Today's book must decide the same and show the
+// same, although it may show more.
+
+import { deepStrictEqual, equal } from "node:assert/strict";
+import { releasedLibrary, releasesWith, storedText } from "../../../../../scripts/released/releases.ts";
+import type * as Core from "../../../src/index.ts";
+import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
+
+const RELEASE = releasesWith("commands.json").at(-1)!;
+const released = await releasedLibrary<typeof Core>(RELEASE, "betting-core");
+
+export const RELEASED_VERSION = (JSON.parse(storedText(RELEASE, "commands.json")) as { version: number })
+  .version;
+
+export function asReleased(stage: Stage): Watcher {
+  let twin = stage.version <= RELEASED_VERSION ? released.createBook() : undefined;
+  return {
+    afterEntry({ command, entry, applied }) {
+      if (twin === undefined) return;
+      let before: Core.Applied;
+      try {
+        before = twin.apply(command, entry);
+      } catch {
+        // No book of the release has got past this entry, so it has promised nothing from here on.
+        twin = undefined;
+        return;
+      }
+      includes(applied, before, "the entry");
+      if (stage.book.digest() !== twin.digest())
+        deepStrictEqual(stage.book.digestParts(), twin.digestParts());
+    },
+    afterQuestion(question, answer) {
+      if (twin !== undefined) includes(answer, question(twin), "the answer");
+    },
+    atEnd() {
+      if (twin !== undefined) includes(viewsOf(stage.book), viewsOf(twin), "the book");
+    },
+  };
+}
+
+function viewsOf(book: Core.Book) {
+  const all = { limit: 200 };
+  return {
+    totals: [book.totals(), book.multiples.totals()],
+    games: book.games(all),
+    fixtures: FIXTURES.map((id) => book.fixture(id)),
+    audit: book.audit(all),
+    house: book.houseStatement(all),
+    seasons: book.club.seasons().map(({ number }) => book.club.table(number)),
+    customers: CUSTOMERS.map((userId) => ({
+      account: book.account(userId),
+      statement: book.transactions(userId, all),
+      singles: book.bets({ userId, ...all }),
+      multiples: book.multiples.list({ userId, ...all }),
+    })),
+  };
+}
+
+/** Fails unless today's value has all that the released one has. The words of a refusal may change. */
+function includes(present: unknown, before: unknown, path: string): void {
+  if (typeof before !== "object" || before === null || typeof present !== "object" || present === null)
+    return equal(present, before, `${path} is ${String(present)}, and was ${String(before)} in ${RELEASE}`);
+  if (Array.isArray(before)) includes((present as unknown[]).length, before.length, `${path}.length`);
+  for (const [name, value] of Object.entries(before)) {
+    if (name !== "reason" || !("code" in before))
+      includes(Reflect.get(present, name), value, `${path}.${name}`);
+  }
+}

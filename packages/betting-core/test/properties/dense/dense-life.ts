@@ -1,0 +1,106 @@
+// A dense life: bets, cash-outs, starts, voids, results and their corrections keep meeting on the same few markets.
+// `main.ts` plays as many as you ask for.
+// The broad lives next door try every command. These find what goes wrong only when several corrections meet one bet.
+
+import { type Fields, type Market, reason } from "../../contract/desk.ts";
+import { HOUR } from "../../fixtures.ts";
+import { LAWS } from "./laws.ts";
+import { finalFacts, MOVES } from "./moves.ts";
+import { CUSTOMERS, FIXTURES, LISTED, MINUTE, type Stage } from "./stage.ts";
+
+const STEPS = 70;
+
+const OPERATOR = {
+  payments: "cashier",
+  holdSaleGains: true,
+  payoutsByClaim: true,
+} as const;
+const CLUB = {
+  payments: "none",
+  table: true,
+  saleCutBp: 100,
+  welcome: { amount: 10_000, stakeFirst: false },
+} as const;
+
+/**
+ * Plays one life under all laws.
+ *
+ * @throws an error that names the seed and the last command. Its cause is the broken law, or what the book threw.
+ */
+export async function liveDensely(stage: Stage): Promise<void> {
+  stage.watchers.push(...LAWS.map((law) => law(stage)));
+  try {
+    open(stage);
+    for (let step = 0; step < STEPS; step++) {
+      stage.wait(stage.dice.pick([0, 1, 1, MINUTE]));
+      stage.dice.weighted(MOVES)(stage);
+      // A command can come before the tick that the one before it has made due.
+      if (stage.dice.percent(70)) stage.catchUp();
+    }
+    tellTheTruth(stage);
+    for (const watcher of stage.watchers) await watcher.atEnd?.();
+  } catch (cause) {
+    const where = `The dense life ${stage.seed} of version ${stage.version} failed after ${JSON.stringify(stage.last)}`;
+    throw new Error(`${where}: ${(cause as Error).message}`, { cause });
+  }
+}
+
+function open(stage: Stage): void {
+  const { dice, isClub, version } = stage;
+  const welcome = { amount: dice.pick([0, 3_000]), stakeFirst: true };
+  const rules = isClub ? CLUB : { ...OPERATOR, welcome };
+  const money = { openingBankroll: 100_000_000, welcomeBalance: 10_000, refuseUnsafePricing: false };
+  must(stage.send("openBook", { actor: "system", ...money, rules, version }));
+  must(stage.send("fundMultiples", { amount: 20_000_000, reason }));
+  for (const fixture of fixturesOf(stage)) must(stage.send("putFixture", fixture));
+  for (const userId of CUSTOMERS) {
+    must(stage.send("openAccount", { actor: userId }));
+    if (!isClub)
+      must(stage.send("enterPayment", { userId, kind: "deposit", amount: 9_000, reference: userId }));
+  }
+}
+
+function fixturesOf(stage: Stage): Fields<"putFixture">[] {
+  const market = (type: string, outcomes: number, more = {}): Market => ({
+    type,
+    pricing: { odds: stage.odds(outcomes) },
+    ...more,
+  });
+  const ofMatch = () => [
+    market("1x2", 3),
+    // In quarters: a push, a half win and a plain result.
+    market("total", 2, { line: stage.dice.pick([8, 9, 10]) }),
+    market("total", 2, { line: 6, period: "firstHalf" }),
+  ];
+  const ofTie = () => [market("1x2", 3), market("winner", 2)];
+  const places = { type: "outright", line: 8, pricing: { odds: [20_000, 21_000, 22_000, 23_000, 24_000] } };
+  return [
+    { ref: "derby", participants: ["City", "United"], markets: ofMatch() },
+    { ref: "cup", participants: ["Rovers", "Albion"], markets: ofMatch() },
+    { ref: "first-leg", participants: ["North", "South"], tie: { ref: "tie", leg: 1 }, markets: ofTie() },
+    { ref: "second-leg", participants: ["South", "North"], tie: { ref: "tie", leg: 2 }, markets: ofTie() },
+    {
+      ref: "race",
+      name: "The Oaks",
+      participants: ["Ash", "Birch", "Cedar", "Elm", "Fir"],
+      markets: [market("outright", 5, { line: 4 }), places],
+    },
+  ].map((fixture) => ({ competition: fixture.name ?? "League", startsAt: LISTED, ...fixture }));
+}
+
+/** Whatever came before, each fixture gets its true start and result at last. */
+function tellTheTruth(stage: Stage): void {
+  stage.wait(10 * HOUR);
+  stage.catchUp();
+  for (const fixtureId of FIXTURES) {
+    stage.send("recordStart", { fixtureId, startsAt: stage.dice.percent(60) ? LISTED : stage.pastTime() });
+    stage.send("recordFacts", { fixtureId, facts: finalFacts(stage, fixtureId), reason });
+    stage.catchUp();
+  }
+  stage.wait(80 * HOUR);
+  stage.catchUp();
+}
+
+function must(isAccepted: boolean): void {
+  if (!isAccepted) throw new Error("The book has refused a command of the opening.");
+}

@@ -1,0 +1,61 @@
+// What must hold in every dense life. A new law needs one line in the list: it makes a watcher for each life.
+
+import { equal, ok } from "node:assert/strict";
+import { checkBook, checkConservation, type Page, type PageQuery, restoreBook } from "../../../src/index.ts";
+import { asReleased } from "./as-released.ts";
+import { CUSTOMERS, type Stage, type Watcher } from "./stage.ts";
+import { truePayouts } from "./true-payouts.ts";
+
+export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
+  moneyAddsUp,
+  truePayouts,
+  asReleased,
+  survivesRestart,
+  depositsAreFree,
+];
+
+function moneyAddsUp({ book }: Stage): Watcher {
+  return {
+    afterEntry: () => checkConservation(book),
+    atEnd() {
+      checkBook(book);
+      equal(
+        sumOf((query) => book.houseStatement(query)),
+        book.totals().house,
+        "the house's statement",
+      );
+      for (const user of CUSTOMERS)
+        equal(
+          sumOf((query) => book.transactions(user, query)),
+          book.account(user)!.balance,
+          `the statement of ${user}`,
+        );
+    },
+  };
+}
+
+function survivesRestart({ book }: Stage): Watcher {
+  return {
+    atEnd: async () => equal((await restoreBook(book.snapshot().encode())).digest(), book.digest()),
+  };
+}
+
+/** No correction leaves a hold on money that is paid in afterwards. Only a debt takes from it. */
+function depositsAreFree(stage: Stage): Watcher {
+  return {
+    atEnd() {
+      for (const userId of stage.isClub ? [] : CUSTOMERS) {
+        const debt = Math.max(0, -stage.book.account(userId)!.balance);
+        stage.send("enterPayment", { userId, kind: "deposit", amount: 50_000, reference: `${userId}-again` });
+        const { withdrawable } = stage.book.account(userId, stage.now)!;
+        ok(withdrawable >= 50_000 - debt, `${userId} can withdraw only ${withdrawable} of a fresh deposit`);
+      }
+    },
+  };
+}
+
+function sumOf(read: (query: PageQuery) => Page<{ readonly amount: number }>, query: PageQuery = {}): number {
+  const { items, nextCursor } = read({ ...query, limit: 200 });
+  const rest = nextCursor === null ? 0 : sumOf(read, { cursor: nextCursor });
+  return items.reduce((sum, { amount }) => sum + amount, rest);
+}

@@ -45,7 +45,7 @@ function depositsAreFree(stage: Stage): Watcher {
   return {
     atEnd() {
       for (const userId of stage.isClub ? [] : CUSTOMERS) {
-        const debt = Math.max(0, -stage.book.account(userId)!.balance);
+        const debt = Math.max(0, 0 - stage.book.account(userId)!.balance);
         stage.send("enterPayment", { userId, kind: "deposit", amount: 50_000, reference: `${userId}-again` });
         const { withdrawable } = stage.book.account(userId, stage.now)!;
         ok(withdrawable >= 50_000 - debt, `${userId} can withdraw only ${withdrawable} of a fresh deposit`);

@@ -158,6 +158,7 @@ export const REQUEST_RESULTS = [
   "season_changing",
   "set_aside",
   "frozen",
+  "part_not_offered",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

@@ -86,6 +86,8 @@ type Reason =
   | { readonly code: "bet_closed"; readonly betStatus: BetStatus }
   /** The bet has no price: in a pool, with several places, while bets wait, or if its hedge would be refused. */
   | { readonly code: "no_cash_out" }
+  /** The part to cash out is more than `stakeLeft`, or the bet has had ten partial cash-outs and sells only as a whole. */
+  | { readonly code: "part_not_offered"; readonly stakeLeft: MinorUnits }
   | { readonly code: "price_changed"; readonly currentPrice: MinorUnits | null }
   /** The game could then lose `excess` more than it may: see risk.ts. */
   | { readonly code: "margin_exceeded"; readonly excess: MinorUnits }

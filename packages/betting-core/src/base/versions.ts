@@ -139,6 +139,8 @@ export const SINCE = {
   evenVoids: 5,
   /** What a bet is due follows from its record and the present facts, so a corrected start also brings cash-outs back. */
   dueFromFacts: 5,
+  /** A cash-out can name the part of the stake that it sells. */
+  partialCashOuts: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

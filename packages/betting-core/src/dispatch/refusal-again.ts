@@ -90,6 +90,7 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "odds_changed":
     case "outcome_not_offered":
     case "outcome_withdrawn":
+    case "part_not_offered":
     case "preview_stale":
     case "price_changed":
     case "prices_changed":

@@ -27,7 +27,7 @@ interface Life {
   readonly multiples: readonly string[];
 }
 
-/** Three customers bet on two matches, and cash out. The lists have the owner of each bet. */
+/** Three customers bet on two matches, and cash out, mostly in parts. The lists have the owner of each bet. */
 function lifeOf(seed: number): Life {
   const random = new Random(seed);
   const desk = fundedDesk(2, new Desk());
@@ -43,7 +43,8 @@ function lifeOf(seed: number): Life {
     if (kind < 2) continue;
     const owners = kind === 2 ? singles : multiples;
     const id = 1 + random.below(owners.length);
-    const sale = { actor: owners[id - 1]!, ...anyPrice };
+    const part = random.below(3) === 0 ? {} : { stake: 20 + random.below(200) };
+    const sale = { actor: owners[id - 1]!, ...anyPrice, ...part };
     if (kind === 2) desk.answer("cashOut", { ...sale, betId: id });
     else desk.answer("cashOutMultiple", { ...sale, multipleId: id });
   }

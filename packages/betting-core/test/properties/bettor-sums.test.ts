@@ -192,6 +192,7 @@ function commandsOf(drawn: Step, book: Book, pool: boolean): readonly Command[] 
           betId: chosen,
           price: minorUnits(1),
           accept: "any",
+          ...(stake % 3 > 0 && { stake: minorUnits(1 + (stake % 500)) }),
         },
       ];
     case "withdrawOutcome":

@@ -46,7 +46,8 @@ class Life {
     const stake = random.pick([100, 2_500, 6_000, Math.max(100, this.spendable)]);
     const winner = random.pick(["opt1", "opt2"]);
     const isOpen = desk.game(gameId).status === "open";
-    const sale = { actor, price: 1, accept: "any" } as const;
+    const part = random.pick([{}, {}, { stake: 40 }, { stake: 2_000 }]);
+    const sale = { actor, price: 1, accept: "any", ...part } as const;
     const send =
       <Type extends Parameters<typeof desk.answer>[0]>(kind: Step, type: Type, fields: Fields<Type>) =>
       (): [Step, string] => [kind, `${type} ${desk.answer(type, fields)}`];

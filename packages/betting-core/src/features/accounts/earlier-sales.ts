@@ -3,6 +3,7 @@
 
 import { CAUSE } from "../../base/codes.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { postedCashOutsOf } from "../../state/payouts/standing.ts";
 import type { GiftStanding } from "./locked-gifts.ts";
 import { isSame, type SaleChange, type Staked } from "./purses-table.ts";
 
@@ -46,7 +47,8 @@ export function lossOfEarlierSales(
 }
 
 /** The row is in memory, and so is its game: a game leaves only after the rows of all its stakes. */
-function saleOfStake({ ledger, bets, departures, multiples }: BookState, row: number): Sale | undefined {
+function saleOfStake(state: BookState, row: number): Sale | undefined {
+  const { ledger, bets, departures, multiples } = state;
   const [cause, id] = [ledger.cause.get(row), ledger.reference.get(row)];
   if (cause === CAUSE.multipleStake) {
     const multiple = multiples.held(id);
@@ -55,5 +57,6 @@ function saleOfStake({ ledger, bets, departures, multiples }: BookState, row: nu
   }
   if (cause !== CAUSE.stake || !departures.isSold(id)) return undefined;
   const game = bets.game.get(id);
-  return { of: { bet: id, game }, stake: bets.stake.get(id), price: departures.of(id).cashOut!.price };
+  const price = postedCashOutsOf(state, id).reduce((sum, part) => sum + part.price, 0);
+  return { of: { bet: id, game }, stake: bets.stake.get(id), price };
 }

@@ -1,4 +1,4 @@
-// Sells a bet back to the house. Its stake and its price stay in the game's sums. O(outcomes²).
+// Sells a bet, or a part of it, back to the house. Its stake and its price stay in the game's sums. O(outcomes²).
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
 import { added, fieldsOf, money, whole } from "../../base/bytes/layout.ts";
@@ -8,6 +8,7 @@ import { type BetId, type MinorUnits, trusted } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Decided, Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { recordOfSingle } from "../../state/due/read-single.ts";
 import { countMove } from "../../state/payouts/change-sums.ts";
 import { growMargin } from "../../state/payouts/margin.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
@@ -19,6 +20,7 @@ import { fateOf } from "../../state/views/bet-view.ts";
 import type { BetStatus } from "../../views.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import { statusAt } from "../games/stops.ts";
+import { partFault, partNotOffered, partToSell } from "./part-to-sell.ts";
 import { bookGain, emitSettled, postMove } from "./post-moves.ts";
 import { type SaleMove, saleOffer } from "./sale-offer.ts";
 import { delayOf } from "./waiting-bets.ts";
@@ -36,6 +38,8 @@ export interface CashOut extends Envelope {
    * version 3 on. A sale that goes beyond it gets `no_cash_out`. A repeat may have another, or none.
    */
   readonly gainMax?: MinorUnits;
+  /** Sells only this much of the stake, and leaves the rest open; from version 5 on. By default it sells all that is left. */
+  readonly stake?: MinorUnits;
 }
 
 export interface Sold extends Booked {
@@ -48,13 +52,20 @@ type Sale = Omit<CashOut, "type" | "key">;
 /** What a price depends on, besides the book and the time. */
 interface SaleAsked extends Pick<CashOut, "betId" | "actor"> {
   readonly gainMax?: MinorUnits | undefined;
+  readonly stake?: MinorUnits | undefined;
 }
 
 export const cashOut: Declaration<CashOut, Sold, false> = {
   type: "cashOut",
   since: 1,
   actor: "customer",
-  body: fieldsOf({ betId: someBet, price: whole(1), accept: acceptPolicy, gainMax: added(3, money) }),
+  body: fieldsOf({
+    betId: someBet,
+    price: whole(1),
+    accept: acceptPolicy,
+    gainMax: added(3, money),
+    stake: partToSell,
+  }),
   request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "permanent",
   isLeaf: true,
@@ -69,7 +80,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
   },
 
   answer: soldAnswer,
-  refusal: (state, command, code) => priceChangedAgain(state, command, code, false),
+  refusal: (state, command, code) => saleRefusalAgain(state, command, code, false),
 };
 
 /** The offer of this moment, if the seller takes its price. */
@@ -102,21 +113,22 @@ export function soldAnswer(state: BookState, sale: Sale, decided: Decided): Sold
   };
 }
 
-export function priceChangedAgain(
+export function saleRefusalAgain(
   state: BookState,
-  { betId, actor }: Sale,
+  { betId, actor, stake }: Sale,
   code: RejectionCode,
   mayWait: boolean,
 ): Rejection | undefined {
+  if (code === "part_not_offered") return partNotOffered(standingStakeOf(state, betId));
   if (code !== "price_changed") return undefined;
-  const offer = cashOutOffer(state, { betId, actor }, state.at, mayWait);
+  const offer = cashOutOffer(state, { betId, actor, stake }, state.at, mayWait);
   return { code, currentPrice: "code" in offer ? null : trusted<MinorUnits>(offer.cashOut.price) };
 }
 
 /** What the bet can be sold for at that time, or why it cannot. */
 export function cashOutOffer(
   state: BookState,
-  { betId: bet, actor, gainMax }: SaleAsked,
+  { betId: bet, actor, gainMax, stake }: SaleAsked,
   at: number,
   mayWait = false,
 ): SaleMove | Rejection {
@@ -131,12 +143,15 @@ export function cashOutOffer(
     const status = statusUnder(game, fate, bets.outcome.get(bet));
     return { code: "bet_closed", betStatus: BET_STATUSES[status] as BetStatus };
   }
+  const left = standingStakeOf(state, bet);
+  const fault = partFault(state, recordOfSingle(state, bet), left, stake);
+  if (fault !== undefined) return fault;
   const gameStatus = statusAt(state, game, at);
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   // Without the wait, whoever sees a goal first could sell the losing side at its old price.
   if (!mayWait && delayOf(state, game, at) > 0) return { code: "no_cash_out" };
   return (
-    saleOffer(state, game, { bet, stake: standingStakeOf(state, bet) }, at, gainMax) ?? {
+    saleOffer(state, game, { bet, stake: stake ?? left }, at, gainMax) ?? {
       code: "no_cash_out",
     }
   );

@@ -4,17 +4,19 @@ import { someBet } from "../../base/bytes/first-layouts.ts";
 import { added, fieldsOf, money, whole } from "../../base/bytes/layout.ts";
 import { acceptPolicy } from "../../base/codes.ts";
 import { present } from "../../base/present.ts";
-import { type GameId, trusted } from "../../base/units.ts";
+import { type GameId, type MinorUnits, trusted } from "../../base/units.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { PERMANENT } from "../../state/requests/requests-table.ts";
 import { reserveFor } from "../../state/payouts/margin.ts";
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
+import { standingStakeOf } from "../../state/payouts/standing.ts";
+import { PERMANENT } from "../../state/requests/requests-table.ts";
 import type { WaitingSale } from "../../state/tables/waiting-table.ts";
 import { betViewAsPlaced, gameOfBet } from "../../state/views/bet-view.ts";
 import type { WaitingSaleView } from "../../views.ts";
 import { tooManyWaiting } from "../accounts/spendable.ts";
-import { acceptedOffer, type CashOut, priceChangedAgain, sell, type Sold, soldAnswer } from "./cash-out.ts";
+import { acceptedOffer, type CashOut, saleRefusalAgain, sell, type Sold, soldAnswer } from "./cash-out.ts";
+import { partToSell } from "./part-to-sell.ts";
 import { delayOf } from "./waiting-bets.ts";
 import { recordDecision, stoppedSince, waitingFrom } from "./waiting-requests.ts";
 
@@ -27,7 +29,13 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
   type: "requestCashOut",
   since: 3,
   actor: "customer",
-  body: fieldsOf({ betId: someBet, price: whole(1), accept: acceptPolicy, gainMax: added(3, money) }),
+  body: fieldsOf({
+    betId: someBet,
+    price: whole(1),
+    accept: acceptPolicy,
+    gainMax: added(3, money),
+    stake: partToSell,
+  }),
   request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "permanent",
   isLeaf: true,
@@ -58,6 +66,7 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
       price,
       accept,
       ...present("gainMax", command.gainMax),
+      ...present("stake", command.stake),
     };
     state.waiting.add(record);
     const waiting = waitingSaleView(state, record);
@@ -72,7 +81,7 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
   },
 
   answer: soldAnswer,
-  refusal: (state, command, code) => priceChangedAgain(state, command, code, true),
+  refusal: (state, command, code) => saleRefusalAgain(state, command, code, true),
 };
 
 export function decideWaitingSale(state: BookState, record: WaitingSale): void {
@@ -91,7 +100,11 @@ export function decideWaitingSale(state: BookState, record: WaitingSale): void {
     });
 }
 
-export function waitingSaleView(state: BookState, { decideAt, betId, price }: WaitingSale): WaitingSaleView {
-  const { gameId, outcome, stake, odds } = betViewAsPlaced(state, betId);
-  return { decideAt, gameId, outcome, stake, odds, betId, price };
+export function waitingSaleView(
+  state: BookState,
+  { decideAt, betId, price, stake }: WaitingSale,
+): WaitingSaleView {
+  const { gameId, outcome, odds, stake: placed } = betViewAsPlaced(state, betId);
+  const sold = stake ?? trusted<MinorUnits>(standingStakeOf(state, betId) || placed);
+  return { decideAt, gameId, outcome, stake: sold, odds, betId, price };
 }

@@ -18,7 +18,7 @@ import {
 import { SINCE } from "../../base/versions.ts";
 import type { PageQuery } from "../../book.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { type GradedPick, linesOf, openPick } from "../../state/due/lines.ts";
+import { type GradedPick, linesOf, openPick, potentialPayoutOf } from "../../state/due/lines.ts";
 import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { openedNames } from "../../state/history/named-leaf.ts";
 import { hashHistory, inclusionPath } from "../../state/history/tree.ts";
@@ -121,6 +121,12 @@ export class BookMultiples {
       ...partsSoldOf(
         stake,
         record.cashOuts.flatMap((each) => (each.price === null ? [] : [{ ...each, price: each.price }])),
+        (left) =>
+          potentialPayoutOf(
+            left,
+            record.folds,
+            record.parts.map((part) => part.map(({ odds }) => odds)),
+          ),
       ),
       ...(record.keyId !== null && { keyId: record.keyId }),
       ...(corrections.length > 0 && { corrections }),
@@ -211,15 +217,16 @@ export class BookMultiples {
     };
   }
 
-  /** Returns the price for which the user can sell the multiple, or why there is none. See `CashOut` for `gainMax`. */
+  /** Returns the price for which the user can sell the multiple, or why there is none. `gainMax` and `stake` are those of the command. */
   cashOutPrice(
     id: number,
     userId: UserId,
     at = 0,
     gainMax?: MinorUnits,
+    stake?: MinorUnits,
   ): { readonly price: MinorUnits } | Rejection {
     const state = this.#state;
-    const asked = { id, multiple: this.#recordOf(id), account: state.accounts.find(userId) };
+    const asked = { id, multiple: this.#recordOf(id), account: state.accounts.find(userId), stake };
     const sale = saleOf(state, asked, Math.max(at, state.at), gainMax);
     return "code" in sale ? sale : { price: trusted(sale.price) };
   }

@@ -1,16 +1,18 @@
-// Sells an open multiple back to the fund.
+// Sells an open multiple, or a part of it, back to the fund.
 
 import { added, fieldsOf, money, number } from "../../base/bytes/layout.ts";
-import { isAccepted, acceptPolicy } from "../../base/codes.ts";
+import { acceptPolicy, isAccepted } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { unsoldOf } from "../../state/due/unsold.ts";
+import { partNotOffered, partToSell } from "../bets/part-to-sell.ts";
 import { changeMultiple } from "./change-multiple.ts";
 import type { MultipleRecord } from "./multiple-record.ts";
-import { type SaleOffer, saleOf } from "./sale-price.ts";
+import { saleOf, type SaleOffer } from "./sale-price.ts";
 
 /** Sells the actor's open multiple for its current price. */
 export interface CashOutMultiple extends Envelope {
@@ -21,6 +23,8 @@ export interface CashOutMultiple extends Envelope {
   readonly accept: AcceptPolicy;
   /** The bound of `CashOut`, which both kinds of sale share; from version 4 on. */
   readonly gainMax?: MinorUnits;
+  /** Sells only this much of each line's stake; from version 5 on. By default it sells all that is left. */
+  readonly stake?: MinorUnits;
 }
 
 /** A multiple, and its owner's money right after the command. `book.multiples` shows the multiple. */
@@ -39,6 +43,7 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
     price: money,
     accept: acceptPolicy,
     gainMax: added(SINCE.salesByWorth, money),
+    stake: partToSell,
   }),
   request: ({ gainMax: _bound, ...asked }) => asked,
   keyLifetime: "day",
@@ -68,6 +73,10 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
   refusal(state, command, code) {
     const sale = saleFor(state, command);
     if (code === "price_changed") return { code, currentPrice: "code" in sale ? null : trusted(sale.price) };
+    if (code === "part_not_offered") {
+      const multiple = state.multiples.held(command.multipleId);
+      return partNotOffered(multiple === undefined ? 0 : unsoldOf(multiple).stake);
+    }
     if (code === "bet_not_found") return { code, betId: trusted(command.multipleId) };
     return "code" in sale && sale.code === code ? sale : undefined;
   },
@@ -88,11 +97,11 @@ export function bookedAt(
 
 function saleFor(
   state: BookState,
-  { multipleId: id, actor, gainMax }: CashOutMultiple,
+  { multipleId: id, actor, gainMax, stake }: CashOutMultiple,
 ): SaleOffer | Rejection {
   return saleOf(
     state,
-    { id, multiple: state.multiples.held(id), account: state.accounts.find(actor) },
+    { id, multiple: state.multiples.held(id), account: state.accounts.find(actor), stake },
     state.at,
     gainMax,
   );

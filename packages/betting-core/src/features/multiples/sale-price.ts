@@ -2,6 +2,7 @@
 // each open leg counted at its worth.
 // A hedge would pay the overround again on each leg, so a fresh treble would lose three margins more.
 
+import { present } from "../../base/present.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { CERTAIN, trusted } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
@@ -10,11 +11,12 @@ import { dueOf } from "../../state/due/due.ts";
 import { factsOf } from "../../state/due/facts.ts";
 import { factorOf, gradeOfLeg, type Leg } from "../../state/due/lines.ts";
 import { gradedParts } from "../../state/due/read-multiple.ts";
+import { partFault } from "../bets/part-to-sell.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
 import { worthOf } from "../bets/worth.ts";
 import { statusAt } from "../games/stops.ts";
 import { saleCutOf } from "../house/rules.ts";
-import { asDue, shortfallAfter } from "./change-multiple.ts";
+import { asDue, decidingMatch, shortfallAfter } from "./change-multiple.ts";
 import { hedgedPriceOf } from "./hedged-price.ts";
 import { type MultipleCashOut, type MultipleRecord, picksOf } from "./multiple-record.ts";
 
@@ -27,20 +29,29 @@ export interface SaleOffer {
 const NO_CASH_OUT: Rejection = { code: "no_cash_out" };
 const SURE = BigInt(CERTAIN);
 
-/**
- * @param multiple the multiple with that id, if there is one
- * @param gainMax see `CashOut`
- */
+interface SaleAsked {
+  readonly id: number;
+  /** The multiple with that id, if there is one. */
+  readonly multiple: MultipleRecord | undefined;
+  readonly account: number;
+  /** The part of each line's stake, or undefined for all that is left. */
+  readonly stake: number | undefined;
+}
+
+/** @param gainMax see `CashOut` */
 export function saleOf(
   state: BookState,
-  { id, multiple, account }: { id: number; multiple: MultipleRecord | undefined; account: number },
+  { id, multiple, account, stake: part }: SaleAsked,
   at: number,
   gainMax = Number.POSITIVE_INFINITY,
 ): SaleOffer | Rejection {
   if (multiple?.account !== account) return { code: "bet_not_found", betId: trusted(id) };
   if (multiple.status !== "open") return { code: "bet_closed", betStatus: multiple.status };
   const facts = factsOf(state);
-  const { parts, unsold: stake } = dueOf(multiple, facts);
+  const { parts, unsold } = dueOf(multiple, facts);
+  const fault = partFault(state, multiple, unsold, part);
+  if (fault !== undefined) return fault;
+  const stake = part ?? unsold;
   const open = picksOf({ parts }).flatMap(({ game, grade }) =>
     grade === undefined ? [state.games.get(game)!] : [],
   );
@@ -58,7 +69,17 @@ export function saleOf(
   const terms =
     state.version >= SINCE.salesByWorth ? termsByWorth(state, graded, at) : termsByHedge(state, graded);
   if (terms === undefined) return NO_CASH_OUT;
-  const cashOut = { at, index: state.index, stake, lastGame, ...terms, price: null };
+  const isPartInSeason = stake < multiple.stake && state.seasons.count > 0;
+  const match = isPartInSeason ? decidingMatch(state, multiple, parts) : undefined;
+  const cashOut = {
+    at,
+    index: state.index,
+    stake,
+    lastGame,
+    ...terms,
+    ...present("match", match),
+    price: null,
+  };
   const after = asDue({ ...multiple, cashOuts: [...multiple.cashOuts, cashOut] }, facts);
   const price = after.cashOuts.at(-1)!.price ?? 0;
   if (price === 0 || shortfallAfter(state, multiple, after) > 0) return NO_CASH_OUT;

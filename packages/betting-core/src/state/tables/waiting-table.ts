@@ -40,6 +40,7 @@ export interface WaitingSale extends Waiting {
   readonly price: MinorUnits;
   readonly accept: AcceptPolicy;
   readonly gainMax?: MinorUnits;
+  readonly stake?: MinorUnits;
 }
 
 /** `type` names the command whose declaration decides the record. A bet has none. */

@@ -82,7 +82,10 @@ export function betDetailView(state: BookState, bet: number): BetDetailView {
 export function betViewUnder(state: BookState, bet: number, fate: BetFate | null, index?: number): BetView {
   const cashOuts = postedCashOutsOf(state, bet, index);
   const placed = betViewAsPlaced(state, bet);
-  const view = withDeduction(state, { ...placed, ...partsSoldOf(placed.stake, cashOuts) });
+  const view = withDeduction(state, {
+    ...placed,
+    ...partsSoldOf(placed.stake, cashOuts, (left) => payoutOf(left, placed.odds)),
+  });
   if (fate === null) return view;
   const position = state.bets.outcome.get(bet);
   const rule = payoutRuleOf(gameOfBet(state, bet), fate, position);
@@ -99,10 +102,13 @@ export function betViewUnder(state: BookState, bet: number, fate: BetFate | null
 export function partsSoldOf(
   whole: number,
   cashOuts: readonly { readonly at: number; readonly stake: number; readonly price: number }[],
+  potentialPayoutOf: (stake: MinorUnits) => number,
 ): PartsSold {
   if (cashOuts.every(({ stake }) => stake === whole)) return {};
+  const stakeLeft = trusted<MinorUnits>(cashOuts.reduce((left, { stake }) => left - stake, whole));
   return {
-    stakeLeft: trusted(cashOuts.reduce((left, { stake }) => left - stake, whole)),
+    stakeLeft,
+    potentialPayoutLeft: trusted(potentialPayoutOf(stakeLeft)),
     cashOuts: cashOuts.map(
       ({ at, stake, price }): CashOutView => ({
         at: trusted(at),

@@ -116,21 +116,35 @@ export class Commands extends MarketCommands {
   }): Promise<Answer<Page<BetListing>>> {
     return this.#http.get(`/api/bets${query({ ...filter, limit: PAGE_SIZE })}`);
   }
-  cashOutQuote(id: number): Promise<Answer<CashOutQuote>> {
-    return this.#http.get(`/api/bets/${id}/cash-out`);
+  /** @param stake asks for the price of only this much of the stake */
+  cashOutQuote(id: number, stake?: number): Promise<Answer<CashOutQuote>> {
+    return this.#http.get(`/api/bets/${id}/cash-out${query({ stake })}`);
   }
   /**
    * Sells a bet. One attempt; `untilDecided` repeats it.
    *
    * @param price as quoted; `better` takes a higher one too, `any` whatever it is
+   * @param stake sells only this much of the stake, and leaves the rest open
    */
-  cashOut(id: number, price: number, accept: AcceptPolicy, key: string): Promise<Answer<CashedOut>> {
-    return this.#http.post(`/api/bets/${id}/cash-out`, { body: { price, accept }, key, retries: 0 });
+  cashOut(
+    id: number,
+    price: number,
+    accept: AcceptPolicy,
+    key: string,
+    stake?: number,
+  ): Promise<Answer<CashedOut>> {
+    return this.#http.post(`/api/bets/${id}/cash-out`, { body: { price, accept, stake }, key, retries: 0 });
   }
   /** Like `cashOut`, but in play the sale waits as a bet does: it is the problem `bet_waiting` until it is decided. */
-  requestCashOut(id: number, price: number, accept: AcceptPolicy, key: string): Promise<Answer<CashedOut>> {
+  requestCashOut(
+    id: number,
+    price: number,
+    accept: AcceptPolicy,
+    key: string,
+    stake?: number,
+  ): Promise<Answer<CashedOut>> {
     return this.#http.post(`/api/bets/${id}/cash-out`, {
-      body: { price, accept, wait: true },
+      body: { price, accept, stake, wait: true },
       key,
       retries: 0,
     });
@@ -155,8 +169,9 @@ export class Commands extends MarketCommands {
   multiple(id: number): Promise<Answer<Multiple>> {
     return this.#http.get(`/api/multiples/${id}`);
   }
-  multipleCashOutPrice(id: number): Promise<Answer<{ readonly price: number }>> {
-    return this.#http.get(`/api/multiples/${id}/cash-out`);
+  /** @param stake asks for the price of only this much of each line's stake */
+  multipleCashOutPrice(id: number, stake?: number): Promise<Answer<Pick<CashOutQuote, "price" | "inParts">>> {
+    return this.#http.get(`/api/multiples/${id}/cash-out${query({ stake })}`);
   }
   /** Sells a multiple, as `cashOut` sells a bet. One attempt; `untilDecided` repeats it. */
   cashOutMultiple(
@@ -164,8 +179,13 @@ export class Commands extends MarketCommands {
     price: number,
     accept: AcceptPolicy,
     key: string,
+    stake?: number,
   ): Promise<Answer<MultipleBooked>> {
-    return this.#http.post(`/api/multiples/${id}/cash-out`, { body: { price, accept }, key, retries: 0 });
+    return this.#http.post(`/api/multiples/${id}/cash-out`, {
+      body: { price, accept, stake },
+      key,
+      retries: 0,
+    });
   }
   /** To be checked with `verifyReceipt<"multiple">` of betting-core. */
   multipleReceipt(id: number): Promise<Answer<Receipt>> {

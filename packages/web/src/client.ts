@@ -162,17 +162,17 @@ for (const desk of [orders, multipleOrders]) {
 
 export const multipleCashOuts = new CashOutDesk({
   ...repeating,
-  quote: (id) => commands.multipleCashOutPrice(id),
-  sell: (id, price, key) => commands.cashOutMultiple(id, price, "exact", key),
+  quote: (id, stake) => commands.multipleCashOutPrice(id, stake),
+  sell: (id, price, key, _waits, stake) => commands.cashOutMultiple(id, price, "exact", key, stake),
 });
 
 export const cashOuts = new CashOutDesk({
-  quote: (betId) => commands.cashOutQuote(betId),
+  quote: (betId, stake) => commands.cashOutQuote(betId, stake),
   // A sale in play waits like a bet. It takes a price that has risen meanwhile, or hardly any would go through.
-  sell: (betId, price, key, waits) =>
+  sell: (betId, price, key, waits, stake) =>
     waits
-      ? commands.requestCashOut(betId, price, "better", key)
-      : commands.cashOut(betId, price, "exact", key),
+      ? commands.requestCashOut(betId, price, "better", key, stake)
+      : commands.cashOut(betId, price, "exact", key, stake),
   wait: untilConnected,
   newKey,
   random: Math.random,

@@ -404,6 +404,13 @@ export const PROBLEMS = {
       "The bet [has no price](docs/rules/pricing.md#cash-out), or nothing would be left of it. In play, a sale without `wait` can get it too. For `void-sale`: it is not sold.",
     advice: "Wait for other odds.",
   },
+  part_not_offered: {
+    status: 422,
+    title: "This part of the bet cannot be cashed out",
+    cause:
+      "`stake` is more than is left of the bet, or the bet has had ten [partial cash-outs](docs/rules/pricing.md#partial-cash-out).",
+    advice: "Name at most `stakeLeft`, or leave `stake` out to cash out all of it.",
+  },
   stake_too_small: {
     status: 422,
     title: "The stake is too small",

@@ -57,6 +57,7 @@ export const PROBLEM_FACTS = {
   reference_used: { paymentId: Id },
   allowance_not_due: { dueAt: Time },
   price_changed: { currentPrice: orNull(Count) },
+  part_not_offered: { stakeLeft: Count },
   prices_changed: { priceVersion: Count },
   book_version: { version: Count, needs: Count },
   margin_exceeded: { excess: Count },

@@ -158,8 +158,8 @@ export const SERVER_MESSAGES = [
   ),
   message(
     "betSettled",
-    "Your bet after a result, a correction, a void or a cash-out. It is `open` again if its cash-out " +
-      "was voided",
+    "Your bet after a result, a correction, a void or a cash-out. It stays `open` after a partial cash-out, " +
+      "and is so again if its cash-out was voided",
     {
       ...logged,
       bet: BetAnswer,

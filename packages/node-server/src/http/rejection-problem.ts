@@ -256,6 +256,12 @@ function problemOf(rejection: Rejection): Refusal {
       return { code, detail: "20 of your bets and sales wait already. Try again when they are decided." };
     case "no_cash_out":
       return { code, detail: "This bet cannot be cashed out at the moment." };
+    case "part_not_offered":
+      return {
+        code,
+        detail: `${rejection.stakeLeft} of the stake is left. You can cash out no more than that, and after ten parts only all of it.`,
+        facts: { stakeLeft: rejection.stakeLeft },
+      };
     case "price_changed":
       return {
         code,

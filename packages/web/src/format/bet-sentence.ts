@@ -2,6 +2,7 @@ import type { BetListing, Game, Multiple, Payment, RefusedBet } from "@quorumboo
 import { caller } from "../strings/caller.ts";
 import { formatList } from "./list.ts";
 import { formatMoney } from "./money.ts";
+import { afterDeduction } from "./potential-return.ts";
 import type { ScoreCorrection } from "./score-correction.ts";
 import { formatTime } from "./time.ts";
 
@@ -16,6 +17,7 @@ export function betSentence(bet: BetListing, game: SentenceGame, scores: Scores 
   return [
     replaces !== undefined && caller.replaces(replaces),
     bet.keyId !== undefined && caller.byKey(bet.keyId),
+    ...partsSold(bet, 1),
     fate(bet, game),
     isDeducted && caller.deduction(deduction),
     ...correctionsOf(bet, scores),
@@ -25,28 +27,33 @@ export function betSentence(bet: BetListing, game: SentenceGame, scores: Scores 
 }
 
 export function multipleSentence(multiple: Multiple, scores: Scores): string {
-  const { status, legs, cost, payout, potentialPayout } = multiple;
+  const { status, legs, lines, stake, stakeLeft = stake, potentialPayout } = multiple;
   const picks = legs.flatMap((leg) => leg.picks);
-  const paid = formatMoney(payout ?? 0);
+  const paid = formatMoney(paidOnRest(multiple));
   const fates = {
     open: () =>
       caller.multipleOpen(
         picks.filter(({ grade }) => grade).length,
         picks.length,
-        formatMoney(potentialPayout),
+        formatMoney(multiple.potentialPayoutLeft ?? potentialPayout),
       ),
     won: () => caller.multiplePaid(paid),
     lost: () =>
       caller.multipleLost(
         formatList(picks.filter(({ grade }) => grade === "lost").map(({ label }) => label)),
       ),
-    void: () => `${caller.betVoid} ${caller.refunded(formatMoney(cost))}`,
+    void: () => `${caller.betVoid} ${caller.refunded(formatMoney(stakeLeft * lines))}`,
     cashedOut: () => caller.cashedOut(paid),
   };
   const isCut = picks.some(
     ({ grade = "won", deduction }) => (grade !== "won" && grade !== "lost") || deduction,
   );
-  return [fates[status](), ...(isCut ? [caller.cutLegs] : []), ...correctionsOf(multiple, scores)].join(" ");
+  return [
+    ...partsSold(multiple, lines),
+    fates[status](),
+    ...(isCut ? [caller.cutLegs] : []),
+    ...correctionsOf(multiple, scores),
+  ].join(" ");
 }
 
 /** What the customer is offered for an open bet, or why nothing. A multiple has no `game`. */
@@ -96,11 +103,11 @@ function correctionsOf(bet: BetListing | Multiple, scores: Scores): string[] {
 }
 
 function fate(bet: BetListing, game: SentenceGame): string {
-  const paid = formatMoney(bet.payout ?? 0);
+  const paid = formatMoney(paidOnRest(bet));
   switch (bet.status) {
     case "open": {
       const state = bet.gameStatus === "closed" ? caller.awaitsResult : caller.open;
-      return `${state} ${game.strategy === "tote" ? caller.poolPays(bet.label) : caller.pays(bet.label, formatMoney(payoutIfWon(bet)))}`;
+      return `${state} ${game.strategy === "tote" ? caller.poolPays(bet.label) : caller.pays(bet.label, formatMoney(afterDeduction(bet)))}`;
     }
     case "won":
       if (bet.grade === "halfWon") return caller.halfWon(bet.label, paid);
@@ -114,14 +121,23 @@ function fate(bet: BetListing, game: SentenceGame): string {
       return caller.cashedOut(paid);
     case "void":
       if (bet.replacedBy !== undefined) return caller.replaced(bet.replacedBy);
-      return `${whyVoid(bet, game)} ${caller.refunded(formatMoney(bet.stake))}`;
+      return `${whyVoid(bet, game)} ${caller.refunded(formatMoney(bet.stakeLeft ?? bet.stake))}`;
     default:
       return bet.status satisfies never;
   }
 }
 
-function payoutIfWon({ stake, potentialPayout, deduction = 0 }: BetListing): number {
-  return stake + Number((BigInt(potentialPayout - stake) * BigInt(100 - deduction)) / 100n);
+function partsSold({ cashOuts = [] }: BetListing | Multiple, lines: number): string[] {
+  return cashOuts.map(({ at, stake, price }) =>
+    caller.partSold(formatMoney(stake * lines), formatMoney(price), formatTime(at)),
+  );
+}
+
+/** What the stake that was not cashed out has paid. */
+function paidOnRest({ status, payout, cashOuts = [] }: BetListing | Multiple): number {
+  return status === "cashedOut"
+    ? (payout ?? 0)
+    : cashOuts.reduce((rest, { price }) => rest - price, payout ?? 0);
 }
 
 function whyVoid(bet: BetListing, game: SentenceGame): string {

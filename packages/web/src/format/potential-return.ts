@@ -12,11 +12,14 @@ export function potentialReturn(stake: number, decimalOdds: number): number {
   return payoutOf(minorUnits(stake), odds(oddsToUnits(decimalOdds)));
 }
 
-/** What an open bet pays if it wins, after late withdrawals took their percentage off the winnings. */
-export function afterDeduction({
-  stake,
-  potentialPayout,
-  deduction = 0,
-}: Pick<Bet, "stake" | "potentialPayout" | "deduction">): number {
-  return stake + Number((BigInt(potentialPayout - stake) * BigInt(100 - deduction)) / 100n);
+/** What the unsold stake of an open bet pays if it wins, after late withdrawals took their percentage off the winnings. */
+export function afterDeduction(
+  bet: Pick<Bet, "stake" | "stakeLeft" | "potentialPayout" | "potentialPayoutLeft" | "deduction">,
+): number {
+  const {
+    stakeLeft: stake = bet.stake,
+    potentialPayoutLeft: payout = bet.potentialPayout,
+    deduction = 0,
+  } = bet;
+  return stake + Number((BigInt(payout - stake) * BigInt(100 - deduction)) / 100n);
 }

@@ -1,5 +1,5 @@
 // Cash-outs: the offers, and the state of each sale. A sale is sent with one idempotency key until it is decided.
-// Nothing is stored: a sold bet cannot be sold again, and the list of bets shows whether it is.
+// Nothing is stored: after a reload, the list of bets shows what was sold.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import {
   type Answer,
@@ -11,7 +11,10 @@ import {
   untilDecided,
 } from "@quorumbook/client";
 
-export type CashOutState =
+/** `stake` is the part that the bettor has chosen. Without it, the cash-out is of all that is left. */
+export type CashOutState = { readonly stake?: number | undefined } & CashOutStep;
+
+type CashOutStep =
   | { readonly type: "asking" }
   /** `key` and `problem` are of a sale at this price that may have happened: the next attempt finds out. */
   | { readonly type: "offered"; readonly price: number; readonly key?: string; readonly problem?: Problem }
@@ -21,9 +24,12 @@ export type CashOutState =
   | { readonly type: "refused"; readonly problem: Problem };
 
 export interface CashOutPorts<Sold = CashedOut> extends DecisionPorts {
-  quote(betId: number): Promise<Answer<{ readonly price: number; readonly delayMs?: number }>>;
+  quote(
+    betId: number,
+    stake?: number,
+  ): Promise<Answer<{ readonly price: number; readonly delayMs?: number }>>;
   /** One attempt, at no less than this price. @param waits the quote said that a sale waits */
-  sell(betId: number, price: number, key: string, waits: boolean): Promise<Answer<Sold>>;
+  sell(betId: number, price: number, key: string, waits: boolean, stake?: number): Promise<Answer<Sold>>;
   newKey(): string;
 }
 
@@ -45,20 +51,26 @@ export class CashOutDesk<Sold = CashedOut> {
     return this.#states;
   }
 
-  /** Asks what the bet can be sold for now. */
-  async ask(betId: number): Promise<void> {
-    const generation = this.#generation;
-    this.#setState(betId, { type: "asking" });
-    const answer = await this.#ports.quote(betId);
-    if (generation !== this.#generation || this.#states.peek().get(betId)?.type !== "asking") return;
+  /** Asks what the bet, or so much of its stake, can be sold for now. Only the newest question is answered. */
+  async ask(betId: number, stake?: number): Promise<void> {
+    if (isUndecided(this.#states.peek().get(betId))) return;
+    const asking = { type: "asking", stake } as const;
+    this.#setState(betId, asking);
+    const answer = await this.#ports.quote(betId, stake);
+    if (this.#states.peek().get(betId) !== asking) return;
     if (answer.ok && answer.value.delayMs) this.#delayed.add(betId);
     else this.#delayed.delete(betId);
     this.#setState(
       betId,
       answer.ok
-        ? { type: "offered", price: answer.value.price }
-        : { type: "refused", problem: answer.problem },
+        ? { type: "offered", price: answer.value.price, stake }
+        : { type: "refused", problem: answer.problem, stake },
     );
+  }
+
+  /** Takes the offer back while the bettor chooses another part. */
+  reconsider(betId: number): void {
+    if (!isUndecided(this.#states.peek().get(betId))) this.#setState(betId, { type: "asking" });
   }
 
   /** Sells the bet at exactly the price that is shown. */
@@ -66,18 +78,19 @@ export class CashOutDesk<Sold = CashedOut> {
     const state = this.#states.peek().get(betId);
     if (state?.type !== "offered" && state?.type !== "moved") return;
     const price = state.type === "offered" ? state.price : state.to;
+    const { stake } = state;
     const earlier = state.type === "offered" ? state.key : undefined;
     const key = earlier ?? this.#ports.newKey();
     const generation = this.#generation;
-    this.#setState(betId, { type: "selling", price, isChecking: false });
+    this.#setState(betId, { type: "selling", price, isChecking: false, stake });
     const decision = await untilDecided(
-      () => this.#ports.sell(betId, price, key, this.#delayed.has(betId)),
+      () => this.#ports.sell(betId, price, key, this.#delayed.has(betId), stake),
       this.#ports,
       {
         mayHaveHappened: earlier !== undefined,
         shouldRetry: ({ code }) => {
           if (generation !== this.#generation) return false;
-          this.#setState(betId, { type: "selling", price, isChecking: code !== BET_WAITING });
+          this.#setState(betId, { type: "selling", price, isChecking: code !== BET_WAITING, stake });
           return true;
         },
       },
@@ -87,9 +100,9 @@ export class CashOutDesk<Sold = CashedOut> {
       this.dismiss(betId);
       this.onSold(decision.value, decision.index);
     } else if (decision.type === "undecided") {
-      this.#setState(betId, { type: "offered", price, key, problem: decision.problem });
+      this.#setState(betId, { type: "offered", price, key, problem: decision.problem, stake });
     } else {
-      this.#setState(betId, afterRefusal(price, decision.problem));
+      this.#setState(betId, { ...afterRefusal(price, decision.problem), stake });
     }
   }
 
@@ -108,6 +121,11 @@ export class CashOutDesk<Sold = CashedOut> {
   #setState(betId: number, state: CashOutState): void {
     this.#states.value = new Map(this.#states.peek()).set(betId, state);
   }
+}
+
+/** Whether a sale was sent and may have happened. Until that is known, no other part can be chosen. */
+export function isUndecided(state: CashOutState | undefined): boolean {
+  return state?.type === "selling" || (state?.type === "offered" && state.key !== undefined);
 }
 
 function afterRefusal(price: number, problem: Problem): CashOutState {

@@ -159,6 +159,12 @@ export const bettors = {
     moved: (from: string, to: string) => `Price moved ${from} → ${to}`,
     confirm: (price: string) => `Confirm ${price}`,
     keep: "Keep it",
+    howMuch: "How much of the stake to cash out",
+    all: (stake: string) => `All of the stake: ${stake}`,
+    part: (stake: string, left: string) => `${stake} of the stake; ${left} stays in the bet`,
+    sold: (stake: string, price: string, time: string) =>
+      `${stake} of the stake cashed out for ${price} (${time}).`,
+    left: (stake: string) => `${stake} stayed in the bet.`,
     notNow: "No cash-out now",
     alreadyWon: "Won, pays at full time",
   },

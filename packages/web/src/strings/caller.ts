@@ -14,6 +14,8 @@ export const caller = {
   halfLost: (label: string, paid: string) =>
     `Half of your bet on ${label} lost. We returned the other half, ${paid}.`,
   cashedOut: (paid: string) => `You cashed this bet out for ${paid}. The result does not change that.`,
+  partSold: (stake: string, price: string, time: string) =>
+    `You cashed out ${stake} of your stake for ${price} (${time}).`,
   withdrawn: (label: string) => `${label} was withdrawn.`,
   marketVoid: "We cancelled all bets on this market.",
   push: "The result gave no winner in this market.",

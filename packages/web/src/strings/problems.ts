@@ -32,6 +32,7 @@ export const problems = {
     stake_too_small: "The stake is too small.",
     unknown_seed: "This seed matches no commitment of this draw.",
     reveal_too_late: "It is too late to reveal seeds: the game is void.",
+    part_not_offered: "This part cannot be cashed out. Try all that is left of the bet.",
     no_cash_out: "There is no price for this bet now.",
     price_changed: "The price has changed.",
     bet_closed: "This bet is not open any more.",

@@ -153,6 +153,29 @@ describe("a bettor", () => {
     expect(download.suggestedFilename()).toMatch(/^bet-\d+\.json$/);
   });
 
+  test("cashes out a part of a bet with the slider on a phone, and then the rest", async () => {
+    const anna = await open(BLANK, PHONE);
+    await register(anna);
+    await bet(anna, await newGame(["Yes", "No"]), "opt1", "10");
+    const id = /\d+/.exec((await anna.getByText(/Bet \d+ placed/).textContent()) ?? "")?.[0] ?? "";
+    await anna.goto("/bets");
+    const [card, cashOut] = [anna.getByTestId(`bet-${id}`), anna.getByTestId(`cash-out-${id}`)];
+    await cashOut.getByRole("button", { name: /^Cash out \d/ }).click();
+    await cashOut.getByRole("slider", { name: "How much of the stake to cash out" }).fill("8");
+    await cashOut.getByText("4.00 of the stake; 6.00 stays in the bet").waitFor();
+    const confirm = cashOut.getByRole("button", { name: /^Confirm 3\.\d\d/ });
+    const price = /\d\.\d\d/.exec((await confirm.textContent()) ?? "")?.[0] ?? "";
+    await confirm.click();
+    await card.getByText(`4.00 of the stake cashed out for ${price}`).waitFor();
+    await eventually(() => balance(anna).textContent()).toBe((90 + Number(price)).toFixed(2));
+    expect(await card.getAttribute("data-status")).toBe("open");
+
+    await cashOut.getByRole("button", { name: /^Cash out 5/ }).click();
+    await cashOut.getByText("All of the stake: 6.00").waitFor();
+    await cashOut.getByRole("button", { name: /^Confirm/ }).click();
+    await eventually(() => card.getAttribute("data-status")).toBe("cashedOut");
+  });
+
   test("sells a bet at the price that was shown, and is asked when it has moved", async () => {
     const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);

@@ -118,3 +118,29 @@ test("a late answer for the previous user changes nothing", async () => {
   expect(taken).toEqual([]);
   expect(state()).toBeUndefined();
 });
+
+test("a part is sold at the price of the newest question, and cannot change while its sale is undecided", async () => {
+  const quotes: (() => void)[] = [];
+  const sent: (number | undefined)[] = [];
+  const desk = new CashOutDesk({
+    quote: (_bet, stake = 1000) =>
+      new Promise((resolve) =>
+        quotes.push(() => resolve({ ok: true, value: { price: stake - 50 }, index: 11 })),
+      ),
+    sell(_bet, _price, _key, _waits, stake) {
+      sent.push(stake);
+      return new Promise<never>(() => undefined);
+    },
+    wait: async () => undefined,
+    newKey: () => "key",
+    random: () => 0.5,
+  });
+  const asked = [desk.ask(BET, 300), desk.ask(BET, 400)];
+  for (const answer of quotes.toReversed()) answer();
+  await Promise.all(asked);
+  expect(desk.states.value.get(BET)).toEqual({ type: "offered", price: 350, stake: 400 });
+  void desk.sell(BET);
+  desk.reconsider(BET);
+  await desk.ask(BET, 500);
+  expect([desk.states.value.get(BET), sent]).toMatchObject([{ type: "selling", stake: 400 }, [400]]);
+});

@@ -276,6 +276,7 @@ export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   outcome_withdrawn: "node-server's http/games.test.ts",
   bet_closed: "node-server's http/bets.test.ts",
   no_cash_out: "node-server's http/bets.test.ts",
+  part_not_offered: "node-server's http/partial-cash-out.test.ts",
   price_changed: "node-server's http/bets.test.ts",
   rate_limited: "settings.test.ts, and node-server's http/interface.test.ts",
   internal_error: "never meant to be; node-server's http/interface.test.ts",

@@ -1,5 +1,12 @@
 // A bet as its owner sees it.
-import type { AcceptedOutcome, BetDetailView, BetView, Book, WaitingBetView } from "@quorumbook/betting-core";
+import type {
+  AcceptedOutcome,
+  BetDetailView,
+  BetView,
+  PartsSold,
+  Book,
+  WaitingBetView,
+} from "@quorumbook/betting-core";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { betGameAnswer } from "../games/game-answer.ts";
@@ -30,7 +37,20 @@ export function betAnswer(bet: BetView): BetAnswer {
       amount,
       reason,
     }));
-  return answer;
+  return bet.cashOuts === undefined ? answer : { ...answer, ...partsSoldAnswer(bet) };
+}
+
+export function partsSoldAnswer({
+  stakeLeft,
+  potentialPayoutLeft,
+  cashOuts,
+}: PartsSold): Pick<BetAnswer, keyof PartsSold> {
+  if (stakeLeft === undefined || potentialPayoutLeft === undefined || cashOuts === undefined) return {};
+  return {
+    stakeLeft,
+    potentialPayoutLeft,
+    cashOuts: cashOuts.map((each) => ({ ...each, at: timeToWire(each.at) })),
+  };
 }
 
 /** The answer has the bet as it was taken, and its game as it is now. */

@@ -8,6 +8,7 @@ import {
   BetsPage,
   BetsQuery,
   CashOutBody,
+  CashOutQuery,
   CashOutQuoteAnswer,
   PlacedAnswer,
   RefusedBetsAnswer,
@@ -58,21 +59,21 @@ export const BET_ROUTES = {
     scopes: ["bets", "read"],
   },
   "GET /api/bets/:id/cash-out": {
-    summary: "The cash-out price of your bet",
+    summary: "The cash-out price of your bet, or of a part of it",
     params: IdParams,
-    query: ReadQuery,
+    query: CashOutQuery,
     answer: CashOutQuoteAnswer,
     access: "user",
     scopes: ["bets", "read"],
     expensive: "cashOut",
   },
   "POST /api/bets/:id/cash-out": {
-    summary: "Sells your bet; with wait it may wait in play (202)",
+    summary: "Sells your bet or a part of it; with wait it may wait in play (202)",
     description:
       "`price` is the one that the bettor saw, and `accept` says which current price will do: `exact` (the " +
       "default), `better`, or `any`, however low. The book reports the first refusal that applies: " +
-      "`bet_not_found`, `bet_closed`, `betting_closed`, `no_cash_out`, `price_changed`, " +
-      "`too_many_waiting`. Where bets wait, a sale without `wait` gets `no_cash_out`.",
+      "`bet_not_found`, `bet_closed`, `part_not_offered`, `betting_closed`, `no_cash_out`, " +
+      "`price_changed`, `too_many_waiting`. Where bets wait, a sale without `wait` gets `no_cash_out`.",
     params: IdParams,
     body: CashOutBody,
     waiting: WaitingSaleAnswer,

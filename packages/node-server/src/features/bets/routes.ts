@@ -15,7 +15,7 @@ import { betCommand, placedBy } from "./bet-command.ts";
 import { BET_ROUTES } from "./contract.ts";
 import { betNotFound, betsQuery } from "./find-bets.ts";
 import { refusedBetsAnswer } from "./refused-bets.ts";
-import { aboutNoSale, saleBound } from "./sales.ts";
+import { aboutNoSale, inParts, partOf, saleBound } from "./sales.ts";
 
 type Writes = Pick<typeof BET_ROUTES, "POST /api/bets" | "POST /api/bets/:id/cash-out">;
 
@@ -31,7 +31,7 @@ export function betWrites(services: Services): Handlers<Writes, WriteCall> {
       return { waiting: waitingAnswer(outcome.waiting) };
     },
     async "POST /api/bets/:id/cash-out"(
-      { params, body: { price, accept = "exact", wait } },
+      { params, body: { price, accept = "exact", stake, wait } },
       { submit, reply },
     ) {
       const id = betId(params.id);
@@ -39,6 +39,7 @@ export function betWrites(services: Services): Handlers<Writes, WriteCall> {
         betId: id,
         price: minorUnits(price),
         accept,
+        ...partOf(stake),
         ...saleBound(services, SINCE.secondPersonBounds),
       });
       if (sold.status === "waiting") {
@@ -67,15 +68,16 @@ export function betRoutes(app: App, services: Services): void {
       if (bet?.userId !== actor) throw betNotFound(params.id);
       return betDetailAnswer(bet);
     },
-    "GET /api/bets/:id/cash-out"({ params }, { actor }) {
+    "GET /api/bets/:id/cash-out"({ params, query }, { actor }) {
       const quote = machine.book.cashOutPrice(
         betId(params.id),
         actor,
         logTime(services),
         saleBound(services, SINCE.secondPersonBounds).gainMax,
+        partOf(query.stake).stake,
       );
       if ("code" in quote) throw refused(quote);
-      return quote;
+      return { ...quote, ...inParts(services) };
     },
     async "POST /api/admin/bets/:id/void"(
       { params, body: { force, gameId: meant, odds, ...reasons } },

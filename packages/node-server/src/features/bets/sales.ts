@@ -1,6 +1,7 @@
 // What the routes for the sales of bets and of multiples share.
 
 import { type MinorUnits, minorUnits } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { Services } from "../../services.ts";
 import { defaultLimit } from "../approvals/limits.ts";
@@ -15,6 +16,16 @@ export function saleBound(services: Services, since: number): { readonly gainMax
   return secondPerson.isRequiredFor("bankroll") && machine.version >= since
     ? { gainMax: minorUnits(saleGainMax ?? defaultLimit(machine.book)) }
     : {};
+}
+
+/** The part of a command that names the stake to sell. */
+export function partOf(stake: number | undefined): { readonly stake?: MinorUnits } {
+  return stake === undefined ? {} : { stake: minorUnits(stake) };
+}
+
+/** Tells a client whether to offer a partial cash-out. */
+export function inParts({ machine }: Services): { readonly inParts?: true } {
+  return machine.version >= SINCE.partialCashOuts ? { inParts: true } : {};
 }
 
 /** The usual sentence of `no_cash_out` speaks of a missing price. @param name such as "Bet 7" */

@@ -54,10 +54,33 @@ export const VoidSaleBody = closed({
   publicReason: PublicReason,
   force: Type.Optional(Type.Boolean()),
 });
+export const PartToSell = Type.Optional(
+  Type.With(Amount, {
+    description:
+      "Only this much of the stake, which for a multiple is that of each line. By default, all that is left",
+  }),
+);
+export const CashOutQuery = closed({ stake: PartToSell, consistency: Consistency });
+export const InParts = Type.Optional(
+  Type.Boolean({ description: "True if the book takes partial cash-outs" }),
+);
+/** A bet or a multiple has these while a partial cash-out of it counts. */
+export const partsSoldFields = {
+  stakeLeft: Type.Optional(
+    Type.With(Count, { description: "After partial cash-outs: the stake that follows the result" }),
+  ),
+  potentialPayoutLeft: Type.Optional(Type.With(Count, { description: "What `stakeLeft` pays if it wins" })),
+  cashOuts: Type.Optional(
+    Type.Array(closed({ at: Time, stake: Amount, price: Count }), {
+      description: "The parts that were cashed out, oldest first. `payout` includes their prices",
+    }),
+  ),
+};
 /** The bettor saw this `price`. `accept` works as it does for odds. */
 export const CashOutBody = closed({
   price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
   accept: Type.Optional(AcceptPolicy),
+  stake: PartToSell,
   wait: Type.Optional(
     Type.Boolean({ description: "Where bets wait, the sale waits too, instead of being refused" }),
   ),
@@ -81,6 +104,7 @@ const betAnswerFields = {
   replaces: Type.Optional(Id),
   replacedBy: Type.Optional(Id),
   keyId: PlacedByKey,
+  ...partsSoldFields,
   corrections: Type.Optional(
     Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) }), {
       description: "Each time that it was voided or settled again, with the change of the balance",
@@ -130,7 +154,12 @@ export const RefusedBetsAnswer = pageOf(
 );
 
 /** The price holds until the game's `version` changes. */
-export const CashOutQuoteAnswer = closed({ price: Count, version: Count, delayMs: Type.Optional(Count) });
+export const CashOutQuoteAnswer = closed({
+  price: Count,
+  version: Count,
+  delayMs: Type.Optional(Count),
+  inParts: InParts,
+});
 
 /** What the owner of an open bet is offered now, or the code of his refusal. */
 export const CashOutNow = Type.Optional(closed({ price: orNull(Count), code: Type.Optional(Type.String()) }));

@@ -3,6 +3,7 @@ import type { MultipleView, Odds, SlipLeg } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
+import { partsSoldAnswer } from "../bets/bet-answer.ts";
 import type { CustomerMultipleAnswer, MultipleAnswer } from "./schemas.ts";
 
 export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAnswer> {
@@ -26,6 +27,7 @@ export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAn
       ...(place && { place: { ...place, odds: oddsToWire(place.odds) } }),
     })),
     ...(keyId !== undefined && { keyId: String(keyId) }),
+    ...partsSoldAnswer(multiple),
     ...(corrections && {
       corrections: corrections.map(({ at, amount, reason }) => ({ at: timeToWire(at), amount, reason })),
     }),

@@ -15,7 +15,7 @@ import {
   Time,
   UserId,
 } from "../../contract/scalars.ts";
-import { CashOutNow, VoidSaleBody } from "../bets/schemas.ts";
+import { CashOutNow, CashOutQuery, InParts, PartToSell, VoidSaleBody } from "../bets/schemas.ts";
 import { BookAnswer } from "../house/schemas.ts";
 import { ReceiptAnswer } from "../receipts/schemas.ts";
 import {
@@ -83,20 +83,22 @@ export const MULTIPLE_ROUTES = {
   },
   "GET /api/multiples/:id/cash-out": {
     ...ownRead,
-    summary: "The cash-out price of your multiple",
-    answer: closed({ price: Count }),
+    summary: "The cash-out price of your multiple, or of a part of it",
+    query: CashOutQuery,
+    answer: closed({ price: Count, inParts: InParts }),
     expensive: "cashOut",
   },
   "POST /api/multiples/:id/cash-out": {
     ...ownWrite,
-    summary: "Sells your multiple",
+    summary: "Sells your multiple, or a part of it",
     description:
-      "Refusals come in this order: `bet_not_found`, `bet_closed`, `betting_closed` for the game of an " +
-      "open leg, `no_cash_out`, `price_changed`.",
+      "Refusals come in this order: `bet_not_found`, `bet_closed`, `part_not_offered`, `betting_closed` for " +
+      "the game of an open leg, `no_cash_out`, `price_changed`.",
     params: IdParams,
     body: closed({
       price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
       accept: Type.Optional(AcceptPolicy),
+      stake: PartToSell,
     }),
     answer: MultipleBookedAnswer,
     expensive: "cashOut",

@@ -22,7 +22,7 @@ import { type Handlers, serve, type WriteCall } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { secondsToDecision } from "../bets/bet-answer.ts";
 import { placedBy } from "../bets/bet-command.ts";
-import { aboutNoSale, cashOutNow, saleBound } from "../bets/sales.ts";
+import { aboutNoSale, cashOutNow, inParts, partOf, saleBound } from "../bets/sales.ts";
 import { accountOf } from "../customers/routes.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
@@ -87,7 +87,7 @@ export function multipleWrites(services: Services): Handlers<Writes, WriteCall> 
       };
     },
     async "POST /api/multiples/:id/cash-out"(
-      { params, body: { price, accept = "exact" } },
+      { params, body: { price, accept = "exact", stake } },
       { actor, submit },
     ) {
       refuseArchived(params.id, actor);
@@ -95,6 +95,7 @@ export function multipleWrites(services: Services): Handlers<Writes, WriteCall> 
         multipleId: params.id,
         price: minorUnits(price),
         accept,
+        ...partOf(stake),
         ...saleBound(services, SINCE.salesByWorth),
       });
       return { multiple: multipleAnswer(find(params.id, actor)), balance, seq };
@@ -127,15 +128,12 @@ export function multipleRoutes(app: App, services: Services): void {
     "GET /api/multiples/:id": ({ params }, { actor }) => multipleAnswer(find(params.id, actor)),
     "GET /api/multiples/:id/receipt": ({ params }, { actor }) => receiptOf(find(params.id, actor)),
     "GET /api/admin/multiples/:id/receipt": ({ params }) => receiptOf(find(params.id)),
-    "GET /api/multiples/:id/cash-out": ({ params }, { actor }) =>
-      orThrow(
-        machine.book.multiples.cashOutPrice(
-          params.id,
-          actor,
-          logTime(services),
-          saleBound(services, SINCE.salesByWorth).gainMax,
-        ),
-      ),
+    "GET /api/multiples/:id/cash-out"({ params: { id }, query }, { actor }) {
+      const { gainMax } = saleBound(services, SINCE.salesByWorth);
+      const { stake } = partOf(query.stake);
+      const quote = machine.book.multiples.cashOutPrice(id, actor, logTime(services), gainMax, stake);
+      return { ...orThrow(quote), ...inParts(services) };
+    },
     "GET /api/admin/multiples"({ query: { userId, gameId: game, status, ...page } }) {
       const query = {
         ...(userId !== undefined && { userId: userId as UserId }),

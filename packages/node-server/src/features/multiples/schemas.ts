@@ -17,7 +17,7 @@ import {
   Time,
   UserId,
 } from "../../contract/scalars.ts";
-import { PlacedByKey } from "../bets/schemas.ts";
+import { partsSoldFields, PlacedByKey } from "../bets/schemas.ts";
 
 const Folds = Type.Array(Type.Integer({ minimum: 1, maximum: 20 }), {
   minItems: 1,
@@ -83,6 +83,7 @@ const multipleFields = {
     }),
   ),
   keyId: PlacedByKey,
+  ...partsSoldFields,
   corrections: Type.Optional(
     Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) }), {
       description:

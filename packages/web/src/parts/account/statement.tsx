@@ -54,9 +54,11 @@ export function Statement({ onRead }: { onRead: () => void }) {
     });
   }, []);
 
-  const sold = new Set<number | undefined>(
-    bets.all.value.filter((bet) => bet.status === "cashedOut").map((bet) => bet.id),
-  );
+  const known = new Map(bets.all.value.map((bet) => [bet.id, bet]));
+  const isCashOut = ({ cause, betId = 0, at }: Transaction): boolean => {
+    const bet = cause === "payout" ? known.get(betId) : undefined;
+    return bet?.status === "cashedOut" || bet?.cashOuts?.some((part) => part.at === at) === true;
+  };
   const names = new Map(bets.all.value.map((bet) => [bet.id, betName(bet)]));
   const rows = ledger.items.value;
   const trouble = ledger.trouble.value;
@@ -92,7 +94,7 @@ export function Statement({ onRead }: { onRead: () => void }) {
                 <tr key={row.seq}>
                   <td>{formatTimeExact(row.at)}</td>
                   <td>
-                    {row.cause === "payout" && sold.has(row.betId)
+                    {isCashOut(row)
                       ? strings.account.cashOut
                       : (specialCauseOf(row) ?? strings.account.causes[row.cause])}
                     {row.betId !== undefined && (

@@ -16,6 +16,7 @@ import { Icon } from "../look/icon.tsx";
 import { BetCashOut } from "./cash-out.tsx";
 import { Corrections } from "./corrections.tsx";
 import { Leg, namesOf } from "./leg.tsx";
+import { PartsSold } from "./parts-sold.tsx";
 import { useMarket } from "./use-market.ts";
 import { useBetReceipt } from "./use-receipt.tsx";
 
@@ -118,6 +119,7 @@ export function BetNotes({ bet, game }: { bet: BetRecord; game: LiveGame | undef
   return (
     <>
       {notes.length > 0 && <p class="hint fate">{notes.join(" ")}</p>}
+      <PartsSold bet={bet} />
       <Corrections bet={bet} />
     </>
   );

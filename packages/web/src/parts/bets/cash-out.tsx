@@ -1,10 +1,11 @@
 // Sells an open bet back to the house. The button shows the amount, and a second press sells at that amount.
-import type { Answer, Fixture } from "@quorumbook/client";
+// In between, a slider chooses a part of the stake.
+import type { Answer, CashOutQuote, Fixture } from "@quorumbook/client";
 import { cashOuts, commands } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { isPool } from "../../format/strategy.ts";
 import type { BetRecord } from "../../stores/bets.ts";
-import type { CashOutDesk, CashOutState } from "../../stores/cash-outs.ts";
+import { type CashOutDesk, type CashOutState, isUndecided } from "../../stores/cash-outs.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { problemText, strings } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
@@ -14,6 +15,7 @@ import { useSteady } from "../controls/use-steady.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { Icon } from "../look/icon.tsx";
 import { standingOf } from "./leg.tsx";
+import { PartSlider } from "./part-slider.tsx";
 
 /** A user may ask for 20 prices a second, so this serves all the cards that a page shows. */
 const QUOTE_EVERY_MS = 3_000;
@@ -40,6 +42,8 @@ export function BetCashOut(props: {
     <CashOut
       desk={cashOuts}
       id={bet.id}
+      stakeLeft={bet.stakeLeft ?? bet.stake}
+      lines={1}
       quote={() => commands.cashOutQuote(bet.id)}
       prices={String(game.version)}
       testId={`cash-out-${bet.id}`}
@@ -48,21 +52,37 @@ export function BetCashOut(props: {
 }
 
 interface CashOutProps {
-  readonly desk: Pick<CashOutDesk, "states" | "ask" | "sell" | "dismiss">;
+  readonly desk: Pick<CashOutDesk, "states" | "ask" | "reconsider" | "sell" | "dismiss">;
   readonly id: number;
-  readonly quote: () => Promise<Answer<{ readonly price: number }>>;
+  /** A multiple has what is left of its stake on each of its lines. */
+  readonly stakeLeft: number;
+  readonly lines: number;
+  readonly quote: () => Promise<Answer<Pick<CashOutQuote, "price" | "inParts">>>;
   /** Changes whenever the price may have changed. */
   readonly prices: string;
   readonly testId: string;
 }
 
-export function CashOut({ desk, id, quote, prices, testId }: CashOutProps) {
+export function CashOut({ desk, id, stakeLeft, lines, quote, prices, testId }: CashOutProps) {
   const state = desk.states.value.get(id);
-  const { value, problem } = useAnswer(quote, [useThrottled(prices, QUOTE_EVERY_MS), state === undefined]);
+  const { value, problem } = useAnswer(quote, [
+    useThrottled(prices, QUOTE_EVERY_MS),
+    state === undefined,
+    stakeLeft,
+  ]);
   const box = useKeptFocus<HTMLDivElement>(state?.type);
   const words = strings.cashOut;
   return (
     <div ref={box} class="cash-out" role="group" aria-label={words.of(id)} tabIndex={-1} data-testid={testId}>
+      {state && value?.inParts === true && stakeLeft > 1 && (
+        <PartSlider
+          stakeLeft={stakeLeft}
+          lines={lines}
+          isLocked={isUndecided(state)}
+          onMove={() => desk.reconsider(id)}
+          onChoose={(stake) => void desk.ask(id, stake)}
+        />
+      )}
       {state && <Step desk={desk} id={id} state={state} />}
       {!state && problem && <span class="badge">{words.notNow}</span>}
       {!state && !problem && (

@@ -1,3 +1,4 @@
+import type { Bet } from "@quorumbook/client";
 import { commands, notices } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { strings } from "../../strings/staff.ts";
@@ -7,14 +8,14 @@ const words = strings.customers;
 
 interface VoidSaleProps {
   readonly of: "bets" | "multiples";
-  readonly sold: { readonly id: number; readonly status: string; readonly payout: number | null };
+  readonly sold: Pick<Bet, "id" | "status" | "payout" | "cashOuts">;
   readonly onDone: () => void;
 }
 
-/** Takes the price of a sold bet or multiple back, so that it stands again. */
-export function VoidSaleButton({ of, sold: { id, status, payout }, onDone }: VoidSaleProps) {
-  if (status !== "cashedOut") return null;
-  const price = formatMoney(payout ?? 0);
+/** Takes the prices of all cash-outs of a bet or multiple back, so that it stands again. */
+export function VoidSaleButton({ of, sold: { id, status, payout, cashOuts }, onDone }: VoidSaleProps) {
+  if (status !== "cashedOut" && cashOuts === undefined) return null;
+  const price = formatMoney(cashOuts?.reduce((sum, part) => sum + part.price, 0) ?? payout ?? 0);
   return (
     <ActionButton<unknown>
       title={words.voidSale}

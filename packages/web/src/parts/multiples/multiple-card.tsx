@@ -7,6 +7,7 @@ import { Paid, StatusMark, termsText } from "../bets/bet-card.tsx";
 import { CashOut } from "../bets/cash-out.tsx";
 import { Corrections } from "../bets/corrections.tsx";
 import { gradeOf, Leg } from "../bets/leg.tsx";
+import { PartsSold } from "../bets/parts-sold.tsx";
 import { useMultipleReceipt } from "../bets/use-receipt.tsx";
 
 /** A multiple with its legs, and what happened to its money. */
@@ -49,16 +50,19 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
         ])}
       </ul>
       {deduction > 0 && <p class="hint">{strings.bets.deduction(deduction)}</p>}
+      <PartsSold bet={multiple} lines={lines} />
       <Corrections bet={multiple} />
       {payout === null ? (
         <div class="spread wraps bet-foot">
           <p class="bet-sum">
             {terms} <br />
-            {strings.bets.returns} <b>{formatMoney(potentialPayout)}</b>
+            {strings.bets.returns} <b>{formatMoney(multiple.potentialPayoutLeft ?? potentialPayout)}</b>
           </p>
           <CashOut
             desk={multipleCashOuts}
             id={id}
+            stakeLeft={multiple.stakeLeft ?? stake}
+            lines={lines}
             quote={() => commands.multipleCashOutPrice(id)}
             prices={picks.map(({ gameId }) => games.find(gameId)?.value.version).join()}
             testId={`cash-out-multiple-${id}`}

@@ -41,6 +41,7 @@ export { InputError } from "./text/input-error.ts";
 export { readDecimal, readWhole } from "./text/read-decimal.ts";
 export { columnNames, placeAnswers, placeOfColumn, titleKey } from "./text/column-names.ts";
 export { findGrid, type GridRow, likelyHeader } from "./text/find-grid.ts";
+export { checkCells } from "./text/grid-limits.ts";
 export { someOf } from "./text/some-of.ts";
 export { type Columns, readTable, type Table, type TableRow } from "./text/read-table.ts";
 export { type Cell, decimalText, writeTable } from "./text/write-table.ts";

@@ -105,6 +105,7 @@ describe("withdrawals go on waiting", () => {
     ["x,refund,paid,-1.00,ann,", "neither the book nor the statement"],
     [`x,refund,paid,-50.01,bob,${OLD}-2`, "more than its deposit"],
     ["x,deposit,pending,1.00,ann,", "It is pending"],
+    [`x,deposit,paid,2000,bob,${OLD}-4`, "may be in cents"],
     ["x,deposit,paid,1.00 CZK,ann,", "It is in CZK"],
     ["x,deposit,paid,1,000.00,ann,text", "more cells than the header"],
     ["1.2E+15,deposit,paid,1.00,ann,", "rounded its reference"],
@@ -182,6 +183,18 @@ describe("withdrawals go on waiting", () => {
       warning: expect.stringContaining("Check its units"),
       balances: [7_000, 5_000],
     });
+  });
+
+  it("if the file ends amid an amount, or its refunds add up to more than their deposit", async () => {
+    const { preview, enter } = await restored();
+    const cut = `id,type,text,amount\nin-2,deposit,,50.00\nin-4,deposit,${OLD}-4,2`;
+    expect(verdictsOf(await preview(cut))).toEqual([expect.stringContaining("ends in the middle")]);
+    for (const rest of ["\n", "0.00"])
+      expect(verdictsOf(await preview(cut + rest))).toEqual(["in-4 confirmed"]);
+    const refunds = (second: string): string =>
+      `id,type,amount,original\nin-2,deposit,50.00,\nr1,refund,-30.00,in-2\nr2,refund,-${second},in-2\n`;
+    expect((await enter(refunds("20.01"))).balances).toEqual([7_000, 5_000]);
+    expect((await enter(refunds("20.00"))).balances).toEqual([7_000, 0]);
   });
 
   it("if two transfers have one reference that the customer has typed", async () => {
@@ -301,6 +314,8 @@ it("a file that cannot be read is refused with its cause, and columns and units 
   expect((await reconcile(odd))["detail"]).toContain("no header with a column for the provider's reference");
   expect((await reconcile(HEAD, { columns: { status: "Lage" } }))["detail"]).toContain('no column "Lage"');
   expect((await reconcile(whole))["detail"]).toContain("no amount has decimals");
+  const wide = `id,amount${",c".repeat(998)}\n${"a,1.00\n".repeat(2_001)}`;
+  expect((await reconcile(wide))["detail"]).toContain("more than 2 million cells");
   expect((await admin("payments/reconcile", {})).status).toBe(400);
   expect((await reconcile("id,amount,currency\nin-2,50.00,USD"))["differences"]).toMatchObject([
     { detail: "It is in USD, and not in EUR." },

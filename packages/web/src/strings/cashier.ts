@@ -73,9 +73,10 @@ export const cashier = {
     keepHeld: "Another file follows, so withdrawals go on waiting",
     readAs: (format: string) => `Read as ${format}.`,
     skipped: (rows: number) => `Rows that move no customer's money, such as fees: ${rows}.`,
+    unclear: (names: string) => `Say what these columns hold: ${names}.`,
     meanings: {
       ignore: "Ignore this column",
-      reference: "The provider's id of the movement",
+      reference: "The provider's reference",
       amount: "Amount",
       credit: "Money that came in",
       debit: "Money that went out",

@@ -199,20 +199,20 @@ test("after a recovery the desk compares the book with a statement, and an admin
 
   await press(admin, "Compare with a statement");
   const rows = [
-    "id,type,amount,userId,Channel",
-    `in-1,deposit,50.00,${userId},web`,
-    `po-1,payout,45.00,${userId},web`,
-    "x,riddle,1.00,,web",
+    "id,type,amount,userId,Channel,Note",
+    `in-1,deposit,50.00,${userId},web,`,
+    `po-1,payout,25.00,${userId},web,0123456789abcdef-99`,
+    "x,riddle,1.00,,web,",
   ];
   const file = { name: "statement.csv", mimeType: "text/csv", buffer: Buffer.from(rows.join("\n")) };
   await admin.getByLabel("Statement", { exact: true }).setInputFiles(file);
   await textOf(admin, "statement-preview").toContain("It waits until the file is understood");
-  expect(await admin.getByRole("button", { name: "Confirm", exact: true }).last().isDisabled()).toBe(true);
+  expect(await admin.getByRole("dialog").getByRole("button", { name: "Confirm" }).isDisabled()).toBe(true);
   await admin
     .getByRole("dialog")
     .getByLabel(/^Channel/)
     .selectOption("ignore");
-  await textOf(admin, "statement-preview").toMatch(/po-1.*45\.00.*To enter/);
+  await textOf(admin, "statement-preview").toMatch(/po-1.*25\.00.*To enter/);
   expect(await inAllLooks(admin)).toEqual([]);
   await send(admin, "Enter 1 row", {});
   await textOf(admin, "differences").toMatch(/Entered.*The type "riddle" is not known/);

@@ -30,6 +30,7 @@ interface Context extends Pick<Plan, "statement" | "gap"> {
   /** The book has all that was refunded or disputed of these rows. */
   readonly settled: ReadonlySet<MovementRow>;
   readonly byReference: ReadonlyMap<string, readonly MovementRow[]>;
+  readonly byOriginal: ReadonlyMap<string, readonly MovementRow[]>;
   readonly byLastingId: ReadonlyMap<string | undefined, readonly MovementRow[]>;
 }
 
@@ -48,6 +49,10 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
     isForeign: await read((book) => hasOtherReferences(book, rows)),
     settled: await takenBackAlready(rows, read),
     byReference: Map.groupBy(rows, ({ reference }) => reference),
+    byOriginal: Map.groupBy(
+      rows.filter(({ original }) => original !== ""),
+      ({ original }) => original,
+    ),
     byLastingId: Map.groupBy(rows, ({ lastingId }) => lastingId),
   };
   const steps: Planned[] = [];
@@ -180,17 +185,20 @@ function stepOf(book: Book, row: MovementRow, context: Context): Step {
     rivalDoubt(row, others, context) ||
     (row.kind === undefined && directionDoubt(row, step.payment)) ||
     (row.kind === "chargeback" &&
-      chargebackDoubt(
-        book,
-        row,
-        [...(context.byReference.get(row.original) ?? []), ...others],
-        context.statement,
-      ));
+      chargebackDoubt(book, row, relatedTo(row, others, context), context.statement));
   return conflict ? { ...step, conflict } : { ...step, command };
 }
 
 /** No real payment has more rows. The bound keeps the comparison of a payment's rows with each other short. */
 const ROWS_OF_PAYMENT_MAX = 50;
+
+/** A chargeback itself, its deposit, and what else takes from that. */
+function relatedTo(row: MovementRow, others: readonly MovementRow[], context: Context): MovementRow[] {
+  const byOriginal = [context.byReference, context.byOriginal].flatMap(
+    (rows) => rows.get(row.original)?.slice(0, ROWS_OF_PAYMENT_MAX) ?? [],
+  );
+  return [...new Set([row, ...byOriginal, ...others])];
+}
 
 /** Each of two rows may fit the book, although they cannot both be entered. */
 function rivalDoubt(

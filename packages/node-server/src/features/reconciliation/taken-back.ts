@@ -12,7 +12,7 @@ export function isArrival({ kind, status }: MovementRow): boolean {
   return kind === "deposit" && status === "done";
 }
 
-/** @param related the rows that may be its deposit */
+/** @param related all rows of its payment */
 export function chargebackDoubt(
   book: Book,
   row: MovementRow,
@@ -26,7 +26,11 @@ export function chargebackDoubt(
   const isNamed = row.isRefund || row.lastingId !== undefined || row.original !== "";
   if (isNamed && deposit === undefined)
     return "It takes back a deposit that neither the book nor the statement has.";
-  if (row.amount > (deposit?.amount ?? row.amount)) return "It takes back more than its deposit.";
+  const all = related.reduce(
+    (sum, { kind, status, amount }) => sum + (kind === "chargeback" && status === "done" ? amount : 0),
+    0,
+  );
+  if (all > (deposit?.amount ?? all)) return "The statement takes back more than its deposit.";
   const userId = row.userId as UserId;
   // A person who pays a deposit back enters that as a withdrawal.
   const kinds = row.isRefund ? (["chargeback", "withdrawal"] as const) : (["chargeback"] as const);

@@ -96,11 +96,13 @@ export function StatementDialog(props: {
 function Columns(props: { reading: Reading; answers: Meanings; onAnswer: (answers: Meanings) => void }) {
   const { format, columns, skipped } = props.reading;
   const lacksReference = columns.every(({ meaning }) => meaning !== "reference");
-  const [isOpen, setOpen] = useState(lacksReference || columns.some(({ meaning }) => meaning === null));
+  const unclear = columns.flatMap(({ name, meaning }) => (meaning === null ? name : []));
+  const [isOpen, setOpen] = useState(lacksReference || unclear.length > 0);
   return (
     <>
       {format !== null && <p class="quiet">{words.readAs(format)}</p>}
       {skipped > 0 && <p class="quiet">{words.skipped(skipped)}</p>}
+      {unclear.length > 0 && <p class="caution">{words.unclear(unclear.join(", "))}</p>}
       <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary>{strings.import.form.columns}</summary>
         {isOpen && (

@@ -43,6 +43,8 @@ export function readRow(line: Line, conventions: Conventions): Reading | string 
     return line.lastingId !== undefined && amountText(cells) === "" ? "It has no amount." : undefined;
   if (signed === undefined || Math.abs(signed) > AMOUNT_MAX)
     return `"${amountText(cells)}" is not an amount of this book.`;
+  if (conventions.decimals > 0 && fitsInCents(line))
+    return `"${amountText(cells)}" may be in cents, although the file is not.`;
   if (type === undefined) return `The type "${cells.type}" is not known.`;
   if (type.doubt !== undefined) return type.doubt;
   const doubt = currencyDoubt(cells, conventions);
@@ -88,6 +90,13 @@ export function amountText({ amount, credit, debit }: Cells): string {
 export function currenciesOf(cells: Cells | undefined): string[] {
   if (cells === undefined) return [];
   return [cells.currency.toUpperCase(), currencyIn(amountText(cells)) ?? ""].filter(Boolean);
+}
+
+/** Any amount can confirm a deposit that waits, also a hundred times the one that was asked for. */
+function fitsInCents({ cells, payment }: Line): boolean {
+  return (
+    payment?.reference === null && /^\d+$/.test(amountText(cells)) && amountOf(cells, 0) === payment.amount
+  );
 }
 
 function currencyDoubt(cells: Cells, { currency: { own, ofFile } }: Conventions): string | undefined {

@@ -1,6 +1,7 @@
 // Reads a provider's statement: the movements of customers' money, and all that it cannot be sure of.
 import type { Book } from "@quorumbook/betting-core";
 import {
+  checkCells,
   columnNames,
   decodeText,
   findGrid,
@@ -15,7 +16,7 @@ import type { StatementColumn } from "../schemas.ts";
 import { conventionsOf } from "./conventions.ts";
 import { type Answers, type Header, headerOf, isHeader, PARTS } from "./header.ts";
 import { cellOf, type Chosen, chooseColumns, lineOf } from "./lines.ts";
-import { type Line, type Reading, readRow } from "./read-row.ts";
+import { amountText, type Line, type Reading, readRow } from "./read-row.ts";
 import { isUnclear } from "./unclear-columns.ts";
 
 /** So many rows are compared with the book to choose the columns. */
@@ -64,6 +65,8 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   if (grid.rows === undefined) throw await withoutHeader(grid.above, answers);
   const [first, ...below] = await Array.fromAsync(inSlices(grid.rows));
   const header = headerOf(first?.cells ?? [], answers);
+  // Each column is judged by all rows, however short they are.
+  checkCells(header.titles.length * below.length);
   const body = below.filter(({ cells }) => isMovement(cells, header));
   const step = Math.ceil(body.length / SAMPLE_ROWS);
   const sample = body.filter((_, at) => at % step === 0).map(({ cells }) => cells);
@@ -75,10 +78,7 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   }
   const { currency } = await read((book) => book.rules());
   const conventions = conventionsOf({ header, chosen, above: grid.above, lines }, currency, answers.units);
-  // A download that broke off ends amid its last line.
-  const lastLine = text.slice(text.lastIndexOf("\n") + 1);
-  const isCut =
-    /\w/.test(lastLine) && lastLine.split(grid.separator).length < header.titles.findLastIndex(Boolean) + 1;
+  const isCut = endsAmidRow(text, grid.separator, header, lines);
   const rows: (MovementRow | DoubtfulRow)[] = [];
   let [known, contradicting] = [0, 0];
   for await (const line of inSlices(lines)) {
@@ -119,6 +119,21 @@ async function withoutHeader(top: readonly GridRow[], answers: Answers): Promise
   if (at < 0) return new HeaderNotFound([]);
   const header = headerOf(top[at]?.cells ?? [], answers);
   return new HeaderNotFound(await columnsOf(header, header.places, top.slice(at + 1)));
+}
+
+/** A download that broke off ends without a line break, and lacks the last cells or the last digits of an amount. */
+function endsAmidRow(text: string, separator: string, { titles }: Header, lines: readonly Line[]): boolean {
+  const cells = text.slice(text.lastIndexOf("\n") + 1).split(separator);
+  if (!/\w/.test(cells.join(""))) return false;
+  if (cells.length < titles.findLastIndex(Boolean) + 1) return true;
+  const amounts = lines.map((line) => amountText(line.cells));
+  const last = amounts.pop() ?? "";
+  const decimals = new Set(amounts.map(decimalsOf));
+  return last === cells.at(-1) && decimals.size === 1 && decimalsOf(last) < Math.max(...decimals);
+}
+
+function decimalsOf(amount: string): number {
+  return /[.,](\d*)\D*$/.exec(amount)?.[1]?.length ?? 0;
 }
 
 /** A repeated header and a row of totals are no movements. */

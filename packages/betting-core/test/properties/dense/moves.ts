@@ -29,6 +29,23 @@ const CUSTOMERS_MOVES: Record<string, [weight: number, Move]> = {
       stage.send("cashOutMultiple", { actor: userId, multipleId: id, ...AT_ANY_PRICE });
     }),
   ],
+  partialCashOut: [
+    8,
+    withSingle((stage, { id, userId, stake }) =>
+      stage.send("cashOut", { actor: userId, betId: id, stake: partOf(stage, stake), ...AT_ANY_PRICE }),
+    ),
+  ],
+  partialCashOutMultiple: [
+    10,
+    withMultiple((stage, { id, userId, stake }) =>
+      stage.send("cashOutMultiple", {
+        actor: userId,
+        multipleId: id,
+        stake: partOf(stage, stake),
+        ...AT_ANY_PRICE,
+      }),
+    ),
+  ],
   withdrawal: [2, withdraw],
 };
 
@@ -196,4 +213,9 @@ function startSeason(stage: Stage): void {
   for (const betId of singles) stage.send("voidBet", { betId, ...FORCED });
   stage.catchUp();
   stage.send("startSeason", { season: stage.book.club.nextSeason().number });
+}
+
+/** Up to half of a stake, so that a bet often has several parts, and the last one may be too large. */
+function partOf(stage: Stage, stake: number): number {
+  return Math.ceil(stake * stage.dice.pick([0.1, 0.3, 0.5]));
 }

@@ -42,7 +42,7 @@ export function BetCard({ bet }: { bet: BetRecord }) {
           <BetNotes bet={bet} game={game} />
           <div class="spread wraps bet-foot">
             <p class="bet-sum">
-              {termsText(bet)} <br />
+              {termsText({ stake: bet.stakeLeft ?? bet.stake, odds: bet.odds })} <br />
               {words.returns} <b>{formatMoney(afterDeduction(bet))}</b>
             </p>
             <BetCashOut bet={bet} game={game} fixture={fixture} />

@@ -12,7 +12,9 @@ import { useMultipleReceipt } from "../bets/use-receipt.tsx";
 
 /** A multiple with its legs, and what happened to its money. */
 export function MultipleCard({ multiple }: { multiple: Multiple }) {
-  const { id, legs, status, stake, lines, cost, potentialPayout, payout } = multiple;
+  const { id, legs, status, lines, cost, potentialPayout, payout } = multiple;
+  // An open card shows the stake that is still at risk, next to what that can return.
+  const stake = payout === null ? (multiple.stakeLeft ?? multiple.stake) : multiple.stake;
   const { links, verdict } = useMultipleReceipt(multiple);
   const picks = legs.flatMap((leg) => leg.picks);
   const won = picks.filter(
@@ -25,7 +27,7 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
           stake,
           odds: Math.max(1.01, Math.floor(100 * legs.reduce((odds, leg) => odds * leg.odds, 1) + 1e-6) / 100),
         })
-      : `${formatMoney(cost)}: ${lines} × ${formatMoney(stake)}`;
+      : `${formatMoney(stake * lines)}: ${lines} × ${formatMoney(stake)}`;
   return (
     <li class={`card panel bet-card ${status}`} data-testid={`multiple-${id}`} data-status={status}>
       <div class="spread wraps">
@@ -61,7 +63,7 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
           <CashOut
             desk={multipleCashOuts}
             id={id}
-            stakeLeft={multiple.stakeLeft ?? stake}
+            stakeLeft={stake}
             lines={lines}
             quote={() => commands.multipleCashOutPrice(id)}
             prices={picks.map(({ gameId }) => games.find(gameId)?.value.version).join()}

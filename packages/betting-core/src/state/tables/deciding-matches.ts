@@ -33,20 +33,6 @@ export function blindFrom(state: BookState, game: GameRecord): number | undefine
 }
 
 /**
- * All spans in which a stake or a sale on this market is late.
- *
- * @param changed a fixture that counts in place of the stored one
- */
-export function lateSpansOf(state: BookState, game: GameRecord, changed?: FixtureRecord): LateSpan[] {
-  const own = state.fixtures.of(game);
-  if (own === undefined) return [];
-  const matches = state.version < SINCE.decidingMatches ? [own] : [own, ...otherLegsOf(state, game)];
-  return matches.flatMap(
-    (match) => lateSpanOf(match.id === changed?.id ? changed : match, game.text.id) ?? [],
-  );
-}
-
-/**
  * The span that the real start of one match makes late in a market that it decides. A market in play has prices for the
  * running match once the book has noticed the start, and a market on the tie once it has the result.
  */

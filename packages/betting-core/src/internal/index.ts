@@ -18,3 +18,4 @@ export { FINAL_AFTER_MS } from "../features/payments/payments-table.ts";
 export type { Fault } from "../features/freezes/failed-work.ts";
 export { setFault } from "../set-fault.ts";
 export { referenceFault } from "../features/payments/references-table.ts";
+export { COMMAND_TYPES } from "../dispatch/declared.ts";

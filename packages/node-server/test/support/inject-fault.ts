@@ -1,12 +1,17 @@
-import { type Fault, setFault } from "@quorumbook/betting-core/internal";
+import type { Command, FailedWork } from "@quorumbook/betting-core";
+import { setFault } from "@quorumbook/betting-core/internal";
 import type { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 
+/** A fault that also learns the index of its entry. */
+export type EntryFault = (work: FailedWork, command: Command | undefined, index: number) => void;
+
 /** Gives the machine's book a bug, which every rebuilt book has too. @returns a function that mends it */
-export function injectFault(machine: BettingStateMachine, fault: Fault): () => void {
+export function injectFault(machine: BettingStateMachine, fault: EntryFault): () => void {
   const applyRun = machine.applyRun.bind(machine);
-  let current: Fault | undefined = fault;
+  let current: EntryFault | undefined = fault;
   machine.applyRun = (run) => {
-    setFault(machine.book, current);
+    const { book } = machine;
+    setFault(book, (work, command) => current?.(work, command, book.index));
     return applyRun(run);
   };
   return () => {

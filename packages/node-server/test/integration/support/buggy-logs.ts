@@ -3,20 +3,19 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { BOOK_VERSION, checkBook, type Command, minorUnits, SYSTEM, userId } from "@quorumbook/betting-core";
-import type { Fault } from "@quorumbook/betting-core/internal";
 import { freePorts } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import { BettingStateMachine } from "../../../src/replication/book/betting-state-machine.ts";
 import { openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
 import { openRaftLog } from "../../../src/replication/log/raft-log.ts";
 import type { ReplicatedLog } from "../../../src/replication/log/replicated-log.ts";
-import { injectFault } from "../../support/inject-fault.ts";
+import { type EntryFault, injectFault } from "../../support/inject-fault.ts";
 
 export const WAIT_MS = 20_000;
 const UNLUCKY = 13;
 
 /** A deposit of 13 throws after it has changed the book. */
-export const DEPOSIT_BUG: Fault = (_work, command) => {
+export const DEPOSIT_BUG: EntryFault = (_work, command) => {
   if (command?.type === "deposit" && command.amount === UNLUCKY) throw new Error("a bug in deposits");
 };
 
@@ -54,7 +53,7 @@ export class BuggyLogs implements AsyncDisposable {
   }
 
   /** Starts the nodes, and raises their log to the newest version. */
-  static async start(options: LogsOptions, fault: Fault): Promise<BuggyLogs> {
+  static async start(options: LogsOptions, fault: EntryFault): Promise<BuggyLogs> {
     const folder = await mkdtemp(join(tmpdir(), "quorumbook-aside-"));
     const logs = new BuggyLogs(folder, await freePorts(options.count), options);
     await Promise.all([...logs.#peers.keys()].map((id) => logs.start(id, fault)));
@@ -74,7 +73,7 @@ export class BuggyLogs implements AsyncDisposable {
   }
 
   /** @param fault without one, the node runs a release in which the bug is mended */
-  async start(nodeId: string, fault?: Fault): Promise<BuggyNode> {
+  async start(nodeId: string, fault?: EntryFault): Promise<BuggyNode> {
     const { servers, wallClock } = this.#options;
     const machine = new BettingStateMachine();
     if (fault !== undefined) injectFault(machine, fault);

@@ -11,8 +11,14 @@ import { until } from "../../../src/lib/until.ts";
 export const PASSWORD = "a password for the test";
 export const PATIENCE_MS = 120_000;
 
-export async function newSite(home: string, name: string, settings: Record<string, string>) {
-  const port = await findFreeEntryPort(1);
+/** @param program the file of the command, if it is not the present release's */
+export async function newSite(
+  home: string,
+  name: string,
+  settings: Record<string, string>,
+  program = builtProgram("main"),
+) {
+  const port = await findFreeEntryPort(Number(settings["QUORUMBOOK_NODES"] ?? 1));
   const data = join(home, name);
   const env = {
     PATH: process.env["PATH"],
@@ -23,7 +29,7 @@ export async function newSite(home: string, name: string, settings: Record<strin
   };
   /** Resolves when the command has ended, or its system is ready. */
   async function run(...words: string[]) {
-    const child = spawn(process.execPath, [exitWithParent(), builtProgram("main"), ...words], {
+    const child = spawn(process.execPath, [exitWithParent(), program, ...words], {
       cwd: home,
       env,
     });

@@ -1,0 +1,67 @@
+// Each type of command, and each kind of the tick's work, throws once after it has run. The commands are those of a random
+// life, and invented ones of the types that this life lacks.
+import { type Command, decodeLogged, SYSTEM } from "@quorumbook/betting-core";
+import { COMMAND_TYPES } from "@quorumbook/betting-core/internal";
+import { expect, test } from "vitest";
+import { Life } from "../../../betting-core/test/properties/replicas/life.ts";
+import { Random } from "../../../betting-core/test/support/random.ts";
+import { randomCommand } from "../../../betting-core/test/support/random-command.ts";
+import { BuggyLogs, WAIT_MS } from "./support/buggy-logs.ts";
+
+/** A book cannot go on without these, so their failure stops its nodes. */
+const NEEDED: readonly string[] = ["openBook", "nameBook"];
+const TYPES = COMMAND_TYPES.filter((type) => !NEEDED.includes(type));
+const HOUR_MS = 3_600_000;
+const TRIES_MAX = 300;
+
+test.each([1, 3])(
+  "a cluster of %i goes on after every type of command has thrown, and has one book",
+  async (count) => {
+    const life = new Life(4, new Set());
+    await life.live(200);
+    const { entries } = life.replicas;
+    let now = entries[0]?.at ?? 0;
+    /** Maps each kind of work to the first entry that does it. That entry fails on every node, and in every rebuild. */
+    const failsAt = new Map<string, number>();
+    /** Entries up to here get no new bug, because a node has passed them or they only clean up. */
+    let sparedThrough = 0;
+    await using logs = await BuggyLogs.start({ count, wallClock: () => now }, (work, command, index) => {
+      const name = command?.type ?? `the tick's ${work.kind === "task" ? work.task : work.kind}`;
+      if (index > sparedThrough && !failsAt.has(name) && !NEEDED.includes(name)) {
+        failsAt.set(name, index);
+        sparedThrough = index;
+      }
+      if (failsAt.get(name) === index) throw new Error(`a bug in ${name}`);
+    });
+    const { log, machine } = logs.of("node1");
+
+    async function submit(command: Command): Promise<void> {
+      const { index, applied } = await log.submit(command, WAIT_MS);
+      if (![...failsAt.values()].includes(index)) return;
+      expect(applied.outcome).toMatchObject({ rejection: { code: "set_aside" } });
+      await logs.settle();
+      sparedThrough = Number.POSITIVE_INFINITY;
+      const release = { type: "releaseFreeze", actor: SYSTEM, index, reason: "The bug is mended" } as const;
+      expect((await log.submit(release, WAIT_MS)).applied.outcome.status).toBe("accepted");
+      sparedThrough = (await log.submit(command, WAIT_MS)).index;
+      // Only twelve entries an hour are set aside without an operator.
+      if (failsAt.size % 10 === 0) now += HOUR_MS;
+    }
+
+    for (const { bytes, at } of entries) {
+      now = Math.max(now, at);
+      await submit(decodeLogged(bytes) as Command);
+    }
+    const random = new Random(1);
+    for (const type of TYPES) {
+      for (let tries = 0; !failsAt.has(type) && tries < TRIES_MAX; tries++) {
+        const command = randomCommand(random, machine.book, type);
+        if (command !== undefined) await submit(command);
+      }
+    }
+    await logs.settle();
+    expect(TYPES.filter((type) => !failsAt.has(type))).toEqual([]);
+    expect([...failsAt.keys()].filter((name) => name.startsWith("the tick")).length).toBeGreaterThan(2);
+  },
+  600_000,
+);

@@ -1,0 +1,105 @@
+// A release with a bug runs the book, and the present one, in which it is mended, reads what that has left.
+import { randomUUID } from "node:crypto";
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { builtPackage } from "@quorumbook/test-support/programs";
+import { expect, onTestFinished, test } from "vitest";
+import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
+import { runProgram } from "../../operator/support/run-program.ts";
+
+/** A deposit of 13 throws after it has changed the book. */
+const BUG = {
+  file: "packages/betting-core/src/dispatch/apply.ts",
+  pattern: /state\.fault\?\.\(REQUEST, command\);/.source,
+  replacement: 'if (command.type === "deposit" && command.amount === 13) throw new Error("a bug");',
+};
+const PATIENTLY = { timeout: PATIENCE_MS, interval: 500 };
+
+test("an operator sets an entry aside, and every replay agrees, also after a fire before the decision", async () => {
+  const home = await mkdtemp(join(tmpdir(), "quorumbook-set-aside-"));
+  onTestFinished(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
+  const [address, burnt, key] = [join(home, "backups"), join(home, "burnt"), join(home, "backup.key")];
+  const [made] = (await runProgram(["backup-key", key, "--json"])).json as [{ publicKey: string }];
+  const settings = {
+    QUORUMBOOK_NODES: "3",
+    QUORUMBOOK_RATE_LIMIT: "0",
+    QUORUMBOOK_ADMIN: `chief:${PASSWORD}`,
+    QUORUMBOOK_BACKUP_KEY: made.publicKey,
+    QUORUMBOOK_BACKUP_URL: address,
+  };
+  const site = await newSite(home, "site", settings, join(builtPackage([BUG]), "dist/main.js"));
+  const env = {
+    QUORUMBOOK_URL: `http://127.0.0.1:${site.port}`,
+    QUORUMBOOK_USER: "chief",
+    QUORUMBOOK_PASSWORD: PASSWORD,
+  };
+  const run = (...words: string[]) => runProgram(words, env);
+  const digestIn = async (...words: string[]) =>
+    /digest (\w+)/.exec((await run("verify", ...words)).out)?.[1];
+  const cluster = async () =>
+    (await site.ask("cluster")).json as {
+      leader: string;
+      nodes: { nodeId: string; digest: { value: string } }[];
+    };
+
+  const first = await site.run("start");
+  const ann = await site.signIn("register");
+  const { json: before } = await site.ask("deposits", ann, { amount: 500 });
+  expect((await run("set-aside")).out).toContain("No entry waits");
+  await expect.poll(() => digestIn(address, "--key", key), PATIENTLY).toBeDefined();
+  const absent = (await cluster()).leader === "node3" ? "node2" : "node3";
+  await site.run("cluster", "pause", absent);
+  const unluckyKey = randomUUID();
+  // The entry point says in plain text that an outcome is unknown.
+  const unlucky = () => site.ask("deposits", ann, { amount: 13 }, unluckyKey).catch(() => undefined);
+  expect((await unlucky())?.status ?? 502).toBeGreaterThan(500);
+
+  await expect
+    .poll(async () => (await run("check")).out, PATIENTLY)
+    .toMatch(/Entry \d+ cannot be applied on node1/);
+  const asked = await run("set-aside");
+  expect(asked.out).toContain(`${absent} has not reported the failure`);
+  expect(asked.out).toContain("The risk");
+  const index = Number(/set-aside (\d+) --accept-risk/.exec(String(asked.error))?.[1]);
+  expect((await site.ask("balance", ann)).json["balance"]).toBe(before["balance"]);
+
+  // The fire: the store and a node's folder, as they are between the entry and the decision.
+  await cp(address, join(burnt, "backups"), { recursive: true });
+  await cp(join(site.data, "node1"), join(burnt, "node1"), {
+    recursive: true,
+    filter: (path) => !/lock/i.test(path),
+  });
+  const digestBefore = await digestIn(join(burnt, "node1"));
+  expect((await run("verify", join(burnt, "node1"))).out).toContain(`entry ${index} waits for a decision`);
+  expect(await digestIn(join(burnt, "backups"), "--key", key)).toBe(digestBefore);
+
+  expect(String((await run("set-aside", `${index - 1}`, "--accept-risk")).error)).toContain(
+    "has passed entry",
+  );
+  expect((await run("set-aside", `${index}`, "--accept-risk")).out).toContain(`Entry ${index} is set aside`);
+  await expect.poll(async () => (await unlucky())?.json["code"], PATIENTLY).toBe("set_aside");
+  await site.run("cluster", "resume", absent);
+  const digests = async () => [...new Set((await cluster()).nodes.map(({ digest }) => digest?.value))];
+  await expect
+    .poll(async () => [await digestIn(address, "--key", key)].join() === (await digests()).join(), PATIENTLY)
+    .toBe(true);
+  const [digest] = await digests();
+  await first.stop();
+
+  const folder = join(site.data, absent);
+  expect(await digestIn(folder)).toBe(digest);
+  expect(await digestIn(folder, "--index", `${index - 1}`)).toBe(digestBefore);
+  const atEntry = await digestIn(folder, "--index", `${index}`);
+  expect(atEntry).not.toBe(digestBefore);
+  expect(await digestIn(address, "--key", key, "--index", `${index}`)).toBe(atEntry);
+  const [logged] = (await run("log", folder, "--from", `${index}`, "--json")).json as [{ at: string }];
+  expect(logged).toMatchObject({ index, setAside: { error: "Error: a bug" } });
+  expect(await digestIn(address, "--key", key, "--time", logged.at)).toBe(atEntry);
+  expect((await run("report", "--data", folder, "--by", "customer")).error).toBeUndefined();
+
+  const restored = await newSite(home, "restored", { ...settings, QUORUMBOOK_NODES: "1" });
+  expect((await restored.run("restore", address, "--key", key, "--trial", "--no-start")).text).toContain(
+    `digest ${digest}`,
+  );
+});

@@ -47,6 +47,7 @@ const FLOORS = [
   "features/starts",
   "features/feeds",
   "features/inbox",
+  "features/gains",
   "features/restores",
   "features/archive",
   // What joins all features. The files at the top come last.

@@ -33,7 +33,7 @@ interface Effect {
 /** A link can make an admin send only these requests. */
 const GUARDED = [
   /^POST \/api\/(games|fixtures|admin)\/((bets\/|multiples\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|void-sale|withdraw|bankroll|fund|write-off|lift-break|unlink|seasons|forget|resume|start|reschedule)$/,
-  /^POST \/api\/(games|fixtures|facts|admin\/payments(\/\d+\/(claim|confirm|fail|release)|\/report|\/reconcile)?)$/,
+  /^POST \/api\/(games|fixtures|facts|admin\/gains\/approve|admin\/payments(\/\d+\/(claim|confirm|fail|release)|\/report|\/reconcile)?)$/,
   /^PUT \/api\/(prices|admin\/rules|admin\/users\/[\w-]+\/terms|games\/\d+\/(prices|limit)|fixtures\/\d+\/(model|limit))$/,
   /^(POST \/api\/teams\/\d+\/(join|part)|PUT \/api\/competitions)$/,
   /^PATCH \/api\/fixtures\/\d+$/,

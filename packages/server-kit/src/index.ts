@@ -118,3 +118,4 @@ export {
 export { readTrial, TRIAL } from "./trial.ts";
 export { memberKeyOf } from "./member-key.ts";
 export { PAGE_POLICY, SPARE_PAGE } from "./web-page.ts";
+export { OWN_FEEDS_KEY } from "./own-feeds-key.ts";

@@ -33,6 +33,8 @@ export function problemText(problem: Problem): string {
     case "stake_above_cap":
       return words.cap(money("cap"));
     case "insufficient_balance":
+      if (problem.facts["unapproved"] !== undefined && withdrawable === balance)
+        return strings.account.pending.approval(money("unapproved"));
       return Number(withdrawable) < Number(balance)
         ? words.withdrawable(money("balance"), money("withdrawable"))
         : words.balance(money("balance"));

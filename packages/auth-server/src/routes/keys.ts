@@ -1,4 +1,5 @@
 // GET, POST and DELETE /api/auth/keys: admins manage the keys of programs, and customers those of their own account.
+import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { byCaller, callerOf } from "../http/authenticate.ts";
@@ -89,6 +90,10 @@ async function checkCreation(
     );
   }
   if (owner === undefined) {
+    if (scope === "feed" && body.name === OWN_FEEDS_KEY && services.paymentsNeedTwo)
+      throw refuse(
+        "That name marks the server's own feeds. Take another, or run quorumbook create-key on the server.",
+      );
     if (scope !== "cashier" || !services.paymentsNeedTwo) return;
     throw refuse(
       "Payments need two admins, and a cashier's key needs none. Run quorumbook create-key on the server.",

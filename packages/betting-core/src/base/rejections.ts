@@ -61,6 +61,8 @@ type Reason =
       readonly withdrawable?: MinorUnits;
       /** The part of the balance that waiting bets hold; absent for 0. */
       readonly held?: MinorUnits;
+      /** The gains of cash-outs that wait for approval; absent for 0. */
+      readonly unapproved?: MinorUnits;
     }
   /** The account has 20 bets and sales that wait. */
   | { readonly code: "too_many_waiting" }

@@ -80,6 +80,11 @@ export interface Rules {
   readonly table?: boolean;
   /** A sale's gain can be staked at once, but withdrawn only when its games have results, or after 24 hours. */
   readonly holdSaleGains?: boolean;
+  /**
+   * The whole price of a cash-out, and what it wins, can be withdrawn only after its results or after 24 hours, and not while
+   * it waits in the inbox. It takes the place of `holdSaleGains`; from version 5 on.
+   */
+  readonly pendingMoney?: boolean;
   /** The book takes no model that was guessed from results, and suspends the markets of those it has; from version 4 on. */
   readonly refuseGuessedPrices?: boolean;
   /** The book takes no quoted odds whose chances sum to under 90 % or over 200 % a place; from version 4 on. */

@@ -141,6 +141,8 @@ export const SINCE = {
   dueFromFacts: 5,
   /** A cash-out can name the part of the stake that it sells. */
   partialCashOuts: 5,
+  /** The rule `pendingMoney`, and the approval of gains. */
+  pendingMoney: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

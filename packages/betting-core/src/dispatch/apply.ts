@@ -14,6 +14,7 @@ import { NumberedBet, numberedOf, plainBetOf } from "../features/bets/numbered-b
 import { AcceptedBet, placeBet } from "../features/bets/place-bet.ts";
 import { delayOf, holdBet } from "../features/bets/waiting-bets.ts";
 import { canLevel, levelDue } from "../features/club/level.ts";
+import { noteHand } from "../features/gains/note-hand.ts";
 import { hashBeforeClosing } from "../features/games/note-closing.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -223,5 +224,7 @@ function decide(state: BookState, command: DeclaredCommand): { outcome: Outcome;
   const changed = !("changed" in answer) || answer.changed === true;
   if (changed && (typeof isLeaf === "boolean" ? isLeaf : isLeaf(command, answer)))
     appendCommandLeaf(state, encodeCommandLeaf(encodeCommand(command), index, at, reference));
-  return { outcome: accepted(command, answer), reference };
+  const outcome = accepted(command, answer);
+  noteHand(state, command, outcome);
+  return { outcome, reference };
 }

@@ -19,3 +19,6 @@ export type { Fault } from "../features/freezes/failed-work.ts";
 export { setFault } from "../set-fault.ts";
 export { referenceFault } from "../features/payments/references-table.ts";
 export { COMMAND_TYPES } from "../dispatch/declared.ts";
+export { APPROVED_CUSTOMERS_MAX } from "../features/gains/approve-gains.ts";
+export { FEED_ACCOUNTS_MAX } from "../features/gains/watch-gains.ts";
+export { defaultLimitOf } from "../features/house/rules.ts";

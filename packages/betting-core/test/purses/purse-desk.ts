@@ -8,6 +8,8 @@ import { numberedMatch, payAll } from "../multiples/multiples-desk.ts";
 export const WELCOME = 10_000;
 export const HOLDING = { welcome: { amount: 0, stakeFirst: true }, holdSaleGains: true };
 
+export const PENDING = { welcome: { amount: 0, stakeFirst: true }, pendingMoney: true };
+
 export class Purse {
   readonly desk: Desk;
 

@@ -68,6 +68,11 @@ export const PROBLEM_FACTS = {
   not_combinable: { leg },
   stake_too_small: { stake: Count, stakeMin: Type.Optional(Count) },
   stake_above_cap: { cap: Count },
-  insufficient_balance: { balance: Balance, withdrawable: Type.Optional(Count), held: Type.Optional(Count) },
+  insufficient_balance: {
+    balance: Balance,
+    withdrawable: Type.Optional(Count),
+    held: Type.Optional(Count),
+    unapproved: Type.Optional(Count),
+  },
   house_underfunded: { house: Balance, margin: Count },
 } satisfies ProblemFacts<ProblemCode>;

@@ -12,6 +12,7 @@ import { FEED_ROUTES } from "./feeds/contract.ts";
 import { FIXTURE_ROUTES, IMPORT_ROUTES } from "./fixtures/contract.ts";
 import { GAME_ROUTES } from "./games/contract.ts";
 import { HOUSE_ROUTES } from "./house/contract.ts";
+import { GAINS_ROUTES } from "./gains/contract.ts";
 import { INBOX_ROUTES } from "./inbox/contract.ts";
 import { MARKET_LIMIT_ROUTES } from "./market-limits/contract.ts";
 import { MATCH_MODEL_ROUTES } from "./match-model/contract.ts";
@@ -46,6 +47,7 @@ export const ROUTE_LIST = [
   HOUSE_ROUTES,
   IMPORT_ROUTES,
   INBOX_ROUTES,
+  GAINS_ROUTES,
   MATCH_MODEL_ROUTES,
   MULTIPLE_ROUTES,
   MARKET_LIMIT_ROUTES,

@@ -94,16 +94,18 @@ function problemOf(rejection: Rejection): Refusal {
         facts: { limit: rejection.limit, window: rejection.window, remaining: rejection.remaining },
       };
     case "insufficient_balance": {
-      const { balance, withdrawable, held } = rejection;
+      const { balance, withdrawable, held, unapproved } = rejection;
       const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0);
       const waits = held === undefined ? "" : ` Waiting bets hold ${held} of it.`;
+      const blocked =
+        unapproved === undefined ? "" : ` Gains of ${unapproved} from cash-outs wait for approval.`;
       const why = isLocked
-        ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, a gain of a sale that is still held, or waits for funds from the house.`
+        ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, money from a cash-out that is still held, or waits for funds from the house.`
         : "";
       return {
         code,
-        detail: `The balance is ${balance}.${waits}${why}`,
-        facts: { balance, withdrawable, held },
+        detail: `The balance is ${balance}.${waits}${blocked}${why}`,
+        facts: { balance, withdrawable, held, unapproved },
       };
     }
     case "prices_out_of_date":

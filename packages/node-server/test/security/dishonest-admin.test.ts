@@ -198,6 +198,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/admin/archive/forget": [["two", 0, { before: "2020-01-01T00:00:00Z", reason }]],
     "DELETE /api/admin/inbox/:id": [["alone", 1]],
     "POST /api/admin/fixtures/:id/pass-late-bets": [["alone", 1, { until: day.time(-HOUR) }]],
+    "POST /api/admin/gains/approve": [["alone", 0, { userIds: ["friend"], upTo: 1 }]],
     "PUT /api/feeds/:name": [["alone", "mine", {}]],
     "DELETE /api/feeds/:name": [["alone", "mine"]],
     "POST /api/cluster/learners": [["alone", 0, { nodeId: "node9", address: "127.0.0.1:1" }]],

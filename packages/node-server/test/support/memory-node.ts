@@ -72,6 +72,7 @@ export interface MemoryNodeOptions {
   readonly beginsAt?: number;
   readonly rateLimit?: number;
   readonly secondPerson?: readonly GuardedAction[];
+  readonly saleGainMax?: number;
   readonly bankroll?: number;
   readonly payUrl?: string;
   /** The keys of programs, as auth-server reports them. */
@@ -148,6 +149,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     // auth-server answers like this when it has no backup key.
     fetchAccounts: async () => new Response(null, { status: 204 }),
     secondPerson: options.secondPerson ?? [],
+    saleGainMax: options.saleGainMax,
     issuer: "quorumbook",
     audience: "quorumbook",
     bankroll: options.bankroll ?? 100_000_000,

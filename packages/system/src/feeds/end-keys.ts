@@ -1,15 +1,16 @@
 import { endFeedKeys } from "@quorumbook/auth-server";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { dirname } from "node:path";
 import { writeFileDurably } from "../launcher/data-folder.ts";
-import { KEY_NAME, keyFileIn, type StoredKey } from "./stored-key.ts";
+import { keyFileIn, type StoredKey } from "./stored-key.ts";
 
 /** Ends the keys of a lost site's feeds. A key that has run out is left in their place, so a start renews it for the same admin. */
 export async function endKeysOfFeeds(
   dataDir: string,
   store: Parameters<typeof endFeedKeys>[0],
 ): Promise<void> {
-  const admin = await endFeedKeys(store, KEY_NAME);
+  const admin = await endFeedKeys(store, OWN_FEEDS_KEY);
   if (admin === undefined) return;
   const runOut: StoredKey = { admin, key: "", expiresAt: new Date(0).toISOString() };
   makeFolderSync(dirname(keyFileIn(dataDir)));

@@ -1,4 +1,5 @@
 // `QUORUMBOOK_FEEDS`: `quorumbook start` runs the feeds as one more process or in its own, with a key of their own.
+import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
@@ -12,7 +13,7 @@ import { childFlags, commandFile } from "../launcher/programs.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { sourceFlags } from "../lib/program-files.ts";
 import { readFeeds } from "./feed-settings.ts";
-import { KEY_NAME, keyFileIn, type StoredKey } from "./stored-key.ts";
+import { keyFileIn, type StoredKey } from "./stored-key.ts";
 
 const KEY_DAYS = 729;
 /** A start renews a key that has less left, so a system may run for a year without one. */
@@ -82,7 +83,7 @@ async function keyOf(file: string, auth: AuthCommand): Promise<string> {
     stored?.admin ?? (await createAdmin(auth, `feeds.${randomBytes(2).toString("hex")}`)).username;
   const words = [
     "create-key",
-    KEY_NAME,
+    OWN_FEEDS_KEY,
     "--scope",
     "feed",
     "--admin",

@@ -7,8 +7,6 @@ export interface StoredKey {
   readonly expiresAt: string;
 }
 
-export const KEY_NAME = "QUORUMBOOK_FEEDS";
-
 export function keyFileIn(dataDir: string): string {
   return join(dataDir, "auth", "feeds.key");
 }

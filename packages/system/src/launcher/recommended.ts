@@ -38,8 +38,8 @@ export const RECOMMENDED: readonly Habit[] = [
   },
   {
     kinds: ["operator"],
-    rules: { holdSaleGains: true },
-    does: "A cash-out's gain is held for up to 24 hours.",
+    rules: { pendingMoney: true },
+    does: "A cash-out can be withdrawn only after its results, or after 24 hours.",
   },
   {
     kinds: ["operator"],

@@ -69,7 +69,7 @@ describe("quorumbook init", () => {
       ...(isOn && {
         refuseGuessedPrices: true,
         refuseImplausibleOdds: true,
-        holdSaleGains: true,
+        pendingMoney: true,
         payoutsByClaim: true,
         confirmResults: "twoSources",
         verifiedOnly: true,
@@ -86,7 +86,7 @@ describe("quorumbook init", () => {
   });
 
   it("holds no gains in a club, whose money cannot be withdrawn", async () => {
-    expect((await init(["--yes", "--recommended"])).rules).not.toHaveProperty("holdSaleGains");
+    expect((await init(["--yes", "--recommended"])).rules).not.toHaveProperty("pendingMoney");
   });
 
   it("names a wrong answer, and replaces a file only if it is told to", async () => {

@@ -172,6 +172,15 @@ export const bettors = {
     balance: "Balance",
     withdrawable: "Can be withdrawn",
     locked: "You must stake the welcome money once before you can withdraw it.",
+    pending: {
+      result: (amount: string, until: string) =>
+        `${amount} from cash-outs can be staked now. You can withdraw it once their matches have results, or from ${until}.`,
+      review: (amount: string) =>
+        `${amount} from cash-outs can be staked now. You can withdraw it once we have checked them.`,
+      approval: (amount: string) =>
+        `${amount} in cash-out gains is waiting for our approval. Until then you can neither stake nor withdraw it.`,
+    },
+    pendingSum: "Pending",
     heldGains: (amount: string, until: string) =>
       `You can stake your cash-out gains of ${amount} now. You can withdraw them once their games have results, or from ${until}.`,
     openStake: "In open bets",

@@ -22,6 +22,12 @@ export const customers = {
   notWithdrawable: (amount: string) => `${amount} of the balance cannot be withdrawn yet.`,
   heldUntil: (amount: string, time: string) =>
     `${amount} are gains of cash-outs, held until their results or ${time}.`,
+  pending: "Pending from cash-outs",
+  pendingFor: {
+    result: (amount: string, time: string) => `${amount} from cash-outs waits for results, or until ${time}.`,
+    review: (amount: string) => `${amount} from cash-outs waits for a decision in the inbox.`,
+    approval: (amount: string) => `${amount} in gains waits for approval in the inbox, and cannot be staked.`,
+  },
   giftFirst: "A gift must be staked first, and those bets must have a result.",
   before: "Story and statement before",
   story: "Story",

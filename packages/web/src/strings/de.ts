@@ -355,6 +355,15 @@ export const de: typeof strings = {
     balance: "Guthaben",
     withdrawable: "Auszahlbar",
     locked: "Das Startguthaben müssen Sie einmal setzen, bevor Sie es abheben können.",
+    pending: {
+      result: (amount, until) =>
+        `${amount} aus Cash-outs können Sie sofort setzen. Auszahlbar ist der Betrag, sobald die Spiele ein Ergebnis haben, spätestens ab ${until}.`,
+      review: (amount) =>
+        `${amount} aus Cash-outs können Sie sofort setzen. Auszahlbar ist der Betrag, sobald wir sie geprüft haben.`,
+      approval: (amount) =>
+        `Cash-out-Gewinne von ${amount} warten auf unsere Freigabe. Bis dahin können Sie sie weder setzen noch abheben.`,
+    },
+    pendingSum: "Ausstehend",
     heldGains: (amount, until) =>
       `Ihre Cash-out-Gewinne von ${amount} können Sie sofort setzen. Auszahlbar sind sie, sobald ihre Spiele ein Ergebnis haben, spätestens ab ${until}.`,
     openStake: "In offenen Wetten",

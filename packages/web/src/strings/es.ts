@@ -349,6 +349,15 @@ export const es: typeof strings = {
     balance: "Saldo",
     withdrawable: "Retirable",
     locked: "Debes apostar una vez el bono de bienvenida antes de retirarlo.",
+    pending: {
+      result: (amount, until) =>
+        `Ya puedes apostar ${amount} de cobros anticipados. Podrás retirar ese importe cuando sus partidos tengan resultado o, a más tardar: ${until}.`,
+      review: (amount) =>
+        `Ya puedes apostar ${amount} de cobros anticipados. Podrás retirar ese importe cuando los hayamos revisado.`,
+      approval: (amount) =>
+        `Tus ganancias de ${amount} por cobros anticipados esperan nuestra aprobación. Hasta entonces no puedes apostarlas ni retirarlas.`,
+    },
+    pendingSum: "Pendiente",
     heldGains: (amount, until) =>
       `Ya puedes apostar tus ganancias de ${amount} por cobros anticipados. Podrás retirarlas cuando sus partidos tengan resultado o, a más tardar: ${until}.`,
     openStake: "En apuestas abiertas",

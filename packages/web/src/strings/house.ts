@@ -93,6 +93,7 @@ export const house = {
     approve: "Approve and carry out",
     done: "Approved and carried out.",
     actions: {
+      approve: "Approve gains of cash-outs",
       settle: "Settle",
       resettle: "Correct a result",
       facts: "Record a result",
@@ -155,6 +156,7 @@ export const house = {
       releaseFreeze: "Released a freeze",
       stopPayouts: "Stopped payouts, because the money does not add up",
       passLateBets: "Let late bets stand",
+      approveGains: "Approved gains of cash-outs",
       recordStart: "Recorded the real start of a match",
       setTerms: "Set a customer's terms",
       setRules: "Changed the rules",

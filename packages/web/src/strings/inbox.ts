@@ -32,4 +32,16 @@ export const inbox = {
   voidLate: "Void them",
   lateReason: "Placed after a goal, before the book knew of it",
   pass: "Let them stand",
+  gains: {
+    title: (sum: string) => `Cash-outs have gained ${sum} at prices that one person could have set`,
+    waiting: (sum: string) => `${sum} of that cannot be staked or withdrawn until you approve it.`,
+    early: "Nobody waits yet. Gains beyond the default limit will wait, unless you approve these.",
+    hint: "To refuse a gain, open its bet and void the cash-out.",
+    item: (gain: string, stake: string) => `gained ${gain} on ${stake}`,
+    earlier: (count: number) => `with ${counted(count, "earlier cash-out")}`,
+    pricedBy: (names: string) => `priced by ${names}`,
+    waits: "waits",
+    approve: "Approve",
+    approveAll: (count: number) => `Approve all for ${counted(count, "customer")}`,
+  },
 } as const;

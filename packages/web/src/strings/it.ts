@@ -349,6 +349,15 @@ export const it: typeof strings = {
     balance: "Saldo",
     withdrawable: "Prelevabile",
     locked: "Devi giocare una volta il bonus di benvenuto prima di prelevarlo.",
+    pending: {
+      result: (amount, until) =>
+        `Puoi già giocare ${amount} del cash out. Potrai prelevare l’importo quando le partite avranno un risultato o, al più tardi: ${until}.`,
+      review: (amount) =>
+        `Puoi già giocare ${amount} del cash out. Potrai prelevare l’importo dopo la nostra verifica.`,
+      approval: (amount) =>
+        `I guadagni di ${amount} del cash out attendono la nostra approvazione. Fino ad allora non puoi giocarli né prelevarli.`,
+    },
+    pendingSum: "In sospeso",
     heldGains: (amount, until) =>
       `Puoi già giocare i guadagni di ${amount} del cash out. Potrai prelevarli quando le loro partite avranno un risultato o, al più tardi: ${until}.`,
     openStake: "In scommesse aperte",

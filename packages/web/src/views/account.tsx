@@ -76,7 +76,7 @@ function Figures() {
   const names = canWithdraw
     ? (["balance", "withdrawable", "openStake"] as const)
     : (["balance", "openStake"] as const);
-  const held = read?.heldGains;
+  const [held, pending] = [read?.heldGains, read?.pending];
   const net = limits.value?.netDeposits;
   const figures = { ...money, withdrawable: read?.withdrawable ?? read?.balance };
   return (
@@ -90,11 +90,24 @@ function Figures() {
             </dd>
           </div>
         ))}
+        {pending && (
+          <div>
+            <dt>{strings.account.pendingSum}</dt>
+            <dd class="figure" data-testid="account-pending">
+              {formatMoney(pending.amount)}
+            </dd>
+          </div>
+        )}
       </dl>
+      {pending?.parts.map(({ reason, amount, until }) => (
+        <p key={reason} class="quiet" data-testid="pending-money">
+          {strings.account.pending[reason](formatMoney(amount), until === undefined ? "" : formatTime(until))}
+        </p>
+      ))}
       {net && <p data-testid="net-deposits">{care.net(formatMoney(net.amount), formatTime(net.since))}</p>}
       {canWithdraw &&
         read?.withdrawable !== undefined &&
-        read.withdrawable + (held?.amount ?? 0) < read.balance && (
+        read.withdrawable + (held?.amount ?? 0) + (pending?.amount ?? 0) < read.balance && (
           <p class="quiet">{strings.account.locked}</p>
         )}
       {canWithdraw && held && (

@@ -5,6 +5,7 @@ import { formatTime } from "../format/time.ts";
 import { agreedResults, AllResults } from "../parts/inbox/all-results.tsx";
 import { LateBets } from "../parts/inbox/late-bets.tsx";
 import { RequestEntry, useFiguresRevision } from "../parts/inbox/request-entry.tsx";
+import { UnapprovedGains } from "../parts/inbox/unapproved-gains.tsx";
 import { type Inbox, inbox, inboxProblem, readInbox } from "../parts/inbox/use-inbox.ts";
 import { FeedProposal } from "../parts/live-desk/feed-proposal.tsx";
 import { PaymentActions, PaymentState } from "../parts/payments/payment-list.tsx";
@@ -44,7 +45,7 @@ export function InboxPage() {
 
 /** What cannot wait comes first. */
 function entriesOf(
-  { approvals, lateBets, proposals, matches, payments }: Inbox,
+  { approvals, lateBets, proposals, matches, payments, gains }: Inbox,
   revision: string,
 ): Entry[][] {
   const agreed = agreedResults(proposals);
@@ -55,6 +56,7 @@ function entriesOf(
       <RequestEntry key="" request={request} place={place} revision={revision} />,
     ]),
     lateBets.map((late) => [`late ${late.fixtureId} ${late.from}`, <LateBets key="" late={late} />]),
+    gains ? [[JSON.stringify(gains), <UnapprovedGains key="" customers={gains} />]] : [],
     agreed.length > 1
       ? [[JSON.stringify(agreed), <AllResults key="" proposals={agreed} revision={revision} />]]
       : [],

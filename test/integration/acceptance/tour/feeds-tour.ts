@@ -15,6 +15,9 @@ export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<vo
   expect((await admin.send("DELETE", "/api/admin/inbox/1")).body).toEqual({ changed: false });
   const until = new Date(1_000).toISOString();
   expect((await admin.post("/api/admin/fixtures/1/pass-late-bets", { until })).status).toBe(200);
+  expect((await admin.get("/api/admin/gains")).body).toMatchObject({ allowed: 0, customers: [] });
+  const approved = await admin.post("/api/admin/gains/approve", { userIds: ["1"], upTo: 1 });
+  expect(approved.body).toEqual({ changed: false });
   expect((await admin.get("/api/admin/search?q=single+1")).body).toMatchObject({
     items: [{ kind: "bet", id: 1 }],
   });

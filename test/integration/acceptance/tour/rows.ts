@@ -91,6 +91,8 @@ export const NODE_ROUTES = [
   "GET /api/admin/inbox",
   "DELETE /api/admin/inbox/{id}",
   "POST /api/admin/fixtures/{id}/pass-late-bets",
+  "GET /api/admin/gains",
+  "POST /api/admin/gains/approve",
   "GET /api/admin/search",
   "GET /api/admin/reports/large-wins",
   "GET /api/admin/reports/breaks",

@@ -21,6 +21,7 @@ import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
 import type { AccountView, Page, TransactionView } from "../../views.ts";
 import { heldGainsOf } from "./held-gains.ts";
 import { welcomeOf } from "./open-account.ts";
+import { pendingView } from "./pending-money.ts";
 import { splitOf } from "./purses.ts";
 import { Statement } from "./statement.ts";
 import { frozenMoneyOf } from "../freezes/frozen-money.ts";
@@ -30,13 +31,14 @@ export function accountView(state: BookState, userId: UserId, at: number): Accou
   if (row === 0) return undefined;
   const { balance, openStake, seq } = accountNow(state, row);
   const welcome = welcomeOf(state, row);
-  const { own, held } = splitOf(state, row, at);
+  const { own, held, pending } = splitOf(state, row, at);
   const until = heldGainsOf(state, row, at).at(-1)?.until ?? at;
   return {
     userId,
     balance: trusted<MinorUnits>(balance),
     withdrawable: trusted<MinorUnits>(Math.max(0, own - frozenMoneyOf(state, row))),
     ...(held > 0 && { heldGains: { amount: trusted<MinorUnits>(held), until: trusted<UnixMillis>(until) } }),
+    ...(pending > 0 && { pending: pendingView(state, row, pending, at) }),
     openStake: trusted<MinorUnits>(openStake),
     seq: trusted<Sequence>(seq),
     openedAt: trusted<UnixMillis>(welcome.at),

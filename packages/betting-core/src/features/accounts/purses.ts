@@ -1,5 +1,6 @@
-// A balance has three purses: the welcome gift (gift-purse.ts), the held gains of sales (held-gains.ts), and the customer's
-// own money. A stake empties them in that order, and only the last one can be withdrawn. Every payment, stake and sale is
+// A balance has three purses: the welcome gift (gift-purse.ts), money from cash-outs that can still be taken back, and the
+// customer's own money. A stake empties them in that order, and only the last one can be withdrawn. The second purse follows
+// the rule `pendingMoney` (pending-money.ts), or the older `holdSaleGains` (held-gains.ts). Every payment, stake and sale is
 // reported here. An account has a row only while it has a gift to stake or a gain that is held.
 
 import { SINCE } from "../../base/versions.ts";
@@ -7,12 +8,14 @@ import type { BookState } from "../../state/book-state.ts";
 import { giftPurseOf, giftShareOf, lockedIn, withOwnStake } from "./gift-purse.ts";
 import { heldGainsOf, HOLD_MS, sumOf, withHold, withoutGain } from "./held-gains.ts";
 import { countPayment } from "./net-deposits.ts";
+import { followCashOut, followPayment, followStake, pendingIn } from "./pending-money.ts";
 import type { HeldGain, Purses, SaleChange, Staked } from "./purses-table.ts";
 
-/** The three add up to the balance, less the stakes of waiting bets. Only `own` can be below 0. */
+/** The four add up to the balance, less the stakes of waiting bets. Only `own` can be below 0. */
 export interface Split {
   readonly gift: number;
   readonly held: number;
+  readonly pending: number;
   readonly own: number;
 }
 
@@ -25,8 +28,9 @@ export function splitOf(state: BookState, account: number, at: number): Split {
       ? lockedIn(giftPurseOf(state, account), 0 - waiting)
       : state.gifts.lockedOf(state, account);
   const cash = state.balanceOf(account) - waiting - gift;
-  const own = ownOf(cash, state.purses.get(account) ?? EMPTY, heldGainsOf(state, account, at));
-  return { gift, held: cash - own, own };
+  const pending = pendingIn(state, account, cash, gift, at);
+  const own = ownOf(cash - pending, state.purses.get(account) ?? EMPTY, heldGainsOf(state, account, at));
+  return { gift, held: cash - pending - own, pending, own };
 }
 
 /** Writes the ledger row of a deposit, withdrawal or chargeback. @returns the row */
@@ -53,21 +57,29 @@ export function postPayment(
     heldGains,
     free: ownOf(before - locked, purses, heldGains) + amount,
   });
+  followPayment(state, account, before, locked, amount);
   return row;
 }
 
 /** Whether `noteStake` needs to hear of a stake. It is all that most bets pay for the purses. */
-export function mayTakeOwnMoney(state: BookState, account: number, stake: number): boolean {
+export function concernsPurses(state: BookState, account: number, stake: number): boolean {
+  return mayTakeOwnMoney(state, account, stake) || state.pending.get(account) !== undefined;
+}
+
+function mayTakeOwnMoney(state: BookState, account: number, stake: number): boolean {
   const ownBelow = state.purses.ownBelow.get(account);
   return ownBelow > 0 && state.balanceOf(account) - stake < ownBelow;
 }
 
-/** Call it before the stake leaves the balance, if `mayTakeOwnMoney` says so. */
+/** Call it before the stake leaves the balance, if `concernsPurses` says so. */
 export function noteStake(state: BookState, account: number, of: Staked, stake: number): void {
-  const purses = state.purses.get(account) as Purses;
-  const { unrisked, left } = giftPurseOf(state, account);
+  const gift = giftPurseOf(state, account);
+  const fromGift = lockedIn(gift) - lockedIn(gift, 0 - stake);
+  followStake(state, account, { of, stake }, state.balanceOf(account) - lockedIn(gift), stake - fromGift);
+  const { unrisked, left } = gift;
   const amount = stake - Math.max(0, left);
-  if (amount <= 0) return;
+  if (amount <= 0 || !mayTakeOwnMoney(state, account, stake)) return;
+  const purses = state.purses.get(account) as Purses;
   const ownStakes = withOwnStake(state, purses.ownStakes, { of, amount });
   const heldGains = heldGainsOf(state, account, state.at);
   store(state, account, unrisked, { ...purses, heldGains, ...(ownStakes ? { ownStakes } : { ownBelow: 0 }) });
@@ -85,7 +97,7 @@ export function noteSale(state: BookState, change: SaleChange): void {
   const cash = state.balanceOf(account) - locked;
   const gain = Math.max(stake, after) - Math.max(stake, before);
   const earlier = heldGainsOf(state, account, state.at);
-  const isHeld = gain > 0 && state.rules?.holdSaleGains === true;
+  const isHeld = gain > 0 && state.rules?.holdSaleGains === true && state.rules.pendingMoney !== true;
   const hold = { of: position, amount: gain, games, until: state.at + HOLD_MS };
   // What the gift has taken of the gain is not in `cash`.
   const cashGain = gain - (locked - lockedIn(gift));
@@ -96,6 +108,9 @@ export function noteSale(state: BookState, change: SaleChange): void {
     heldGains: isHeld ? withHold(earlier, hold) : withoutGain(earlier, position, Math.max(0, 0 - gain)),
     free: isHeld ? ownOf(cash - cashGain, purses, earlier) : purses.free,
   });
+  // The gift's part of the stake was not in the balance while the bet was open.
+  const lockedBefore = lockedIn(gift, change.before === null ? giftShareOf(purses, change, 0) : 0);
+  followCashOut(state, change, cash, (change.after ?? 0) - (change.before ?? 0) - (locked - lockedBefore));
 }
 
 /**

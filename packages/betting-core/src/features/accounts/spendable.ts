@@ -1,4 +1,5 @@
 // What an account can still stake. Its waiting bets hold their stakes: the balance stays, but nothing else can spend them.
+// Nor can anything spend a gain that waits for approval.
 
 import type { Rejection, RejectionOf } from "../../base/rejections.ts";
 import { type MinorUnits, trusted } from "../../base/units.ts";
@@ -11,15 +12,17 @@ export const WAITING_MAX = 20;
 
 /** @param account 0 for the one that the current command would open */
 export function spendableOf(state: BookState, account: number): number {
-  return balanceOrWelcome(state, account) - state.waiting.heldBy(account);
+  return balanceOrWelcome(state, account) - state.waiting.heldBy(account) - state.pending.waitingOf(account);
 }
 
 export function tooLittleToStake(state: BookState, account: number): RejectionOf<"insufficient_balance"> {
   const held = trusted<MinorUnits>(state.waiting.heldBy(account));
+  const unapproved = trusted<MinorUnits>(state.pending.waitingOf(account));
   return {
     code: "insufficient_balance",
     balance: trusted(balanceOrWelcome(state, account)),
     ...(held > 0 && { held }),
+    ...(unapproved > 0 && { unapproved }),
   };
 }
 

@@ -1,7 +1,7 @@
 // Places a bet: O(outcomes), whatever the book holds.
 
 import type { BookEvent } from "../../events.ts";
-import { mayTakeOwnMoney, noteStake } from "../accounts/purses.ts";
+import { concernsPurses, noteStake } from "../accounts/purses.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import type { AcceptedOutcome, Applied } from "../../outcomes.ts";
 import { betViewAsPlaced } from "../../state/views/bet-view.ts";
@@ -20,7 +20,7 @@ export function placeBet(
   { game, odds, promise }: BetTaken,
 ): number {
   const { position, stake } = bet;
-  if (mayTakeOwnMoney(state, account, stake))
+  if (concernsPurses(state, account, stake))
     noteStake(state, account, { bet: state.bets.count + 1, game: game.text.id }, stake);
   const id = state.postBet(account, bet, odds, game.lastBet);
   const changed = state.games.addBet(game, id, position, stake, promise);

@@ -59,4 +59,5 @@ export const LAST_RULES = {
   confirmLoosening: added(SINCE.persons, flag),
   promptLimits: added(SINCE.persons, flag),
   showNotices: added(SINCE.persons, flag),
+  pendingMoney: added(SINCE.pendingMoney, flag),
 };

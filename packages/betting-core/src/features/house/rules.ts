@@ -39,6 +39,11 @@ export function saleCutOf({ rules }: BookState): number {
   return rules?.saleCutBp ?? SALE_CUT_BP;
 }
 
+/** The limit that one person may give a market. Rules that name none, such as those of older books, have that of a new book. */
+export function defaultLimitOf({ pricing }: Pick<Rules, "pricing">): MinorUnits {
+  return trusted(pricing.marginMax ?? Math.max(pricing.margin, DEFAULT_MARGIN_MAX));
+}
+
 /** Fields come in a fixed order, because rules are hashed as JSON. */
 export function changedRules(before: Rules, change: RulesChange, version: number): Rules {
   const pricing =
@@ -71,6 +76,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("confirmLoosening", change.confirmLoosening ?? before.confirmLoosening),
     ...present("promptLimits", change.promptLimits ?? before.promptLimits),
     ...present("showNotices", change.showNotices ?? before.showNotices),
+    ...present("pendingMoney", change.pendingMoney ?? before.pendingMoney),
   };
 }
 

@@ -3,13 +3,12 @@
 import { present } from "../../base/present.ts";
 import { trusted, type UnixMillis, type UserId } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { spansOfGoals } from "../../state/tables/deciding-matches.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import { positionsOf, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";
 import { isOutdated } from "./stamp.ts";
 
-/** A goal whose time nobody has given counts as this much older than its report. */
-const LATE_MS = 10_000;
 const POSITIONS_COUNTED_MAX = 1_000;
 
 /** A request that needs a second admin. */
@@ -65,17 +64,15 @@ function lateBetsOf(state: BookState, at: number, most: number): LateBetsView[] 
   let next = fixtures.firstFrom(at - 2 * DAY_MS, 0);
   for (; next !== undefined; next = fixtures.firstFrom(next.startsAt, next.id + 1)) {
     if (found.length === most || next.startsAt > at + DAY_MS) break;
-    const late = firstLateOf(state, next, Math.max(at - DAY_MS, state.passedLateBets.get(next.id) ?? 0));
+    const late = firstLateOf(state, next, at);
     if (late !== undefined) found.push(late);
   }
   return found;
 }
 
-function firstLateOf(state: BookState, fixture: FixtureRecord, since: number): LateBetsView | undefined {
-  for (const { side, fellAt, reportedAt } of fixture.goals ?? []) {
-    if (reportedAt === undefined || reportedAt < since) continue;
-    const from = trusted<UnixMillis>(Math.max(since, fellAt ?? reportedAt - LATE_MS));
-    const until = trusted<UnixMillis>(reportedAt + 1);
+function firstLateOf(state: BookState, fixture: FixtureRecord, at: number): LateBetsView | undefined {
+  for (const { side, ...span } of spansOfGoals(state, fixture, at)) {
+    const [from, until] = [trusted<UnixMillis>(span.from), trusted<UnixMillis>(span.until)];
     const count = countOf(state, fixture, { from, until });
     if (count > 0) return { fixtureId: fixture.id, side, from, until, count };
   }

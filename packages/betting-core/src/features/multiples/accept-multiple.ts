@@ -5,7 +5,7 @@ import { present } from "../../base/present.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { historySize, leafHashOf } from "../../state/history/tree.ts";
-import { mayTakeOwnMoney, noteStake } from "../accounts/purses.ts";
+import { concernsPurses, noteStake } from "../accounts/purses.ts";
 import { countLoads } from "./cap.ts";
 import type { Claim, MultipleRecord } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";
@@ -19,7 +19,7 @@ export function acceptMultiple(
   const { multiples, newestMultiples, index, at } = state;
   const { account, stake, folds, parts, cost, potentialPayout, anchor } = claim;
   const id = multiples.count + 1;
-  if (mayTakeOwnMoney(state, account, cost)) noteStake(state, account, { multiple: id }, cost);
+  if (concernsPurses(state, account, cost)) noteStake(state, account, { multiple: id }, cost);
   const row = state.post(account, CAUSE.multipleStake, id, -cost, cost);
   const multiple: MultipleRecord = {
     account,

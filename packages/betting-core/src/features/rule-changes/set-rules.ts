@@ -74,5 +74,6 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("confirmLoosening", rules.confirmLoosening?.toString()),
     ...present("promptLimits", rules.promptLimits?.toString()),
     ...present("showNotices", rules.showNotices?.toString()),
+    ...present("pendingMoney", rules.pendingMoney?.toString()),
   };
 }

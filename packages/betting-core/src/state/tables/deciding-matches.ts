@@ -14,6 +14,19 @@ export interface LateSpan {
   readonly until?: number | undefined;
 }
 
+/** The time between a goal and its report. */
+export interface GoalSpan {
+  /** The side that has scored, from 1. */
+  readonly side: number;
+  readonly from: number;
+  readonly until: number;
+}
+
+/** A goal whose time nobody has given counts as this much older than its report. */
+const UNTIMED_GOAL_MS = 10_000;
+/** Staff have this long to look at what was staked or sold between a goal and its report. */
+const GOALS_LISTED_MS = 86_400_000;
+
 /** The ids of the markets that a match decides, wholly or in part. Some may be in the archive. */
 export function marketsDecidedBy(state: BookState, fixture: FixtureRecord): readonly number[] {
   const decidesTie = state.version >= SINCE.decidingMatches && fixture.tie?.leg !== undefined;
@@ -44,6 +57,16 @@ export function lateSpanOf(match: FixtureRecord, game: number): LateSpan | undef
   // An older book kept neither time, and the bets that it took stand.
   const until = (isOwn ? match.noticedAt : match.endedAt) ?? from;
   return from < until ? { from, until } : undefined;
+}
+
+/** The spans of a match's recent goals in which a customer could know more than the book, unless staff have passed them. */
+export function spansOfGoals({ passedLateBets }: BookState, fixture: FixtureRecord, at: number): GoalSpan[] {
+  const since = Math.max(at - GOALS_LISTED_MS, passedLateBets.get(fixture.id) ?? 0);
+  return (fixture.goals ?? []).flatMap(({ side, fellAt, reportedAt }) =>
+    reportedAt === undefined || reportedAt < since
+      ? []
+      : { side, from: Math.max(since, fellAt ?? reportedAt - UNTIMED_GOAL_MS), until: reportedAt + 1 },
+  );
 }
 
 /** The two times that end late spans, as they are once `next` has replaced the stored fixture at that time. */

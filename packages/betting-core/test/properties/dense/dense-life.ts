@@ -10,6 +10,7 @@ import { CUSTOMERS, FIXTURES, LISTED, MINUTE, type Stage } from "./stage.ts";
 
 const STEPS = 70;
 
+const PENDING = { pendingMoney: true };
 const OPERATOR = {
   payments: "cashier",
   holdSaleGains: true,
@@ -48,9 +49,12 @@ export async function liveDensely(stage: Stage): Promise<void> {
 function open(stage: Stage): void {
   const { dice, isClub, version } = stage;
   const welcome = { amount: dice.pick([0, 3_000]), stakeFirst: true };
-  const rules = isClub ? CLUB : { ...OPERATOR, welcome };
+  const rules = isClub
+    ? CLUB
+    : { ...OPERATOR, welcome, ...(version >= 5 && stage.seed % 2 === 0 && PENDING) };
   const money = { openingBankroll: 100_000_000, welcomeBalance: 10_000, refuseUnsafePricing: false };
   must(stage.send("openBook", { actor: "system", ...money, rules, version }));
+  stage.send("watchGains", { needsApproval: true, feedAccounts: [] });
   must(stage.send("fundMultiples", { amount: 20_000_000, reason }));
   for (const fixture of fixturesOf(stage)) must(stage.send("putFixture", fixture));
   for (const userId of CUSTOMERS) {

@@ -73,6 +73,10 @@ const STAFFS_MOVES: Record<string, [weight: number, Move]> = {
     3,
     withMultiple((stage, { id }) => stage.send("voidMultipleSale", { multipleId: id, ...FORCED })),
   ],
+  approveGains: [
+    0.5,
+    (stage) => stage.send("approveGains", { userIds: [stage.customer()], upTo: stage.book.index }),
+  ],
   exposure: [3, lookAtExposure],
   season: [0.7, startSeason],
 };

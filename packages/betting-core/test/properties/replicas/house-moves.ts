@@ -113,6 +113,14 @@ export const HOUSE_MOVES: Moves = {
     },
   ],
   passLateBets: [0.2, (scene) => ({ fixtureId: scene.fixture().id, until: scene.now })],
+  watchGains: [0.5, ({ dice }) => ({ needsApproval: dice.percent(80), feedAccounts: [] })],
+  approveGains: [
+    0.3,
+    ({ book }) => {
+      const [first] = book.gains.unapproved().customers;
+      return { userIds: [first?.userId ?? "nobody"], upTo: first?.upTo ?? 1 };
+    },
+  ],
   stopPayouts: [0.1, () => ({ reason })],
   releaseFreeze: [0.6, ({ book, dice }) => ({ index: dice.pick(book.freezes())?.index ?? 1, reason })],
   startSeason: [0.2, ({ book }) => ({ season: book.club.nextSeason().number })],
@@ -160,6 +168,7 @@ function rules({ book, dice }: Scene): Omit<Fields<"setRules">, "reason"> {
           confirmLoosening: dice.percent(50),
         },
     book.version < 4 ? {} : { showPicks: dice.percent(70), timeZone: "Europe/Rome", overroundBp: 100 },
+    book.version < 5 ? {} : { pendingMoney: dice.percent(80) },
     { multiples: { payoutMax: dice.pick([1e6, 1e11]), loadFactor: dice.pick([1, 1_000]) } },
   ]);
 }

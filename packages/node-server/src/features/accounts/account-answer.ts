@@ -1,5 +1,5 @@
 // An account's money and statement, for its owner and for admins.
-import type { Book, TransactionView, UnixMillis, UserId } from "@quorumbook/betting-core";
+import type { Book, PendingMoney, TransactionView, UnixMillis, UserId } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
 
 export function balanceAnswer(book: Book, userId: UserId, now: UnixMillis) {
@@ -7,13 +7,25 @@ export function balanceAnswer(book: Book, userId: UserId, now: UnixMillis) {
     balance = 0,
     withdrawable = 0,
     heldGains,
+    pending,
     openStake = 0,
     seq = 0,
   } = book.account(userId, now) ?? {};
   // A lost bet advances the account's `seq`, but has no row in the statement.
   const [newest] = book.transactions(userId, { limit: 1 }).items;
   const held = heldGains && { heldGains: { amount: heldGains.amount, until: timeToWire(heldGains.until) } };
-  return { userId, balance, withdrawable, ...held, openStake, seq: newest?.seq ?? seq };
+  const locked = { ...held, ...(pending && { pending: pendingAnswer(pending) }) };
+  return { userId, balance, withdrawable, ...locked, openStake, seq: newest?.seq ?? seq };
+}
+
+function pendingAnswer({ amount, parts }: PendingMoney) {
+  return {
+    amount,
+    parts: parts.map(({ until, ...part }) => ({
+      ...part,
+      ...(until !== undefined && { until: timeToWire(until) }),
+    })),
+  };
 }
 
 export function transactionAnswer(row: TransactionView) {

@@ -41,11 +41,26 @@ export const LimitsBody = closed(limitFields);
 export type LimitsRequest = Type.Static<typeof LimitsBody>;
 
 export const HeldGains = closed({ amount: Count, until: Time });
+export const PendingMoney = closed({
+  amount: Count,
+  parts: Type.Array(
+    closed({
+      reason: Type.Enum(["result", "review", "approval"], {
+        description:
+          "result: the matches have no results yet. review: the cash-out waits in the inbox. " +
+          "approval: the gain waits for a second person, and cannot be staked either",
+      }),
+      amount: Count,
+      until: Type.Optional(Time),
+    }),
+  ),
+});
 export const BalanceAnswer = closed({
   userId: UserId,
   balance: Balance,
   withdrawable: Type.Optional(Count),
   heldGains: Type.Optional(HeldGains),
+  pending: Type.Optional(PendingMoney),
   openStake: Count,
   seq: Count,
 });

@@ -1,15 +1,14 @@
 // The limit that one person may give a market. Most guards follow from it.
-import { type Book, DEFAULT_MARGIN_MAX, type MinorUnits, minorUnits } from "@quorumbook/betting-core";
+import type { Book, MinorUnits } from "@quorumbook/betting-core";
+import { defaultLimitOf } from "@quorumbook/betting-core/internal";
 
 interface Margins {
   readonly margin?: number;
   readonly marginMax?: number;
 }
 
-/** The default limit of the rules. Rules that name none, such as those of older books, have that of a new book. */
 export function defaultLimit(book: Book): MinorUnits {
-  const { margin, marginMax = Math.max(margin, DEFAULT_MARGIN_MAX) } = book.rules().pricing;
-  return minorUnits(marginMax);
+  return defaultLimitOf(book.rules());
 }
 
 /** The most that the house can lose on a market with this pricing. */

@@ -8,6 +8,7 @@ import {
   type UnixMillis,
   type UserId,
 } from "@quorumbook/betting-core";
+import { invalidField } from "../../contract/invalid-field.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { GUARDED_ACTIONS, type GuardedAction, type RequestOf } from "../../contract/route.ts";
 import { refused } from "../../http/route-steps.ts";
@@ -33,14 +34,13 @@ type RisksByRoute = {
     : never]: (request: RequestOf<Declared[Name]>, situation: Situation) => Risks;
 };
 
+const PAYMENT_RULES = ["payments", "allowance", "holdSaleGains", "pendingMoney", "payoutsByClaim"];
 const HIGH_LIMIT = "A limit is above the default.";
 const OLD_PRICES = "Old prices would return to a market whose limit is above the default.";
 
 export const RISKS: RisksByRoute = {
   "PUT /api/admin/rules": ({ body }, { book }) => ({
-    payments:
-      ("payments" in body || "allowance" in body || "holdSaleGains" in body || "payoutsByClaim" in body) &&
-      "The rules of payments change.",
+    payments: PAYMENT_RULES.some((rule) => rule in body) && "The rules of payments change.",
     settle: "confirmResults" in body && "Who confirms results changes.",
     bankroll: "The rules change.",
     ...("linkAccounts" in body &&
@@ -51,6 +51,12 @@ export const RISKS: RisksByRoute = {
   "PUT /api/admin/users/:id/terms"({ params, body }, { book }) {
     const isLooser = loosensTerms(book.terms(params.id as UserId), body, book.rules().shareBp);
     return { bankroll: isLooser && "The customer may stake more." };
+  },
+  "POST /api/admin/gains/approve"({ body: { userIds, upTo } }, { book, actor }) {
+    // Otherwise it would cover a cash-out that comes between this test and the command.
+    if (upTo > book.index) throw invalidField("/upTo", "must be the log index of an earlier entry");
+    const isOwn = book.gains.mayHaveCaused(actor, userIds as UserId[], upTo);
+    return { bankroll: isOwn && "Whoever asks may have had a hand in the prices behind these gains." };
   },
   "POST /api/admin/users/:id/lift-break": () => underEveryWord("A break would end early."),
   "POST /api/admin/users/:id/unlink": () =>

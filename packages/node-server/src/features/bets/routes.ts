@@ -15,6 +15,7 @@ import { betCommand, placedBy } from "./bet-command.ts";
 import { BET_ROUTES } from "./contract.ts";
 import { betNotFound, betsQuery } from "./find-bets.ts";
 import { refusedBetsAnswer } from "./refused-bets.ts";
+import { keepWatch } from "../gains/keep-watch.ts";
 import { aboutNoSale, inParts, partOf, saleBound } from "./sales.ts";
 
 type Writes = Pick<typeof BET_ROUTES, "POST /api/bets" | "POST /api/bets/:id/cash-out">;
@@ -30,10 +31,9 @@ export function betWrites(services: Services): Handlers<Writes, WriteCall> {
       reply.code(202).header("retry-after", secondsToDecision(outcome.waiting, services.log.now()));
       return { waiting: waitingAnswer(outcome.waiting) };
     },
-    async "POST /api/bets/:id/cash-out"(
-      { params, body: { price, accept = "exact", stake, wait } },
-      { submit, reply },
-    ) {
+    async "POST /api/bets/:id/cash-out"({ params, body: { price, accept = "exact", stake, wait } }, call) {
+      const { submit, reply } = call;
+      await keepWatch(services, call);
       const id = betId(params.id);
       const sold = await submit(wait === true ? "requestCashOut" : "cashOut", {
         betId: id,

@@ -8,14 +8,15 @@ import { defaultLimit } from "../approvals/limits.ts";
 
 /**
  * A sale pays without a result, so no second admin sees it. This bounds what false prices can take that way.
+ * Under the rule `pendingMoney` such gains wait for approval instead, so only a bound that the operator has set is left.
  *
  * @param since the version of the book from which the command carries the bound
  */
 export function saleBound(services: Services, since: number): { readonly gainMax?: MinorUnits } {
   const { machine, secondPerson, saleGainMax } = services;
-  return secondPerson.isRequiredFor("bankroll") && machine.version >= since
-    ? { gainMax: minorUnits(saleGainMax ?? defaultLimit(machine.book)) }
-    : {};
+  if (!secondPerson.isRequiredFor("bankroll") || machine.version < since) return {};
+  if (saleGainMax !== undefined) return { gainMax: minorUnits(saleGainMax) };
+  return machine.book.rules().pendingMoney === true ? {} : { gainMax: defaultLimit(machine.book) };
 }
 
 /** The part of a command that names the stake to sell. */

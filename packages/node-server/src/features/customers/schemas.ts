@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { Consistency, paging } from "../../contract/requests.ts";
 import { Balance, BetStatus, closed, Count, pageOf, Time, UserId } from "../../contract/scalars.ts";
-import { CustomerTermsAnswer, HeldGains, LimitsAnswer } from "../accounts/schemas.ts";
+import { CustomerTermsAnswer, HeldGains, LimitsAnswer, PendingMoney } from "../accounts/schemas.ts";
 import { betDetailFields, CashOutNow } from "../bets/schemas.ts";
 
 export const UserParams = closed({ id: UserId });
@@ -21,6 +21,7 @@ export const CustomerAnswer = closed({
   balance: Balance,
   withdrawable: Count,
   heldGains: Type.Optional(HeldGains),
+  pending: Type.Optional(PendingMoney),
   openStake: Count,
   seq: Count,
   openedAt: Time,

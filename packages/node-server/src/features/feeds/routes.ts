@@ -8,6 +8,7 @@ import type { App } from "../../http/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { wireFacts } from "../fixtures/fixture-command.ts";
+import { keepWatch } from "../gains/keep-watch.ts";
 import { FEED_ROUTES } from "./contract.ts";
 
 export function feedRoutes(app: App, services: Services): void {
@@ -20,7 +21,7 @@ export function feedRoutes(app: App, services: Services): void {
       items: machine.book.feeds().map(({ name, credit = null }) => ({ name, credit })),
     }),
     "GET /api/admin/feeds": feedsNow,
-    async "PUT /api/feeds/:name"({ params, body }, { submit }) {
+    async "PUT /api/feeds/:name"({ params, body }, call) {
       const { lastSuccessAt, nextAt, validMs, waiting = [], proposals, content, ...others } = body;
       const report = {
         ...others,
@@ -37,7 +38,12 @@ export function feedRoutes(app: App, services: Services): void {
         ...(lastSuccessAt !== undefined && { lastSuccessAt: wireTime(lastSuccessAt, "/lastSuccessAt") }),
         ...(nextAt !== undefined && { nextAt: wireTime(nextAt, "/nextAt") }),
       };
-      await submit("reportFeed", { name: params.name, report, ...(validMs !== undefined && { validMs }) });
+      await keepWatch(services, call);
+      await call.submit("reportFeed", {
+        name: params.name,
+        report,
+        ...(validMs !== undefined && { validMs }),
+      });
       return feedsNow();
     },
     async "DELETE /api/feeds/:name"({ params }, { submit }) {

@@ -70,6 +70,13 @@ export const openingRuleFields = {
   holdSaleGains: Type.Optional(
     Type.Boolean({ description: "A sale's gain is withdrawn only after its results, or after 24 hours" }),
   ),
+  pendingMoney: Type.Optional(
+    Type.Boolean({
+      description:
+        "A cash-out's price, and what it wins, is withdrawn only after its results or 24 hours, and not " +
+        "while it waits in the inbox. It takes the place of holdSaleGains",
+    }),
+  ),
   confirmResults: Type.Optional(
     Type.Enum(["oneSource", "twoSources", "person"], {
       description: "Who must confirm a result or a real start before a feed records it; absent is oneSource",

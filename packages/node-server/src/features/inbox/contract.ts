@@ -4,6 +4,7 @@ import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Count, Id, Time, UserId } from "../../contract/scalars.ts";
 import { ProposalAnswer } from "../feeds/contract.ts";
+import { CustomerGains } from "../gains/contract.ts";
 import { PaymentAnswer } from "../payments/schemas.ts";
 
 const WaitingRequest = closed({
@@ -37,6 +38,11 @@ const InboxAnswer = closed({
     }),
   ),
   lateBets: Type.Array(closed({ fixtureId: Id, side: Count, from: Time, until: Time, count: Count })),
+  gains: Type.Optional(
+    Type.Array(CustomerGains, {
+      description: "Unapproved gains of cash-outs, once one waits or they have taken half of their limit",
+    }),
+  ),
 });
 export type InboxAnswer = Type.Static<typeof InboxAnswer>;
 

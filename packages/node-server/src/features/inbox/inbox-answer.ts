@@ -1,5 +1,5 @@
 // The inbox of one member of staff. He sees a kind of work if his role may call the route that does it.
-import type { ApprovalView } from "@quorumbook/betting-core";
+import type { ApprovalView, Book } from "@quorumbook/betting-core";
 import type { Guard } from "../../contract/route.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { logTime } from "../../http/route-steps.ts";
@@ -10,6 +10,8 @@ import type { Services } from "../../services.ts";
 import { hashesOf } from "../approvals/effects.ts";
 import { feedAnswer } from "../feeds/routes.ts";
 import { FIXTURE_ROUTES } from "../fixtures/contract.ts";
+import { GAINS_ROUTES } from "../gains/contract.ts";
+import { customerGainsAnswer } from "../gains/gains-answer.ts";
 import { cashierPaymentAnswer } from "../payments/answers.ts";
 import { PAYMENT_ROUTES } from "../payments/contract.ts";
 import { POSITION_ROUTES } from "../positions/contract.ts";
@@ -39,6 +41,7 @@ export function inboxFor(services: Services, identity: Identity): InboxAnswer {
   const lateBets = may(POSITION_ROUTES["POST /api/fixtures/:id/void-bets"])
     ? book.inbox.lateBets(now, LISTED_MAX)
     : [];
+  const gains = may(GAINS_ROUTES["POST /api/admin/gains/approve"]) ? gainsToSee(book) : [];
   return {
     approvals: requests.filter(({ by }) => identity.role === "admin" || by === identity.userId),
     payments: payments.filter(({ id }) => !asked.has(`/api/admin/payments/${id}`)).map(cashierPaymentAnswer),
@@ -58,7 +61,15 @@ export function inboxFor(services: Services, identity: Identity): InboxAnswer {
     lateBets: lateBets
       .filter(({ fixtureId }) => !asked.has(`/api/fixtures/${fixtureId}/void-bets`))
       .map((late) => ({ ...late, from: timeToWire(late.from), until: timeToWire(late.until) })),
+    ...(gains.length > 0 && { gains }),
   };
+}
+
+/** Admins hear of gains before the limit is used up, so that no customer has to wait in a book that is looked after. */
+function gainsToSee(book: Book): NonNullable<InboxAnswer["gains"]> {
+  const { limit, allowed, customers } = book.gains.unapproved();
+  const isDue = 2 * allowed >= limit || customers.some(({ waiting }) => waiting > 0);
+  return isDue ? customers.map(customerGainsAnswer) : [];
 }
 
 /**

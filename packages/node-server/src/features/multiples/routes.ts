@@ -23,6 +23,7 @@ import type { Services } from "../../services.ts";
 import { secondsToDecision } from "../bets/bet-answer.ts";
 import { placedBy } from "../bets/bet-command.ts";
 import { aboutNoSale, cashOutNow, inParts, partOf, saleBound } from "../bets/sales.ts";
+import { keepWatch } from "../gains/keep-watch.ts";
 import { accountOf } from "../customers/routes.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
@@ -86,10 +87,9 @@ export function multipleWrites(services: Services): Handlers<Writes, WriteCall> 
         seq,
       };
     },
-    async "POST /api/multiples/:id/cash-out"(
-      { params, body: { price, accept = "exact", stake } },
-      { actor, submit },
-    ) {
+    async "POST /api/multiples/:id/cash-out"({ params, body: { price, accept = "exact", stake } }, call) {
+      const { actor, submit } = call;
+      await keepWatch(services, call);
       refuseArchived(params.id, actor);
       const { balance, seq } = await submit("cashOutMultiple", {
         multipleId: params.id,

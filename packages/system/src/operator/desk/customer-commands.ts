@@ -19,6 +19,12 @@ import { readAmount, readOdds, readTime } from "./typed-values.ts";
 import { userIdOf } from "./user-id-of.ts";
 import { betsWords } from "./words.ts";
 
+const PENDING_REASONS = {
+  result: "waits for results",
+  review: "waits in the inbox",
+  approval: "waits for approval, and cannot be staked",
+} as const;
+
 const BEFORE = ["--before <time>", "only older ones, such as 2027-08-14", readTime] as const;
 
 export function customerCommands(program: Command, onDesk: OnDesk): void {
@@ -112,6 +118,10 @@ async function show({ desk, output }: Context, name: string): Promise<void> {
     ...(heldGains
       ? [["held gains", `${desk.money(heldGains.amount)}, at most until ${heldGains.until}`]]
       : []),
+    ...(customer.pending?.parts ?? []).map(({ reason, amount, until }) => [
+      "pending",
+      `${desk.money(amount)}, ${PENDING_REASONS[reason]}${until === undefined ? "" : `, at most until ${until}`}`,
+    ]),
     ["open stakes", desk.money(customer.openStake)],
     ...(["deposit", "stake", "loss"] as const).map((kind) => [`${kind} limit`, windows(limits[kind])]),
     ["break until", limits.excludedUntil ?? "none"],

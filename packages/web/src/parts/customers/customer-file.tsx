@@ -95,7 +95,9 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
           figures={[
             [columns.balance, formatMoney(balance)],
             [words.withdrawable, formatMoney(customer.withdrawable)],
-            [words.heldGains, formatMoney(customer.heldGains?.amount ?? 0)],
+            customer.pending
+              ? [words.pending, formatMoney(customer.pending.amount)]
+              : [words.heldGains, formatMoney(customer.heldGains?.amount ?? 0)],
             [words.openStake, formatMoney(customer.openStake)],
           ]}
         />
@@ -120,14 +122,18 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
   );
 }
 
-function WhyLocked({ customer: { balance, withdrawable, heldGains } }: { customer: Customer }) {
+function WhyLocked({ customer: { balance, withdrawable, heldGains, pending } }: { customer: Customer }) {
   const locked = balance - withdrawable;
   if (locked <= 0) return null;
   return (
     <p class="quiet" data-testid="why-locked">
       {words.notWithdrawable(formatMoney(locked))}{" "}
       {heldGains && words.heldUntil(formatMoney(heldGains.amount), formatTime(heldGains.until))}{" "}
-      {locked > (heldGains?.amount ?? 0) && words.giftFirst}
+      {pending?.parts.map(
+        ({ reason, amount, until }) =>
+          `${words.pendingFor[reason](formatMoney(amount), until === undefined ? "" : formatTime(until))} `,
+      )}
+      {locked > (heldGains?.amount ?? 0) + (pending?.amount ?? 0) && words.giftFirst}
     </p>
   );
 }

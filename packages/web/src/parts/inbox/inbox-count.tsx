@@ -5,10 +5,10 @@ import { useInbox } from "./use-inbox.ts";
 export function InboxCount() {
   const waiting = useInbox();
   if (!waiting) return null;
-  const { approvals, ...others } = waiting;
+  const { approvals, gains = [], ...others } = waiting;
   const due = approvals.filter(
     ({ by, byKey, state }) => by !== session.user.value?.id || byKey || state !== "open",
   );
-  const count = Object.values(others).reduce((sum, { length }) => sum + length, due.length);
+  const count = Object.values(others).reduce((sum, { length }) => sum + length, due.length + gains.length);
   return count > 0 ? <span class="count">{count}</span> : null;
 }

@@ -13,16 +13,19 @@ import { Panel } from "../staff/panel.tsx";
 const words = cashier.rules;
 const DAYS_MAX = 365;
 const HOLDS_SINCE = 4;
+const PENDING_SINCE = 5;
 
 /** Who moves money, and what a club has: the table and the allowance. */
 export function PaymentRules() {
   const rules = knownRules.value;
   if (!rules) return null;
   const { payments = "self", verifiedOnly = false, table = false, holdSaleGains = false, allowance } = rules;
-  const { payoutsByClaim = false } = rules;
+  const { payoutsByClaim = false, pendingMoney = false } = rules;
   const canHold = rules.version >= HOLDS_SINCE;
   const ofWithdrawals: [string, string][] = [
-    [words.holdSaleGains, holdSaleGains ? words.yes : words.no],
+    pendingMoney
+      ? [words.pendingMoney, words.yes]
+      : [words.holdSaleGains, holdSaleGains ? words.yes : words.no],
     [words.payoutsByClaim, payoutsByClaim ? words.yes : words.no],
   ];
   return (
@@ -38,6 +41,9 @@ export function PaymentRules() {
         >
           <Choice name="payments" label={words.payments} choices={words.modes} initial={payments} />
           <Checkbox name="verifiedOnly" label={words.verifiedOnly} initial={verifiedOnly} />
+          {rules.version >= PENDING_SINCE && (
+            <Checkbox name="pendingMoney" label={words.pendingMoney} initial={pendingMoney} />
+          )}
           {canHold && <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />}
           {canHold && (
             <Checkbox name="payoutsByClaim" label={words.payoutsByClaim} initial={payoutsByClaim} />
@@ -86,10 +92,12 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
   const allowance = amount === null ? null : { amount, everyDays };
   const table = form.has("table");
   const holdSaleGains = form.has("holdSaleGains");
+  const pendingMoney = form.has("pendingMoney");
   const payoutsByClaim = form.has("payoutsByClaim");
   // These may need a second admin, so they are sent only when they change.
   const guarded = {
     ...(holdSaleGains !== (before.holdSaleGains ?? false) && { holdSaleGains }),
+    ...(pendingMoney !== (before.pendingMoney ?? false) && { pendingMoney }),
     ...(payoutsByClaim !== (before.payoutsByClaim ?? false) && { payoutsByClaim }),
     ...(payments !== (before.payments ?? "self") && { payments }),
     ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),

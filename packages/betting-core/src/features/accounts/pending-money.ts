@@ -1,0 +1,106 @@
+// The rule `pendingMoney`: the price of a cash-out is in the balance at once, but leaves the book only when nobody can be
+// expected to take it back. purses.ts reports each payment, stake and cash-out here. `cash` is always the balance without
+// the gift.
+
+import { type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { PendingMoney, PendingPart } from "../../views.ts";
+import {
+  holdsAt,
+  isInInbox,
+  moneyOf,
+  moneyOfAll,
+  PENDING_MS,
+  withCashOut,
+  withoutPrice,
+  withStake,
+} from "./pending-holds.ts";
+import type { Hold, Pending, PendingStake } from "./pending-table.ts";
+import type { SaleChange } from "./purses-table.ts";
+import { gainsAfter } from "./unapproved-gains.ts";
+
+const NOTHING: Pending = { holds: [], gains: [], free: 0, gone: 0 };
+
+/** How much of the cash is pending at that time. @param gift a gain that waits may be locked as a part of the gift */
+export function pendingIn(state: BookState, account: number, cash: number, gift: number, at: number): number {
+  const row = state.pending.get(account);
+  if (row === undefined) return 0;
+  const held = cash - ownOf(state, cash, row.free, holdsAt(state, row, at));
+  return Math.max(held, Math.min(cash, state.pending.waitingOf(account) - gift));
+}
+
+/** Says why that amount is pending. */
+export function pendingView(state: BookState, account: number, amount: number, at: number): PendingMoney {
+  const row = state.pending.get(account) ?? NOTHING;
+  const holds = holdsAt(state, row, at);
+  const forResult = holds.filter(
+    (hold) => !isInInbox(state, hold, row.gains, at) && moneyOf(state, hold, holds) > 0,
+  );
+  const approval = Math.min(amount, state.pending.waitingOf(account));
+  const awaited = forResult.reduce((sum, hold) => sum + moneyOf(state, hold, holds), 0);
+  const result = Math.min(amount - approval, awaited);
+  const until = trusted<UnixMillis>((forResult.at(-1)?.at ?? at) + PENDING_MS);
+  const parts: PendingPart[] = [
+    { reason: "result", amount: trusted(result), until },
+    { reason: "review", amount: trusted(amount - approval - result) },
+    { reason: "approval", amount: trusted(approval) },
+  ];
+  return { amount: trusted<MinorUnits>(amount), parts: parts.filter((part) => part.amount > 0) };
+}
+
+/** @param balance before the payment, when `gift` of it was locked */
+export function followPayment(
+  state: BookState,
+  account: number,
+  balance: number,
+  gift: number,
+  amount: number,
+): void {
+  const row = state.pending.get(account);
+  if (row === undefined) return;
+  const holds = holdsAt(state, row, state.at);
+  const free = ownOf(state, balance - gift, row.free, holds) + amount;
+  const gone = row.gone + Math.max(0, state.pending.waitingOf(account) - Math.max(0, balance));
+  state.pending.store(account, { ...row, holds, free, gone });
+}
+
+/** @param cash before the stake, which takes `fromCash` of it */
+export function followStake(
+  state: BookState,
+  account: number,
+  bet: Omit<PendingStake, "part">,
+  cash: number,
+  fromCash: number,
+): void {
+  const row = state.pending.get(account);
+  if (row === undefined || row.holds.length === 0) return;
+  const { gains, free } = row;
+  const lasting = holdsAt(state, row, state.at);
+  const own = ownOf(state, cash, free, lasting);
+  const stakeable = cash - own - state.pending.waitingOf(account);
+  const { holds, taken } = withStake(state, { holds: lasting, gains }, bet, Math.min(fromCash, stakeable));
+  state.pending.store(account, { ...row, holds, free: own - (fromCash - taken) });
+}
+
+/** @param cash after the change, which has added `toCash` to it */
+export function followCashOut(state: BookState, change: SaleChange, cash: number, toCash: number): void {
+  const { account, position } = change;
+  const row = state.pending.get(account) ?? NOTHING;
+  const isOn = state.rules?.pendingMoney === true;
+  if (!isOn && row === NOTHING) return;
+  const paid = (change.after ?? 0) - (change.before ?? 0);
+  const lasting = holdsAt(state, row, state.at);
+  const gains = gainsAfter(state, row.gains, change);
+  if (paid <= 0 || !isOn) {
+    const holds = withoutPrice(lasting, position, Math.max(0, 0 - paid));
+    return state.pending.store(account, { ...row, holds, gains });
+  }
+  const holds = withCashOut(state, lasting, change, paid, toCash);
+  const free = Math.min(cash - toCash, ownOf(state, cash, lasting.length === 0 ? 0 : row.free, holds));
+  state.pending.store(account, { ...row, holds, gains, free });
+}
+
+/** Whatever else takes money from the account, such as a correction, takes the pending money before `free`. */
+function ownOf(state: BookState, cash: number, free: number, holds: readonly Hold[]): number {
+  return Math.min(cash, Math.max(free, cash - moneyOfAll(state, holds)));
+}

@@ -1,0 +1,99 @@
+// What the rule `pendingMoney` must remember of an account's cash-outs. An account has a row only while one of them is
+// pending, or has a gain that nobody has approved.
+
+import type { UserId } from "../../base/units.ts";
+import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
+import type { Staked } from "./purses-table.ts";
+
+export const PENDING: TableDeclaration = { tag: 150, section: 150, digestPart: "accounts" };
+
+/** So much of a bet's stake was pending money. The same share of what the bet returns is pending again. */
+export interface PendingStake {
+  readonly of: Staked;
+  readonly part: number;
+  readonly stake: number;
+}
+
+/** The price of a cash-out that may still be taken back. */
+export interface Hold {
+  readonly of: Staked;
+  /** The times of its first and its last cash-out. They differ only if a full list has joined two holds. */
+  readonly from: number;
+  readonly at: number;
+  readonly isJoined: boolean;
+  readonly price: number;
+  /** What is left of the price after the gift's share and after `stakes`. Their returns can make up for less than 0. */
+  readonly amount: number;
+  /** The markets that were open at the cash-out, and their matches. `games` is null if there are too many to wait for. */
+  readonly games: readonly number[] | null;
+  readonly fixtures: readonly number[];
+  readonly stakes: readonly PendingStake[];
+}
+
+/** What a cash-out has paid above its stake, at prices that one person could have made. */
+export interface Gain {
+  readonly of: Staked;
+  readonly at: number;
+  readonly index: number;
+  /** More than 1 if a full list has joined gains. `of`, `at` and `index` are then those of the newest. */
+  readonly cashOuts: number;
+  readonly stake: number;
+  readonly amount: number;
+  /** It came beyond the default limit, so it can be neither staked nor withdrawn. */
+  readonly waits: boolean;
+  /** Who had a hand in the prices. Null if the book does not know. */
+  readonly by: readonly UserId[] | null;
+}
+
+export interface Pending {
+  /** Both lists have the oldest first. */
+  readonly holds: readonly Hold[];
+  readonly gains: readonly Gain[];
+  /** No hold reaches this much of the balance. It was the customer's own after their last payment, stake or cash-out. */
+  readonly free: number;
+  /** A correction or a chargeback had taken this much of the gains that wait. A deposit does not take their place. */
+  readonly gone: number;
+}
+
+export class PendingTable extends RecordTable<Pending> {
+  /** The sum of all gains that do not wait. It follows from the rows, as the two lists of accounts do. */
+  allowed = 0;
+  readonly withAllowedGains = new Set<number>();
+  /** Each account whose gains wait, with how much of its balance they block. */
+  readonly waiting = new Map<number, number>();
+
+  /** Every bet asks for this, so a book in which nothing waits answers without a search. */
+  waitingOf(account: number): number {
+    return this.waiting.size === 0 ? 0 : (this.waiting.get(account) ?? 0);
+  }
+
+  /** Stores a row, or removes one that has nothing left to remember. */
+  store(account: number, { holds, gains, ...sums }: Pending): void {
+    if (holds.length + gains.length === 0) return this.remove(account);
+    const free = holds.length === 0 ? 0 : Math.max(0, sums.free);
+    this.put(account, { holds, gains, free, gone: Math.min(sums.gone, sumOfGains(gains, true)) });
+  }
+
+  override restore(account: number, row: Pending): void {
+    this.#index(account, row.gains, row.gone);
+    super.restore(account, row);
+  }
+
+  override remove(account: number): void {
+    this.#index(account, [], 0);
+    super.remove(account);
+  }
+
+  #index(account: number, gains: readonly Gain[], gone: number): void {
+    const [allowed, waiting] = [sumOfGains(gains, false), sumOfGains(gains, true)];
+    this.allowed += allowed - sumOfGains(this.get(account)?.gains ?? [], false);
+    if (allowed > 0) this.withAllowedGains.add(account);
+    else this.withAllowedGains.delete(account);
+    if (waiting > 0) this.waiting.set(account, waiting - gone);
+    else this.waiting.delete(account);
+  }
+}
+
+export function sumOfGains(gains: readonly Gain[], waits: boolean): number {
+  return gains.reduce((sum, gain) => sum + (gain.waits === waits ? gain.amount : 0), 0);
+}

@@ -1,0 +1,99 @@
+// The gains of cash-outs that nobody has approved, as staff and the node's guard see them.
+
+import { present } from "../../base/present.ts";
+import { type BetId, type MinorUnits, trusted, type UnixMillis, type UserId } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { GainsWatch } from "../../state/tables/hands-table.ts";
+import { type Gain, sumOfGains } from "../accounts/pending-table.ts";
+import { defaultLimitOf, rulesOf } from "../house/rules.ts";
+import { APPROVED_CUSTOMERS_MAX } from "./approve-gains.ts";
+
+/** What a cash-out has paid above its stake. It names either a single or a multiple. */
+export interface GainView {
+  readonly betId?: BetId;
+  readonly multipleId?: number;
+  /** Above 1, the item also stands for earlier cash-outs of the customer, and has the sums of all. */
+  readonly cashOuts: number;
+  readonly at: UnixMillis;
+  readonly stake: MinorUnits;
+  readonly gain: MinorUnits;
+  /** The customer can neither stake nor withdraw it. */
+  readonly waits: boolean;
+  /** Who had a hand in the prices. It is absent if anybody may have. */
+  readonly pricedBy?: readonly UserId[];
+}
+
+export interface CustomerGains {
+  readonly userId: UserId;
+  /** The log index of the newest gain. */
+  readonly upTo: number;
+  readonly waiting: MinorUnits;
+  readonly gains: readonly GainView[];
+}
+
+export interface UnapprovedGains {
+  /** The gains that do not wait add up to `allowed`. One that would take this sum above `limit` waits. */
+  readonly limit: MinorUnits;
+  readonly allowed: MinorUnits;
+  /** Up to 200 customers, and first those whose gains wait. */
+  readonly customers: readonly CustomerGains[];
+}
+
+/** The gains of cash-outs under the rule `pendingMoney`. */
+export interface Gains {
+  /** What `watchGains` has last said. */
+  watch(): GainsWatch;
+  unapproved(): UnapprovedGains;
+  /** Whether this person may have made the prices behind a gain that `approveGains` would cover. */
+  mayHaveCaused(person: UserId, userIds: readonly UserId[], upTo: number): boolean;
+}
+
+export function gainsOf(state: BookState): Gains {
+  const ofUser = (user: UserId): readonly Gain[] => {
+    const account = state.accounts.find(user);
+    return account === 0 ? [] : (state.pending.get(account)?.gains ?? []);
+  };
+  return {
+    watch: () => state.watch.now,
+    unapproved: () => unapprovedOf(state),
+    mayHaveCaused: (person, userIds, upTo) =>
+      userIds.flatMap(ofUser).some(({ index, by }) => index <= upTo && (by?.includes(person) ?? true)),
+  };
+}
+
+function unapprovedOf(state: BookState): UnapprovedGains {
+  const { pending, accounts } = state;
+  const listed = new Set<number>();
+  for (const kind of [pending.waiting.keys(), pending.withAllowedGains]) {
+    for (const account of kind) {
+      if (listed.size === APPROVED_CUSTOMERS_MAX) break;
+      listed.add(account);
+    }
+  }
+  const customers = [...listed].map((account): CustomerGains => {
+    const { gains } = pending.get(account)!;
+    return {
+      userId: accounts.nameOf(account),
+      upTo: gains.at(-1)!.index,
+      waiting: trusted(sumOfGains(gains, true)),
+      gains: gains.map(gainView),
+    };
+  });
+  return {
+    limit: defaultLimitOf(rulesOf(state)),
+    allowed: trusted(pending.allowed),
+    customers: customers.sort((one, other) => other.waiting - one.waiting || one.upTo - other.upTo),
+  };
+}
+
+function gainView({ of, cashOuts, at, stake, amount, waits, by }: Gain): GainView {
+  return {
+    ...("bet" in of ? { betId: trusted<BetId>(of.bet) } : { multipleId: of.multiple }),
+    cashOuts,
+    at: trusted(at),
+    stake: trusted(stake),
+    gain: trusted(amount),
+    waits,
+    ...present("pricedBy", by ?? undefined),
+  };
+}

@@ -1,0 +1,32 @@
+// Only the nodes know whether a book has two admins, and which keys are those of the server's own feeds.
+import { SYSTEM, type UserId } from "@quorumbook/betting-core";
+import { FEED_ACCOUNTS_MAX } from "@quorumbook/betting-core/internal";
+import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
+import type { WriteCall } from "../../http/serve.ts";
+import type { Identity } from "../../security/identity.ts";
+import type { Services } from "../../services.ts";
+
+/** Tells the book what it does not know yet. It comes before each cash-out and each report of a feed. */
+export async function keepWatch(
+  { machine, secondPerson, gateway }: Services,
+  { reply, deadline }: Pick<WriteCall, "reply" | "deadline">,
+): Promise<void> {
+  const { book } = machine;
+  if (book.rules().pendingMoney !== true) return;
+  const known = book.gains.watch();
+  const needsApproval = secondPerson.isRequiredFor("bankroll");
+  const own = ownFeedOf(reply.request.identity);
+  const isNewFeed = own !== undefined && !known.feedAccounts.includes(own);
+  if (needsApproval === known.needsApproval && !isNewFeed) return;
+  const feedAccounts = isNewFeed
+    ? [...known.feedAccounts, own].slice(-FEED_ACCOUNTS_MAX)
+    : known.feedAccounts;
+  await gateway.submit({ type: "watchGains", actor: SYSTEM, needsApproval, feedAccounts }, deadline);
+}
+
+/** With two admins, only a command on the server makes a key of that name. */
+function ownFeedOf(identity: Identity | null): UserId | undefined {
+  return identity?.scope === "feed" && identity.programKey?.name === OWN_FEEDS_KEY
+    ? identity.userId
+    : undefined;
+}

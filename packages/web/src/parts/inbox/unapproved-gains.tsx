@@ -1,0 +1,61 @@
+import { commands } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { formatTime } from "../../format/time.ts";
+import { inbox } from "../../strings/inbox.ts";
+import { strings } from "../../strings/staff.ts";
+import { CustomerLink, userName } from "../staff/links.tsx";
+import { Press } from "./press.tsx";
+import type { Inbox } from "./use-inbox.ts";
+
+type Customers = NonNullable<Inbox["gains"]>;
+
+const words = inbox.gains;
+
+/** The gains of cash-outs that need a second person. One press approves exactly those that are shown. */
+export function UnapprovedGains({ customers }: { customers: Customers }) {
+  const sum = customers.flatMap(({ gains }) => gains).reduce((total, { gain }) => total + gain, 0);
+  const waiting = customers.reduce((total, customer) => total + customer.waiting, 0);
+  return (
+    <>
+      <h2>{words.title(formatMoney(sum))}</h2>
+      <p>{`${waiting > 0 ? words.waiting(formatMoney(waiting)) : words.early} ${words.hint}`}</p>
+      {customers.map((customer) => (
+        <div key={customer.userId} class="stack" data-testid="customer-gains">
+          <b>
+            <CustomerLink userId={customer.userId} />
+          </b>
+          {customer.gains.map((gain, place) => (
+            <GainLine key={place} userId={customer.userId} gain={gain} />
+          ))}
+          <Press text={words.approve} isPrimary={customers.length === 1} send={approve([customer])} />
+        </div>
+      ))}
+      {customers.length > 1 && (
+        <Press text={words.approveAll(customers.length)} isPrimary send={approve(customers)} />
+      )}
+    </>
+  );
+}
+
+function GainLine({ userId, gain }: { userId: string; gain: Customers[number]["gains"][number] }) {
+  const { betId, multipleId = 0, cashOuts, at, pricedBy } = gain;
+  const facts = [
+    words.item(formatMoney(gain.gain), formatMoney(gain.stake)),
+    cashOuts > 1 && words.earlier(cashOuts - 1),
+    formatTime(at),
+    pricedBy && words.pricedBy(pricedBy.map(userName).join(", ")),
+    gain.waits && words.waits,
+  ];
+  const name = betId === undefined ? strings.admin.multiple(multipleId) : strings.names.bet(betId);
+  return (
+    <p>
+      <CustomerLink userId={userId} betId={betId} text={name} /> · {facts.filter(Boolean).join(" · ")}
+    </p>
+  );
+}
+
+function approve(customers: Customers) {
+  const userIds = customers.map(({ userId }) => userId);
+  const upTo = Math.max(...customers.map((customer) => customer.upTo));
+  return (key: string) => commands.call("POST /api/admin/gains/approve", { body: { userIds, upTo } }, key);
+}

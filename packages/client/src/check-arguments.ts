@@ -1,4 +1,6 @@
 // What a caller in plain JavaScript can get wrong before a request leaves. The servers check everything inside a request.
+// A request with a mistake is refused as a value, as the servers refuse it. Only a mistake in the set-up throws.
+import type { Problem } from "./problem.ts";
 
 const EXAMPLE = 'new QuorumbookClient({ url: "http://127.0.0.1:8080" })';
 
@@ -23,14 +25,27 @@ const HANDLERS = [
   "onUnreachable",
 ];
 
-/** @throws TypeError or RangeError that names the option */
-export function checkOptions(options: unknown): void {
+interface Options {
+  readonly url: string;
+  readonly key: string | undefined;
+  readonly timeoutMs: number | undefined;
+}
+
+/**
+ * Returns the options as they were meant: `location` is an address, and a setting from the environment is text.
+ *
+ * @throws TypeError or RangeError that names the option
+ */
+export function checkedOptions(options: unknown): Options {
   if (!isRecord(options) || options instanceof URL)
     throw wrong("The options", `an object, as in ${EXAMPLE}`, options);
-  const { url, key, timeoutMs } = options;
+  const { url, key: givenKey, timeoutMs: limit } = options;
+  // A key may come from a file, as a Buffer.
+  const key = givenKey instanceof Uint8Array ? new TextDecoder().decode(givenKey) : (givenKey ?? undefined);
+  const timeoutMs = typeof limit === "string" && Number(limit) > 0 ? Number(limit) : limit;
   if (url === undefined) throw new TypeError(`The option url is missing. Write ${EXAMPLE}.`);
-  checkUrl(url, "url");
-  if (key !== undefined && key !== null && typeof key !== "string")
+  const address = checkedUrl(url);
+  if (key !== undefined && typeof key !== "string")
     throw new TypeError(`key must be the text of a program's key (qbk_…), not of the type ${typeof key}.`);
   // No header can hold such a key, and a bet would be sent again for ever.
   if (typeof key === "string" && /[\n\r\u0100-\uffff]/.test(key.trim()))
@@ -46,12 +61,13 @@ export function checkOptions(options: unknown): void {
     if (options[name] !== undefined && options[option] === undefined)
       console.warn(`QuorumbookClient ignores the option ${name}. ${remedy}`);
   }
+  return { url: address, key, timeoutMs };
 }
 
-export function checkUrl(url: unknown, name: string): void {
-  const text = url instanceof URL ? url.href : url;
-  if (typeof text === "string" && /^\s*(?:http|ws)s?:/i.test(text) && isUrl(text)) return;
-  throw wrong(name, 'an address with its scheme, such as "http://127.0.0.1:8080"', url);
+export function checkedUrl(url: unknown): string {
+  const text = isRecord(url) && "toString" in url ? (url as { toString(): string }).toString() : url;
+  if (typeof text === "string" && /^\s*(?:http|ws)s?:/i.test(text) && isUrl(text)) return text;
+  throw wrong("url", 'an address with its scheme, such as "http://127.0.0.1:8080"', url);
 }
 
 function isUrl(text: string): boolean {
@@ -63,26 +79,34 @@ function isUrl(text: string): boolean {
 }
 
 /** No message shows a value, because either may be the password. */
-export function checkCredentials(method: string, username: unknown, password: unknown): void {
+export function credentialsProblem(
+  method: string,
+  username: unknown,
+  password: unknown,
+): Problem | undefined {
   const [name, value] = typeof username === "string" ? ["password", password] : ["username", username];
-  if (typeof value === "string") return;
+  if (typeof value === "string") return undefined;
   const what = value === undefined ? "is missing" : `must be a string, not of the type ${typeof value}`;
-  throw new TypeError(`The ${name} ${what}. Call ${method}(username, password).`);
+  return invalid(`The ${name} ${what}. Call ${method}(username, password).`);
 }
 
-export function checkOrder(method: string, order: unknown, fields: string): void {
-  if (!isRecord(order)) throw wrong(`The argument of ${method}`, `one object, { ${fields} }`, order);
+export function orderProblem(method: string, order: unknown, fields: string): Problem | undefined {
+  if (isRecord(order)) return undefined;
+  return invalid(mustBe(`The argument of ${method}`, `one object, { ${fields} }`, order));
 }
 
-export function checkAmount(method: string, amount: unknown): void {
-  if (typeof amount !== "number")
-    throw wrong(`The amount of ${method}`, "a number of minor units, such as 1250 for 12.50", amount);
+export function amountProblem(method: string, amount: unknown): Problem | undefined {
+  if (typeof amount === "number") return undefined;
+  return invalid(
+    mustBe(`The amount of ${method}`, "a number of minor units, such as 1250 for 12.50", amount),
+  );
 }
 
-export function checkFollowing(handlers: unknown, games: unknown): void {
+/** Returns the handlers that are set. `isGuest ? null : handler` and `isSignedIn && handler` set none. */
+export function checkedHandlers<Handlers extends object>(handlers: Handlers, games: unknown): Handlers {
   if (!isRecord(handlers))
     throw wrong("The handlers of follow", "an object, such as { onPublic: console.log }", handlers);
-  const given = HANDLERS.filter((name) => handlers[name] !== undefined);
+  const given = HANDLERS.filter((name) => Boolean(handlers[name]));
   const broken = given.find((name) => typeof handlers[name] !== "function");
   if (broken !== undefined) throw wrong(broken, "a function", handlers[broken]);
   const unknown = Object.keys(handlers).find((name) => name.startsWith("on") && !HANDLERS.includes(name));
@@ -93,24 +117,41 @@ export function checkFollowing(handlers: unknown, games: unknown): void {
   }
   if (games !== "all" && games !== "open" && !Array.isArray(games))
     throw wrong("The games of follow", '"all", "open" or a list of ids, such as [1, 2]', games);
+  const bound = given.map((name) => [name, (handlers[name] as () => void).bind(handlers)]);
+  return Object.fromEntries(bound) as Handlers;
 }
 
-export function checkCall(route: unknown, request: unknown = {}): void {
-  if (typeof route !== "string" || !/^[A-Z]+ \//.test(route))
-    throw wrong("The route", 'a method and a path, such as "GET /api/games/:id"', route);
-  if (!isRecord(request)) throw wrong("The request", "an object with params, query or body", request);
+export function callProblem(route: unknown, given: unknown): Problem | undefined {
+  const request = given ?? {};
+  if (typeof route !== "string" || !/^[A-Za-z]+ \//.test(route))
+    return invalid(mustBe("The route", 'a method and a path, such as "GET /api/games/:id"', route));
+  if (!isRecord(request))
+    return invalid(mustBe("The request", "an object with params, query or body", request));
   const { params, query, body } = request;
   for (const [, name = ""] of route.matchAll(/\/:(\w+)/g)) {
     if (!isRecord(params) || params[name] === undefined)
-      throw new TypeError(`${route} needs { params: { ${name} } }.`);
+      return invalid(`${route} needs { params: { ${name} } }.`);
   }
   const [stray] = Object.keys(request).filter((name) => !["params", "query", "body"].includes(name));
+  // The route may need none of its fields, so the server decides.
   if (stray !== undefined && params === undefined && query === undefined && body === undefined)
-    throw new TypeError(`Put ${stray} into { ${route.startsWith("GET") ? "query" : "body"}: { … } }.`);
+    console.warn(
+      `${route} ignores ${stray}. Put it into { ${route.startsWith("GET") ? "query" : "body"}: { … } }.`,
+    );
+  return undefined;
+}
+
+/** The refusal that a server would give, in words that fit the call. */
+function invalid(detail: string): Problem {
+  return { code: "invalid_request", status: 400, detail, facts: {} };
 }
 
 function wrong(name: string, wanted: string, value: unknown): TypeError {
-  return new TypeError(`${name} must be ${wanted}, not ${shown(value)}.`);
+  return new TypeError(mustBe(name, wanted, value));
+}
+
+function mustBe(name: string, wanted: string, value: unknown): string {
+  return `${name} must be ${wanted}, not ${shown(value)}.`;
 }
 
 function shown(value: unknown): string {

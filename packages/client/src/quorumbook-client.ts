@@ -1,12 +1,12 @@
 // The complete client, for programs and pages without special needs.
 import { addressOf } from "./address-of.ts";
 import {
-  checkAmount,
-  checkCredentials,
-  checkFollowing,
-  checkOptions,
-  checkOrder,
-  checkUrl,
+  amountProblem,
+  checkedHandlers,
+  checkedOptions,
+  checkedUrl,
+  credentialsProblem,
+  orderProblem,
 } from "./check-arguments.ts";
 import { Commands } from "./commands.ts";
 import { EventStream, type EventStreamHandlers, type Socket } from "./event-stream.ts";
@@ -69,8 +69,7 @@ export class QuorumbookClient {
 
   /** @throws TypeError without a usable `url`, RangeError if `timeoutMs` is not above zero */
   constructor(options: QuorumbookClientOptions) {
-    checkOptions(options);
-    const { url, key, timeoutMs = TIMEOUT_MS } = options;
+    const { url, key, timeoutMs = TIMEOUT_MS } = checkedOptions(options);
     this.#url = url;
     this.#hasKey = typeof key === "string";
     this.#token = async () => key ?? (await this.session.token());
@@ -109,8 +108,8 @@ export class QuorumbookClient {
 
   /** Opens an account, and signs in. @returns the problem, or null */
   register(username: string, password: string): Promise<Problem | null> {
-    checkCredentials("register", username, password);
-    return this.session.register(username, password);
+    const problem = credentialsProblem("register", username, password);
+    return problem ? Promise.resolve(problem) : this.session.register(username, password);
   }
 
   /**
@@ -120,8 +119,8 @@ export class QuorumbookClient {
    * @returns the problem, or null
    */
   login(username: string, password: string, secondFactor?: SecondFactor): Promise<Problem | null> {
-    checkCredentials("login", username, password);
-    return this.session.login(username, password, secondFactor);
+    const problem = credentialsProblem("login", username, password);
+    return problem ? Promise.resolve(problem) : this.session.login(username, password, secondFactor);
   }
 
   /**
@@ -134,26 +133,28 @@ export class QuorumbookClient {
    * console.log(decision.type === "accepted" ? decision.value.bet : decision.problem.detail);
    */
   placeBet(bet: BetOrder, options?: DecisionOptions): Promise<Decision<BetPlaced>> {
-    checkOrder("placeBet", bet, "gameId, outcome, stake, odds, accept");
-    return this.#once((key) => this.commands.placeBet(bet, key), options);
+    const problem = orderProblem("placeBet", bet, "gameId, outcome, stake, odds, accept");
+    return problem ? refused(problem) : this.#once((key) => this.commands.placeBet(bet, key), options);
   }
 
   /** Places a multiple once, however often it has to be sent. */
   placeMultiple(multiple: MultipleRequest, options?: DecisionOptions): Promise<Decision<MultipleBooked>> {
-    checkOrder("placeMultiple", multiple, "legs, stake, accept");
-    return this.#once((key) => this.commands.placeMultiple(multiple, key), options);
+    const problem = orderProblem("placeMultiple", multiple, "legs, stake, accept");
+    return problem
+      ? refused(problem)
+      : this.#once((key) => this.commands.placeMultiple(multiple, key), options);
   }
 
   /** Pays in once, however often it has to be sent. */
   deposit(amount: number, options?: DecisionOptions): Promise<Decision<MoneyMoved>> {
-    checkAmount("deposit", amount);
-    return this.#once((key) => this.commands.deposit(amount, key), options);
+    const problem = amountProblem("deposit", amount);
+    return problem ? refused(problem) : this.#once((key) => this.commands.deposit(amount, key), options);
   }
 
   /** Pays out once, however often it has to be sent. */
   withdraw(amount: number, options?: DecisionOptions): Promise<Decision<MoneyMoved>> {
-    checkAmount("withdraw", amount);
-    return this.#once((key) => this.commands.withdraw(amount, key), options);
+    const problem = amountProblem("withdraw", amount);
+    return problem ? refused(problem) : this.#once((key) => this.commands.withdraw(amount, key), options);
   }
 
   /** A guest who has never reached the address would wait for ever, only to be refused. So he is told at once. */
@@ -176,8 +177,8 @@ export class QuorumbookClient {
    *
    * @param handlers messages without a handler are dropped
    */
-  follow(handlers: FollowHandlers, games: "all" | "open" | readonly number[] = "all"): EventStream {
-    checkFollowing(handlers, games);
+  follow(given: FollowHandlers, games: "all" | "open" | readonly number[] = "all"): EventStream {
+    const handlers = checkedHandlers(given, games);
     const nothing = (): void => undefined;
     const stream = new EventStream(
       {
@@ -211,8 +212,7 @@ export class QuorumbookClient {
 
 /** A WebSocket to the entry point at that address, in a browser or in Node. */
 export function openSocket(url: string): Socket {
-  checkUrl(url, "url");
-  return new WebSocket(socketAddress(url)) as Socket;
+  return new WebSocket(socketAddress(checkedUrl(url))) as Socket;
 }
 
 function watchedSocket(url: string, handlers: FollowHandlers): Socket {
@@ -228,4 +228,8 @@ function watchedSocket(url: string, handlers: FollowHandlers): Socket {
 
 function socketAddress(url: string): string {
   return addressOf(url, "/ws").href.replace(/^http/, "ws");
+}
+
+function refused(problem: Problem): Promise<Decision<never>> {
+  return Promise.resolve({ type: "refused", problem });
 }

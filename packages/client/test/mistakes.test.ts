@@ -45,18 +45,31 @@ test.each<[string, unknown[], string]>([
   ["register", ["ann"], "The password is missing"],
   ["placeBet", [1, "opt1", 100], "one object, { gameId"],
   ["deposit", [{ amount: 5 }], "a number of minor units"],
-  ["follow", [() => undefined], "{ onPublic: console.log }"],
-  ["follow", [{ onMessage() {} }], "no handler onMessage"],
-  ["follow", [{}, 7], "a list of ids"],
   ["call", ["/api/rules"], "a method and a path"],
   ["call", ["GET /api/games/:id", { id: 1 }], "needs { params: { id } }"],
-  ["call", ["POST /api/deposits", { amount: 5 }], "Put amount into { body"],
-])("%s names the mistake in case %#, and sends nothing", (method, values, words) => {
+])("%s refuses the mistake in case %# as a value, and sends nothing", async (method, values, words) => {
   const fetch = failWith("ECONNREFUSED");
   const client = new QuorumbookClient({ url });
   const target = method === "call" ? client.commands : client;
-  expect(() => Reflect.apply(Reflect.get(target, method), target, values)).toThrow(words);
+  const answer = await Reflect.apply(Reflect.get(target, method), target, values);
+  const problem = { code: "invalid_request", status: 400, detail: expect.stringContaining(words) };
+  expect(answer.problem ?? answer).toMatchObject(problem);
   expect(fetch).not.toHaveBeenCalled();
+});
+
+test.each<[unknown, unknown, string]>([
+  [() => undefined, "all", "{ onPublic: console.log }"],
+  [{ onMessage() {} }, "all", "no handler onMessage"],
+  [{}, 7, "a list of ids"],
+])("follow names the mistake in case %#", (handlers, games, words) => {
+  expect(() => new QuorumbookClient({ url }).follow(handlers as never, games as never)).toThrow(words);
+});
+
+test("a field outside the body gets a warning", async () => {
+  failWith("ECONNREFUSED");
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+  await new QuorumbookClient({ url }).commands.call("POST /api/deposits", { amount: 5 } as never);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("ignores amount. Put it into { body")]]);
 });
 
 test.each([

@@ -2,6 +2,7 @@
 
 import { DEFAULT_TUNING } from "./config.ts";
 import { RaftError } from "./errors.ts";
+import type { Submitter } from "./raft-store.ts";
 import type { RaftStoreOptions } from "./raft-store-options.ts";
 import { parseAddress } from "./transport/tcp-options.ts";
 
@@ -40,13 +41,16 @@ const NAMES = {
 
 const MACHINE = {
   apply: "apply({ command }), which changes the state and returns a result",
-  snapshot:
-    "snapshot(), which returns { async *encode() { yield bytes; } }. Without it the log would grow for ever",
+  snapshot: "snapshot(), which returns { async *encode() { yield bytes; } }",
   restore: "async restore(chunks), which reads the bytes of a snapshot back",
 };
 
-/** @throws RaftError `RAFT_CONFIG_INVALID` */
-export function checkOptions(given: unknown): void {
+/**
+ * Returns the options as they were meant: a setting from the environment is text, and `useTls && credentials` is false.
+ *
+ * @throws RaftError `RAFT_CONFIG_INVALID`
+ */
+export function checkedOptions<Options extends object>(given: Options): Options {
   checkNode(given, ["clusterId", "nodeId", "dataDir"]);
   const options = given as Record<string, unknown>;
   const { machine, codec } = options;
@@ -56,19 +60,40 @@ export function checkOptions(given: unknown): void {
     );
   if (typeof machine !== "function" && !isRecord(machine))
     throw invalid(mustBe("machine", "an object with apply, snapshot and restore", machine));
-  for (const [method, what] of Object.entries(MACHINE)) {
-    if (typeof Reflect.get(machine, method) !== "function") throw invalid(`machine needs the method ${what}`);
-  }
+  if (typeof Reflect.get(machine, "apply") !== "function")
+    throw invalid(`machine needs the method ${MACHINE.apply}`);
+  const lack = whyNoSnapshots(machine);
+  if (lack !== undefined) process.emitWarning(lack);
   if (codec !== undefined && codec !== null && !hasMethods(codec, "encode", "decode"))
     throw invalid("codec needs the methods encode(command), which returns bytes, and decode(bytes)");
   if (isRecord(options["setAside"])) checkSetAside(options["setAside"]);
+  const read: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || value === null || name === "machine" || name === "codec") continue;
     const kind = Object.hasOwn(KINDS, name) ? KINDS[name] : undefined;
     if (kind === undefined) warnIfMisspelt(name, options);
-    // The value may be a secret.
-    else if (typeof value !== kind) throw invalid(`${name} must be of the type ${kind}, not ${typeof value}`);
+    else if (typeof value !== kind) read[name] = meantBy(name, kind, value);
   }
+  return Object.keys(read).length === 0 ? given : { ...given, ...read };
+}
+
+function meantBy(name: string, kind: string, value: unknown): unknown {
+  if (kind === "number" && typeof value === "string" && /^\s*\d+(?:\.\d+)?\s*$/.test(value))
+    return Number(value);
+  if (kind === "boolean" && (value === 1 || value === "true")) return true;
+  if (kind === "boolean" && (value === 0 || value === "false" || value === "")) return false;
+  if ((kind === "object" || kind === "function") && (value === false || value === "")) return undefined;
+  if (/secret$/i.test(name) && value instanceof Uint8Array) return value;
+  // The value may be a secret, so the message leaves it out.
+  throw invalid(`${name} must be of the type ${kind}, not ${typeof value}`);
+}
+
+/** A machine without `restore` takes no snapshot either, because the log that a snapshot replaces is gone. */
+export function whyNoSnapshots(machine: object): string | undefined {
+  const lacking = (["snapshot", "restore"] as const).find(
+    (method) => typeof Reflect.get(machine, method) !== "function",
+  );
+  return lacking && `the log will grow for ever, because the machine lacks the method ${MACHINE[lacking]}`;
 }
 
 function checkSetAside(options: Record<string, unknown>): void {
@@ -126,13 +151,21 @@ export function checkSource(source: unknown, name: string): void {
 }
 
 /** A missing callback would stop the node once its command is applied. */
-export function checkSubmitter(submitter: unknown): void {
-  if (!hasMethods(submitter, "applied", "failed"))
+export function checkedSubmitter<Result>(submitter: Submitter<Result>): Submitter<Result> {
+  if (hasMethods(submitter, "applied", "failed")) return submitter;
+  if (typeof (submitter as Partial<Submitter<Result>> | undefined)?.applied !== "function")
     throw wrong("the submitter", "an object with the methods applied and failed", submitter);
+  return {
+    applied: (entry, result) => submitter.applied(entry, result),
+    failed: ({ message }) =>
+      process.emitWarning(`a command failed, and its submitter lacks the method failed: ${message}`),
+  };
 }
 
 /** The time-out among the options of a call. */
 export function timeoutOf(options: { readonly timeoutMs?: number }): number | undefined {
+  // `commands.map(store.submit, store)` passes each command's place.
+  if (typeof options === "number") return undefined;
   if (typeof options !== "object" || options === null)
     throw wrong("the options", "an object such as { timeoutMs: 1000 } (the result is a promise)", options);
   const { timeoutMs } = options;

@@ -1,5 +1,5 @@
 import { resolve as resolvePath } from "node:path";
-import { checkOptions, checkSubmitter, timeoutOf, wrong } from "./check-arguments.ts";
+import { checkedOptions, checkedSubmitter, timeoutOf, wrong } from "./check-arguments.ts";
 import { commandSizeLimit, promiseMsOf, type ResolvedTuning, resolveTuning } from "./config.ts";
 import { commandMachine, commandSetAside } from "./driver/commands/command-machine.ts";
 import { configuration, NO_MEMBERS } from "./core/configuration.ts";
@@ -102,9 +102,9 @@ export class RaftStore<Command, Result> {
    * @throws RaftError `RAFT_CONFIG_INVALID`, `RAFT_STORAGE_CORRUPT`, `RAFT_STORAGE_FAILED`
    */
   static async open<Command, Result>(
-    options: RaftStoreOptions<Command, Result>,
+    given: RaftStoreOptions<Command, Result>,
   ): Promise<RaftStore<Command, Result>> {
-    checkOptions(options);
+    const options = checkedOptions(given);
     const tuning = resolveTuning(options);
     const id = checkedId(options.nodeId);
     const named = configuration(
@@ -219,8 +219,8 @@ export class RaftStore<Command, Result> {
    *   error; in all cases the command is never appended
    */
   submitWith(command: Command, submitter: Submitter<Result>, options: WaitOptions = {}): void {
-    checkSubmitter(submitter);
-    this.#node.submit(this.#encode(command), timeoutOf(options) ?? this.#timeoutMs, submitter);
+    const checked = checkedSubmitter(submitter);
+    this.#node.submit(this.#encode(command), timeoutOf(options) ?? this.#timeoutMs, checked);
   }
 
   /**

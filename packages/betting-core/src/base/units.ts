@@ -91,6 +91,8 @@ export function logIndex(value: number): LogIndex {
  * @throws RangeError for anything else
  */
 export function userId(value: string): UserId {
+  // Plain JavaScript may give the number that its own database has for the user.
+  if (Number.isSafeInteger(value)) return trusted<UserId>(Number(value).toFixed(0));
   if (
     typeof value !== "string" ||
     value.length === 0 ||

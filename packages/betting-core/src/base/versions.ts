@@ -128,6 +128,8 @@ export const SINCE = {
   inbox: 4,
   /** The suspension after a withdrawal shows the public reason. Earlier books show the reason of the audit log. */
   privateWithdrawals: 4,
+  /** A slip in a command from plain JavaScript is read as it was meant, or refused. Earlier books take it unchecked. */
+  slipsRead: 4,
 
   /** An entry that no node could apply can be set aside, which freezes what it worked on. */
   settingAside: 5,

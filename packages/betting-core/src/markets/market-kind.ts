@@ -1,6 +1,6 @@
 // The kind of a market: its type, line and period.
 
-import { checkObject } from "../base/arguments.ts";
+import { wrong } from "../base/arguments.ts";
 import type { Lines } from "./market-declaration.ts";
 import { MARKET_TYPES, MARKETS, marketNamed, type MarketType } from "./market-types.ts";
 
@@ -83,7 +83,8 @@ export function defaultPushBp(kind: MarketKind): number {
 
 /** Why a fixture with so many participants cannot have this market. The path is `type`, `line` or `period`. */
 export function kindFault(kind: MarketKind, participants: number): FieldFault | undefined {
-  checkObject(kind, "kind", 'a market, such as { type: "total", line: 10 }');
+  if (kind === undefined || kind === null)
+    throw wrong("kind", 'a market, such as { type: "total", line: 10 }', kind);
   const { type } = kind;
   if (!MARKET_TYPES.includes(type))
     return { path: "type", message: `Must be one of ${MARKET_TYPES.join(", ")}.` };

@@ -1,5 +1,5 @@
 // Calls that only plain JavaScript allows. Each message must name the cause, and the book must stay as it was.
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import * as library from "../../src/index.ts";
 import { desk, NOON, ODDS, refusalOf } from "./desk.ts";
 
@@ -99,20 +99,8 @@ test.each<[unknown, unknown, string]>([
   [{ ...bet, type: "toString" }, entry, "There are openBook, "],
   ["placeBet", entry, "an object with a type"],
   [bet, undefined, "The entry is missing"],
-  [bet, { ...entry, at: new Date(NOON) }, "entry.at must be a whole number of milliseconds"],
+  [bet, { ...entry, at: "noon" }, "entry.at must be a number of milliseconds"],
   [bet, { ...entry, index: 0 }, "book.index + 1"],
-  [{ ...bet, actor: undefined }, entry, "placeBet.actor is missing"],
-  [{ ...bet, stake: 12.5 }, entry, "placeBet.stake must be a whole number of minor units"],
-  [{ ...bet, odds: 2.1 }, entry, "(25000 is 2.50), not 2.1"],
-  [{ ...bet, accept: undefined }, entry, '"exact", "better", "any"'],
-  [{ type: "withdraw", actor: "ann", amount: -100 }, entry, "withdraw.amount must be 0 or more, not -100"],
-  [{ type: "deposit", actor: "ann", amount: "100" }, entry, 'not "100"'],
-  [
-    { ...fixture, markets: [{ type: "1x2", odds: [2, 3, 4] }] },
-    entry,
-    "putFixture.markets[0].pricing is missing",
-  ],
-  [{ type: "settleGame", actor: "admin", gameId: 1, winner: 0 }, entry, "settleGame.winner must be a string"],
 ])("apply names the mistake in case %#, and counts no entry", (command, given, words) => {
   const core = library.createBook({
     openingBankroll: library.minorUnits(1000),
@@ -120,6 +108,91 @@ test.each<[unknown, unknown, string]>([
   });
   expect(() => core.apply(command as never, given as never)).toThrow(words);
   expect(core.index).toBe(0);
+});
+
+/** A book with one market at 1.95, 3.60 and 4.10. */
+function shop(version: number) {
+  const core = library.createBook({ openingBankroll: library.minorUnits(100_000_000), version });
+  const apply = (command: object, at: unknown = NOON - 1000) =>
+    core.apply(command as library.Command, { index: core.index + 1, at } as never).outcome;
+  apply({ ...fixture, markets: [{ type: "1x2", pricing: { odds: [19_500, 36_000, 41_000] } }] });
+  return { core, apply };
+}
+
+describe.each([3, library.BOOK_VERSION])("a book of version %i", (version) => {
+  test.each<[object, string, string]>([
+    [{ ...bet, actor: undefined }, "invalid_request", "placeBet.actor is missing"],
+    [{ ...bet, stake: Number.NaN }, "invalid_request", "stake must be a whole number of minor units"],
+    [{ ...bet, stake: -5 }, "stake_too_small", "placeBet.stake must be 0 or more, not -5"],
+    [{ ...bet, odds: 2.1 }, "invalid_odds", "(25000 is 2.50), not 2.1"],
+    [{ type: "withdraw", actor: "ann", amount: -100 }, "invalid_request", "must be 0 or more, not -100"],
+    [{ type: "deposit", actor: "ann", amount: "1.00" }, "invalid_request", 'not "1.00"'],
+    [
+      { type: "setPrices", actor: "feed", gameId: 1, odds: [1.13 * 10_000, 90_000, 190_000] },
+      "invalid_odds",
+      "setPrices.odds[0] must be a whole number of ten-thousandths",
+    ],
+    [
+      { ...fixture, markets: [{ type: "1x2", odds: [2, 3, 4] }] },
+      "invalid_request",
+      "putFixture.markets[0].pricing is missing",
+    ],
+  ])("refuses the slip of case %# as a value, and names it", (command, code, words) => {
+    const { core, apply } = shop(version);
+    const before = core.totals();
+    expect(apply(command)).toMatchObject({ rejection: { code }, hint: expect.stringContaining(words) });
+    expect([core.index, core.totals()]).toEqual([2, before]);
+  });
+
+  test.each([
+    { accept: undefined },
+    { minOdds: null, key: null },
+    { gameId: "1" },
+    { stake: "100" },
+    { actor: 7 },
+  ])("takes a bet with %j as it was meant", async (slip) => {
+    const { core, apply } = shop(version);
+    const order = { ...bet, odds: 19_500, ...slip };
+    const taken = { bet: { stake: 100, potentialPayout: 195 } };
+    expect(core.preview({ ...order, type: undefined } as never).outcome).toMatchObject(taken);
+    expect(apply(order, NOON - 0.25)).toMatchObject(taken);
+    expect(core.bet("1" as never)).toMatchObject(taken.bet);
+    expect(core.account(order.actor as never).balance).toBe(9_900);
+    library.checkBook(core);
+    expect((await library.restoreBook(core.snapshot().encode())).digest()).toBe(core.digest());
+  });
+});
+
+test("half a cent is refused, except by an early book, whose log may hold that bet", () => {
+  const order = { ...bet, stake: 12.5 };
+  expect(shop(4).apply(order)).toMatchObject({ rejection: { code: "invalid_request", path: "stake" } });
+  const { core, apply } = shop(3);
+  expect(apply(order)).toMatchObject({ bet: { id: 1, stake: 12 } });
+  expect(apply({ type: "deposit", actor: "ann", amount: 19.99 * 100 })).toMatchObject({ balance: 11_987 });
+  library.checkBook(core);
+});
+
+test("a bet without `accept` takes better odds, but no worse ones", () => {
+  const { apply } = shop(library.BOOK_VERSION);
+  expect(apply({ ...bet, accept: undefined })).toMatchObject({ rejection: { code: "odds_changed" } });
+  expect(apply({ ...bet, accept: undefined, odds: 19_000 })).toMatchObject({ bet: { odds: 19_500 } });
+});
+
+test("a negative addBankroll takes out the house's free money, and no more", () => {
+  const { core, apply } = shop(library.BOOK_VERSION);
+  const take = (sum: number) =>
+    apply({ type: "addBankroll", actor: "admin", amount: -sum, reason: "Profit" });
+  const { house } = core.totals();
+  expect(take(house + 1)).toMatchObject({ rejection: { path: "amount" } });
+  expect(take(house)).toMatchObject({ house: 0 });
+  library.checkBook(core);
+});
+
+test("a product that misses a whole number by a rounding error is encoded as that number", () => {
+  const prices = { type: "setPrices", actor: "feed", gameId: 1, odds: [1.13 * 10_000, 0.07 * 1_000_000] };
+  expect(library.decodeCommand(library.encodeCommand(prices as never))).toMatchObject({
+    odds: [11_300, 70_000],
+  });
 });
 
 test.each([
@@ -142,9 +215,9 @@ test.each<[string, unknown, string]>([
   ["odds", 1_000, "from 10000"],
   ["amount", 12.5, "1250 is 12.50"],
   ["amount", "100", 'not "100"'],
-  ["userId", 7, "must be a string"],
+  ["userId", {}, "must be a string"],
   ["createBook", { bankroll: 1000 }, "openingBankroll"],
-  ["createBook", { openingBankroll: "1000" }, "config.openingBankroll must be a whole number"],
+  ["createBook", { openingBankroll: 10.5 }, "config.openingBankroll must be a whole number"],
   ["restoreBook", new Uint8Array(4), "[bytes]"],
   ["encodeCommand", { ...bet, stake: 12.5 }, "placeBet.stake"],
   ["checkBook", book, "core"],

@@ -55,11 +55,10 @@ test.each<[object, string]>([
   [{ members: { a: "http://127.0.0.1:7000" } }, "write host:port"],
   [{ machine: undefined }, "machine is missing"],
   [{ machine: Map }, "new MyMachine()"],
-  [{ machine: { ...machine, snapshot: undefined } }, "needs the method snapshot()"],
-  [{ machine: { ...machine, restore: undefined } }, "restore(chunks)"],
+  [{ machine: { ...machine, apply: undefined } }, "needs the method apply("],
   [{ codec: JSON }, "codec needs the methods"],
-  [{ electionTimeoutMs: "500" }, "electionTimeoutMs must be of the type number"],
-  [{ join: "false" }, "join must be of the type boolean"],
+  [{ electionTimeoutMs: "half a second" }, "electionTimeoutMs must be of the type number"],
+  [{ join: "no" }, "join must be of the type boolean"],
 ])("open names the mistake in case %#, and writes nothing", async (changes, words) => {
   await expect(open(changes)).rejects.toMatchObject({
     code: "RAFT_CONFIG_INVALID",
@@ -72,6 +71,26 @@ test("a misspelt option gets a warning, and a foreign one none", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
   await open({ electionTimeout: 900, colour: "red" });
   expect(warn.mock.calls).toEqual([[expect.stringContaining("Did you mean electionTimeoutMs?")]]);
+});
+
+test.each(["snapshot", "restore"])(
+  "a machine without %s gets a warning, and keeps its log",
+  async (method) => {
+    const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+    const node = await open({ machine: { ...machine, [method]: undefined } });
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(`${method}(`)]]);
+    await node.submit(1);
+    await expect(node.takeSnapshot()).rejects.toThrow("the log will grow for ever");
+    expect((await node.submit(2)).result).toBe(2);
+  },
+);
+
+test("a failure that no submitter takes becomes a warning", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const node = await open();
+  await node.close();
+  node.submitWith(1, { applied() {} } as never);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("lacks the method failed")]]);
 });
 
 test("a wrong call is named, and the node goes on", async () => {

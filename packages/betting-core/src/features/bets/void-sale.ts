@@ -40,7 +40,7 @@ export const voidSale: Declaration<VoidSale, { readonly betId: BetId }> = {
   decide(state, command) {
     const { type, actor, betId, reason, force } = command;
     if (betId > state.bets.count) return { code: "bet_not_found", betId };
-    if (whatCanCount(state, betId).cashOuts.length === 0) return { code: "no_cash_out" };
+    if (!(betId >= 1) || whatCanCount(state, betId).cashOuts.length === 0) return { code: "no_cash_out" };
     const game = gameOfBet(state, betId);
     const { gameId, userId, status, payout } = betView(state, betId);
     const audit = beingDrawn(state, game) ?? voidAll(state, voidingOf(state, command), force);

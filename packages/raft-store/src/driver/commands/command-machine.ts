@@ -1,3 +1,4 @@
+import { whyNoSnapshots } from "../../check-arguments.ts";
 import type { Entry } from "../../core/entry.ts";
 import type { Run } from "../../core/run.ts";
 import type { CommandCodec, SnapshotView, StateMachine } from "../../state-machine.ts";
@@ -47,7 +48,11 @@ export function commandMachine<Command, Result>(
     ...(machine.expect !== undefined && {
       expect: (entries: readonly Entry[]) => machine.expect?.(ahead.decode(entries)),
     }),
-    snapshot: () => checkedView(machine.snapshot()),
+    snapshot() {
+      const lack = whyNoSnapshots(machine);
+      if (lack !== undefined) throw new TypeError(lack);
+      return checkedView(machine.snapshot());
+    },
     restore: (chunks) => machine.restore(chunks),
     onVersion: (version) => machine.onVersion?.(version),
     ...(machine.digest !== undefined && { stateDigest: machine.digest.bind(machine) }),

@@ -1,0 +1,164 @@
+// Gives each stored release and today's libraries the same calls from plain JavaScript. What worked must still work.
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import * as core from "@quorumbook/betting-core";
+import * as client from "@quorumbook/client";
+import * as raft from "@quorumbook/raft-store";
+import { afterAll, afterEach, describe, expect, test, vi } from "vitest";
+import { stride } from "@quorumbook/test-support/budget";
+import type { RecordedBook } from "../released/books.ts";
+import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
+import { type Library, type Sample, samplesOf, slipsOf } from "../released/slips.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "quorumbook-behaviour-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+const FAILS = "fails";
+const books = (
+  JSON.parse(storedText(releasesWith("books.json.br").at(-1)!, "books.json.br")) as RecordedBook[]
+)
+  .filter(({ log }) => log.length < 40)
+  .filter((_, at) => at % stride(17) === 0);
+
+/** The slips that 0.2.0 answered wrongly, or only by chance. Today's book refuses them, or reads them as they were meant. */
+const CORRECTED = [
+  // It took money that is no positive number.
+  /\.(?:amount|stake|openingBankroll|welcomeBalance) (?:missing|null|NaN|negative)$/,
+  // It kept a match without a start, and a live score without a phase.
+  /\.(?:startsAt|phase) missing$/,
+  // It did not find a payment whose id was text.
+  /\.paymentId text$/,
+  // Without a game, this is a command of a later version.
+  /^voidBets\.gameId missing$/,
+];
+
+function answerOf(library: Library, sample: Sample, command: core.Command): string {
+  const book = sample.bookOf(library);
+  try {
+    const { outcome } = book.apply(command, sample.entry);
+    library.checkBook(book);
+    return outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
+  } catch {
+    return FAILS;
+  }
+}
+
+type Store = raft.RaftStore<number, number>;
+const apply = ({ command }: { command: number }) => command;
+const machine = { apply, snapshot: () => ({ async *encode() {} }), restore: async () => {} };
+const submit = async (store: Store) => (await store.submit(7)).result;
+
+const STORE_CALLS: Record<string, [options: object, use?: (store: Store) => Promise<unknown>]> = {
+  "a machine with only apply": [{ machine: { apply } }],
+  "settings as text": [{ electionTimeoutMs: "500", join: "false" }],
+  "tls: false": [{ tls: false }],
+  "a Buffer as the secret": [{ secret: Buffer.alloc(32, 7) }],
+  "a place for the options, as from map": [{}, async (store) => (await store.submit(7, 0 as never)).result],
+  "a submitter without failed": [
+    {},
+    (store) =>
+      new Promise((resolve) =>
+        store.submitWith(7, { applied: (_: unknown, n: number) => resolve(n) } as never),
+      ),
+  ],
+};
+
+async function storeAnswer(
+  { RaftStore }: typeof raft,
+  options: object,
+  use = submit as (store: Store) => unknown,
+) {
+  const node = { clusterId: "c", nodeId: "a", members: { a: "127.0.0.1:0" }, timeoutMs: 60_000 };
+  const store = await RaftStore.open<number, number>({
+    ...node,
+    dataDir: mkdtempSync(`${folder}/`),
+    machine,
+    ...options,
+  });
+  try {
+    return await use(store);
+  } finally {
+    await store.close();
+  }
+}
+
+const url = "http://127.0.0.1:9000";
+type Client = client.QuorumbookClient;
+const rules = async ({ commands }: Client) => (await commands.rules()).ok;
+
+const CLIENT_CALLS: Record<string, [options: object, use: (made: Client) => unknown]> = {
+  "a page's location as the url": [{ url: { toString: () => url } }, rules],
+  "a time-out as text": [{ timeoutMs: "5000" }, rules],
+  "a key from a file": [{ key: Buffer.from("qbk_1") }, rules],
+  "null as the request": [
+    {},
+    async ({ commands }) => (await commands.call("GET /api/rules", null as never)).ok,
+  ],
+  "a login without a password": [{}, async (made) => (await made.login("ann", undefined as never))?.code],
+  "a deposit as text": [{ key: "qbk_1" }, async (made) => (await made.deposit("5" as never)).type],
+  "null as a handler": [{}, (made) => made.follow({ onPublic() {}, onPersonal: null as never }).stop()],
+};
+
+/** A server that answers each read, and refuses each write as malformed. */
+function stubServer(): void {
+  const headers = { "content-type": "application/problem+json" };
+  vi.stubGlobal("fetch", async (_: URL, { method = "GET" }: RequestInit) =>
+    method === "GET"
+      ? Response.json({})
+      : Response.json({ code: "invalid_request" }, { status: 400, headers }),
+  );
+  vi.stubGlobal(
+    "WebSocket",
+    class extends EventTarget {
+      close() {}
+    },
+  );
+}
+
+/** Today's library must answer in any case, so that no call of the tables is in vain. */
+async function expectAsReleased<Exports>(
+  released: Exports,
+  present: Exports,
+  call: (library: Exports) => unknown,
+) {
+  const now = await call(present);
+  const before = await (async () => call(released))().catch(() => FAILS);
+  expect([now, FAILS]).toContain(before);
+}
+
+describe.each(releasesWith("betting-core.js.gz"))("as in %s", (release) => {
+  test("the book answers a command with a slip in any field", async () => {
+    const released = await releasedLibrary<Library>(release, "betting-core");
+    const samples = samplesOf(released, books).filter((_, at) => at % stride(3) === 0);
+    const changed = samples.flatMap((sample) =>
+      slipsOf(sample).flatMap(([slip, command]) => {
+        const name = `${sample.name} ${slip}`;
+        const before = answerOf(released, sample, command);
+        const now = before === FAILS ? FAILS : answerOf(core, sample, command);
+        const isCorrected = now !== FAILS && CORRECTED.some((names) => names.test(name));
+        return now === before || isCorrected ? [] : [`${name}: was ${before}, is ${now}`];
+      }),
+    );
+    expect(samples.length).toBeGreaterThan(15);
+    expect(changed).toEqual([]);
+  });
+
+  test.each(Object.entries(STORE_CALLS))("a store runs with %s", async (_, [options, use]) => {
+    vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+    const released = await releasedLibrary<typeof raft>(release, "raft-store");
+    await expectAsReleased(released, raft, (library) => storeAnswer(library, options, use));
+  });
+
+  test.each(Object.entries(CLIENT_CALLS))("the client answers with %s", async (_, [options, use]) => {
+    stubServer();
+    const released = await releasedLibrary<typeof client>(release, "client");
+    await expectAsReleased(released, client, ({ QuorumbookClient }) =>
+      use(new QuorumbookClient({ url, ...options })),
+    );
+  });
+});

@@ -36,6 +36,7 @@ const GUARDED = [
   /^POST \/api\/(games|fixtures|facts|admin\/gains\/approve|admin\/payments(\/\d+\/(claim|confirm|fail|release)|\/report|\/reconcile)?)$/,
   /^PUT \/api\/(prices|admin\/rules|admin\/users\/[\w-]+\/terms|games\/\d+\/(prices|limit)|fixtures\/\d+\/(model|limit))$/,
   /^(POST \/api\/teams\/\d+\/(join|part)|PUT \/api\/competitions)$/,
+  /^POST \/api\/admin\/freezes\/\d+\/unfreeze$/,
   /^PATCH \/api\/fixtures\/\d+$/,
 ];
 

@@ -55,6 +55,7 @@ import { Session } from "./socket/session.ts";
 import { startUnreadLimit } from "./socket/unread-bytes.ts";
 import type { UwsModule } from "./uws/uws-module.ts";
 import { VERSION } from "./version.ts";
+import { MoneyWatch } from "./features/freezes/money-watch.ts";
 
 export interface GameNodeOptions<Log extends ReplicatedLog> extends CredentialsOptions {
   readonly openLog: (machine: BettingStateMachine, answer?: AnswerPeer) => Promise<Log>;
@@ -251,6 +252,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       sockets: front?.sockets.connections ?? 0,
       commits,
     });
+  const moneyWatch = new MoneyWatch({ log, book: () => machine.book, isRebuilding: () => machine.isRebuilding, hasEnded, onFault: (text) => logger.error(text) });
   const services: Services = {
     get bookId() {
       return bookId();
@@ -283,6 +285,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     secrets,
     standing,
     storeHold: () => standing.hold,
+    moneyFault: () => moneyWatch.fault,
     rates: new RateLimiter(
       options.rateLimit,
       () => performance.now(),
@@ -342,6 +345,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     () => gateway.inFlight > 0,
   );
   const stopSnapshots = startTimelySnapshots(log, machine, onWarning);
+  const stopMoneyWatch = moneyWatch.start(onFatal);
   const stopTimeWatch = watchBookTime(services, (message) => logger.error(message));
   const closing = new AbortController();
   if (steadyClock !== undefined)
@@ -405,6 +409,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       stopDuties();
       stopHashing();
       stopSnapshots();
+      stopMoneyWatch();
       await front?.sockets.close(GOING_AWAY, "the node is going away");
       broadcaster.stop();
       await (front ?? app).close();

@@ -54,6 +54,8 @@ export interface Services {
   readonly standing: Standing;
   /** Says why a book with a cashier may offer no payout now, because another book may have replaced it. */
   readonly storeHold: () => string | undefined;
+  /** Says which sums differed when this node last counted the money. */
+  readonly moneyFault: () => string | undefined;
   readonly rates: RateLimiter;
   readonly addressOf: ClientAddress;
   /** Returns this node's row of the cluster. */

@@ -14,6 +14,7 @@ export const SUBJECTS = [
   "feeds",
   "keys",
   "settings",
+  "book",
 ] as const;
 
 export const Finding = Type.Object(

@@ -1,10 +1,10 @@
 // What a command is about, and whether a freeze refuses it.
 
 import type { Rejection } from "../base/rejections.ts";
-import type { UserId } from "../base/units.ts";
+import { SYSTEM, type UserId } from "../base/units.ts";
 import type { Command } from "../commands.ts";
 import { subjectOfRow } from "../features/freezes/failed-work.ts";
-import { type FrozenSubject, nameOf } from "../features/freezes/freezes-table.ts";
+import { type Freeze, type FrozenSubject, nameOf } from "../features/freezes/freezes-table.ts";
 import { isPayoutFrozen } from "../features/freezes/frozen-money.ts";
 import type { Subject } from "../state/archive/archive.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -14,6 +14,9 @@ import { isProtection } from "./protections.ts";
 
 const SET_ASIDE: Rejection = { code: "set_aside" };
 const FROZEN: Rejection = { code: "frozen" };
+const HOUR_MS = 3_600_000;
+const FAILURES_OF_A_USER_MAX = 2;
+const FAILURES_OF_A_TYPE_MAX = 6;
 
 /** What the command would freeze if its own rule failed. A command about nothing in particular is about the book. */
 export function frozenSubjectsOf(state: BookState, command: Command): FrozenSubject[] {
@@ -80,7 +83,21 @@ export function frozenRefusal(state: BookState, command: Command): Rejection | u
   const isOnFrozen =
     subjects.some((subject) => subject.kind !== "book" && freezes.has(subject)) ||
     (isCustomers(command) && freezes.has({ kind: "account", userId: actor }));
-  return isOnFrozen || isStopped(state, command) ? FROZEN : undefined;
+  return isOnFrozen || isStopped(state, command) || failsOften(state, command) ? FROZEN : undefined;
+}
+
+/**
+ * Each failure costs every node a rebuild, and freezes something. Requests may be in the log before the first of them has
+ * failed, so only the book can keep one user, or a crowd that has found a bug, from causing more.
+ */
+function failsOften({ freezes, at }: BookState, { type, actor }: Command): boolean {
+  if (type === "expire" || type === "stopPayouts") return false;
+  const recent = freezes.all.filter((each) => each.command !== "stopPayouts" && at - each.at < HOUR_MS);
+  const count = (some: readonly Freeze[]): number => new Set(some.map(({ index }) => index)).size;
+  return (
+    (actor !== SYSTEM && count(recent.filter((each) => each.actor === actor)) >= FAILURES_OF_A_USER_MAX) ||
+    count(recent.filter((each) => each.command === type)) >= FAILURES_OF_A_TYPE_MAX
+  );
 }
 
 const BETTING: ReadonlySet<Command["type"]> = new Set([

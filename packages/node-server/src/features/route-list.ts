@@ -30,6 +30,7 @@ import { SEARCH_ROUTES } from "./search/contract.ts";
 import { RESULT_ROUTES } from "./results/contract.ts";
 import { RIGHTS_ROUTES } from "./rights/contract.ts";
 import { TEAM_ROUTES } from "./teams/contract.ts";
+import { FREEZE_ROUTES } from "./freezes/contract.ts";
 
 export const ROUTE_LIST = [
   ACCOUNT_ROUTES,
@@ -43,6 +44,7 @@ export const ROUTE_LIST = [
   DRAW_ROUTES,
   FEED_ROUTES,
   FIXTURE_ROUTES,
+  FREEZE_ROUTES,
   GAME_ROUTES,
   HOUSE_ROUTES,
   IMPORT_ROUTES,

@@ -78,6 +78,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     ],
     "POST /api/admin/payments/reconcile": [["two", 0, { accept: reason }]],
     "POST /api/admin/users/:id/write-off": [["two", "mule", { reason }]],
+    "POST /api/admin/freezes/:id/unfreeze": [["two", 1, { reason }]],
     "POST /api/limits/confirm": [["alone", 0, { what: "review" }]],
     "POST /api/admin/users/:id/break": [["alone", "nobody", { until: day.time(HOUR), reason }]],
     "POST /api/admin/users/:id/link": [["alone", "nobody", { otherId: "mule", reason }]],

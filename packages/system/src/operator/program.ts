@@ -28,6 +28,7 @@ import { createShell } from "./shell.ts";
 import { VERSION } from "@quorumbook/node-server/operations";
 import { backupCommand } from "./backup/backup-command.ts";
 import { backupKeyCommand } from "./backup/backup-key.ts";
+import { freezeCommands } from "./desk/freeze-commands.ts";
 
 /** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
 export function createProgram(
@@ -70,6 +71,7 @@ export function createProgram(
   clusterCommands(program, shell);
   checkCommands(program, shell);
   setAsideCommand(program, shell);
+  freezeCommands(program, onDesk);
   backupCommand(program, shell);
   backupKeyCommand(program, shell);
   membersCommands(program, shell);

@@ -310,6 +310,7 @@ export const bettors = {
     counts: { bets: "bets", lost: "lost", doubled: "doubled", paused: "paused" },
   },
   corrections: {
+    underReview: "We are looking into this bet. It stays as it is until we are done.",
     mark: "Corrected",
     at: (time: string) => `We changed this bet on ${time}.`,
     score: (from: string, to: string) => `We corrected the score from ${from} to ${to}.`,

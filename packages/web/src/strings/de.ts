@@ -582,6 +582,7 @@ export const de: typeof strings = {
     playGift: (amount) => `Sie beginnen mit ${amount} Spielgeld.`,
   },
   corrections: {
+    underReview: "Wir prüfen diese Wette. Bis dahin bleibt sie, wie sie ist.",
     mark: "Berichtigt",
     at: (time) => `Wir haben diese Wette am ${time} geändert.`,
     score: (from, to) => `Wir haben den Spielstand von ${from} auf ${to} berichtigt.`,

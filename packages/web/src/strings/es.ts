@@ -577,6 +577,7 @@ export const es: typeof strings = {
     playGift: (amount) => `Empiezas con ${amount} de dinero ficticio.`,
   },
   corrections: {
+    underReview: "Estamos revisando esta apuesta. Se queda como está hasta que terminemos.",
     mark: "Corregida",
     at: (time) => `Cambiamos esta apuesta el ${time}.`,
     score: (from, to) => `Hemos corregido el marcador de ${from} a ${to}.`,

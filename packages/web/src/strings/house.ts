@@ -125,6 +125,7 @@ export const house = {
       "write-off": "Write off a debt",
       "lift-break": "Lift a break",
       unlink: "Part a customer's accounts",
+      unfreeze: "Release a freeze",
       forget: "Delete old records for good",
     } as Record<string, string>,
   },

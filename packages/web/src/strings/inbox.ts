@@ -44,4 +44,11 @@ export const inbox = {
     approve: "Approve",
     approveAll: (count: number) => `Approve all for ${counted(count, "customer")}`,
   },
+  freeze: {
+    title: (time: string) => `Frozen since ${time}`,
+    advice: "Ask whoever runs the servers to run quorumbook check, which says what to do.",
+    release: "Release",
+    hint: "Release it after an upgrade has mended the bug. Until then, it would fail and be frozen again.",
+    released: "The freeze is released.",
+  },
 } as const;

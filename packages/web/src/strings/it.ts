@@ -578,6 +578,7 @@ export const it: typeof strings = {
     playGift: (amount) => `Inizi con ${amount} di soldi finti.`,
   },
   corrections: {
+    underReview: "Stiamo verificando questa giocata. Resta com'è finché non avremo finito.",
     mark: "Corretta",
     at: (time) => `Abbiamo modificato questa giocata il ${time}.`,
     score: (from, to) => `Abbiamo corretto il punteggio da ${from} a ${to}.`,

@@ -3,6 +3,7 @@ import type { ComponentChild } from "preact";
 import { formatMoney } from "../format/money.ts";
 import { formatTime } from "../format/time.ts";
 import { agreedResults, AllResults } from "../parts/inbox/all-results.tsx";
+import { FreezeEntry } from "../parts/inbox/freeze-entry.tsx";
 import { LateBets } from "../parts/inbox/late-bets.tsx";
 import { RequestEntry, useFiguresRevision } from "../parts/inbox/request-entry.tsx";
 import { UnapprovedGains } from "../parts/inbox/unapproved-gains.tsx";
@@ -45,12 +46,13 @@ export function InboxPage() {
 
 /** What cannot wait comes first. */
 function entriesOf(
-  { approvals, lateBets, proposals, matches, payments, gains }: Inbox,
+  { freezes = [], approvals, lateBets, proposals, matches, payments, gains }: Inbox,
   revision: string,
 ): Entry[][] {
   const agreed = agreedResults(proposals);
   const byEnd = approvals.toSorted((one, other) => one.expiresAt.localeCompare(other.expiresAt));
   return [
+    freezes.map((freeze) => [`freeze ${freeze.id}`, <FreezeEntry key="" freeze={freeze} />]),
     byEnd.map((request, place) => [
       `request ${request.id} ${request.askedAt}`,
       <RequestEntry key="" request={request} place={place} revision={revision} />,

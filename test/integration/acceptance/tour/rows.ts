@@ -93,6 +93,8 @@ export const NODE_ROUTES = [
   "POST /api/admin/fixtures/{id}/pass-late-bets",
   "GET /api/admin/gains",
   "POST /api/admin/gains/approve",
+  "GET /api/admin/freezes",
+  "POST /api/admin/freezes/{id}/unfreeze",
   "GET /api/admin/search",
   "GET /api/admin/reports/large-wins",
   "GET /api/admin/reports/breaks",

@@ -72,6 +72,12 @@ export class AccountsTable {
     return read;
   }
 
+  /** The balances as they are now, whatever is written afterwards. */
+  freezeBalances(): (row: number) => number {
+    const pages = this.records.freeze();
+    return (row) => pages[pageOf(row * FIELDS)]?.[(row * FIELDS) & PAGE_MASK] ?? 0;
+  }
+
   get digest(): DigestSum {
     return this.texts.plus(this.hashed ?? this.weighed);
   }

@@ -59,6 +59,7 @@ export const RISKS: RisksByRoute = {
     return { bankroll: isOwn && "Whoever asks may have had a hand in the prices behind these gains." };
   },
   "POST /api/admin/users/:id/lift-break": () => underEveryWord("A break would end early."),
+  "POST /api/admin/freezes/:id/unfreeze": () => underEveryWord("Frozen bets and money would move again."),
   "POST /api/admin/users/:id/unlink": () =>
     underEveryWord("The breaks and limits of one account would stop holding for the other."),
   // A claim moves no money, so only one by the role `cashier` waits for an admin.

@@ -31,6 +31,7 @@ export function betAnswer(bet: BetView): BetAnswer {
   if (bet.replaces !== undefined) answer.replaces = bet.replaces;
   if (bet.replacedBy !== undefined) answer.replacedBy = bet.replacedBy;
   if (bet.keyId !== undefined) answer.keyId = String(bet.keyId);
+  if (bet.underReview) answer.underReview = true;
   if (bet.corrections !== undefined)
     answer.corrections = bet.corrections.map(({ at, amount, reason }) => ({
       at: timeToWire(at),

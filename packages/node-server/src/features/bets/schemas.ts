@@ -88,6 +88,7 @@ export const CashOutBody = closed({
 export const PlacedByKey = Type.Optional(
   Type.String({ description: "The program's key that placed it: its id in GET /api/auth/keys" }),
 );
+export const UnderReview = Type.Optional(Type.Literal(true, { description: "It is frozen, and stays as it is until an admin has released it" }));
 const betAnswerFields = {
   id: Id,
   gameId: Id,
@@ -105,6 +106,7 @@ const betAnswerFields = {
   replacedBy: Type.Optional(Id),
   keyId: PlacedByKey,
   ...partsSoldFields,
+  underReview: UnderReview,
   corrections: Type.Optional(
     Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) }), {
       description: "Each time that it was voided or settled again, with the change of the balance",

@@ -9,6 +9,7 @@ import type { Services } from "../../services.ts";
 import { clusterNow } from "../cluster/cluster-answer.ts";
 import { CHECK_ROUTES } from "./contract.ts";
 import { judge } from "./judge.ts";
+import { judgeFreezes } from "../freezes/freeze-answers.ts";
 
 const isFindings = compileGuard(Type.Object({ findings: Type.Array(Finding) })).accepts;
 
@@ -30,6 +31,7 @@ async function check(services: Services, confirmedMs?: number) {
   const [machines, ofAccounts] = await Promise.all([services.machines.all(confirmedMs), askAuth(services)]);
   const { book } = services.machine;
   const found = [
+    ...judgeFreezes(book, services.moneyFault()),
     ...judge({
       cluster: clusterNow(services),
       machines,

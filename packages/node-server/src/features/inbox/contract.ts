@@ -6,6 +6,7 @@ import { closed, Count, Id, Time, UserId } from "../../contract/scalars.ts";
 import { ProposalAnswer } from "../feeds/contract.ts";
 import { CustomerGains } from "../gains/contract.ts";
 import { PaymentAnswer } from "../payments/schemas.ts";
+import { FreezeAnswer } from "../freezes/contract.ts";
 
 const WaitingRequest = closed({
   id: Id,
@@ -37,6 +38,7 @@ const InboxAnswer = closed({
       reason: Type.String(),
     }),
   ),
+  freezes: Type.Optional(Type.Array(FreezeAnswer, { description: "Absent if nothing is frozen" })),
   lateBets: Type.Array(closed({ fixtureId: Id, side: Count, from: Time, until: Time, count: Count })),
   gains: Type.Optional(
     Type.Array(CustomerGains, {

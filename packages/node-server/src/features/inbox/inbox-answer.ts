@@ -17,6 +17,7 @@ import { PAYMENT_ROUTES } from "../payments/contract.ts";
 import { POSITION_ROUTES } from "../positions/contract.ts";
 import type { InboxAnswer, WaitingRequest } from "./contract.ts";
 import { type Approved, haveLoginsEnded } from "./entries.ts";
+import { freezeAnswers } from "../freezes/freeze-answers.ts";
 
 /** Further payments and late bets follow as these are dealt with. */
 const LISTED_MAX = 50;
@@ -42,7 +43,9 @@ export function inboxFor(services: Services, identity: Identity): InboxAnswer {
     ? book.inbox.lateBets(now, LISTED_MAX)
     : [];
   const gains = may(GAINS_ROUTES["POST /api/admin/gains/approve"]) ? gainsToSee(book) : [];
+  const freezes = freezeAnswers(book).filter(({ id }) => !asked.has(`/api/admin/freezes/${id}/unfreeze`));
   return {
+    ...(freezes.length > 0 && identity.role === "admin" && { freezes }),
     approvals: requests.filter(({ by }) => identity.role === "admin" || by === identity.userId),
     payments: payments.filter(({ id }) => !asked.has(`/api/admin/payments/${id}`)).map(cashierPaymentAnswer),
     proposals: feeds

@@ -61,6 +61,7 @@ const ABOUT_NO_MATCH: ReadonlySet<string> = new Set<keyof Declared>([
   "POST /api/admin/multiples/fund",
   "POST /api/admin/archive/forget",
   "POST /api/admin/gains/approve",
+  "POST /api/admin/freezes/:id/unfreeze",
   "PUT /api/admin/users/:id/terms",
   "POST /api/admin/users/:id/write-off",
   "POST /api/admin/users/:id/lift-break",

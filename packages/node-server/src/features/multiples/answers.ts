@@ -28,6 +28,7 @@ export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAn
     })),
     ...(keyId !== undefined && { keyId: String(keyId) }),
     ...partsSoldAnswer(multiple),
+    ...(multiple.underReview && { underReview: true }),
     ...(corrections && {
       corrections: corrections.map(({ at, amount, reason }) => ({ at: timeToWire(at), amount, reason })),
     }),

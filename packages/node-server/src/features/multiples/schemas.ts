@@ -17,7 +17,7 @@ import {
   Time,
   UserId,
 } from "../../contract/scalars.ts";
-import { partsSoldFields, PlacedByKey } from "../bets/schemas.ts";
+import { partsSoldFields, PlacedByKey, UnderReview } from "../bets/schemas.ts";
 
 const Folds = Type.Array(Type.Integer({ minimum: 1, maximum: 20 }), {
   minItems: 1,
@@ -84,6 +84,7 @@ const multipleFields = {
   ),
   keyId: PlacedByKey,
   ...partsSoldFields,
+  underReview: UnderReview,
   corrections: Type.Optional(
     Type.Array(closed({ at: Time, amount: Balance, reason: orNull(Type.String()) }), {
       description:

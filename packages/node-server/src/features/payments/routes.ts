@@ -88,7 +88,8 @@ export function paymentRoutes(app: App, services: Services): void {
       const restoredAt = restore === undefined ? null : timeToWire(restore.lacksUntil);
       if (hold !== null) return { items: [], nextCursor: null, hold, restoredAt };
       const page = machine.book.payments({ state: "requested", kind: "withdrawal", ...pageQuery(query) });
-      return { ...pageAnswer(page, cashierPaymentAnswer), hold, restoredAt };
+      const items = page.items.filter(({ id }) => !machine.book.isPayoutFrozen(id));
+      return { ...pageAnswer({ ...page, items }, cashierPaymentAnswer), hold, restoredAt };
     },
     async "POST /api/admin/payments/:id/claim"({ params, body }, call) {
       if (body.providerReference === undefined) requireNoHold(services);

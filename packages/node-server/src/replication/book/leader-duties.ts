@@ -3,6 +3,7 @@
 import { randomBytes } from "node:crypto";
 import {
   type Book,
+  type CommandType,
   DEFAULT_WELCOME_BALANCE,
   minorUnits,
   type RulesChange,
@@ -60,6 +61,7 @@ export async function performDuties(duties: Duties): Promise<boolean> {
 }
 
 function needsName({ book, logVersion, bookId, gapFrom }: Duties): boolean {
+  if (hasFailed(book(), "nameBook")) return false;
   if (gapCommand(book(), gapFrom?.()) !== undefined) return true;
   const { index, version, name } = book();
   const takesName = index > 0 && Math.max(version, logVersion()) >= SINCE.claims;
@@ -151,8 +153,13 @@ async function hasCaughtUp(log: ReplicatedLog, onDelay: Duties["onDelay"]): Prom
 }
 
 /** The book cannot draw random numbers, so the leader supplies the secret that keeps proofs private. */
-function needsSalt({ version, history }: Book): boolean {
-  return version >= SINCE.saltedHistory && history.saltedFrom === undefined;
+function needsSalt(book: Book): boolean {
+  return book.version >= SINCE.saltedHistory && book.history.saltedFrom === undefined && !hasFailed(book, "saltHistory");
+}
+
+/** The book refuses a command that was set aside until its freeze is released, so sending it again would only fill the log. */
+function hasFailed(book: Book, type: CommandType): boolean {
+  return book.freezes().some(({ command }) => command === type);
 }
 
 /**

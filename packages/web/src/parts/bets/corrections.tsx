@@ -4,11 +4,11 @@ import { strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
 import { type Corrected, useScoreCorrections } from "./use-score-corrections.ts";
 
-/** Each time that the house changed a bet: when, from which score to which, what it took back or paid, and why. */
-export function Corrections({ bet }: { bet: Corrected }) {
+/** Each time that the house changed a bet: when, from which score to which, what it took back or paid, and why. A frozen bet says so. */
+export function Corrections({ bet }: { bet: Corrected & { readonly underReview?: true } }) {
   const words = strings.corrections;
   const scores = useScoreCorrections(bet);
-  return (bet.corrections ?? []).map(({ at, amount, reason }, position) => {
+  const notes = (bet.corrections ?? []).map(({ at, amount, reason }, position) => {
     const score = scores[position];
     return (
       <p key={position} class="note warn">
@@ -24,4 +24,5 @@ export function Corrections({ bet }: { bet: Corrected }) {
       </p>
     );
   });
+  return (<>{notes}{bet.underReview && <p class="note warn">{words.underReview}</p>}</>);
 }

@@ -1,0 +1,67 @@
+// The book's freezes in the words that the inbox, `check` and the mail share.
+import type { Book, FreezeView, FrozenSubject } from "@quorumbook/betting-core";
+import { type Finding, problemOf } from "@quorumbook/server-kit";
+import { timeToWire } from "../../contract/times.ts";
+import type { FreezeAnswer } from "./contract.ts";
+
+const MANUAL = "docs/operate/freezes.md";
+const RESTORE = `Run quorumbook verify on a copy of a node's folder, as ${MANUAL} says.`;
+
+/** One entry can freeze several subjects, which are released together. */
+export function freezeAnswers(book: Book): FreezeAnswer[] {
+  return [...Map.groupBy(book.freezes(), ({ index }) => index).values()].map((freezes) => {
+    const { index, at, command, actor, reason } = freezes[0] as FreezeView;
+    const subjects = freezes.map(({ subject }) => subject);
+    const effects = [...new Set(subjects.map((subject) => effectOf(book, subject)))].join(" ");
+    const text =
+      command === "stopPayouts" ? moneyFaultText(reason ?? "") : `A rule failed on entry ${index} (${command}). ${effects}`;
+    return { id: index, at: timeToWire(at), command, by: actor, subjects, text };
+  });
+}
+
+export function moneyFaultText(reason: string): string {
+  return `The money does not add up: ${reason}. All payouts have stopped.`;
+}
+
+/** @param moneyFault what this node's own count has found, which a book before version 5 cannot record */
+export function judgeFreezes(book: Book, moneyFault: string | undefined): Finding[] {
+  const freezes = freezeAnswers(book);
+  const reason = book.freezes().find(({ command }) => command === "stopPayouts")?.reason ?? moneyFault;
+  const bugs = freezes
+    .filter(({ command }) => command !== "stopPayouts")
+    .map(({ id, text }) =>
+      problemOf(
+        "book",
+        `freeze ${id}`,
+        text,
+        `Report the error in a node's log. After an upgrade has mended it, run quorumbook unfreeze ${id}. See ${MANUAL}.`,
+      ),
+    );
+  return reason === undefined ? bugs : [problemOf("book", "money", moneyFaultText(reason), RESTORE), ...bugs];
+}
+
+function effectOf(book: Book, subject: FrozenSubject): string {
+  switch (subject.kind) {
+    case "match": {
+      const name = book.fixture(subject.id)?.name;
+      return `Match ${subject.id}${name === undefined ? "" : ` (${name})`} is frozen.`;
+    }
+    case "market":
+      return `Market ${subject.id} is frozen.`;
+    case "multiple":
+      return `Multiple ${subject.id} is frozen.`;
+    case "payment":
+      return `Payment ${subject.id} is frozen.`;
+    case "feed":
+      return "The reports of one feed are refused.";
+    case "account":
+      return `The account of customer ${subject.userId} is frozen.`;
+    case "import":
+      return `The import of the match ${subject.ref} is refused.`;
+    case "payouts":
+      return "All payouts have stopped.";
+    case "task":
+    case "book":
+      return "All bets and payouts have stopped.";
+  }
+}

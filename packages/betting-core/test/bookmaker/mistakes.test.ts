@@ -157,7 +157,7 @@ describe.each([3, library.BOOK_VERSION])("a book of version %i", (version) => {
     expect(core.preview({ ...order, type: undefined } as never).outcome).toMatchObject(taken);
     expect(apply(order, NOON - 0.25)).toMatchObject(taken);
     expect(core.bet("1" as never)).toMatchObject(taken.bet);
-    expect(core.account(order.actor as never).balance).toBe(9_900);
+    expect(core.account(order.actor as never)?.balance).toBe(9_900);
     library.checkBook(core);
     expect((await library.restoreBook(core.snapshot().encode())).digest()).toBe(core.digest());
   });

@@ -126,7 +126,9 @@ class TypeShapes {
         (this.#checker.isOptionalParameter(declared) || !!declared.dotDotDotToken);
       return this.#slotOf(parameter, isOptional === true);
     });
-    return { takes, gives: this.refOf(signature.getReturnType()) };
+    const modifiers = signature.declaration ? ts.getCombinedModifierFlags(signature.declaration) : 0;
+    const isPrivate = (modifiers & ts.ModifierFlags.Private) !== 0;
+    return { takes, gives: this.refOf(signature.getReturnType()), ...(isPrivate && { isPrivate }) };
   }
 
   #slotOf(symbol: ts.Symbol, isOptional: boolean): Slot {

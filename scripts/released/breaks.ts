@@ -152,7 +152,7 @@ class Comparison {
     const found: Found = new Map();
     const other = side === "in" ? "out" : "in";
     // A type alone does not tell who makes the call. Its arguments are compared where an exported value leads to it.
-    const count = side === "named" ? 0 : Math.max(old.takes.length, now.takes.length);
+    const count = side === "named" || now.isPrivate ? 0 : Math.max(old.takes.length, now.takes.length);
     for (let at = 0; at < count; at++)
       merge(found, `(argument ${at + 1})`, this.#ofSlots(`${id} ${at}`, old.takes[at], now.takes[at], other));
     merge(found, "()", this.of(old.gives, now.gives, side));

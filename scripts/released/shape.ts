@@ -11,6 +11,8 @@ export interface Slot {
 }
 
 export interface Call {
+  /** No program can call a private constructor, so its arguments are no promise. */
+  readonly isPrivate?: true;
   readonly takes: readonly Slot[];
   readonly gives: Ref;
 }

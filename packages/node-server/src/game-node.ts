@@ -252,7 +252,13 @@ export async function createGameNode<Log extends ReplicatedLog>(
       sockets: front?.sockets.connections ?? 0,
       commits,
     });
-  const moneyWatch = new MoneyWatch({ log, book: () => machine.book, isRebuilding: () => machine.isRebuilding, hasEnded, onFault: (text) => logger.error(text) });
+  const moneyWatch = new MoneyWatch({
+    log,
+    book: () => machine.book,
+    isRebuilding: () => machine.isRebuilding,
+    hasEnded,
+    onFault: (text) => logger.error(text),
+  });
   const services: Services = {
     get bookId() {
       return bookId();

@@ -29,7 +29,9 @@ const TICK_PARTS = ["match", "market", "multiple", "payment", "feed", "settlemen
 const WANTED = [...COMMAND_TYPES.filter((type) => type !== "revealSeed"), ...TICK_PARTS];
 const TICK = encodeCommand(command("expire", { actor: "system" }));
 
-test("the book goes on after any command or part of the tick has thrown", { timeout: PATIENCE_MS }, async () => {
+test("the book goes on after any command or part of the tick has thrown", {
+  timeout: PATIENCE_MS,
+}, async () => {
   const met = new Set<string>();
   const missed = () => WANTED.filter((each) => !met.has(each));
   for (let life = 1; life <= LIVES_MAX && missed().length > 0; life++) {
@@ -52,7 +54,9 @@ function firstFailures(log: readonly Logged[], met: Set<string>): Map<number, Fa
   const book = createBook();
   const failures = new Map<number, FailedWork[]>();
   let done: [string, FailedWork][] = [];
-  setFault(book, (work, sent) => done.push([sent?.type ?? (work.kind === "task" ? work.task : work.kind), work]));
+  setFault(book, (work, sent) =>
+    done.push([sent?.type ?? (work.kind === "task" ? work.task : work.kind), work]),
+  );
   for (const [place, logged] of log.entries()) {
     done = [];
     if (applyLogged(book, logged).outcome.status === "rejected") continue;
@@ -88,7 +92,8 @@ async function survive(before: BookSnapshot, work: FailedWork, [failing, ...late
 
   // The bug is still there. Neither a repeat nor other work may meet it again.
   onBoth(failing!);
-  for (const logged of later) if (!mayMeetTheBug(plainCommandOf(book, decodeLogged(logged.bytes)))) onBoth(logged);
+  for (const logged of later)
+    if (!mayMeetTheBug(plainCommandOf(book, decodeLogged(logged.bytes)))) onBoth(logged);
   tickUntilIdle(book, onBoth);
   checkBook(book);
 

@@ -43,7 +43,11 @@ describe("a frozen match", () => {
     desk.place(1, 1, 1_000);
     const index = setAside(desk, TICK, { kind: "match", id: 1 });
     expect([bet(desk, 1, { key: "again-later" }), bet(desk, 2)]).toEqual(["frozen", "accepted"]);
-    expect([desk.game(1).status, desk.bet(1).underReview, desk.bet(2).underReview]).toEqual(["suspended", true, undefined]);
+    expect([desk.game(1).status, desk.bet(1).underReview, desk.bet(2).underReview]).toEqual([
+      "suspended",
+      true,
+      undefined,
+    ]);
     expect(desk.answer("voidGame", { gameId: 1, reason })).toBe("frozen");
     expect([release(desk, index), release(desk, index)]).toEqual([true, false]);
     expect(desk.game(1).status).toBe("suspended");
@@ -55,7 +59,11 @@ describe("a frozen match", () => {
     const desk = twoMatches();
     const index = setAside(desk, TICK, { kind: "match", id: 1 });
     desk.tick(KICK_OFF);
-    expect([desk.game(1).status, desk.game(2).status, desk.tick(KICK_OFF)]).toEqual(["suspended", "closed", []]);
+    expect([desk.game(1).status, desk.game(2).status, desk.tick(KICK_OFF)]).toEqual([
+      "suspended",
+      "closed",
+      [],
+    ]);
     release(desk, index);
     desk.tick(KICK_OFF);
     expect(desk.game(1).status).toBe("closed");
@@ -89,7 +97,10 @@ describe("a frozen match", () => {
 
 it("a frozen multiple misses its results, and is paid when it is released", () => {
   const desk = fundedDesk(2);
-  const legs: [number, number][] = [[1, 1], [4, 1]];
+  const legs: [number, number][] = [
+    [1, 1],
+    [4, 1],
+  ];
   place(desk, 1_000, legs);
   place(desk, 1_000, legs);
   const index = setAside(desk, TICK, { kind: "multiple", id: 1 });
@@ -97,7 +108,10 @@ it("a frozen multiple misses its results, and is paid when it is released", () =
   desk.now = KICK_OFF;
   for (const fixture of [1, 2]) finish(desk, fixture, 1, 0);
   payAll(desk);
-  expect([multiple(desk, 1), multiple(desk, 2)]).toMatchObject([{ status: "open", underReview: true }, { status: "won" }]);
+  expect([multiple(desk, 1), multiple(desk, 2)]).toMatchObject([
+    { status: "open", underReview: true },
+    { status: "won" },
+  ]);
   expect(desk.answer("voidMultiple", { multipleId: 1, reason })).toBe("frozen");
   desk.now += 20 * DAY;
   release(desk, index);
@@ -108,7 +122,10 @@ describe("a freeze never fails open", () => {
   it("a self-exclusion that is set aside stops its customer, and the release carries it out", () => {
     const desk = twoMatches();
     const excludedUntil = desk.now + 30 * DAY;
-    const index = setAside(desk, command("setLimits", { actor: "alice", limits: { ...NO_LIMITS, excludedUntil } }));
+    const index = setAside(
+      desk,
+      command("setLimits", { actor: "alice", limits: { ...NO_LIMITS, excludedUntil } }),
+    );
     expect([bet(desk, 1), bet(desk, 1, { actor: "bob" })]).toEqual(["frozen", "accepted"]);
     release(desk, index);
     expect(bet(desk, 1)).toBe("excluded");
@@ -138,7 +155,10 @@ describe("nobody can cause rebuild after rebuild", () => {
     const desk = twoMatches();
     const sent = (key: string) => command("placeBet", desk.slip(1, 1, 1_000, { key }));
     setAside(desk, sent("first-key"));
-    expect([sent("first-key"), sent("other-key")].map((each) => answerOf(desk.apply(each)))).toEqual(["set_aside", "set_aside"]);
+    expect([sent("first-key"), sent("other-key")].map((each) => answerOf(desk.apply(each)))).toEqual([
+      "set_aside",
+      "set_aside",
+    ]);
   });
 
   it("a user's second failure refuses their requests for an hour", () => {
@@ -165,7 +185,9 @@ describe("nobody can cause rebuild after rebuild", () => {
 it("a book before version 5 sets nothing aside", () => {
   const { book } = deskWith(undefined, { version: 4 });
   const entry = { ...entryAfter(book, book.at), version: 4 };
-  expect(() => book.setAside(TICK, entry, { kind: "request" })).toThrow(/version 4 cannot set an entry aside/);
+  expect(() => book.setAside(TICK, entry, { kind: "request" })).toThrow(
+    /version 4 cannot set an entry aside/,
+  );
 });
 
 describe("the count of the money", () => {
@@ -192,8 +214,16 @@ describe("the count of the money", () => {
   });
 
   it.each([
-    ["a balance", /accounts hold 999001, but the book's total is 999000/, (state) => state.accounts.balance.set(1, 999_001)],
-    ["a market", /open markets and multiples hold/, (state) => Object.assign(state.games.get(1)!, { totalStaked: 999 })],
+    [
+      "a balance",
+      /accounts hold 999001, but the book's total is 999000/,
+      (state) => state.accounts.balance.set(1, 999_001),
+    ],
+    [
+      "a market",
+      /open markets and multiples hold/,
+      (state) => Object.assign(state.games.get(1)!, { totalStaked: 999 }),
+    ],
     ["the house's money", /has come in and not gone out/, (state) => (state.counters.house += 1)],
   ] satisfies [string, RegExp, (state: ReturnType<typeof internals>) => unknown][])(
     "finds one wrong cent in %s",

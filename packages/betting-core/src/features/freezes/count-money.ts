@@ -31,7 +31,8 @@ export function countMoney(state: BookState): MoneyCount {
     if (escrow !== counters.escrow)
       return `open markets and multiples hold ${escrow}, but the book's escrow is ${counters.escrow}`;
     const held = balances + payingOut + escrow + counters.house;
-    const cameIn = counters.openingBankroll + counters.deposits - (counters.chargebacks ?? 0) - counters.withdrawals;
+    const cameIn =
+      counters.openingBankroll + counters.deposits - (counters.chargebacks ?? 0) - counters.withdrawals;
     return held === cameIn ? undefined : `the book holds ${held}, but ${cameIn} has come in and not gone out`;
   }
   return count();

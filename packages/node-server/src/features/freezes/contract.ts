@@ -6,7 +6,8 @@ import { closed, Id, Text, Time, UserId } from "../../contract/scalars.ts";
 
 const FrozenSubject = closed({
   kind: Type.String({
-    description: "`match`, `market`, `multiple`, `payment`, `account`, `feed`, `import`, `task`, `book` or `payouts`",
+    description:
+      "`match`, `market`, `multiple`, `payment`, `account`, `feed`, `import`, `task`, `book` or `payouts`",
   }),
   id: Type.Optional(Type.Integer()),
   userId: Type.Optional(UserId),

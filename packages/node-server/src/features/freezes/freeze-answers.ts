@@ -14,7 +14,9 @@ export function freezeAnswers(book: Book): FreezeAnswer[] {
     const subjects = freezes.map(({ subject }) => subject);
     const effects = [...new Set(subjects.map((subject) => effectOf(book, subject)))].join(" ");
     const text =
-      command === "stopPayouts" ? moneyFaultText(reason ?? "") : `A rule failed on entry ${index} (${command}). ${effects}`;
+      command === "stopPayouts"
+        ? moneyFaultText(reason ?? "")
+        : `A rule failed on entry ${index} (${command}). ${effects}`;
     return { id: index, at: timeToWire(at), command, by: actor, subjects, text };
   });
 }

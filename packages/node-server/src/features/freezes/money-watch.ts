@@ -59,7 +59,8 @@ export class MoneyWatch {
     const steps = this.#watched.book().countMoney();
     let step = steps.next();
     for (; step.done !== true; step = steps.next()) await nextTurn();
-    if (step.value !== undefined && this.fault === undefined) this.#watched.onFault(moneyFaultText(step.value));
+    if (step.value !== undefined && this.fault === undefined)
+      this.#watched.onFault(moneyFaultText(step.value));
     this.fault = step.value;
   }
 
@@ -70,8 +71,10 @@ export class MoneyWatch {
       .freezes()
       .some(({ command }) => command === "stopPayouts");
     if (isKnown || book().version < SINCE.settingAside || hasEnded()) return;
-    await log.submit({ type: "stopPayouts", actor: SYSTEM, reason }, COMMIT_WAIT_MS).catch((error: unknown) => {
-      if (!(error instanceof LogError)) throw error;
-    });
+    await log
+      .submit({ type: "stopPayouts", actor: SYSTEM, reason }, COMMIT_WAIT_MS)
+      .catch((error: unknown) => {
+        if (!(error instanceof LogError)) throw error;
+      });
   }
 }

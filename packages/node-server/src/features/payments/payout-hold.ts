@@ -14,7 +14,12 @@ const FROZEN = "All payouts have stopped, because the book has a fault. `quorumb
 
 type Sources = Pick<Services, "machine" | "isNamed" | "storeHold" | "moneyFault">;
 
-export function payoutHold({ machine: { book }, isNamed, storeHold, moneyFault }: Sources): PayoutHold | undefined {
+export function payoutHold({
+  machine: { book },
+  isNamed,
+  storeHold,
+  moneyFault,
+}: Sources): PayoutHold | undefined {
   if (book.holdsPayouts || !isNamed())
     return { cause: "restore", detail: rejectionProblem({ code: "payouts_held" }).detail };
   if (moneyFault() !== undefined || book.isPayoutFrozen()) return { cause: "freeze", detail: FROZEN };

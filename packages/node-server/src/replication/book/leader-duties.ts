@@ -154,7 +154,11 @@ async function hasCaughtUp(log: ReplicatedLog, onDelay: Duties["onDelay"]): Prom
 
 /** The book cannot draw random numbers, so the leader supplies the secret that keeps proofs private. */
 function needsSalt(book: Book): boolean {
-  return book.version >= SINCE.saltedHistory && book.history.saltedFrom === undefined && !hasFailed(book, "saltHistory");
+  return (
+    book.version >= SINCE.saltedHistory &&
+    book.history.saltedFrom === undefined &&
+    !hasFailed(book, "saltHistory")
+  );
 }
 
 /** The book refuses a command that was set aside until its freeze is released, so sending it again would only fill the log. */

@@ -23,10 +23,15 @@ async function list({ desk, output }: Context): Promise<void> {
   output.answer(answer, lines.length > 0 ? printable(lines) : "Nothing is frozen.");
 }
 
-async function unfreeze({ desk, output }: Context, id: number, { reason }: { reason: string }): Promise<void> {
+async function unfreeze(
+  { desk, output }: Context,
+  id: number,
+  { reason }: { reason: string },
+): Promise<void> {
   const done = await desk.ask((commands, key) =>
     commands.call("POST /api/admin/freezes/:id/unfreeze", { params: { id }, body: { reason } }, key),
   );
-  if (!done.changed) throw new CommandError(`there is no freeze ${id}. To list them, run: ${typedCommand("freezes")}`);
+  if (!done.changed)
+    throw new CommandError(`there is no freeze ${id}. To list them, run: ${typedCommand("freezes")}`);
   output.answer(done, `Freeze ${id} is released. If it was about a match, check its prices and resume it.`);
 }

@@ -24,5 +24,10 @@ export function Corrections({ bet }: { bet: Corrected & { readonly underReview?:
       </p>
     );
   });
-  return (<>{notes}{bet.underReview && <p class="note warn">{words.underReview}</p>}</>);
+  return (
+    <>
+      {notes}
+      {bet.underReview && <p class="note warn">{words.underReview}</p>}
+    </>
+  );
 }

@@ -14,7 +14,6 @@ export const SUBJECTS = [
   "feeds",
   "keys",
   "settings",
-  "book",
 ] as const;
 
 export const Finding = Type.Object(

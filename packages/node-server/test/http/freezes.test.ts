@@ -29,7 +29,7 @@ function breakRule(type: Command["type"]): () => void {
 
 async function findings(day: MatchDay) {
   const { body } = await day.admin("GET", "/api/cluster/check");
-  return (body["findings"] as { subject: string }[]).filter(({ subject }) => subject === "book");
+  return (body["findings"] as { subject: string }[]).filter(({ subject }) => subject === "payments");
 }
 
 it("a failed result freezes its match, tells everybody, and two admins release it", async () => {
@@ -107,7 +107,7 @@ it.each([4, 5])(
     await day.bet("bob", result);
     for (let look = 0; look < 61; look++) await watch.look();
     expect(onFault.mock.calls).toEqual([[expect.stringContaining("The money does not add up")]]);
-    expect(await findings(day)).toMatchObject([{ id: "book: money", isProblem: true }]);
+    expect(await findings(day)).toMatchObject([{ id: "payments: money", isProblem: true }]);
     expect((await day.admin("GET", "/api/admin/payouts")).body).toMatchObject({
       items: [],
       hold: expect.any(String),

@@ -79,7 +79,7 @@ const betExtras = {
 export const bet = object(betFields, betExtras);
 export const betDetail = object({ ...betFields, question: text(), label: text(), gameStatus }, betExtras);
 export const betGame = object({ id, version: count, outcomes: list(outcome) });
-export const cashOutQuote = object({ price: count, version: count });
+export const cashOutQuote = object({ price: count, version: count }, { inParts: boolean });
 export const placed = object({ bet, balance: money, seq: count, game: betGame });
 
 const pickFields = { gameId: id, question: text(), label: text() };

@@ -33,13 +33,15 @@ export function judgeFreezes(book: Book, moneyFault: string | undefined): Findin
     .filter(({ command }) => command !== "stopPayouts")
     .map(({ id, text }) =>
       problemOf(
-        "book",
+        "payments",
         `freeze ${id}`,
         text,
         `Report the error in a node's log. After an upgrade has mended it, run quorumbook unfreeze ${id}. See ${MANUAL}.`,
       ),
     );
-  return reason === undefined ? bugs : [problemOf("book", "money", moneyFaultText(reason), RESTORE), ...bugs];
+  return reason === undefined
+    ? bugs
+    : [problemOf("payments", "money", moneyFaultText(reason), RESTORE), ...bugs];
 }
 
 function effectOf(book: Book, subject: FrozenSubject): string {

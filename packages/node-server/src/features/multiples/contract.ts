@@ -99,6 +99,9 @@ export const MULTIPLE_ROUTES = {
       price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
       accept: Type.Optional(AcceptPolicy),
       stake: PartToSell,
+      inParts: Type.Optional(
+        Type.Boolean({ description: "Ignored, so that a price can be sent back as it came" }),
+      ),
     }),
     answer: MultipleBookedAnswer,
     expensive: "cashOut",

@@ -1,7 +1,6 @@
 // What admins, customers and cashiers see of a freeze, and the count of the money.
 import type { Command, RulesChange } from "@quorumbook/betting-core";
 import { afterEach, expect, it, vi } from "vitest";
-import { internals } from "../../../betting-core/src/invariants.ts";
 import { MoneyWatch } from "../../src/features/freezes/money-watch.ts";
 import { injectFault } from "../support/inject-fault.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
@@ -27,6 +26,10 @@ function breakRule(type: Command["type"]): () => void {
   });
 }
 
+async function rebuilt(): Promise<void> {
+  await expect.poll(() => node.node.services.machine.isRebuilding).toBe(false);
+}
+
 async function findings(day: MatchDay) {
   const { body } = await day.admin("GET", "/api/cluster/check");
   return (body["findings"] as { subject: string }[]).filter(({ subject }) => subject === "payments");
@@ -44,6 +47,7 @@ it("a failed result freezes its match, tells everybody, and two admins release i
   const record = () => day.admin("POST", `${path}/facts`, { facts: { state: "final", score: [1, 0] } });
   const failed = await record();
   expect([failed.status, failed.body["code"]]).toEqual([409, "set_aside"]);
+  await rebuilt();
   expect((await day.bet("bob", other.result)).status).toBe(201);
   expect((await day.admin("POST", `/api/games/${result}/resume`, {})).body["code"]).toBe("frozen");
   expect((await node.get("/api/bets/1", { as: "ann" })).body).toMatchObject({
@@ -77,6 +81,7 @@ it("a cashier is not offered the withdrawal of a frozen customer", async () => {
     await node.post("/api/withdrawals", { amount: 500 }, { as, key: freshKey() });
   breakRule("requestPayment");
   await node.post("/api/deposits", { amount: 500 }, { as: "ann", key: freshKey() });
+  await rebuilt();
   expect((await day.admin("GET", "/api/admin/payouts")).body).toMatchObject({
     items: [{ userId: "bob" }],
     hold: null,
@@ -103,7 +108,11 @@ it.each([4, 5])(
     await watch.look();
     expect(await findings(day)).toEqual([]);
 
-    internals(machine.book).counters.house += 1;
+    // The book's own tests show that its count finds a wrong cent.
+  vi.spyOn(machine.book, "countMoney").mockImplementation(function* () {
+    yield;
+    return "the accounts hold 101, but the book's total is 100";
+  });
     await day.bet("bob", result);
     for (let look = 0; look < 61; look++) await watch.look();
     expect(onFault.mock.calls).toEqual([[expect.stringContaining("The money does not add up")]]);
@@ -114,6 +123,5 @@ it.each([4, 5])(
     });
     expect(machine.book.freezes().length).toBe(version - 4);
     expect((await day.bet("bob", result)).status).toBe(201);
-    internals(machine.book).counters.house -= 1;
-  },
+    },
 );

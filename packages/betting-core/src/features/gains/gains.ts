@@ -23,6 +23,7 @@ export interface GainView {
   readonly pricedBy?: readonly UserId[];
 }
 
+/** The gains of one customer that nobody has approved yet. */
 export interface CustomerGains {
   readonly userId: UserId;
   /** The log index of the newest gain. */
@@ -31,6 +32,7 @@ export interface CustomerGains {
   readonly gains: readonly GainView[];
 }
 
+/** The gains of cash-outs that one person could have caused, and that no second person has approved. */
 export interface UnapprovedGains {
   /** The gains that do not wait add up to `allowed`. One that would take this sum above `limit` waits. */
   readonly limit: MinorUnits;
@@ -43,6 +45,7 @@ export interface UnapprovedGains {
 export interface Gains {
   /** What `watchGains` has last said. */
   watch(): GainsWatch;
+  /** The gains that still need an approval, by customer. */
   unapproved(): UnapprovedGains;
   /** Whether this person may have made the prices behind a gain that `approveGains` would cover. */
   mayHaveCaused(person: UserId, userIds: readonly UserId[], upTo: number): boolean;

@@ -72,6 +72,7 @@ test("one command voids what was taken between a goal and its report, and nothin
   };
   await book.commands.call("POST /api/admin/multiples/fund", { body: { amount: 100_000, reason: "A test" } });
   await pass(2 * HOUR);
+  await book.run("resume m --keep-prices");
   await bet();
   await pass(30_000);
   await bet();

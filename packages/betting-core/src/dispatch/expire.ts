@@ -56,7 +56,8 @@ export const expire: Declaration<
     let closedGames = 0;
     const stopDue = (deadlines: Deadlines, kind: RowKind, stop: (id: number) => number): void => {
       const counted = (id: number): void => void (stopsLeft -= stop(id));
-      for (let more = true; more && stopsLeft > 0; ) more = workOnNextDue(state, deadlines, kind, counted);
+      let goesOn = stopsLeft > 0;
+      while (goesOn) goesOn = workOnNextDue(state, deadlines, kind, counted) && stopsLeft > 0;
     };
     stopDue(games.closing, "game", (id) => {
       const gameId = trusted<GameId>(id);

@@ -21,8 +21,11 @@ async function matchDay(options: MemoryNodeOptions = {}): Promise<MatchDay> {
 
 /** @returns a function that mends it */
 function breakRule(type: Command["type"]): () => void {
-  return injectFault(node.node.services.machine, (_work, command) => {
-    if (command?.type === type) throw new TypeError("a bug");
+  const { machine } = node.node.services;
+  // A rebuild applies the earlier entries again, and those have not failed.
+  const after = machine.book.index;
+  return injectFault(machine, (_work, command, index) => {
+    if (index > after && command?.type === type) throw new TypeError("a bug");
   });
 }
 
@@ -109,10 +112,10 @@ it.each([4, 5])(
     expect(await findings(day)).toEqual([]);
 
     // The book's own tests show that its count finds a wrong cent.
-  vi.spyOn(machine.book, "countMoney").mockImplementation(function* () {
-    yield;
-    return "the accounts hold 101, but the book's total is 100";
-  });
+    vi.spyOn(machine.book, "countMoney").mockImplementation(function* () {
+      yield;
+      return "the accounts hold 101, but the book's total is 100";
+    });
     await day.bet("bob", result);
     for (let look = 0; look < 61; look++) await watch.look();
     expect(onFault.mock.calls).toEqual([[expect.stringContaining("The money does not add up")]]);
@@ -123,5 +126,5 @@ it.each([4, 5])(
     });
     expect(machine.book.freezes().length).toBe(version - 4);
     expect((await day.bet("bob", result)).status).toBe(201);
-    },
+  },
 );

@@ -174,8 +174,13 @@ function checkGrades({ games, fixtures, customers }: Answers, byHand: ReadonlySe
     const game = gameOf.get(bet.gameId)!;
     if ((bet.status !== "won" && bet.status !== "lost") || game.pricing.strategy === "tote") continue;
     equal(bet.grade, game.grades![Number(bet.outcome.slice(3)) - 1]);
-    const paid = naivePaid(bet.grade!, BigInt(bet.stake), BigInt(bet.odds), BigInt(bet.deduction ?? 0));
-    equal(bet.payout, Number(paid), JSON.stringify(bet));
+    const paid = naivePaid(
+      bet.grade!,
+      BigInt(bet.stakeLeft ?? bet.stake),
+      BigInt(bet.odds),
+      BigInt(bet.deduction ?? 0),
+    );
+    equal(bet.payout, Number(paid) + cashedOut(bet), JSON.stringify(bet));
   }
 }
 
@@ -189,17 +194,25 @@ function checkStatement({ account, statement, bets, multiples }: Answers["custom
     account.balance,
   );
   equal(
-    sum(bets.filter(isOpen), ({ stake }) => stake) + sum(multiples.filter(isOpen), ({ cost }) => cost),
+    sum(bets.filter(isOpen), ({ stake, stakeLeft }) => stakeLeft ?? stake) +
+      sum(multiples.filter(isOpen), ({ stake, stakeLeft = stake, cost }) => (cost / stake) * stakeLeft),
     account.openStake,
   );
-  for (const { id, payout, stake } of bets) equal(net(`${id} undefined`), (payout ?? 0) - stake, `bet ${id}`);
-  for (const { id, payout, cost } of multiples)
-    equal(net(`undefined ${id}`), (payout ?? 0) - cost, `multiple ${id}`);
+  for (const bet of bets)
+    equal(net(`${bet.id} undefined`), (bet.payout ?? cashedOut(bet)) - bet.stake, `bet ${bet.id}`);
+  for (const each of multiples)
+    equal(net(`undefined ${each.id}`), (each.payout ?? cashedOut(each)) - each.cost, `multiple ${each.id}`);
+}
+
+/** The prices of partial cash-outs. */
+function cashedOut({ cashOuts = [] }: Pick<MultipleView, "cashOuts">): number {
+  return cashOuts.reduce((sum, { price }) => sum + price, 0);
 }
 
 /** A multiple pays what its lines give, with the grades that it shows. */
 function checkPayout(multiple: MultipleView, met: Set<string>): void {
-  const { stake, folds, legs, status, payout, corrections } = multiple;
+  const { folds, legs, status, payout, corrections } = multiple;
+  const stake = multiple.stakeLeft ?? multiple.stake;
   if (status === "cashedOut" || status === "void") return;
   const facts = new Map<NaivePick, { grade: string | undefined; deduction: number }>();
   const legOf = (odds: number, picks: readonly { grade?: string; deduction?: number }[]): NaiveLeg => ({
@@ -213,7 +226,11 @@ function checkPayout(multiple: MultipleView, met: Set<string>): void {
   const parts = [legs.map(({ odds, picks }) => legOf(odds, picks))];
   if (legs[0]!.place !== undefined) parts.push(legs.map(({ place }) => legOf(place!.odds, [place!])));
   const expected = naiveStanding({ stake, folds, parts }, (pick) => facts.get(pick)!);
-  deepStrictEqual({ status, payout: payout ?? 0 }, expected, JSON.stringify(multiple));
+  deepStrictEqual(
+    { status, payout: payout === null ? 0 : payout - cashedOut(multiple) },
+    expected,
+    JSON.stringify(multiple),
+  );
   if (status === "won")
     met.add(corrections === undefined ? "a multiple won" : "a multiple won after a correction");
 }

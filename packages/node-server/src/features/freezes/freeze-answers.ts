@@ -66,6 +66,7 @@ function effectOf(book: Book, subject: FrozenSubject): string {
       return "All payouts have stopped.";
     case "task":
     case "book":
-      return "All bets and payouts have stopped.";
+      break;
   }
+  return "All bets and payouts have stopped.";
 }

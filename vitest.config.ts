@@ -71,7 +71,7 @@ export default defineConfig({
             // His search corrects a result many times, and applies thousands of commands.
             "**/sharp-customer/**",
             // These look into the tables in memory, or apply so many commands that a segment for each takes minutes.
-            "packages/betting-core/test/{adversary,pricing,properties}/**",
+            "packages/betting-core/test/{adversary,freezes,pricing,properties}/**",
             "packages/betting-core/test/unit/!(idempotency|verdicts|withdraw-outcome).test.ts",
           ],
         },

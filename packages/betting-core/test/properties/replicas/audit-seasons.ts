@@ -27,14 +27,24 @@ export function checkSeasons(
     const { replaces, index } = bets.find((bet) => bet.id === id)!;
     return replaces === undefined ? seasonAt(index) : seasonOfBet(replaces);
   };
-  const decided = [
-    ...bets.map((bet) => ({ ...bet, season: seasonOfBet(bet.id) })),
+  const placed = [
+    ...bets.map((bet) => ({ ...bet, lines: 1, season: seasonOfBet(bet.id) })),
     ...multiples.map((multiple) => ({ ...multiple, stake: multiple.cost, season: seasonAt(multiple.index) })),
-  ].filter(({ status }) => status !== "open" && status !== "void");
+  ];
   const matches = Array.from({ length: 500 }, (_, id) => id);
   for (const { number } of book.club.seasons()) {
-    const own = decided.filter(({ season }) => season === number);
-    const expected = [own.length, own.reduce((sum, { payout, stake }) => sum + payout! - stake, 0)];
+    const own = placed.filter(({ season }) => season === number);
+    const decided = own.filter(({ status }) => status !== "open" && status !== "void");
+    // A part that was cashed out counts at once, whatever becomes of the rest.
+    const parts = own
+      .filter((bet) => !decided.includes(bet))
+      .flatMap(({ cashOuts = [], lines }) => cashOuts.map(({ price, stake }) => price - stake * lines));
+    const results = [...decided.map(({ payout, stake }) => payout! - stake), ...parts];
+    // The table lists a member from their first decided bet.
+    const expected = [
+      decided.length,
+      decided.length === 0 ? 0 : results.reduce((sum, result) => sum + result, 0),
+    ];
     for (const query of [{}, { only: matches }]) {
       const row = book.club.table(number, query).find(({ userId }) => userId === account.userId);
       deepStrictEqual([row?.bets ?? 0, row?.result ?? 0], expected, `season ${number} of ${account.userId}`);

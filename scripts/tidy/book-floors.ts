@@ -56,6 +56,8 @@ const FLOORS = [
   "queries/club",
   "snapshot",
   ".",
+  // A copy of a book for a bug report.
+  "disguise",
   // The front door.
   "bookmaker",
   "internal",

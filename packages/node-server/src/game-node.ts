@@ -22,6 +22,7 @@ import { createSocketGate } from "./front/socket-gate.ts";
 import { createUwsFront } from "./front/uws-front.ts";
 import { type App, createApp } from "./http/app.ts";
 import { RequestLog } from "./http/request-log.ts";
+import { FailureKeeper } from "./failures/kept-failures.ts";
 import { Machines, type OwnMachine } from "./machine/machines.ts";
 import { settleJumps } from "./machine/settle-jumps.ts";
 import { createMetrics } from "./metrics.ts";
@@ -119,7 +120,9 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const files = options.archive && new NodeFiles(new ArchiveFolder(options.archive.folder), onWarning);
   const machine = new BettingStateMachine(files);
   let appliedAt = Number.NEGATIVE_INFINITY;
+  const failures = dataDir === undefined ? undefined : new FailureKeeper(dataDir, onWarning);
   machine.listen({
+    onSettingAside: (failed) => failures?.keep(failed),
     onApplied: ({ index, command, applied: { outcome } }) => {
       appliedAt = performance.now();
       if (logger.level !== "debug" && logger.level !== "trace") return;
@@ -423,6 +426,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       const archivistStopped = archive?.archivist.stop();
       await log.close();
       await archivistStopped;
+      await failures?.idle();
       await credentials.stop();
       if (dataDir !== undefined) await removeBrakeFile(dataDir).catch(() => undefined);
     },

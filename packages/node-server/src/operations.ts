@@ -22,3 +22,5 @@ export {
 } from "./backup/succession/rivals.ts";
 export { BRAKE_PATH, type BrakeAccess, type Braked, readBrakeFile } from "./outage/brake-file.ts";
 export { receiptKeyOf } from "./receipts/receipt-key.ts";
+export { type FailureHead, readFailureFile, writeFailureFile } from "./failures/failure-file.ts";
+export { keptFailurePath, keptFailures } from "./failures/kept-failures.ts";

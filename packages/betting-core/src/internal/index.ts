@@ -22,3 +22,4 @@ export { COMMAND_TYPES } from "../dispatch/declared.ts";
 export { APPROVED_CUSTOMERS_MAX } from "../features/gains/approve-gains.ts";
 export { FEED_ACCOUNTS_MAX } from "../features/gains/watch-gains.ts";
 export { defaultLimitOf } from "../features/house/rules.ts";
+export { disguise } from "../disguise/disguise.ts";

@@ -24,9 +24,11 @@ import { version9Tables } from "./version-9-tables.ts";
 
 const TEXT_MAX = 0x7fff_ffff;
 
+/** @param rewrite changes the text of the header and of each row. The digest then differs, and is not compared */
 export async function readSnapshot(
   source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   options: BookOptions,
+  rewrite?: (section: number, text: string) => string,
 ): Promise<BookState> {
   const state = new BookState(options);
   const archive = new ArchiveRestore(state);
@@ -36,6 +38,7 @@ export async function readSnapshot(
   let parts: DigestParts | undefined;
   let batch: Uint8Array[] = [];
   let accounts = 0;
+  const textOf = rewrite ?? ((_section, text) => text);
   for await (const { version, section, payload } of decodeChunks(source)) {
     if (parts !== undefined) throw new CodecError("CODEC_MALFORMED", "chunks follow the end of the snapshot");
     if ((header === undefined) !== (section === SECTION.header)) {
@@ -43,7 +46,7 @@ export async function readSnapshot(
     }
     switch (section) {
       case SECTION.header:
-        header = JSON.parse(new ByteReader(payload).text(TEXT_MAX)) as SnapshotHeader;
+        header = JSON.parse(textOf(section, new ByteReader(payload).text(TEXT_MAX))) as SnapshotHeader;
         begin(state, header, version);
         if (state.version < SINCE.archive) ({ tables, finish: finishTables } = version9Tables(state));
         else tables = tablesOf(state);
@@ -70,7 +73,8 @@ export async function readSnapshot(
         batch.push(new Uint8Array(payload.subarray(1)));
         if (payload[0] === 1) break;
         const table = state.storedTables.find(({ declaration }) => declaration.section === section);
-        for (const text of new ByteReader(joined(batch)).texts()) {
+        for (const stored of new ByteReader(joined(batch)).texts()) {
+          const text = textOf(section, stored);
           if (table !== undefined) table.restore(...(JSON.parse(text) as [number, object]));
           else if (section === SECTION.archive) archive.row(text);
           else accounts = restoreRow(state, section, text, accounts);
@@ -84,7 +88,7 @@ export async function readSnapshot(
   }
   finishTables();
   finish(state, header, archive.tail);
-  check(state, header, parts, accounts);
+  check(state, header, rewrite === undefined ? parts : undefined, accounts);
   return state;
 }
 
@@ -171,7 +175,12 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
 }
 
 /** The rows themselves must add up to the digest that the snapshot claims. */
-function check(state: BookState, header: SnapshotHeader, claimed: DigestParts, accounts: number): void {
+function check(
+  state: BookState,
+  header: SnapshotHeader,
+  claimed: DigestParts | undefined,
+  accounts: number,
+): void {
   const { games, audit, voids } = header.rows;
   rehash(state);
   const whole =
@@ -181,6 +190,7 @@ function check(state: BookState, header: SnapshotHeader, claimed: DigestParts, a
   if (accounts !== header.rows.accounts || !whole) {
     throw new CodecError("CODEC_MALFORMED", "the row counts of the snapshot differ from its header");
   }
+  if (claimed === undefined) return;
   const found = partsHex(state);
   for (const part of Object.keys(found) as (keyof DigestParts)[]) {
     if (found[part] !== claimed[part]) {

@@ -28,6 +28,7 @@ import { createShell } from "./shell.ts";
 import { VERSION } from "@quorumbook/node-server/operations";
 import { backupCommand } from "./backup/backup-command.ts";
 import { backupKeyCommand } from "./backup/backup-key.ts";
+import { bugCommands } from "./bugs/bug-commands.ts";
 import { freezeCommands } from "./desk/freeze-commands.ts";
 
 /** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
@@ -72,6 +73,7 @@ export function createProgram(
   checkCommands(program, shell);
   setAsideCommand(program, shell);
   freezeCommands(program, onDesk);
+  bugCommands(program, shell);
   backupCommand(program, shell);
   backupKeyCommand(program, shell);
   membersCommands(program, shell);

@@ -36,7 +36,7 @@ export function judgeFreezes(book: Book, moneyFault: string | undefined): Findin
         "payments",
         `freeze ${id}`,
         text,
-        `Report the error in a node's log. After an upgrade has mended it, run quorumbook unfreeze ${id}. See ${MANUAL}.`,
+        `Send the maintainers the file from quorumbook bug-report ${id}. After an upgrade has mended the bug, run quorumbook unfreeze ${id}. See ${MANUAL}.`,
       ),
     );
   return reason === undefined

@@ -38,6 +38,11 @@ export class Replay {
     return new Replay(book, snapshot);
   }
 
+  /** The version with which the next command is applied. */
+  get version(): number {
+    return this.#version;
+  }
+
   /** @throws CodecError or InvariantError, whose message names the entry. The book is unusable afterwards */
   take({ index, at, version = 0, command, setAside }: CommittedEntry): void {
     this.#version = Math.max(this.#version, version);

@@ -1,8 +1,10 @@
 // A release with a bug runs the book, and the present one, in which it is mended, reads what that has left.
+import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { cp, mkdtemp, rm } from "node:fs/promises";
+import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { builtPackage } from "@quorumbook/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
@@ -28,7 +30,10 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
     QUORUMBOOK_BACKUP_KEY: made.publicKey,
     QUORUMBOOK_BACKUP_URL: address,
   };
-  const site = await newSite(home, "site", settings, join(builtPackage([BUG]), "dist/main.js"));
+  const withBug = join(builtPackage([BUG]), "dist/main.js");
+  const site = await newSite(home, "site", settings, withBug);
+  const runWithBug = (...words: string[]) =>
+    spawnSync(process.execPath, [withBug, ...words], { cwd: home, encoding: "utf8" });
   const env = {
     QUORUMBOOK_URL: `http://127.0.0.1:${site.port}`,
     QUORUMBOOK_USER: "chief",
@@ -93,10 +98,29 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   const atEntry = await digestIn(folder, "--index", `${index}`);
   expect(atEntry).not.toBe(digestBefore);
   expect(await digestIn(address, "--key", key, "--index", `${index}`)).toBe(atEntry);
-  const [logged] = (await run("log", folder, "--from", `${index}`, "--json")).json as [{ at: string }];
+  const [logged] = (await run("log", folder, "--from", `${index}`, "--json")).json as [
+    { at: string; command: { actor: string } },
+  ];
   expect(logged).toMatchObject({ index, setAside: { error: "Error: a bug" } });
   expect(await digestIn(address, "--key", key, "--time", logged.at)).toBe(atEntry);
   expect((await run("report", "--data", folder, "--by", "customer")).error).toBeUndefined();
+
+  // One node has waited at the entry, and the others have set it aside and kept it.
+  const fromLog = runWithBug("bug-report", "--data", join(burnt, "node1"), "--out", "from-log.gz");
+  expect(fromLog.stdout).toContain("fails in the same way as the book, with Error: a bug");
+  expect(runWithBug("bug-report", "--data", site.data)).toMatchObject({ status: 0, stderr: "" });
+  const report = join(home, `quorumbook-bug-${index}.gz`);
+  const kept = join(site.data, "node1", `failure-${index}.private`);
+  const textOf = async (path: string) => gunzipSync(await readFile(path)).toString("latin1");
+  const { actor } = logged.command;
+  expect(await textOf(kept)).toContain(actor);
+  for (const real of [actor, home]) expect(await textOf(report)).not.toContain(real);
+  expect(runWithBug("replay-bug", report).stderr).toContain("still fails with the same error");
+  expect((await run("replay-bug", report)).out).toContain("it is mended");
+  expect(String((await run("replay-bug", kept)).error)).toContain("with real names");
+  const late = await run("bug-report", "--data", site.data, "--out", join(home, "late.gz"));
+  expect(String(late.error)).toContain("does not fail with this release");
+  expect(String((await run("replay-bug", join(home, "late.gz"))).error)).toContain("cannot show a mend");
 
   const restored = await newSite(home, "restored", { ...settings, QUORUMBOOK_NODES: "1" });
   expect((await restored.run("restore", address, "--key", key, "--trial", "--no-start")).text).toContain(

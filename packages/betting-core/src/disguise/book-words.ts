@@ -1,0 +1,66 @@
+// The book's own words. They are the only free texts that a disguise keeps.
+
+import { REQUEST_RESULTS } from "../base/codes.ts";
+import type { Command } from "../commands.ts";
+import { COMMAND_TYPES } from "../dispatch/declared.ts";
+import type { SnapshotHeader } from "../snapshot/snapshot-header.ts";
+import type { ArchivedTable } from "../state/archive/archived-table.ts";
+import type { StoredGame } from "../state/archive/snapshot-rows.ts";
+import type { BookState } from "../state/book-state.ts";
+import type { LimitsRecord } from "../state/tables/accounts-table.ts";
+import type { DepartureRecord } from "../state/tables/departures-table.ts";
+import type { RecordTable } from "../state/tables/record-table.ts";
+import type { WaitingRecord } from "../state/tables/waiting-table.ts";
+import type { AuditFacts, AuditView } from "../views.ts";
+
+const WORDS = `1x2 abandoned account accounts addition address americanFootball any approve approved basketball
+better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm done
+doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final finish firstHalf football graded
+growMargin halfFull halfLost halfTime halfWon hand handicap history iceHockey identity import keys limits lmsr lost
+market match matches multiple none oneSource open other outright own payment payouts person playing postponed push
+quoted racing ratio/post ratio/pre real reference refuse refused register requested restore result return review
+rule4 seasons secondHalf self setAside sets settled settlements shared staff start suspended system task teams tennis
+tick total tote twoSources undoCashOuts virtual void voided winner withOvertime withdrawal withdrawn won`;
+
+/** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */
+export function bookWords(): ReadonlySet<string> {
+  const words: Complete<Exclude<WordsIn<Stored>, Listed>> = WORDS;
+  return new Set([...words.split(/\s/), ...COMMAND_TYPES, ...REQUEST_RESULTS]);
+}
+
+type Complete<Missing> = [Missing] extends [never] ? string : { readonly missing: Missing };
+type Listed = Split<typeof WORDS> | Command["type"] | (typeof REQUEST_RESULTS)[number];
+type Split<Text, Found = never> = Text extends `${infer Line}\n${infer Rest}`
+  ? Split<Rest, Found | Split<Line>>
+  : Text extends `${infer Word} ${infer Rest}`
+    ? Split<Rest, Found | Word>
+    : Found | Text;
+
+/** All that a log or a snapshot has as text. */
+type Stored =
+  | Command
+  | SnapshotHeader
+  | StoredGame
+  | LimitsRecord
+  | DepartureRecord
+  | WaitingRecord
+  | AuditView
+  | { [Field in keyof BookState]: RowOf<BookState[Field]> }[keyof BookState];
+
+type RowOf<Table> =
+  Table extends RecordTable<infer Row> ? Row : Table extends ArchivedTable<infer Row> ? Row : never;
+
+/** A disguise keeps the names of fields, so no row may be a map. The rules alone name the facts of the audit log. */
+type WordsIn<Value> = Value extends string
+  ? { readonly "not a word": true } extends Record<Value, true>
+    ? never
+    : Value
+  : Value extends number | boolean | null | undefined
+    ? never
+    : Value extends readonly (infer Item)[]
+      ? WordsIn<Item>
+      : string extends keyof Value
+        ? AuditFacts extends Value
+          ? never
+          : "a map would show its keys in a bug report"
+        : { [Field in keyof Value]-?: WordsIn<Value[Field]> }[keyof Value];

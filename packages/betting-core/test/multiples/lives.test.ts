@@ -324,7 +324,8 @@ class Life {
     const cost = held.stake * naiveLines(held).length;
     const force = this.#random.below(2) === 0;
     const exceeds = this.fund + held.payout - cost < naiveReserved(this.open.filter((each) => each !== held));
-    const isClosed = held.isClosed || held.status === "void" || this.isFinal(held);
+    // One that results have voided can be voided for good.
+    const isClosed = held.isClosed || this.isFinal(held);
     const answer = this.desk.answer("voidMultiple", { multipleId: held.id, reason, force });
     expect(answer).toBe(isClosed ? "bet_closed" : exceeds && !force ? "margin_exceeded" : "accepted");
     if (answer === "accepted") this.change(held, "void", cost, true);

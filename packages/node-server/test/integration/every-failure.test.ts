@@ -1,11 +1,13 @@
 // Each type of command, and each kind of the tick's work, throws once after it has run. The commands are those of a random
 // life, and invented ones of the types that this life lacks.
-import { type Command, decodeLogged, SYSTEM } from "@quorumbook/betting-core";
+import { type Applied, type Command, decodeLogged, SYSTEM, unixMillis } from "@quorumbook/betting-core";
 import { COMMAND_TYPES } from "@quorumbook/betting-core/internal";
 import { expect, test } from "vitest";
+import { createGame } from "../../../betting-core/test/fixtures.ts";
 import { Life } from "../../../betting-core/test/properties/replicas/life.ts";
 import { Random } from "../../../betting-core/test/support/random.ts";
 import { randomCommand } from "../../../betting-core/test/support/random-command.ts";
+import { LogError } from "../../src/replication/log/replicated-log.ts";
 import { BuggyLogs, WAIT_MS } from "./support/buggy-logs.ts";
 
 /** A book cannot go on without these, so their failure stops its nodes. */
@@ -13,6 +15,8 @@ const NEEDED: readonly string[] = ["openBook", "nameBook"];
 const TYPES = COMMAND_TYPES.filter((type) => !NEEDED.includes(type));
 const HOUR_MS = 3_600_000;
 const TRIES_MAX = 300;
+/** So many days pass at the end, in which whatever is open comes due. */
+const DAYS = 10;
 
 test.each([1, 3])(
   "a cluster of %i goes on after every type of command has thrown, and has one book",
@@ -35,17 +39,34 @@ test.each([1, 3])(
     });
     const { log, machine } = logs.of("node1");
 
+    /** A busy machine makes the nodes elect a new leader, and the command may then be lost or applied. */
+    async function send(command: Command): Promise<Applied | undefined> {
+      try {
+        return (await log.submit(command, WAIT_MS)).applied;
+      } catch (error) {
+        if (!(error instanceof LogError)) throw error;
+        await logs.settle();
+        return undefined;
+      }
+    }
+
     async function submit(command: Command): Promise<void> {
-      const { index, applied } = await log.submit(command, WAIT_MS);
-      if (![...failsAt.values()].includes(index)) return;
-      expect(applied.outcome).toMatchObject({ rejection: { code: "set_aside" } });
+      const failuresBefore = failsAt.size;
+      const applied = await send(command);
+      if (failsAt.size === failuresBefore) return;
+      const index = sparedThrough;
+      if (applied !== undefined) expect(applied.outcome).toMatchObject({ rejection: { code: "set_aside" } });
       await logs.settle();
       sparedThrough = Number.POSITIVE_INFINITY;
+      const isFrozen = () => machine.book.freezes().some((freeze) => freeze.index === index);
+      expect(isFrozen()).toBe(true);
       const release = { type: "releaseFreeze", actor: SYSTEM, index, reason: "The bug is mended" } as const;
-      expect((await log.submit(release, WAIT_MS)).applied.outcome.status).toBe("accepted");
-      sparedThrough = (await log.submit(command, WAIT_MS)).index;
+      while ((await send(release)) === undefined);
+      expect(isFrozen()).toBe(false);
+      sparedThrough = machine.book.index;
       // Only twelve entries an hour are set aside without an operator.
       if (failsAt.size % 10 === 0) now += HOUR_MS;
+      await submit(command);
     }
 
     for (const { bytes, at } of entries) {
@@ -58,6 +79,12 @@ test.each([1, 3])(
         const command = randomCommand(random, machine.book, type);
         if (command !== undefined) await submit(command);
       }
+    }
+    await submit({ ...createGame(), closesAt: unixMillis(now + 12 * HOUR_MS) });
+    for (let day = 0; day < DAYS; day++) {
+      now += 24 * HOUR_MS;
+      for (let ticks = 0; ticks < TRIES_MAX && machine.book.tickDue(unixMillis(now)); ticks++)
+        await submit({ type: "expire", actor: SYSTEM });
     }
     await logs.settle();
     expect(TYPES.filter((type) => !failsAt.has(type))).toEqual([]);

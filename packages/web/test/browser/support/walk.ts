@@ -54,11 +54,9 @@ export async function walk(
       if (payload.includes('"forbidden"')) found.forbidden.push(`${String(payload)} after ${doing}`);
     }),
   );
-  const drawn = () =>
-    page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 15))));
   const untilQuiet = async (): Promise<void> => {
     try {
-      for (let calm = 0; calm < 2; calm = open.size === 0 ? calm + 1 : 0) await drawn();
+      for (let calm = 0; calm < 2; ) calm = (await page.evaluate(isDrawn)) && open.size === 0 ? calm + 1 : 0;
     } catch (cause) {
       throw new Error(`${username} lost the page after ${doing}`, { cause });
     }
@@ -95,6 +93,12 @@ export async function walk(
     }
   }
   return found;
+}
+
+/** Runs in the page. A screen that says it is loading may wait for the socket, which no request shows. */
+async function isDrawn(): Promise<boolean> {
+  await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 15)));
+  return document.querySelector("[data-testid=loading]")?.checkVisibility() !== true;
 }
 
 /** Runs in the page. It presses from the bottom up, so that a tab's content is done before the next tab replaces it. */

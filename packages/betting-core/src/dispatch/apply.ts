@@ -33,7 +33,8 @@ import { versionNeeded } from "./version-needed.ts";
 import { waitingOutcome } from "./waiting.ts";
 import { KEY_ID_SINCE } from "../features/bets/plain-bet-layout.ts";
 import { doTask, REQUEST } from "../features/freezes/failed-work.ts";
-import { frozenRefusal, repeatOfSetAside } from "./frozen-subjects.ts";
+import { freezeFor } from "./freeze-for.ts";
+import { frozenRefusal, repeatOfSetAside, UNTRIED } from "./frozen-subjects.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
 const LIFETIMES: Readonly<Record<KeyLifetime, Lifetime>> = { hour: HOUR, day: DAY, permanent: PERMANENT };
@@ -183,6 +184,7 @@ function applyOther(state: BookState, command: DeclaredCommand): Applied {
   const slot = request === undefined ? 0 : requests.find(request.low, request.high, request.fingerprint, at);
   if (slot !== 0) return replayOf(state, requests.recordOf(slot), command);
   const frozen = state.freezes.isEmpty ? undefined : frozenRefusal(state, command);
+  if (frozen === UNTRIED) return freezeFor(state, command, REQUEST, true);
   if (frozen !== undefined) return refused(state, frozen);
   state.events = [];
   const { outcome, reference } = decide(state, command);

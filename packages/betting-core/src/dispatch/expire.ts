@@ -14,7 +14,7 @@ import { changeStatus } from "../features/games/change-status.ts";
 import { catchUp } from "../features/games/follow-fixture.ts";
 import { OUT_OF_DATE, stopGame } from "../features/games/stops.ts";
 import { voidGame } from "../features/games/void-game.ts";
-import { visitMultiples } from "../features/multiples/visit-multiples.ts";
+import { areVisitsDue, visitMultiples } from "../features/multiples/visit-multiples.ts";
 import { expireDeposits } from "../features/payments/close-payment.ts";
 import { enterOldNames, hasOldNames } from "../features/teams/enter-names.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -142,7 +142,7 @@ export function tickDue(state: BookState, at: number): boolean {
     deadlines.some(([each, kind]) => nextDue(state, each, kind, at) !== 0) ||
     isWaitingDue(state, at) ||
     (!settlements.isEmpty && !freezes.hasTask("settlements")) ||
-    state.multiplesIndex.queue.length > 0 ||
+    areVisitsDue(state, at) ||
     (hasOldNames(state) && !freezes.hasTask("teams")) ||
     canLevel(state) ||
     (requests.dropDue(at) && !freezes.hasTask("keys"))

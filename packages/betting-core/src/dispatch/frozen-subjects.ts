@@ -1,22 +1,30 @@
 // What a command is about, and whether a freeze refuses it.
 
 import type { Rejection } from "../base/rejections.ts";
-import { SYSTEM, type UserId } from "../base/units.ts";
+import type { UserId } from "../base/units.ts";
 import type { Command } from "../commands.ts";
+import {
+  customerFailsOften,
+  isWayToRelease,
+  REST_MS,
+  typeFailsOften,
+} from "../features/freezes/failing-often.ts";
 import { subjectOfRow } from "../features/freezes/failed-work.ts";
 import { type Freeze, type FrozenSubject, nameOf } from "../features/freezes/freezes-table.ts";
 import { isPayoutFrozen } from "../features/freezes/frozen-money.ts";
 import type { Subject } from "../state/archive/archive.ts";
 import type { BookState } from "../state/book-state.ts";
+import { encodeCommand } from "./command-codec.ts";
 import { declarationOf } from "./declared.ts";
 import { subjectsOf } from "./needs-archive.ts";
 import { isProtection } from "./protections.ts";
 
 const SET_ASIDE: Rejection = { code: "set_aside" };
 const FROZEN: Rejection = { code: "frozen" };
-const HOUR_MS = 3_600_000;
-const FAILURES_OF_A_USER_MAX = 2;
-const FAILURES_OF_A_TYPE_MAX = 6;
+/** The caller must freeze the command's subject without running its rule. This is never the answer to a bet. */
+export const UNTRIED: Rejection = { code: "set_aside" };
+/** Of one kind, from one user, on one subject. */
+const KEPT_PROTECTIONS_MAX = 4;
 
 /** What the command would freeze if its own rule failed. A command about nothing in particular is about the book. */
 export function frozenSubjectsOf(state: BookState, command: Command): FrozenSubject[] {
@@ -69,35 +77,45 @@ export function repeatOfSetAside({ freezes }: BookState, { actor, key }: Command
 
 /** The refusal of a new request by a freeze. It is not remembered, so the request can be repeated after the release. */
 export function frozenRefusal(state: BookState, command: Command): Rejection | undefined {
-  const { freezes } = state;
+  const { freezes, at } = state;
   const { type, actor } = command;
   if (type === "releaseFreeze") return undefined;
   const subjects = frozenSubjectsOf(state, command);
   const names = new Set(subjects.map(nameOf));
-  const hasFailed = freezes.all.some(
+  const failed = freezes.all.filter(
     (each) =>
       each.isOwnFailure && each.command === type && each.actor === actor && names.has(nameOf(each.subject)),
   );
-  if (hasFailed) return SET_ASIDE;
-  if (isProtection(command)) return undefined;
+  // A release may need these, so they are tried again after a while. An upgrade may have mended them.
+  if (isWayToRelease(type)) return failed.some((each) => at - each.at < REST_MS) ? SET_ASIDE : undefined;
+  if (isProtection(command))
+    return failed.length > 0 || typeFailsOften(freezes, type, at)
+      ? keptOrRefused(state, command, failed)
+      : undefined;
+  if (failed.length > 0) return SET_ASIDE;
+  const isCustomer = isCustomers(command);
   const isOnFrozen =
     subjects.some((subject) => subject.kind !== "book" && freezes.has(subject)) ||
-    (isCustomers(command) && freezes.has({ kind: "account", userId: actor }));
-  return isOnFrozen || isStopped(state, command) || failsOften(state, command) ? FROZEN : undefined;
+    (isCustomer && freezes.has({ kind: "account", userId: actor }));
+  if (isOnFrozen || isStopped(state, command)) return FROZEN;
+  if (isCustomer && customerFailsOften(freezes, actor, at)) return FROZEN;
+  if (!typeFailsOften(freezes, type, at)) return undefined;
+  // A match that has missed a goal or a price must not stay open.
+  const isNews = !isCustomer && subjects.every(({ kind }) => kind === "match" || kind === "market");
+  return isNews && !freezes.isFull ? UNTRIED : FROZEN;
 }
 
 /**
- * Each failure costs every node a rebuild, and freezes something. Requests may be in the log before the first of them has
- * failed, so only the book can keep one user, or a crowd that has found a bug, from causing more.
+ * A protection whose rule keeps failing is kept for the release, so a self-exclusion is not lost behind a limit that has
+ * failed. Where it cannot be kept, its subject has stopped betting already.
  */
-function failsOften({ freezes, at }: BookState, { type, actor }: Command): boolean {
-  if (type === "expire" || type === "stopPayouts") return false;
-  const recent = freezes.all.filter((each) => each.command !== "stopPayouts" && at - each.at < HOUR_MS);
-  const count = (some: readonly Freeze[]): number => new Set(some.map(({ index }) => index)).size;
-  return (
-    (actor !== SYSTEM && count(recent.filter((each) => each.actor === actor)) >= FAILURES_OF_A_USER_MAX) ||
-    count(recent.filter((each) => each.command === type)) >= FAILURES_OF_A_TYPE_MAX
-  );
+function keptOrRefused({ freezes }: BookState, command: Command, failed: readonly Freeze[]): Rejection {
+  const textOf = ({ key: _key, ...request }: Command): string => encodeCommand(request).join();
+  const text = textOf(command);
+  if (failed.some(({ protection }) => protection !== undefined && textOf(protection) === text))
+    return SET_ASIDE;
+  const kept = new Set(failed.map(({ index }) => index)).size;
+  return freezes.isFull || kept >= KEPT_PROTECTIONS_MAX ? FROZEN : UNTRIED;
 }
 
 const BETTING: ReadonlySet<Command["type"]> = new Set([

@@ -2,7 +2,7 @@
 // stops betting, and the release carries it out.
 
 import type { Command } from "../commands.ts";
-import { setLimits } from "../features/accounts/set-limits.ts";
+import { setLimits, withoutLoosening } from "../features/accounts/set-limits.ts";
 import { setTerms } from "../features/customers/set-terms.ts";
 import { changeFixture } from "../features/fixtures/change-fixture.ts";
 import { closeGame, suspendGame } from "../features/games/change-status.ts";
@@ -30,7 +30,8 @@ export function isProtection(command: Command): boolean {
 }
 
 /** A refusal is passed over: it means that there is nothing left to protect. */
-export function carryOutProtection(state: BookState, command: Command): void {
+export function carryOutProtection(state: BookState, kept: Command): void {
+  const command = kept.type === "setLimits" ? withoutLoosening(state, kept) : kept;
   for (const [declaration, strict] of PROTECTIONS) {
     if (declaration.type === command.type)
       (declaration as Declaration<Command, object>).decide(state, { ...command, ...strict });

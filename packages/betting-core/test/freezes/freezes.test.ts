@@ -35,6 +35,7 @@ function twoMatches(): Desk {
 const bet = (desk: Desk, game: number, more = {}) => desk.answer("placeBet", desk.slip(game, 1, 1_000, more));
 const withdraw = (desk: Desk, amount: number, actor = "alice") => desk.answer("withdraw", { actor, amount });
 const withdrawable = (desk: Desk) => desk.book.account(userId("alice"))?.withdrawable;
+const dayLimit = (day: number, actor = "alice") => ({ actor, limits: { ...NO_LIMITS, stake: { day } } });
 const release = (desk: Desk, index: number) => desk.accept("releaseFreeze", { index, reason }).changed;
 
 describe("a frozen match", () => {
@@ -78,6 +79,16 @@ describe("a frozen match", () => {
     expect(withdraw(desk, GIFT - 1_000)).toBe("accepted");
     release(desk, index);
     expect(withdrawable(desk)).toBe(2_000);
+  });
+
+  it("keeps what a part of an open bet was cashed out for", () => {
+    const desk = twoMatches();
+    desk.place(1, 1, 1_000);
+    desk.accept("cashOut", { actor: "alice", betId: 1, stake: 500, price: 1, accept: "any" });
+    const { price } = desk.bet(1).cashOuts![0]!;
+    const before = withdrawable(desk)!;
+    setAside(desk, TICK, { kind: "match", id: 1 });
+    expect([before, withdrawable(desk)]).toEqual([GIFT - 1_000 + price, GIFT - 1_000]);
   });
 
   it("can still be suspended and closed", () => {
@@ -131,6 +142,32 @@ describe("a freeze never fails open", () => {
     expect(bet(desk, 1)).toBe("excluded");
   });
 
+  it("a self-exclusion is not lost behind a limit that has failed", () => {
+    const desk = twoMatches();
+    setAside(desk, command("setLimits", dayLimit(5_000)));
+    const limits = { ...NO_LIMITS, excludedUntil: desk.now + 30 * DAY };
+    expect(desk.answer("setLimits", { actor: "alice", limits })).toBe("set_aside");
+    for (const { index } of desk.book.freezes()) release(desk, index);
+    expect(bet(desk, 1)).toBe("excluded");
+  });
+
+  it("a release does not loosen a limit that was lowered meanwhile", () => {
+    const desk = twoMatches();
+    const index = setAside(desk, command("setLimits", dayLimit(5_000)), { kind: "task", task: "history" });
+    desk.accept("setLimits", dayLimit(100));
+    release(desk, index);
+    expect(desk.accept("setLimits", dayLimit(100)).changed).toBe(false);
+  });
+
+  it("a match stops when its news is refused because that rule keeps failing", () => {
+    const desk = twoMatches();
+    const voiding = (gameId: number) => ({ gameId, reason });
+    for (let other = 11; other <= 15; other++) setAside(desk, command("voidGame", voiding(other)));
+    expect(desk.answer("voidGame", voiding(2))).toBe("accepted");
+    setAside(desk, command("voidGame", voiding(16)));
+    expect([desk.answer("voidGame", voiding(1)), bet(desk, 1)]).toEqual(["set_aside", "frozen"]);
+  });
+
   it("a failed change of rules stops bets and payouts, but no deposit, limit or result", () => {
     const desk = twoMatches();
     const index = setAside(desk, command("setRules", { shareBp: 5_000, reason }));
@@ -179,6 +216,73 @@ describe("nobody can cause rebuild after rebuild", () => {
       return desk.answer("deposit", { actor: "bob", amount: 100 });
     });
     expect([...answers.slice(4), bet(desk, 1)]).toEqual(["accepted", "frozen", "accepted"]);
+  });
+
+  it("after six failed limits, the next ones stop their customers without running the rule", () => {
+    const desk = twoMatches();
+    for (let user = 0; user < 6; user++) setAside(desk, command("setLimits", dayLimit(100, `user-${user}`)));
+    const answers = [100, 100, 99, 98, 97, 96].map((day) => desk.answer("setLimits", dayLimit(day)));
+    expect(answers).toEqual([...Array.from({ length: 5 }, () => "set_aside"), "frozen"]);
+    expect([bet(desk, 1), bet(desk, 1, { actor: "bob" })]).toEqual(["frozen", "accepted"]);
+    const untried = desk.book.freezes().filter(({ isUntried }) => isUntried);
+    expect(untried).toHaveLength(4);
+    for (const { index } of untried) release(desk, index);
+    desk.now += HOUR;
+    expect(desk.accept("setLimits", dayLimit(97)).changed).toBe(false);
+  });
+
+  it("after six failed multiples, the others wait for a minute, and keep their payouts in the book", () => {
+    const desk = fundedDesk(2);
+    place(desk, 1_000, [
+      [1, 1],
+      [4, 1],
+    ]);
+    desk.now = KICK_OFF;
+    for (const fixture of [1, 2]) finish(desk, fixture, 1, 0);
+    const before = withdrawable(desk)!;
+    const { payout } = multiple(desk, 1);
+    for (let id = 11; id <= 16; id++) setAside(desk, TICK, { kind: "multiple", id });
+    desk.record({ state: "final", score: [0, 1] }, { fixtureId: 1, reason });
+    expect(withdrawable(desk)).toBeLessThanOrEqual(before - payout!);
+    const statusAfter = (ms: number) => {
+      desk.tick(KICK_OFF + ms);
+      return multiple(desk, 1).status;
+    };
+    expect([statusAfter(59_999), statusAfter(60_000)]).toEqual(["won", "lost"]);
+  });
+
+  it("releases that come too early are noted once", () => {
+    const desk = twoMatches();
+    const index = setAside(desk, TICK, { kind: "match", id: 1 });
+    for (let tries = 0; tries < 3; tries++) setAside(desk, command("releaseFreeze", { index, reason }));
+    expect(desk.book.freezes()).toHaveLength(2);
+    desk.accept("voidGame", { gameId: 2, reason });
+    release(desk, index);
+    expect(desk.book.freezes()).toEqual([]);
+  });
+
+  it("an approval that has failed is tried again after a minute, since the release may need it", () => {
+    const desk = twoMatches();
+    const step = { id: 1, askedIndex: 1, step: "approve" } as const;
+    setAside(desk, command("decideApproval", step));
+    const answerAfter = (ms: number) => {
+      desk.now += ms;
+      return desk.answer("decideApproval", step);
+    };
+    expect([answerAfter(59_999), answerAfter(1)]).toEqual(["set_aside", "invalid_request"]);
+  });
+
+  it("the list ends at 500 subjects, and bets stop until one is released", () => {
+    const desk = twoMatches();
+    const limit = (user: number) => dayLimit(100, `user-${user}`);
+    const first = setAside(desk, command("setLimits", limit(1)));
+    for (let user = 2; user <= 6; user++) setAside(desk, command("setLimits", limit(user)));
+    for (let user = 7; user < 500; user++) desk.answer("setLimits", limit(user));
+    expect([bet(desk, 1), desk.answer("setLimits", limit(500))]).toEqual(["accepted", "set_aside"]);
+    expect([bet(desk, 1), desk.answer("setLimits", limit(501))]).toEqual(["frozen", "frozen"]);
+    expect(desk.book.freezes()).toHaveLength(500);
+    release(desk, first);
+    expect(bet(desk, 1)).toBe("accepted");
   });
 });
 

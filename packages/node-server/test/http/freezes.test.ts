@@ -70,6 +70,9 @@ it("a failed result freezes its match, tells everybody, and two admins release i
   const asked = await day.admin("POST", unfreeze, { reason });
   expect(asked.body["code"]).toBe("second_person_required");
   expect((await day.admin("GET", "/api/admin/freezes")).body).toMatchObject({ items: [freeze] });
+  expect((await node.get("/api/admin/inbox", { as: "second", role: "admin" })).body).toMatchObject({
+    approvals: [{ why: expect.stringMatching(/Arsenal.*is frozen/) }],
+  });
   const headers = { "book-approval": String(asked.body["approval"]) };
   expect((await node.post(unfreeze, { reason }, { as: "second", role: "admin", headers })).body).toEqual({
     changed: true,

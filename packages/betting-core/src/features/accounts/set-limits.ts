@@ -88,6 +88,12 @@ export const setLimits: Declaration<SetLimits, Changed & { readonly limits: Limi
   }),
 };
 
+/** The request as it is carried out late, when the customer may have chosen lower limits since. */
+export function withoutLoosening({ accounts, at }: BookState, command: SetLimits): SetLimits {
+  const { current } = limitsAt(accounts.limits.get(accounts.find(command.actor)), at);
+  return { ...command, limits: { ...command.limits, ...lowest(current, command.limits) } };
+}
+
 /** Gives accounts that have just been linked the lowest of their limits. Looser limits that wait are dropped. */
 export function shareLimits(state: BookState, accounts: readonly number[]): void {
   const records = accounts.flatMap((account) => state.accounts.limits.get(account) ?? []);

@@ -3,6 +3,7 @@
 import type { Command } from "../../commands.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { Deadlines } from "../../state/tables/deadlines.ts";
+import { isResting } from "./failing-often.ts";
 import { type FrozenSubject, subjectOfGame, type Task } from "./freezes-table.ts";
 
 /** What `apply` was doing when it threw: the request itself, or other work that had come due. It is plain JSON. */
@@ -56,6 +57,7 @@ export function nextDue(
   const { freezes } = state;
   let id = deadlines.due(at);
   if (freezes.isEmpty) return id;
+  if (kind === "payment" && isResting(freezes, kind, at)) return 0;
   for (; id !== 0 && freezes.has(subjectOfRow(state, kind, id)); id = deadlines.due(at)) {
     deadlines.passBy();
     state.passedBy.add(deadlines);

@@ -36,6 +36,8 @@ export interface FreezeView {
   readonly actor: UserId;
   /** With `payouts`, this says which sums differ. */
   readonly reason?: string;
+  /** The entry has not failed itself. Its rule was not run, because it keeps failing. */
+  readonly isUntried?: true;
 }
 
 export interface Freeze extends FreezeView {
@@ -51,10 +53,13 @@ export function nameOf(subject: FrozenSubject): string {
 }
 
 const NONE: readonly Freeze[] = [];
+const SUBJECTS_MAX = 500;
 
-/** It has one row, with the whole list. The limit on a node's rebuilds bounds how fast that grows. */
+/** It has one row, with the whole list. */
 export class FreezesTable extends RecordTable<readonly Freeze[]> {
   isEmpty = true;
+  /** Too much is frozen. Bets and payouts stop, and so does whatever could add to the list again and again. */
+  isFull = false;
   stopsBets = false;
   stopsPayouts = false;
   #names = new Set<string>();
@@ -107,7 +112,8 @@ export class FreezesTable extends RecordTable<readonly Freeze[]> {
     const kinds = new Set(freezes.map(({ subject }) => subject.kind));
     this.#names = new Set(freezes.map(({ subject }) => nameOf(subject)));
     this.isEmpty = freezes.length === 0;
-    this.stopsBets = kinds.has("book") || kinds.has("task");
+    this.isFull = this.#names.size >= SUBJECTS_MAX;
+    this.stopsBets = this.isFull || kinds.has("book") || kinds.has("task");
     this.stopsPayouts = this.stopsBets || kinds.has("payouts");
   }
 }

@@ -4,6 +4,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { ownBetsOn } from "../../state/settlements/own-bets.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { betView } from "../../state/views/bet-view.ts";
+import { isResting } from "./failing-often.ts";
 import type { FrozenSubject } from "./freezes-table.ts";
 
 /** The games of a subject that are in memory. */
@@ -29,11 +30,19 @@ export function frozenMoneyOf(state: BookState, account: number): number {
   if (freezes.has({ kind: "account", userId: accounts.nameOf(account) })) return balance;
   let frozen = 0;
   const multipleIds = new Set(freezes.idsOf("multiple"));
+  // While ticks leave multiples alone, a corrected result has not taken its payouts back.
+  const unvisited = isResting(freezes, "multiple", state.at) ? multiplesIndex.queue : [];
+  for (const game of unvisited)
+    for (const id of multiplesIndex.byGame.get(game)?.ids ?? []) multipleIds.add(id);
   for (const { text } of frozenGames(state)) {
     for (const id of multiplesIndex.byGame.get(text.id)?.ids ?? []) multipleIds.add(id);
     if (order.countOf(text.id) === 0) continue;
     const own = ownBetsOn(state, account, text.id, order.firstOf(text.id), accounts.lastPosting.get(account));
-    for (const bet of own) frozen += betView(state, bet).payout ?? 0;
+    for (const bet of own) {
+      const { payout, cashOuts = [] } = betView(state, bet);
+      // An open bet has no payout yet, but parts of it may have been cashed out.
+      frozen += payout ?? cashOuts.reduce((sum, { price }) => sum + price, 0);
+    }
   }
   for (const id of multipleIds) {
     const multiple = multiples.held(id);

@@ -11,6 +11,7 @@ import { asDue, changeMultiple, type Correction, repricedBy } from "./change-mul
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.ts";
 import { storeMultiple } from "./store-multiple.ts";
+import { isResting } from "../freezes/failing-often.ts";
 import { workOn } from "../freezes/failed-work.ts";
 
 /** A tick that reaches either limit takes about 10 ms. */
@@ -19,10 +20,14 @@ const PICKS_PER_TICK = 5_120;
 /** Pricing a sale again also changes the purses and the bound on sales, so it counts as this many visits. */
 const VISITS_OF_SALE = 4;
 
+export function areVisitsDue({ freezes, multiplesIndex }: BookState, at: number): boolean {
+  return multiplesIndex.queue.length > 0 && !isResting(freezes, "multiple", at);
+}
+
 export function visitMultiples(state: BookState): void {
   const { multiples, multipleGames, multiplesIndex } = state;
   const { queue } = multiplesIndex;
-  if (queue.length === 0) return;
+  if (!areVisitsDue(state, state.at)) return;
   let visitsLeft = VISITS_PER_TICK;
   let picksLeft = PICKS_PER_TICK;
   let paid = 0;

@@ -14,6 +14,7 @@ import { GUARDED_ACTIONS, type GuardedAction, type RequestOf } from "../../contr
 import { refused } from "../../http/route-steps.ts";
 import { fixtureCommand } from "../fixtures/fixture-command.ts";
 import type { FixtureRequest } from "../fixtures/schemas.ts";
+import { freezeAnswers } from "../freezes/freeze-answers.ts";
 import { gameNotFound } from "../games/game-now.ts";
 import type { Declared } from "./declared.ts";
 import { hasRaisedMarket, isRaised, limitOf } from "./limits.ts";
@@ -59,7 +60,11 @@ export const RISKS: RisksByRoute = {
     return { bankroll: isOwn && "Whoever asks may have had a hand in the prices behind these gains." };
   },
   "POST /api/admin/users/:id/lift-break": () => underEveryWord("A break would end early."),
-  "POST /api/admin/freezes/:id/unfreeze": () => underEveryWord("Frozen bets and money would move again."),
+  "POST /api/admin/freezes/:id/unfreeze"({ params }, { book }) {
+    // The inbox shows this request in place of the freeze, so it must say which one it is.
+    const { text = "" } = freezeAnswers(book).find(({ id }) => id === params.id) ?? {};
+    return underEveryWord(`Frozen bets and money would move again. ${text}`.trim());
+  },
   "POST /api/admin/users/:id/unlink": () =>
     underEveryWord("The breaks and limits of one account would stop holding for the other."),
   // A claim moves no money, so only one by the role `cashier` waits for an admin.

@@ -10,13 +10,13 @@ const RESTORE = `Run quorumbook verify on a copy of a node's folder, as ${MANUAL
 /** One entry can freeze several subjects, which are released together. */
 export function freezeAnswers(book: Book): FreezeAnswer[] {
   return [...Map.groupBy(book.freezes(), ({ index }) => index).values()].map((freezes) => {
-    const { index, at, command, actor, reason } = freezes[0] as FreezeView;
+    const { index, at, command, actor, reason, isUntried } = freezes[0] as FreezeView;
     const subjects = freezes.map(({ subject }) => subject);
     const effects = [...new Set(subjects.map((subject) => effectOf(book, subject)))].join(" ");
-    const text =
-      command === "stopPayouts"
-        ? moneyFaultText(reason ?? "")
-        : `A rule failed on entry ${index} (${command}). ${effects}`;
+    const cause = isUntried
+      ? `Entry ${index} (${command}) was not tried, because that rule keeps failing.`
+      : `A rule failed on entry ${index} (${command}).`;
+    const text = command === "stopPayouts" ? moneyFaultText(reason ?? "") : `${cause} ${effects}`;
     return { id: index, at: timeToWire(at), command, by: actor, subjects, text };
   });
 }

@@ -111,6 +111,8 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     setAside: {
       release: VERSION,
       fromVersion: SINCE.settingAside,
+      // The book slows down what customers can make fail, and stays below this.
+      perHourMax: 300,
       subjectOf: (error) => machine.subjectOf(error),
       apply: (entry, subject) => machine.setAside(entry, subject),
       reset: () => machine.reset(),

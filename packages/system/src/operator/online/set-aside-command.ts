@@ -17,7 +17,7 @@ interface Halt {
 const HELP = `
 If a bug keeps every node from applying an entry, they set it aside by themselves: its request is refused, what it worked on
 is frozen, and the book goes on. They wait for you if a member is out of reach, if one had the entry before a restart or an
-upgrade, after twelve such entries in an hour, and always on NATS.
+upgrade, after 300 such entries in an hour, and always on NATS.
 
 Without --accept-risk, the command says why they wait and what you risk, and changes nothing. It refuses if any member is
 known to have passed the entry. docs/operate/recovery.md has the procedure.`;

@@ -8,12 +8,12 @@ import { budget } from "@quorumbook/test-support/budget";
 
 const EXAMPLES = [
   ["price-a-book", [/ratio\/pre/, /tote/, /safe up to/, /the house may lose +\d+\.\d\d of +500\.00/]],
+  // These play whole seasons, so `npm test` leaves them to the thorough run.
   ["replay-season", [/\d+ bets/, /the same with a snapshot in between/]],
-  // It plays five seasons, so `npm test` leaves it to the thorough run.
   ["what-if", [/ratio\/pre +\d+/, /cpmm +\d+/, /tote +\d+/]],
 ] as const;
 
-test.each(EXAMPLES.slice(0, budget(3, 3, 2)))("examples/%s runs", async (name, wanted) => {
+test.each(EXAMPLES.slice(0, budget(3, 3, 1)))("examples/%s runs", async (name, wanted) => {
   const program = join(projectRoot, "examples", name, "main.ts");
   const { stdout } = await promisify(execFile)(process.execPath, [
     "--conditions=@quorumbook/source",

@@ -134,7 +134,7 @@ async function expectAsReleased<Exports>(
 describe.each(releasesWith("betting-core.js.gz"))("as in %s", (release) => {
   test("the book answers a command with a slip in any field", async () => {
     const released = await releasedLibrary<Library>(release, "betting-core");
-    const samples = samplesOf(released, books).filter((_, at) => at % stride(3) === 0);
+    const samples = samplesOf(released, books).filter((_, at) => at % stride(11) === 0);
     const changed = samples.flatMap((sample) =>
       slipsOf(sample).flatMap(([slip, command]) => {
         const name = `${sample.name} ${slip}`;
@@ -144,7 +144,7 @@ describe.each(releasesWith("betting-core.js.gz"))("as in %s", (release) => {
         return now === before || isCorrected ? [] : [`${name}: was ${before}, is ${now}`];
       }),
     );
-    expect(samples.length).toBeGreaterThan(15);
+    expect(samples.length).toBeGreaterThan(45 / stride(11));
     expect(changed).toEqual([]);
   });
 

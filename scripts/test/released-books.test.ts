@@ -3,14 +3,14 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import * as present from "@quorumbook/betting-core";
-import { budget } from "@quorumbook/test-support/budget";
+import { budget, stride } from "@quorumbook/test-support/budget";
 import { digestOf, firstDifference, type RecordedBook } from "../released/books.ts";
 import { commandFields } from "../../packages/betting-core/test/support/command-fields.ts";
 import { goldenFiles } from "../released/golden-files.ts";
 import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-/** `npm test` replays the short books, which are the examples of the rules. CI replays the long ones too. */
+/** `npm test` replays a third of the short books, which are the examples of the rules. CI replays all books. */
 const ENTRIES_MAX = budget(Infinity, Infinity, 40);
 const SHOWN = 3;
 
@@ -18,7 +18,8 @@ describe.each(releasesWith("books.json.br"))("release %s", (release) => {
   const stored = (file: string): unknown => JSON.parse(storedText(release, file));
 
   test("each recorded book gets the same answers, and has the same digest after each entry", async () => {
-    const books = (stored("books.json.br") as RecordedBook[]).filter(({ log }) => log.length <= ENTRIES_MAX);
+    const all = stored("books.json.br") as RecordedBook[];
+    const books = all.filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(3) === 0);
     const changed = books.filter((book) => digestOf(book, present) !== book.digest);
     if (changed.length > 0) {
       const released = await releasedLibrary<typeof present>(release, "betting-core");
@@ -28,7 +29,7 @@ describe.each(releasesWith("books.json.br"))("release %s", (release) => {
         `${changed.length} of ${books.length} books replay differently.\n${differences.join("\n")}`,
       );
     }
-    expect(books.length).toBeGreaterThan(1_000);
+    expect(books.length).toBeGreaterThan(1_000 / stride(3));
   });
 
   test("its versions of the book neither gain nor lose a command, a field or a word", async () => {

@@ -169,7 +169,7 @@ it("rows leave only when a majority has them, digests stay equal, and nothing is
   timeout: PATIENCE_MS,
 }, async () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= budget(20, 2000, 3); seed++) {
+  for (let seed = 1; seed <= budget(20, 2000, 1); seed++) {
     await simulate(seed, seen).catch((cause: unknown) => {
       throw new Error(`Seed ${seed} failed`, { cause });
     });

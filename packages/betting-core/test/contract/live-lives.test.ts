@@ -199,7 +199,7 @@ it("no bet is taken on a decided outcome, at a price from before the last goal, 
   timeout: PATIENCE_MS,
 }, async () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= budget(30, 2000, 8); seed++) {
+  for (let seed = 1; seed <= budget(30, 2000, 4); seed++) {
     const life = new LiveLife(seed);
     try {
       await Array.fromAsync({ length: 200 }, () => life.step());

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { fitMatch, type MarketKind, type MatchModel, priceMarkets } from "../../src/index.ts";
 import { gradeMarket } from "../../src/markets/grade-market.ts";
 import { deskWith, reason } from "../contract/desk.ts";
+import { budget } from "../support/budget.ts";
 import { type Choice, fundedDesk, legOf, multiple, numberedMatch, preview } from "./multiples-desk.ts";
 
 /** These are the games 1, 2, … A builder's model is fitted to the first two. */
@@ -67,8 +68,9 @@ test("a builder never pays more than the model's fair odds, less the cut", () =>
       priced++;
     }
   });
-  fc.assert(holds, { numRuns: 8, seed: 39, endOnFailure: true });
-  expect(priced).toBeGreaterThan(80);
+  const numRuns = budget(8, 400, 1);
+  fc.assert(holds, { numRuns, seed: 39, endOnFailure: true });
+  expect(priced).toBeGreaterThan(10 * numRuns);
 });
 
 function byHand(odds: number, error: number): number {

@@ -145,6 +145,8 @@ export const SINCE = {
   partialCashOuts: 5,
   /** The rule `pendingMoney`, and the approval of gains. */
   pendingMoney: 5,
+  /** A restore or a rule that concerns all markets reaches them in slices, so no entry takes long. */
+  sweeps: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

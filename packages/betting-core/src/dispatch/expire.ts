@@ -13,9 +13,12 @@ import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
 import { catchUp } from "../features/games/follow-fixture.ts";
 import { OUT_OF_DATE, stopGame } from "../features/games/stops.ts";
+import { continueSweep } from "../features/games/sweep.ts";
 import { voidGame } from "../features/games/void-game.ts";
 import { areVisitsDue, visitMultiples } from "../features/multiples/visit-multiples.ts";
 import { expireDeposits } from "../features/payments/close-payment.ts";
+import { AFTER_A_RESTORE } from "../features/restores/restore-sweep.ts";
+import { REFUSED_GUESSES, THIN_GUESSES } from "../features/rule-changes/guess-sweeps.ts";
 import { enterOldNames, hasOldNames } from "../features/teams/enter-names.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, STOP } from "../state/tables/game-record.ts";
@@ -29,6 +32,8 @@ import type { Deadlines } from "../state/tables/deadlines.ts";
  * case.
  */
 const STOPS_PER_TICK_MAX = 512;
+/** A tick does one slice of the first of these that is under way. */
+const SWEEPS = [AFTER_A_RESTORE, REFUSED_GUESSES, THIN_GUESSES];
 
 /** The leader's tick: does what log time has made due, such as closing games and deciding waiting bets. */
 export interface Expire extends Envelope {
@@ -75,6 +80,7 @@ export const expire: Declaration<
       return 1;
     });
     suspendSilent(state, stopsLeft);
+    for (const sweep of SWEEPS) if (continueSweep(state, sweep)) break;
     const departed = state.departures.count;
     decideWaiting(state);
     expireDeposits(state);
@@ -140,6 +146,7 @@ export function tickDue(state: BookState, at: number): boolean {
   ];
   return (
     deadlines.some(([each, kind]) => nextDue(state, each, kind, at) !== 0) ||
+    !state.sweeps.isEmpty ||
     isWaitingDue(state, at) ||
     (!settlements.isEmpty && !freezes.hasTask("settlements")) ||
     areVisitsDue(state, at) ||

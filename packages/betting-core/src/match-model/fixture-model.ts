@@ -102,7 +102,12 @@ export function overroundOf(
   return Math.max(overroundBp, isInPlay ? IN_PLAY_OVERROUND_BP : GUESSED_OVERROUND_BP);
 }
 
-export function knowsNoGoals(model: FixtureModel): boolean {
+/** Whether `allowsThinGuesses` changes any of the model's prices. */
+export function hasThinGuess(model: FixtureModel): boolean {
+  return model.guessed === true || knowsNoGoals(model);
+}
+
+function knowsNoGoals(model: FixtureModel): boolean {
   return "from" in model && model.from.length === 1;
 }
 

@@ -67,12 +67,11 @@ export function levelOf({ counters, rules }: BookState): number {
   return counters.welcomeBalance || (rules?.allowance?.amount ?? 0);
 }
 
-/** Yields the games on which a single is open. O(games in memory). */
+/** Yields the games on which a single is open, in no fixed order. */
 export function* gamesWithOpenBets({ games }: BookState): Generator<GameRecord> {
-  for (const id of games.held) {
+  for (const id of games.withBets) {
     const game = games.get(id) as GameRecord;
-    if (game.result === null && game.betCounts.some((count, at) => count > 0 && !isWithdrawn(game, at)))
-      yield game;
+    if (game.betCounts.some((count, at) => count > 0 && !isWithdrawn(game, at))) yield game;
   }
 }
 

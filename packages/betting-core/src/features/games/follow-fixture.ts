@@ -4,7 +4,6 @@
 import type { Rejection } from "../../base/rejections.ts";
 import { SINCE } from "../../base/versions.ts";
 import { decidedOutcomes } from "../../markets/decided-outcomes.ts";
-import { isGuessed, knowsNoGoals } from "../../match-model/fixture-model.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { momentsOf } from "../../state/tables/deciding-matches.ts";
 import { halfTimeOf, hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-life.ts";
@@ -74,30 +73,6 @@ export function catchUp(state: BookState, fixture: FixtureRecord | undefined): n
   storeFixture(state, fixture);
   if (fixture.live !== undefined) state.events.push({ type: "fixtureChanged", fixtureId: fixture.id });
   return fixture.gameIds.length;
-}
-
-/** Suspends the markets of guessed models, or opens them again, after the rule `refuseGuessedPrices` has changed. */
-export function followRuleOnGuesses(state: BookState): void {
-  const { fixtures, games } = state;
-  for (let id = 1; id <= fixtures.count; id++) {
-    const fixture = fixtures.get(id);
-    if (fixture?.model === undefined || isOver(fixture) || !isGuessed(fixture.model)) continue;
-    for (const gameId of fixture.gameIds) followFixture(state, games.get(gameId) as GameRecord);
-  }
-}
-
-/** Lets the model price its guesses again, after `allowsThinGuesses` has changed. They take no bet until then. */
-export function outdateGuesses(state: BookState): void {
-  const { fixtures, games } = state;
-  for (const [id, fixture] of fixtures.entries()) {
-    const { model, gameIds } = fixture;
-    if (model === undefined || isOver(fixture) || !(model.guessed === true || knowsNoGoals(model))) continue;
-    for (const gameId of gameIds.filter((each) => !games.isArchived(each))) {
-      const market = games.get(gameId) as GameRecord;
-      followFixture(state, market, market.desk?.byModel);
-    }
-    fixtures.awaitingModel.add(id);
-  }
 }
 
 /** Brings one market in line with its fixture. It lifts no stop but that of the clock. */

@@ -5,6 +5,7 @@ import { present } from "../../base/present.ts";
 import { trusted } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
+import { hasThinGuess } from "../../match-model/fixture-model.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { hasEndedFor, isSilent, isStaleDue } from "../../state/tables/fixture-life.ts";
 import { type FixtureRecord, fixtureStateOf, isOver } from "../../state/tables/fixtures-table.ts";
@@ -16,6 +17,7 @@ import {
   setDesk,
   STOP,
 } from "../../state/tables/game-record.ts";
+import { SWEEP } from "../../state/tables/sweeps-table.ts";
 import type { GameStatus } from "../../views.ts";
 import { refusesGuess } from "../house/refused-prices.ts";
 import { noteClosing } from "./note-closing.ts";
@@ -118,12 +120,22 @@ export function statusAt(state: BookState, game: GameRecord, at: number): GameSt
   const { status, desk } = game;
   if (status !== "open") return status;
   if (hasPassed(game.text.closesAt, at)) return "closed";
-  if (state.freezes.hasGame(game)) return "suspended";
+  if (state.freezes.hasGame(game) || (!state.sweeps.isEmpty && awaitsSweep(state, game))) return "suspended";
   if (desk === null) return status;
   const fixture = state.fixtures.of(game);
   const isStale =
     hasPassed(desk.validUntil, at) || isStaleDue(fixture, at) || isSilenceDue(state, fixture, at);
   return isStale ? "suspended" : status;
+}
+
+/** Whether a sweep that is under way will stop the game. */
+function awaitsSweep(state: BookState, game: GameRecord): boolean {
+  const { sweeps } = state;
+  const fixture = state.fixtures.of(game);
+  if ((fixture?.gameIds ?? [game.text.id]).some((id) => sweeps.isAhead(SWEEP.restore, id))) return true;
+  if (fixture?.model === undefined || game.desk?.byModel !== true) return false;
+  const { id, model } = fixture;
+  return refusesGuess(state, model) || (hasThinGuess(model) && sweeps.isAhead(SWEEP.thinGuesses, id));
 }
 
 /** Whether the fixture's feed is silent, and neither the book nor a person has dealt with that. */

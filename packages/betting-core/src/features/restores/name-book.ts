@@ -2,23 +2,21 @@
 // forgotten something. The leader logs this before it takes any request.
 
 import { fieldsOf, label, listOf, number, oneOf, time, word } from "../../base/bytes/layout.ts";
+import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
-import { SYSTEM, trusted, type UnixMillis } from "../../base/units.ts";
+import { trusted, type UnixMillis } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
 import { BOOK_ID, type Dropped } from "../../state/tables/book-names-table.ts";
-import { type GameRecord, STOP } from "../../state/tables/game-record.ts";
+import { SWEEP } from "../../state/tables/sweeps-table.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { changeFixture } from "../fixtures/change-fixture.ts";
-import { changeStatus } from "../games/change-status.ts";
+import { beginSweep } from "../games/sweep.ts";
 import { doubtWithdrawals } from "../payments/claim-payment.ts";
+import { AFTER_A_RESTORE } from "./restore-sweep.ts";
 
 /** If the book lacks more than this, customers may know results that it does not. */
 const HARMLESS_MS = 60_000;
 export const DROPPED_MAX = 200;
-/** Customers see this reason while a restore keeps a market suspended. */
-export const AFTER_RESTORE = "Paused after an outage";
 
 /** Gives the book its `Book-Id`. If it had another one, it notes a restore. */
 export interface NameBook extends Envelope {
@@ -66,42 +64,28 @@ export const nameBook: Declaration<NameBook, Changed> = {
       return 1;
     }
     const lacksFrom = trusted<UnixMillis>(Math.min(command.completeUntil, at));
-    const suspended = at - lacksFrom > HARMLESS_MS ? suspendAll(state) : 0;
     const restore = {
       lacksFrom,
       lacksUntil: at,
-      suspended,
+      suspended: 0,
       // The fields get a fixed order, because rows are hashed as JSON.
       dropped: command.dropped.map(({ kind, at, subject, detail }) => ({ kind, at, subject, detail })),
       droppedCount: command.droppedCount,
       comparedAt: null,
     };
     bookNames.put(bookNames.count + 1, { bookId, index, payments: state.payments.count, restore });
+    if (at - lacksFrom > HARMLESS_MS) beginSweep(state, AFTER_A_RESTORE, state.games.count);
     doubtWithdrawals(state);
-    state.note(type, { actor, before: { bookId: before }, after: { bookId, lacksFrom, suspended } });
+    // While ticks go on suspending, only the restore itself can have the number.
+    const isCounted = state.sweeps.get(SWEEP.restore) === undefined;
+    const suspended = isCounted ? bookNames.present?.restore?.suspended : undefined;
+    state.note(type, {
+      actor,
+      before: { bookId: before },
+      after: { bookId, lacksFrom, ...present("suspended", suspended) },
+    });
     return 1;
   },
 
   answer: changedOrNot,
 };
-
-/** Suspends as a person would, so that no feed and no clock opens a market again. @returns how many it suspended */
-function suspendAll(state: BookState): number {
-  const { games, fixtures } = state;
-  const stop = { actor: SYSTEM, reason: AFTER_RESTORE };
-  let count = 0;
-  for (const id of games.held) {
-    const game = games.get(id) as GameRecord;
-    if (game.status !== "open" && game.status !== "suspended") continue;
-    const fixture = fixtures.of(game);
-    if (fixture === undefined) {
-      if (game.status === "suspended") continue;
-      changeStatus(state, { type: "suspendGame", gameId: trusted(id), ...stop }, STOP.hand);
-      count++;
-    } else if (fixture.suspension === undefined || fixture.feed?.stop !== undefined) {
-      const suspend = { type: "changeFixture", fixtureId: fixture.id, to: "suspended", ...stop } as const;
-      if (changeFixture.decide(state, suspend) === 1) count++;
-    }
-  }
-  return count;
-}

@@ -8,9 +8,10 @@ import type { Declaration } from "../../dispatch/declaration.ts";
 import { allowsThinGuesses } from "../../match-model/fixture-model.ts";
 import type { Changed } from "../../state/views/answers.ts";
 import type { AuditFacts, RulesView } from "../../views.ts";
-import { followRuleOnGuesses, outdateGuesses } from "../games/follow-fixture.ts";
+import { beginSweep } from "../games/sweep.ts";
 import { FIRST_RULES, LAST_RULES } from "../house/rules-layout.ts";
 import { changedRules, rulesFault, rulesOf, rulesView } from "../house/rules.ts";
+import { REFUSED_GUESSES, THIN_GUESSES } from "./guess-sweeps.ts";
 
 /** Replaces the rules that it names, for what comes later. */
 export interface SetRules extends Envelope, Omit<RulesChange, "currency"> {
@@ -37,8 +38,10 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
     const changed = JSON.stringify(before) !== JSON.stringify(after);
     if (changed) {
       state.adoptRules(after);
-      if (after.refuseGuessedPrices !== before.refuseGuessedPrices) followRuleOnGuesses(state);
-      if (allowsThinGuesses(after) !== allowsThinGuesses(before)) outdateGuesses(state);
+      if (after.refuseGuessedPrices !== before.refuseGuessedPrices)
+        beginSweep(state, REFUSED_GUESSES, state.fixtures.count);
+      if (allowsThinGuesses(after) !== allowsThinGuesses(before))
+        beginSweep(state, THIN_GUESSES, state.fixtures.count);
       const { actor, reason } = command;
       state.note("setRules", { actor, reason, before: auditOf(before), after: auditOf(after) });
     }

@@ -69,7 +69,7 @@ function fixtureOf({ games }: BookState, gameId: number): number {
 
 function openSingles(state: BookState, most: number): BetId[] {
   const open: BetId[] = [];
-  for (const game of gamesWithOpenBets(state)) {
+  for (const game of [...gamesWithOpenBets(state)].sort((one, other) => one.text.id - other.text.id)) {
     for (let bet = game.lastBet; bet !== 0; bet = state.bets.previousOfGame.get(bet)) {
       if (open.length === most) return open;
       if (stands(state, game, bet)) open.push(trusted(bet));

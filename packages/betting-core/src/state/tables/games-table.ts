@@ -27,6 +27,8 @@ export class GamesTable {
   count = 0;
   /** The ids of the games in memory, in ascending order. All other games are archived. */
   held: number[] = [];
+  /** The ids of the games that have taken a single and have no result, in no fixed order. It is derived. */
+  readonly withBets = new Set<number>();
   /** The sum of `unsettledGainOf` over all games. It is derived, and a game leaves memory only once it has a result. */
   unsettledGains = 0;
   /** Grows with each snapshot: a record of an older generation is copied before it is changed. */
@@ -149,6 +151,7 @@ export class GamesTable {
     const game = this.#writable(before);
     this.#unhash(game, position);
     game.version++;
+    if (game.lastBet === 0) this.withBets.add(game.text.id);
     game.lastBet = bet;
     countBet(game, position, stake, promise, 1);
     return game;
@@ -195,6 +198,9 @@ export class GamesTable {
   #watch(id: number): void {
     this.closing.watch(id);
     this.expiring.watch(id);
+    const { result, lastBet } = this.#records.get(id) as GameRecord;
+    if (result === null && lastBet !== 0) this.withBets.add(id);
+    else this.withBets.delete(id);
   }
 
   /** Visits the hashes of all parts of a game except its text. */

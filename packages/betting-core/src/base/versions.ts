@@ -137,7 +137,7 @@ export const SINCE = {
   longReferences: 5,
   /** A market knows the matches that decide it: their starts end its prices, and their real starts void its late bets. */
   decidingMatches: 5,
-  /** A market that lacks the half-time score waits for it after any result, so its void favours no side. */
+  /** A void favours no side: neither the final score nor the goals of an abandoned match settle a market for one side only. */
   evenVoids: 5,
   /** What a bet is due follows from its record and the present facts, so a corrected start also brings cash-outs back. */
   dueFromFacts: 5,

@@ -12,6 +12,7 @@ const GOALS_TRIED_MAX = 20;
 
 /**
  * The grades of a market with so many outcomes. Undefined if the facts leave it open or lack what it needs.
+ * In an abandoned match it grades what the goals so far have settled, which a book voids from version 5 on.
  * Withdrawals are not facts: the caller makes withdrawn outcomes `void`.
  */
 export function gradeMarket(kind: MarketKind, facts: Facts, outcomes: number): Grade[] | undefined {
@@ -26,6 +27,15 @@ export function gradeMarket(kind: MarketKind, facts: Facts, outcomes: number): G
   if (winner !== undefined && asksWhoWon(kind)) return oneWinner(2, winner - 1);
   const score = gradedBy === "winner" ? lastScore(facts) : scoreFor(kind, facts);
   return score && gradeScore(kind, score, halfTime);
+}
+
+/**
+ * The grades in an abandoned match, where the goals so far count for nothing. They could only ever settle a market for one
+ * side, such as the over. So only a finished first half and a named winner stand.
+ */
+export function gradeAbandonedEvenly(kind: MarketKind, facts: Facts, outcomes: number): Grade[] | undefined {
+  const isFinished = kind.period === "firstHalf" ? facts.halfTime !== undefined : asksWhoWon(kind);
+  return isFinished ? gradeMarket(kind, facts, outcomes) : allGraded(outcomes, "void");
 }
 
 /** The grades of a market that needs the half-time score, if all that the final score allows give the same. */

@@ -7,9 +7,11 @@ import type { Grade } from "../../src/markets/grade.ts";
 import { kindFault, PERIODS } from "../../src/markets/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";
 import { MARKET_TYPES, MARKETS } from "../../src/markets/market-types.ts";
-import { command, Desk, deskWith, FIRST_HALF, KICK_OFF, match, reason, RESULT } from "./desk.ts";
+import { command, Desk, deskWith, FIRST_HALF, KICK_OFF, match, reason, RESULT, TOTAL } from "./desk.ts";
 
 const FIELDS = ["score", "halfTime", "scoreAfterOvertime", "sets", "winner", "order"] as const;
+/** An abandoned match lacks its end. Its scores are those at which play was broken off. */
+type Ended = "final" | "abandoned";
 const SIDES = ["Home", "Away"];
 const GOALS = [0, 1, 2];
 
@@ -49,10 +51,14 @@ const KINDS: MarketKind[] = MARKET_TYPES.flatMap((type) =>
 );
 
 /** The grades of each market after each ending, if these fields never come. A market that waits ends void. */
-function gradesWithout(desk: Desk, missing: readonly string[]): (readonly Grade[] | undefined)[][] {
+function gradesWithout(
+  desk: Desk,
+  missing: readonly string[],
+  state: Ended,
+): (readonly Grade[] | undefined)[][] {
   const gradesAfter = (ending: Facts, fixtureId: number) => {
     const known = Object.entries(ending).filter(([field]) => !missing.includes(field));
-    const facts = { ...(Object.fromEntries(known) as unknown as Facts), partial: true };
+    const facts = { ...(Object.fromEntries(known) as unknown as Facts), state, partial: state === "final" };
     const preview = desk.book.previewFacts(fixtureId, facts, unixMillis(KICK_OFF));
     return "code" in preview ? [undefined] : preview.markets.map(({ grades }) => grades);
   };
@@ -73,9 +79,13 @@ function deskOf(sport: Sport, version: number): Desk {
   return desk;
 }
 
+function raise({ book, now }: Desk): void {
+  book.apply(command("expire", { actor: "system" }), { index: book.index + 1, at: now, version: 5 } as never);
+}
+
 /** The markets and builders that some endings void and others grade, although they would grade all with all facts. */
-function unevenIn(desk: Desk, missing: readonly string[]): string[] {
-  const all = gradesWithout(desk, missing);
+function unevenIn(desk: Desk, missing: readonly string[], state: Ended = "final"): string[] {
+  const all = gradesWithout(desk, missing, state);
   const isUneven = (fates: readonly (Grade | undefined)[]): boolean =>
     fates.some((fate) => fate === undefined) && fates.some((fate) => fate !== undefined);
   const isFree = (fates: readonly (Grade | undefined)[]): boolean =>
@@ -84,8 +94,13 @@ function unevenIn(desk: Desk, missing: readonly string[]): string[] {
     fates.some((fate) => fate === undefined || fate === "void");
   const singles = KINDS.filter((kind, at) => {
     const bySide = [0, 1].map((side) => all.map((grades) => grades[at]?.[side]));
-    // Level scores leave the winner open. That favours neither side, as in a draw no bet.
-    return MARKETS[kind.type].gradedBy === "winner" ? bySide.some(isFree) : bySide.some(isUneven);
+    if (bySide.some(isFree)) return true;
+    if (MARKETS[kind.type].gradedBy !== "winner") return bySide.some(isUneven);
+    // Level scores leave the winner open. That must happen as often to one side's win as to the other's.
+    const voidedWins = (side: number): number =>
+      ENDINGS.filter(({ winner }, ending) => winner === side && (bySide[0]![ending] ?? "void") === "void")
+        .length;
+    return voidedWins(1) !== voidedWins(2);
   });
   const picks = KINDS.flatMap((kind, at) =>
     MARKETS[kind.type].inBuilders === "always" && (kind.period ?? "firstHalf") === "firstHalf" ? [at] : [],
@@ -124,20 +139,47 @@ test.each(["football", "basketball", "tennis"] as const)(
   },
 );
 
+test("an abandoned match voids no market for one side only, whatever is known of it", () => {
+  const desk = deskOf("football", 5);
+  const fields = FIELDS.filter((field) => field !== "order");
+  for (let set = 0; set < 2 ** fields.length; set++) {
+    const missing = ["order", ...fields.filter((_, at) => (set >> at) & 1)];
+    // The book refuses the score of a half or of overtime without the score.
+    if (
+      missing.includes("score") &&
+      !(missing.includes("halfTime") && missing.includes("scoreAfterOvertime"))
+    )
+      continue;
+    expect({ missing, uneven: unevenIn(desk, missing, "abandoned") }).toEqual({ missing, uneven: [] });
+  }
+});
+
+test("an abandoned match keeps its first half, and voids a total whose line is passed", () => {
+  const abandoned = { state: "abandoned", score: [3, 0], halfTime: [1, 0] } as const;
+  const [fresh, corrected, raised] = [5, 5, 4].map((version) =>
+    deskWith(match([TOTAL, FIRST_HALF]), { version }),
+  ) as [Desk, Desk, Desk];
+  const grades = (desk: Desk): string[] => [1, 2].map((id) => String(desk.game(id).grades));
+  corrected.record({ ...abandoned, state: "final" });
+  for (const desk of [fresh, corrected, raised]) desk.record(abandoned, { reason });
+  for (const desk of [fresh, corrected]) expect(grades(desk)).toEqual(["void,void", "won,lost,lost"]);
+  // What version 4 has settled stands through a correction that does not concern it.
+  raise(raised);
+  raised.record({ ...abandoned, halfTime: [0, 0] }, { reason });
+  expect(grades(raised)).toEqual(["won,lost", "lost,won,lost"]);
+});
+
 test("the search finds such singles and builders in a book of version 4", () => {
   const uneven = unevenIn(deskOf("football", 4), ["halfTime"]);
   expect(uneven).toContain('{"type":"bothScore","period":"firstHalf"}');
   expect(uneven).toContain('[{"type":"1x2"},{"type":"1x2","period":"firstHalf"}]');
+  expect(unevenIn(deskOf("football", 4), ["order"], "abandoned")).toContain('{"type":"bothScore"}');
 });
 
 test("what version 4 settled by a final score alone stands, and its correction needs the half-time score", () => {
   const desk = deskWith(match([RESULT, FIRST_HALF]), { version: 4 });
   desk.record({ state: "final", score: [0, 0], partial: true });
-  desk.book.apply(command("expire", { actor: "system" }), {
-    index: desk.book.index + 1,
-    at: desk.now,
-    version: 5,
-  } as never);
+  raise(desk);
   const facts = { state: "final", score: [1, 0], partial: true } as const;
   expect(desk.refusal("recordFacts", { fixtureId: 1, facts, reason })).toMatchObject({
     path: "facts.halfTime",

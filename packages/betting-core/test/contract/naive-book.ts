@@ -2,6 +2,7 @@
 // was paid in, plus the result of each bet as it stands now. It expects well-formed commands on things that exist.
 
 import {
+  BOOK_VERSION,
   type Command,
   type CommandOf,
   type CustomerTerms,
@@ -164,7 +165,7 @@ export class NaiveBook {
     if (facts.state === "halfTime" && (fixture.facts ?? facts).state !== "halfTime") return "wrong_status";
     fixture.facts = facts;
     for (const market of markets.filter(({ decidedByHand }) => !decidedByHand)) {
-      const grades = naiveGrades(market.kind, facts, market.odds.length);
+      const grades = naiveGrades(market.kind, facts, market.odds.length, BOOK_VERSION);
       if (grades !== undefined) market.settle(grades, false);
       else if (facts.halfTime?.join() !== known?.join()) {
         market.halfTime = facts.halfTime;

@@ -5,8 +5,13 @@ import type { Facts, MarketKind } from "../../src/index.ts";
 
 type Score = readonly [number, number];
 
-/** Undefined while the market stays open. */
-export function naiveGrades(kind: MarketKind, facts: Facts, outcomes: number): string[] | undefined {
+/** Undefined while the market stays open. @param version before 5, the goals of an abandoned match count */
+export function naiveGrades(
+  kind: MarketKind,
+  facts: Facts,
+  outcomes: number,
+  version = 4,
+): string[] | undefined {
   const each = (grade: (position: number) => string) =>
     Array.from({ length: outcomes }, (_, position) => grade(position));
   const under = (score: Score) => each((position) => byScore(kind, position, score, facts.halfTime ?? score));
@@ -18,7 +23,7 @@ export function naiveGrades(kind: MarketKind, facts: Facts, outcomes: number): s
       : under([home, away]);
   }
   if (facts.state !== "abandoned") return undefined;
-  if (kind.type === "outright") return each(() => "void");
+  if (kind.type === "outright" || version >= 5) return each(() => "void");
   const now = under([home, away]);
   const playedOn = [under([home + 5000, away]), under([home, away + 5000]), under([home + 1, away + 1])];
   // A total that is half won counts as decided, although one more goal would win all of it.

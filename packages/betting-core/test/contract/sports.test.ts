@@ -55,7 +55,7 @@ it.each<[string, string, Market[], Fields<"recordFacts">["facts"], string[]]>([
     "tennis",
     TENNIS,
     { state: "abandoned", score: [9, 5], sets: [1, 0], winner: 2 },
-    ["lost won", "won lost", "void void", "void void"],
+    ["lost won", "void void", "void void", "void void"],
   ],
 ])("settles %s", (_, sport, markets, facts, grades) => {
   const desk = deskWith(match(markets, { sport }));

@@ -137,6 +137,8 @@ function checkGrades({ games, fixtures, customers }: Answers, byHand: ReadonlySe
             { type, line, period } as never,
             { ...facts, ...(halfTime && { halfTime }) },
             outcomes.length,
+            // A life may be raised, so either version may have graded an abandoned match.
+            game.grades!.every((grade) => grade === "void") ? 5 : 4,
           ),
       );
       if (others.some((other) => String(other) !== String(expected))) {

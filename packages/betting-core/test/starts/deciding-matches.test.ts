@@ -1,7 +1,9 @@
 // A market takes no bet that could know how one of its deciding matches is going.
 
 import { describe, expect, test } from "vitest";
+import { unixMillis } from "../../src/index.ts";
 import {
+  command,
   type Desk,
   deskWith,
   type Fields,
@@ -9,6 +11,7 @@ import {
   market,
   match,
   prices,
+  reason,
   RESULT,
 } from "../contract/desk.ts";
 import { firstHalf } from "../contract/live-desk.ts";
@@ -51,6 +54,32 @@ describe("a market on a tie", () => {
     expect([statuses(desk, ...bets), desk.game(QUALIFY).status]).toEqual(["open,void,open", "suspended"]);
     expect(start(desk, 1, REAL + 1).restored).toBe(1);
     expect(statuses(desk, ...bets)).toBe("open,open,open");
+  });
+
+  test("takes no bet while another leg is played, whatever its prices", () => {
+    const desk = twoLegs({ inPlay: true });
+    desk.kickOff();
+    desk.answer("setPrices", { gameId: QUALIFY, odds: prices(1.5, 2.5) });
+    desk.answer("resumeGame", { gameId: QUALIFY, keepPrices: true });
+    expect(desk.answer("placeBet", desk.slip(QUALIFY, 1, 100))).toBe("betting_closed");
+  });
+
+  test.each([
+    [5, "void,open"],
+    [4, "open,open"],
+  ])("in version %i, a bet between a goal of another leg and its report ends as %s", (version, ends) => {
+    const desk = twoLegs({ inPlay: true }, version);
+    const bets = [betAt(desk, REAL, QUALIFY), betAt(desk, REAL, 2)];
+    desk.now += 10;
+    desk.accept("setLive", firstHalf([1, 0], { goalTimes: [{ side: 1, fellAt: REAL }] }));
+    const span = { fixtureId: 1, from: REAL, until: desk.now + 1 };
+    const listed = desk.book.inbox.lateBets(unixMillis(desk.now), 10);
+    expect(listed).toEqual(version === 5 ? [{ ...span, side: 1, count: 1 }] : []);
+    desk.now += 10;
+    // Another span of that leg may be about a wrong price.
+    expect(desk.accept("voidFixtureBets", { ...span, until: desk.now, reason }).voided).toBe(0);
+    expect(desk.accept("voidFixtureBets", { ...span, reason }).voided).toBe(listed.length);
+    expect(statuses(desk, ...bets)).toBe(ends);
   });
 
   test("keeps the bets that came after that leg's result", () => {
@@ -120,6 +149,32 @@ describe("a match in play with prices by hand", () => {
     desk.accept("setPrices", { gameId: 1, odds: prices(2, 3.5, 4) });
     expect(answer(desk)).toBe("accepted");
   });
+
+  test.each([-1_000, 0, 60_000])(
+    "answers a program that reports it %i ms after its start as before the raise",
+    (afterMs) => {
+      const [before, raised] = ([4, 5] as const).map((version) => {
+        const desk = inPlay(4);
+        desk.book.apply(command("expire", { actor: "system" }), {
+          index: desk.book.index + 1,
+          at: desk.now,
+          version,
+        } as never);
+        desk.tick(KICK_OFF + afterMs);
+        desk.accept("setLive", firstHalf([0, 0]));
+        desk.accept("setPrices", {
+          gameId: 1,
+          odds: prices(2.1, 3.5, 4),
+          ifPriceVersion: desk.game(1).priceVersion!,
+        });
+        const waiting = answer(desk);
+        desk.tick(desk.now + 120_000);
+        return [waiting, desk.bet(1).odds, desk.game(1).status];
+      });
+      expect(raised).toEqual(before);
+      expect(raised).toEqual(["waiting", 21_000, "open"]);
+    },
+  );
 
   test("goes on selling them in a book of version 4", () => {
     const desk = inPlay(4);

@@ -3,7 +3,7 @@
 
 import { mulDivCeil } from "../../base/numbers/mul-div.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { spansOfGoals } from "../../state/tables/deciding-matches.ts";
+import { matchesDeciding, spansOfGoals } from "../../state/tables/deciding-matches.ts";
 import { betViewUnder, fateOf } from "../../state/views/bet-view.ts";
 import { isOpenBet, lacksResult } from "./is-open.ts";
 import { DAY_MS } from "./limit-windows.ts";
@@ -49,7 +49,7 @@ export function withCashOut(
 ): Hold[] {
   const { at } = state;
   const games = all.filter((game) => lacksResult(state, game));
-  const fixtures = [...new Set(games.flatMap((id) => state.games.get(id)?.desk?.fixture || []))];
+  const fixtures = [...new Set(games.flatMap((id) => matchesDeciding(state, state.games.get(id)!)))];
   const hold = { of: position, from: at, at, isJoined: false, price, amount, games, fixtures, stakes: [] };
   const added = [...holds, hold];
   if (added.length <= PENDING_HOLDS_MAX) return added;

@@ -14,6 +14,7 @@ import { growMargin } from "../../state/payouts/margin.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
 import { lossToCover } from "../../state/payouts/risk.ts";
 import { standingStakeOf } from "../../state/payouts/standing.ts";
+import { delayOf } from "../../state/tables/deciding-matches.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { fateOf } from "../../state/views/bet-view.ts";
@@ -23,7 +24,6 @@ import { statusAt } from "../games/stops.ts";
 import { partFault, partNotOffered, partToSell } from "./part-to-sell.ts";
 import { bookGain, emitSettled, postMove } from "./post-moves.ts";
 import { type SaleMove, saleOffer } from "./sale-offer.ts";
-import { delayOf } from "./waiting-bets.ts";
 
 /** Sells one of the actor's bets back while its game is open, for what `cashOutPrice` says. */
 export interface CashOut extends Envelope {

@@ -11,13 +11,13 @@ import { reserveFor } from "../../state/payouts/margin.ts";
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
 import { standingStakeOf } from "../../state/payouts/standing.ts";
 import { PERMANENT } from "../../state/requests/requests-table.ts";
+import { delayOf } from "../../state/tables/deciding-matches.ts";
 import type { WaitingSale } from "../../state/tables/waiting-table.ts";
 import { betViewAsPlaced, gameOfBet } from "../../state/views/bet-view.ts";
 import type { WaitingSaleView } from "../../views.ts";
 import { tooManyWaiting } from "../accounts/spendable.ts";
 import { acceptedOffer, type CashOut, saleRefusalAgain, sell, type Sold, soldAnswer } from "./cash-out.ts";
 import { partToSell } from "./part-to-sell.ts";
-import { delayOf } from "./waiting-bets.ts";
 import { recordDecision, stoppedSince, waitingFrom } from "./waiting-requests.ts";
 
 /** Works like `cashOut`, but waits where bets wait, instead of being refused. */

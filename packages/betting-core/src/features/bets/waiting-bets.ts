@@ -10,8 +10,6 @@ import type { Applied } from "../../outcomes.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { reserveFor } from "../../state/payouts/margin.ts";
 import { HOUR } from "../../state/requests/requests-table.ts";
-import { delayIn } from "../../state/tables/fixture-life.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
 import type { WaitingBet } from "../../state/tables/waiting-table.ts";
 import type { WaitingBetView } from "../../views.ts";
 import { type BetTaken, decideBet } from "./decide-bet.ts";
@@ -19,12 +17,6 @@ import { commandOf, type NumberedBet, numberedOf } from "./numbered-bet.ts";
 import { AcceptedBet, placeBet } from "./place-bet.ts";
 import { noteRefused } from "./refused-bets.ts";
 import { arrivalOf, recordDecision, stoppedSince } from "./waiting-requests.ts";
-
-/** How long a bet on the game must wait at that time, in milliseconds. */
-export function delayOf({ fixtures, version }: BookState, game: GameRecord, at: number): number {
-  const fixture = fixtures.of(game);
-  return fixture === undefined ? 0 : delayIn(fixture, at, version);
-}
 
 /** Lets a bet wait that has passed all tests. It is in no sum of its game yet. From version 3 on it holds its stake. */
 export function holdBet(

@@ -3,7 +3,7 @@
 import { present } from "../../base/present.ts";
 import { trusted, type UnixMillis, type UserId } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { spansOfGoals } from "../../state/tables/deciding-matches.ts";
+import { marketsReachedBy, spansOfGoals } from "../../state/tables/deciding-matches.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import { positionsOf, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";
@@ -79,8 +79,10 @@ function firstLateOf(state: BookState, fixture: FixtureRecord, at: number): Late
   return undefined;
 }
 
-function countOf(state: BookState, { gameIds }: FixtureRecord, span: Span): number {
-  const games = gameIds.flatMap((id) => (state.games.isArchived(id) ? [] : (state.games.get(id) ?? [])));
+function countOf(state: BookState, fixture: FixtureRecord, span: Span): number {
+  const games = marketsReachedBy(state, fixture, span.until).flatMap((id) =>
+    state.games.isArchived(id) ? [] : (state.games.get(id) ?? []),
+  );
   let count = 0;
   for (const { kind } of positionsOf(state, games, span))
     if (kind !== "waiting" && ++count === POSITIONS_COUNTED_MAX) break;

@@ -19,9 +19,9 @@ import type { Envelope, Explained } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { marketsDecidedBy, marketsReachedBy } from "../../state/tables/deciding-matches.ts";
 import { stalePreview } from "../../state/settlements/game-settlement.ts";
 import { beingDrawn, closedToVoids, stakesOf, takesSpans } from "../bets/voiding.ts";
-import { marketsOf } from "../fixtures/markets-of.ts";
 import { planSpan, type VoidsPlan } from "./plan-voids.ts";
 import { voidPositions } from "./void-positions.ts";
 import { excessOfPlan, hashOfPlan } from "./weigh-voids.ts";
@@ -94,10 +94,10 @@ export const voidFixtureBets: Declaration<VoidFixtureBets, BetsVoided & { readon
   since: SINCE.positions,
   body: fieldsOf({ fixtureId: number, ...SPAN, previewHash: optional(word) }),
   ifArchived: "own",
-  subjects: ({ fixtureId }) => [{ fixtureId }],
+  subjects: ({ fixtureId }) => [{ fixtureId, withTie: true, tieSince: SINCE.decidingMatches }],
   answer: (state, { fixtureId }, { index }) => ({
     fixtureId,
-    ...voidedBy(state, state.fixtures.get(fixtureId)?.gameIds ?? [], index),
+    ...voidedBy(state, marketsDecidedBy(state, state.fixtures.get(fixtureId)!), index),
   }),
   ...SHARED,
 };
@@ -139,7 +139,9 @@ export function planFor(state: BookState, query: VoidBetsQuery): VoidsPlan | Rej
   if (version < SINCE.positions) return { code: "book_version", version, needs: SINCE.positions };
   const fixture = state.fixtures.get(query.fixtureId);
   if (fixture === undefined) return { code: "fixture_not_found", fixtureId: query.fixtureId };
-  const games = marketsOf(state, fixture).filter((game) => takesSpans(state, game));
+  const games = marketsReachedBy(state, fixture, query.until)
+    .map((id) => state.games.get(id)!)
+    .filter((game) => takesSpans(state, game));
   return planSpan(state, games, query);
 }
 

@@ -1,9 +1,9 @@
 // When could a customer know how a market is going? From the start of any match that decides it: its own, and for a market
-// on a tie the other legs too. The end of its prices and its late bets both follow from here.
+// on a tie the other legs too. The end of its prices, the wait of its bets and its late bets all follow from here.
 
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../book-state.ts";
-import { earliestStartOf, hasBegun, isReported, isStaleDue } from "./fixture-life.ts";
+import { delayIn, earliestStartOf, hasBegun, isReported, isStaleDue } from "./fixture-life.ts";
 import { type FixtureRecord, isOver } from "./fixtures-table.ts";
 import type { GameRecord } from "./game-record.ts";
 import { followsTie, restOfTie, tieMarketsElsewhere } from "./tie-markets.ts";
@@ -31,6 +31,21 @@ const GOALS_LISTED_MS = 86_400_000;
 export function marketsDecidedBy(state: BookState, fixture: FixtureRecord): readonly number[] {
   const decidesTie = state.version >= SINCE.decidingMatches && fixture.tie?.leg !== undefined;
   return decidesTie ? [...fixture.gameIds, ...tieMarketsElsewhere(state, fixture)] : fixture.gameIds;
+}
+
+/** The ids of the matches that decide a market: its own, and then the other legs of its tie. */
+export function matchesDeciding(state: BookState, game: GameRecord): number[] {
+  const own = state.fixtures.of(game);
+  return own === undefined ? [] : [own, ...otherLegsOf(state, game)].map(({ id }) => id);
+}
+
+/**
+ * How long a bet on the game must wait at that time, in milliseconds. While another leg is played no wait would be long
+ * enough, so `blindFrom` refuses the bet.
+ */
+export function delayOf({ fixtures, version }: BookState, game: GameRecord, at: number): number {
+  const fixture = fixtures.of(game);
+  return fixture === undefined ? 0 : delayIn(fixture, at, version);
 }
 
 /** Nothing tells a market on a tie how another leg goes. So it takes no bets from that leg's start until its result. */
@@ -67,6 +82,17 @@ export function spansOfGoals({ passedLateBets }: BookState, fixture: FixtureReco
       ? []
       : { side, from: Math.max(since, fellAt ?? reportedAt - UNTIMED_GOAL_MS), until: reportedAt + 1 },
   );
+}
+
+/**
+ * The markets that a void of a match's span reaches. One that ends with the report of a goal is about what customers could
+ * know, so it reaches all that the match decides. Any other may be about a wrong price, and stays with the match's own.
+ */
+export function marketsReachedBy(state: BookState, match: FixtureRecord, until?: number): readonly number[] {
+  const endsWithGoal = match.goals?.some(
+    ({ reportedAt }) => reportedAt !== undefined && until === reportedAt + 1,
+  );
+  return endsWithGoal === true ? marketsDecidedBy(state, match) : match.gameIds;
 }
 
 /** The two times that end late spans, as they are once `next` has replaced the stored fixture at that time. */

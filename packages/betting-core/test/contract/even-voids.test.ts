@@ -1,7 +1,14 @@
 // No bet can win without being able to lose, whichever facts never come. A new type of market is tested without a line here.
 
 import { expect, test } from "vitest";
-import { type Facts, type MarketKind, type Score, type Sport, unixMillis } from "../../src/index.ts";
+import {
+  type Facts,
+  gradeMarket,
+  type MarketKind,
+  type Score,
+  type Sport,
+  unixMillis,
+} from "../../src/index.ts";
 import { gradeOfLeg } from "../../src/state/due/lines.ts";
 import type { Grade } from "../../src/markets/grade.ts";
 import { kindFault, PERIODS } from "../../src/markets/market-kind.ts";
@@ -50,6 +57,18 @@ const KINDS: MarketKind[] = MARKET_TYPES.flatMap((type) =>
   ),
 );
 
+/**
+ * By market and ending: whether the stakes go back by the bet's own terms. Facts without a score after overtime say that
+ * none was played, so the push of a market `withOvertime` may be at either score.
+ */
+const IS_PUSH = KINDS.map((kind) =>
+  ENDINGS.map((ending) =>
+    [ending, { ...ending, scoreAfterOvertime: ending.score! }].some(
+      (facts) => gradeMarket(kind, facts, outcomeNames(kind, SIDES).length)?.[0] === "void",
+    ),
+  ),
+);
+
 /** The grades of each market after each ending, if these fields never come. A market that waits ends void. */
 function gradesWithout(
   desk: Desk,
@@ -86,21 +105,16 @@ function raise({ book, now }: Desk): void {
 /** The markets and builders that some endings void and others grade, although they would grade all with all facts. */
 function unevenIn(desk: Desk, missing: readonly string[], state: Ended = "final"): string[] {
   const all = gradesWithout(desk, missing, state);
-  const isUneven = (fates: readonly (Grade | undefined)[]): boolean =>
-    fates.some((fate) => fate === undefined) && fates.some((fate) => fate !== undefined);
-  const isFree = (fates: readonly (Grade | undefined)[]): boolean =>
-    fates.includes("won") &&
-    !fates.includes("lost") &&
-    fates.some((fate) => fate === undefined || fate === "void");
   const singles = KINDS.filter((kind, at) => {
-    const bySide = [0, 1].map((side) => all.map((grades) => grades[at]?.[side]));
-    if (bySide.some(isFree)) return true;
-    if (MARKETS[kind.type].gradedBy !== "winner") return bySide.some(isUneven);
-    // Level scores leave the winner open. That must happen as often to one side's win as to the other's.
-    const voidedWins = (side: number): number =>
-      ENDINGS.filter(({ winner }, ending) => winner === side && (bySide[0]![ending] ?? "void") === "void")
-        .length;
-    return voidedWins(1) !== voidedWins(2);
+    const ends = ENDINGS.flatMap((ending, row) =>
+      IS_PUSH[at]![row] ? [] : { winner: ending.winner, grade: all[row]![at]?.[0] ?? "void" },
+    );
+    const voided = ends.filter(({ grade }) => grade === "void");
+    if (voided.length === 0 || voided.length === ends.length) return false;
+    if (MARKETS[kind.type].gradedBy !== "winner") return true;
+    // Level scores leave the winner open. That must hit the wins of both sides alike, and both must still be able to lose.
+    const isEven = 2 * voided.filter(({ winner }) => winner === 1).length === voided.length;
+    return !isEven || !["won", "lost"].every((fate) => ends.some(({ grade }) => grade === fate));
   });
   const picks = KINDS.flatMap((kind, at) =>
     MARKETS[kind.type].inBuilders === "always" && (kind.period ?? "firstHalf") === "firstHalf" ? [at] : [],
@@ -173,7 +187,9 @@ test("the search finds such singles and builders in a book of version 4", () => 
   const uneven = unevenIn(deskOf("football", 4), ["halfTime"]);
   expect(uneven).toContain('{"type":"bothScore","period":"firstHalf"}');
   expect(uneven).toContain('[{"type":"1x2"},{"type":"1x2","period":"firstHalf"}]');
-  expect(unevenIn(deskOf("football", 4), ["order"], "abandoned")).toContain('{"type":"bothScore"}');
+  expect(unevenIn(deskOf("football", 4), ["order"], "abandoned")).toEqual(
+    expect.arrayContaining(['{"type":"bothScore"}', '{"type":"total","line":2}']),
+  );
 });
 
 test("what version 4 settled by a final score alone stands, and its correction needs the half-time score", () => {

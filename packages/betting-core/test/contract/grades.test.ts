@@ -25,10 +25,9 @@ describe("the grader", () => {
       const grade = gradeMarket(kind, facts, odds.length)?.[position] ?? null;
       expect({ ...row, grade, paid: grade && paidFor(grade, stake, payoutAgreed, deduction) }).toEqual(row);
 
-      const desk = deskWith({
-        ...fixture,
-        markets: [{ ...kind, pricing: { odds, tick: 1, margin: payoutAgreed } }],
-      });
+      const markets = [{ ...kind, pricing: { odds, tick: 1, margin: payoutAgreed } }];
+      // From version 5, a book voids what the goals of an abandoned match would settle.
+      const desk = deskWith({ ...fixture, markets }, facts.state === "abandoned" ? { version: 4 } : {});
       desk.place(1, position + 1, stake);
       if (deduction !== undefined)
         desk.accept("withdrawOutcome", { gameId: 1, outcome: "opt12", deduction, reason });

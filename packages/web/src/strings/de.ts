@@ -99,7 +99,7 @@ export const de: typeof strings = {
     closed: "Die Wettannahme ist beendet.",
     halfTime: (score) => `Halbzeit: ${score}.`,
     final: (result) => `Ergebnis: ${result}.`,
-    abandoned: "Abgebrochen. Noch nicht entschiedene Wetten sind ungültig.",
+    abandoned: "Abgebrochen. Nicht abgerechnete Wetten sind ungültig.",
     provisional: {
       time: "offen",
       short: "Termin nicht bestätigt",

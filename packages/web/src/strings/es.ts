@@ -98,7 +98,7 @@ export const es: typeof strings = {
     closed: "Las apuestas están cerradas.",
     halfTime: (score) => `Descanso: ${score}.`,
     final: (result) => `Resultado: ${result}.`,
-    abandoned: "Interrumpido. Las apuestas sin decidir se anulan.",
+    abandoned: "Interrumpido. Las apuestas sin liquidar se anulan.",
     provisional: {
       time: "s/c",
       short: "Horario sin confirmar",

@@ -98,7 +98,7 @@ export const it: typeof strings = {
     closed: "Le scommesse sono chiuse.",
     halfTime: (score) => `Primo tempo: ${score}.`,
     final: (result) => `Risultato: ${result}.`,
-    abandoned: "Interrotta. Le scommesse non decise sono annullate.",
+    abandoned: "Interrotta. Le scommesse non refertate sono annullate.",
     provisional: {
       time: "n.d.",
       short: "Orario da confermare",

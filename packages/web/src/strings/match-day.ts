@@ -38,7 +38,7 @@ export const matchDay = {
     closed: "Betting has closed.",
     halfTime: (score: string) => `Half-time: ${score}.`,
     final: (result: string) => `Result: ${result}.`,
-    abandoned: "Abandoned. Undecided bets are void.",
+    abandoned: "Abandoned. Bets that are not settled are void.",
     provisional: {
       time: "TBC",
       short: "Start not confirmed",

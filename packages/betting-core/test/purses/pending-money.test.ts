@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { PENDING_HOLDS_MAX, PENDING_STAKES_MAX } from "../../src/features/accounts/pending-holds.ts";
 import { unixMillis } from "../../src/index.ts";
-import { deskWith, match, prices, reason, RESULT } from "../contract/desk.ts";
+import { deskWith, market, match, prices, reason, RESULT } from "../contract/desk.ts";
 import { firstHalf } from "../contract/live-desk.ts";
 import { ALICE, DAY, HOUR, START } from "../fixtures.ts";
 import { place } from "../multiples/multiples-desk.ts";
@@ -210,6 +210,21 @@ describe("a cash-out that waits in the inbox", () => {
     desk.record({ state: "final", score: [0, 1] });
     return { desk, price, pending: () => desk.book.account(ALICE, unixMillis(desk.now))!.pending };
   }
+
+  test("stays pending on a tie while it lies before a goal of the other leg", () => {
+    const leg = (number: number) => ({ ref: `leg-${number}`, tie: { ref: "semi", leg: number } });
+    const desk = deskWith(match([RESULT], { ...leg(1), inPlay: true }), { rules: PENDING });
+    desk.accept(
+      "putFixture",
+      match([market("winner", [1.9, 1.9])], { ...leg(2), startsAt: START + 9 * DAY }),
+    );
+    desk.accept("deposit", { actor: "alice", amount: 1_000 });
+    const betId = desk.place(2, 1, 1_000);
+    const { price } = desk.accept("cashOut", { actor: "alice", betId, price: 1, accept: "any" });
+    desk.now += 5_000;
+    desk.accept("setLive", firstHalf([0, 1]));
+    expect(desk.book.account(ALICE, unixMillis(START + DAY))!.pending?.amount).toBe(price);
+  });
 
   test("among late bets is pending after the result, until staff let it stand", () => {
     const { desk, price, pending } = soldBeforeGoal(10_000);

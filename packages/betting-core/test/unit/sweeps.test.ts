@@ -20,7 +20,7 @@ const TICK = command("expire", { actor: "system" });
 
 /** A club's book, whose markets all have thin prices from a guess. */
 function largeDesk(version = 5): Desk {
-  const desk = deskWith(undefined, { version, rules: { ...CLUB, overroundBp: 100 } } as object);
+  const desk = deskWith(undefined, { version, rules: { ...CLUB, overroundBp: 100 } });
   name(desk, A);
   const model = { expectedGoals: [1.6, 1.1], guessed: true } as const;
   const standardMarkets = Array.from({ length: MARKETS_EACH }, (_, at) => ({ type: "total", line: 2 + at }));

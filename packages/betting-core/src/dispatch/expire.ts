@@ -12,6 +12,7 @@ import { voidLacking } from "../features/fixtures/lacking-facts.ts";
 import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
 import { catchUp } from "../features/games/follow-fixture.ts";
+import { AFTER_THE_RAISE } from "../features/games/raise-sweep.ts";
 import { OUT_OF_DATE, stopGame } from "../features/games/stops.ts";
 import { continueSweep } from "../features/games/sweep.ts";
 import { voidGame } from "../features/games/void-game.ts";
@@ -33,7 +34,7 @@ import type { Deadlines } from "../state/tables/deadlines.ts";
  */
 const STOPS_PER_TICK_MAX = 512;
 /** A tick does one slice of the first of these that is under way. */
-const SWEEPS = [AFTER_A_RESTORE, REFUSED_GUESSES, THIN_GUESSES];
+const SWEEPS = [AFTER_A_RESTORE, REFUSED_GUESSES, THIN_GUESSES, AFTER_THE_RAISE];
 
 /** The leader's tick: does what log time has made due, such as closing games and deciding waiting bets. */
 export interface Expire extends Envelope {

@@ -176,6 +176,15 @@ describe("a match in play with prices by hand", () => {
     },
   );
 
+  test("ends them at its start also if version 4 has listed it", () => {
+    const desk = inPlay(4);
+    const entry = { index: desk.book.index + 1, at: desk.now, version: 5 };
+    desk.book.apply(command("expire", { actor: "system" }), entry as never);
+    expect(answer(desk)).toBe("accepted");
+    desk.now = KICK_OFF;
+    expect(answer(desk)).toBe("betting_closed");
+  });
+
   test("goes on selling them in a book of version 4", () => {
     const desk = inPlay(4);
     desk.tick(KICK_OFF);

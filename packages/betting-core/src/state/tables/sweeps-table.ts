@@ -5,7 +5,7 @@ import type { Hasher } from "../../base/hash/hasher.ts";
 import { RecordTable } from "./record-table.ts";
 
 /** The row of each sweep. `restore` goes through the ids of games, and the others through those of fixtures. */
-export const SWEEP = { restore: 1, refusedGuesses: 2, thinGuesses: 3 } as const;
+export const SWEEP = { restore: 1, refusedGuesses: 2, thinGuesses: 3, raise: 4 } as const;
 
 export type SweepRow = (typeof SWEEP)[keyof typeof SWEEP];
 

@@ -141,11 +141,11 @@ function checkGrades({ games, fixtures, customers }: Answers, byHand: ReadonlySe
             game.grades!.every((grade) => grade === "void") ? 5 : 4,
           ),
       );
-      if (others.some((other) => String(other) !== String(expected))) {
-        ok(
-          game.grades!.every((grade) => grade === "void"),
-          `game ${id} is graded by a guess`,
-        );
+      const isVoid = game.grades!.every((grade) => grade === "void");
+      // From version 5 on, a market on the halves waits for that score even if all possible ones grade it alike.
+      const hasWaited = isVoid && isOpenEnded && (type === "halfFull" || period === "firstHalf");
+      if (hasWaited || others.some((other) => String(other) !== String(expected))) {
+        ok(isVoid, `game ${id} is graded by a guess`);
         met.add("a market voided for lack of facts");
         continue;
       }

@@ -39,6 +39,7 @@ export const CUSTOMER_MOVES: Moves = {
         ...scene.since(4, 30, { gainMax: 500 }),
         actor: userId,
         multipleId: id,
+        ...partOf(scene, id),
         price: 100,
         accept: scene.dice.percent(90) ? "any" : "exact",
       };
@@ -183,7 +184,13 @@ function sale(scene: Scene): Fields<"cashOut"> {
     price: 500,
     accept: scene.dice.percent(90) ? "any" : "exact",
     ...scene.since(3, 25, { gainMax: scene.dice.pick([0, 500, 200_000]) }),
+    ...partOf(scene, id),
   };
+}
+
+/** Every third bet is sold in parts. */
+function partOf({ book }: Scene, id: number): { stake?: number } {
+  return book.version >= 5 && id % 3 === 0 ? { stake: 20 } : {};
 }
 
 /** Mostly one with that status. */

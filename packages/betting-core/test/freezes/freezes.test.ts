@@ -129,6 +129,35 @@ it("a frozen multiple misses its results, and is paid when it is released", () =
   expect(multiple(desk, 1)).toMatchObject({ status: "won", payout: multiple(desk, 2).payout });
 });
 
+describe("a multiple cannot be cashed out on news that the book has not followed", () => {
+  function answerAfter(freeze: (desk: Desk) => void): string {
+    const desk = fundedDesk(2);
+    desk.accept("putFixture", numberedMatch(3, undefined, { startsAt: KICK_OFF + DAY }));
+    place(desk, 1_000, [
+      [1, 1],
+      [7, 1],
+    ]);
+    freeze(desk);
+    return desk.answer("cashOutMultiple", { actor: "alice", multipleId: 1, price: 1, accept: "any" });
+  }
+
+  it("with a leg on a frozen match, also just after the release", () => {
+    const freeze = (id: number) => (desk: Desk) => setAside(desk, TICK, { kind: "match", id });
+    const answers = [freeze(2), freeze(1), (desk: Desk) => release(desk, freeze(1)(desk))].map(answerAfter);
+    expect(answers.map((answer) => answer === "accepted")).toEqual([true, false, false]);
+  });
+
+  it("with a lost leg, while ticks leave multiples alone", () => {
+    const ending = (score: [number, number]) => (desk: Desk) => {
+      desk.now = KICK_OFF;
+      for (let id = 11; id <= 16; id++) setAside(desk, TICK, { kind: "multiple", id });
+      desk.record({ state: "final", score }, { fixtureId: 1 });
+    };
+    const answers = [ending([1, 0]), ending([0, 1])].map(answerAfter);
+    expect(answers.map((answer) => answer === "accepted")).toEqual([true, false]);
+  });
+});
+
 describe("a freeze never fails open", () => {
   it("a self-exclusion that is set aside stops its customer, and the release carries it out", () => {
     const desk = twoMatches();

@@ -1,5 +1,5 @@
 // Finds a failed entry, and the book before it, in the folder of a node or of a whole system.
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import {
   type Book,
@@ -52,7 +52,7 @@ export async function findFailure(root: string, wanted?: number): Promise<Failed
 }
 
 function nodeFolders(root: string): string[] {
-  if (!existsSync(root))
+  if (statSync(root, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new CommandError(`there is no folder ${root}. Name the data folder with --data`);
   const inner = readdirSync(root, { withFileTypes: true }).filter(
     (each) => !each.isFile() && /^node\d+$/.test(each.name),

@@ -3,10 +3,13 @@
 import { REQUEST_RESULTS } from "../base/codes.ts";
 import type { Command } from "../commands.ts";
 import { COMMAND_TYPES } from "../dispatch/declared.ts";
+import { FEED_SILENT, OUT_OF_DATE } from "../features/games/stops.ts";
+import { AFTER_RESTORE } from "../features/restores/name-book.ts";
 import type { SnapshotHeader } from "../snapshot/snapshot-header.ts";
 import type { ArchivedTable } from "../state/archive/archived-table.ts";
 import type { StoredGame } from "../state/archive/snapshot-rows.ts";
 import type { BookState } from "../state/book-state.ts";
+import { AFTER_START, START_CORRECTED } from "../state/due/voided-spans.ts";
 import type { LimitsRecord } from "../state/tables/accounts-table.ts";
 import type { DepartureRecord } from "../state/tables/departures-table.ts";
 import type { RecordTable } from "../state/tables/record-table.ts";
@@ -25,7 +28,9 @@ tick total tote twoSources undoCashOuts virtual void voided winner withOvertime 
 /** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */
 export function bookWords(): ReadonlySet<string> {
   const words: Complete<Exclude<WordsIn<Stored>, Listed>> = WORDS;
-  return new Set([...words.split(/\s/), ...COMMAND_TYPES, ...REQUEST_RESULTS]);
+  // The book gives these reasons itself, and its rules recognise some of them.
+  const reasons = [AFTER_RESTORE, AFTER_START, FEED_SILENT, OUT_OF_DATE, START_CORRECTED];
+  return new Set([...words.split(/\s/), ...COMMAND_TYPES, ...REQUEST_RESULTS, ...reasons]);
 }
 
 type Complete<Missing> = [Missing] extends [never] ? string : { readonly missing: Missing };

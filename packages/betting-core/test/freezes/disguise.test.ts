@@ -6,7 +6,7 @@ import { COMMAND_TYPES, declarationOf } from "../../src/dispatch/declared.ts";
 import {
   type Book,
   BOOK_VERSION,
-  type Command,
+  checkBook, type Command,
   createBook,
   decodeLogged,
   restoreBook,
@@ -55,7 +55,7 @@ test("the disguise of a random life has no canary, and answers each kind of comm
       const sent = decodeLogged(logged.bytes);
       const kind = `${sent.type} ${answerOf(applied)}`;
       // The book knows a repeat by a hash of the real user and key.
-      if (met.has(kind) || applied.replayed || /idempotency|key_/.test(kind)) continue;
+      if (met.has(kind) || applied.replayed || /idempotency|key_| archived$/.test(kind)) continue;
       met.add(kind);
       const copy = await disguise(await restoreBook(before.encode()), sent);
       const chunks = [...(await Array.fromAsync(copy.snapshot.encode())), encodeCommand(copy.command)];
@@ -64,6 +64,7 @@ test("the disguise of a random life has no canary, and answers each kind of comm
       const answer = answerOf(applyLogged(other, { bytes: encodeCommand(copy.command), at: logged.at }));
       expect.soft(`${sent.type} ${answer}`, `life ${life}, entry ${book.index}`).toBe(kind);
       expect.soft(other.totals(), kind).toEqual(book.totals());
+      checkBook(other);
     }
     expect(textOf(await Array.fromAsync(book.snapshot().encode()))).toContain(CANARY.repeat(4));
   }

@@ -6,7 +6,8 @@ import { COMMAND_TYPES, declarationOf } from "../../src/dispatch/declared.ts";
 import {
   type Book,
   BOOK_VERSION,
-  checkBook, type Command,
+  checkBook,
+  type Command,
   createBook,
   decodeLogged,
   restoreBook,

@@ -1,7 +1,15 @@
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { amount, createBook, logIndex, minorUnits, restoreBook, unixMillis, userId } from "@quorumbook/betting-core";
+import {
+  amount,
+  createBook,
+  logIndex,
+  minorUnits,
+  restoreBook,
+  unixMillis,
+  userId,
+} from "@quorumbook/betting-core";
 import { expect, onTestFinished, test } from "vitest";
 import { readFailureFile } from "../../src/failures/failure-file.ts";
 import { FailureKeeper, keptFailurePath } from "../../src/failures/kept-failures.ts";
@@ -15,7 +23,8 @@ test("a node keeps its three newest failures, each with the book before it, and 
   const book = createBook({ openingBankroll: minorUnits(1_000), version: 5 });
   const command = { type: "deposit", actor: userId("ann"), amount: amount(5) } as const;
   const entryAt = (index: number) => ({ index: logIndex(index), at: unixMillis(1_800_000_000_000) });
-  const keep = (index: number) => keeper.keep({ book, command, entry: entryAt(index), work: { kind: "request" } });
+  const keep = (index: number) =>
+    keeper.keep({ book, command, entry: entryAt(index), work: { kind: "request" } });
   for (const index of [8, 9, 10, 11]) {
     keep(index);
     book.apply(command, entryAt(index));

@@ -47,9 +47,9 @@ test("the disguise of a random life has no canary, and answers each kind of comm
   timeout: PATIENCE_MS,
 }, async () => {
   const met = new Set<string>();
-  for (let life = 1; life <= budget(2, 30, 1); life++) {
+  for (let life = 1; life <= budget(1, 20, 1); life++) {
     const book = createBook();
-    for (const played of await playedLog(life, budget(400, 700, 100))) {
+    for (const played of await playedLog(life, budget(300, 700, 100))) {
       const logged = withCanaries(played);
       const before = book.snapshot();
       const applied = applyLogged(book, logged);

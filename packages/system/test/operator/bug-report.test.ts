@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -31,6 +31,18 @@ test("a failure that only the real book has is reported by its place, without it
   const replayed = await runProgram(["replay-bug", path]);
   expect(replayed.out).toContain('"actor":"x0"');
   expect(replayed.error).toMatchObject({ exitCode: 3 });
+});
+
+test("an entry that was refused for an earlier failure gets no report", async () => {
+  const folder = await newFolder();
+  const book = createBook({ openingBankroll: minorUnits(1_000), version: 5 });
+  const command = { type: "deposit", actor: userId("ann"), key: "one", amount: amount(5) } as const;
+  const entryAt = (index: number) => ({ index: logIndex(index), at: unixMillis(1_800_000_000_000) });
+  book.setAside(command, entryAt(1), { kind: "request" });
+  await expect(writeReport(join(folder, "report.gz"), { book, command, entry: entryAt(2) })).rejects.toThrow(
+    "entry 2 was not tried",
+  );
+  expect(await readdir(folder)).toEqual([]);
 });
 
 test("both commands say what is wrong with their input", async () => {

@@ -1,6 +1,7 @@
 import { restoreBook } from "@quorumbook/betting-core";
 import { disguise, encodeCommand } from "@quorumbook/betting-core/internal";
 import { type FailureHead, VERSION, writeFailureFile } from "@quorumbook/node-server/operations";
+import { CommandError } from "../../lib/command-error.ts";
 import { BOOK_OPTIONS } from "../offline/book-options.ts";
 import { attempt, type Place } from "./attempt.ts";
 import type { FailedEntry } from "./find-failure.ts";
@@ -18,6 +19,11 @@ export async function writeReport(path: string, { book, command, entry }: Failed
   const disguised = await disguise(book, command, BOOK_OPTIONS);
   const snapshot = await Array.fromAsync(disguised.snapshot.encode());
   const real = attempt(book, command, entry);
+  if (real.place === undefined && real.answer === "refused with set_aside") {
+    throw new CommandError(
+      `entry ${entry.index} was not tried, because its rule had failed before. Run bug-report without a number`,
+    );
+  }
   const copy = attempt(await restoreBook(snapshot, BOOK_OPTIONS), disguised.command, entry);
   const isSame = copy.place !== undefined && JSON.stringify(copy.place) === JSON.stringify(real.place);
   const head: ReportHead = {

@@ -4,7 +4,7 @@ import { REQUEST_RESULTS } from "../base/codes.ts";
 import type { Command } from "../commands.ts";
 import { COMMAND_TYPES } from "../dispatch/declared.ts";
 import { FEED_SILENT, OUT_OF_DATE } from "../features/games/stops.ts";
-import { AFTER_RESTORE } from "../features/restores/name-book.ts";
+import { AFTER_RESTORE } from "../features/restores/restore-sweep.ts";
 import type { SnapshotHeader } from "../snapshot/snapshot-header.ts";
 import type { ArchivedTable } from "../state/archive/archived-table.ts";
 import type { StoredGame } from "../state/archive/snapshot-rows.ts";

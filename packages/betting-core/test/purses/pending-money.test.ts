@@ -173,6 +173,63 @@ describe("a stake", () => {
   });
 });
 
+describe("pending money that was staked and sold again", () => {
+  const sellPart = ({ desk }: Purse, betId: number, stake: number): number =>
+    desk.accept("cashOut", { actor: "alice", betId, stake, price: 1, accept: "any" }).price;
+
+  test.each([
+    ["opt1", 4_069],
+    ["opt2", 0],
+  ])("is followed into its next bet after the result of the second match (%s wins)", (winner, pending) => {
+    const purse = afterCashOut();
+    purse.bet(3, purse.sell(purse.bet(2, PRICE), 1.22));
+    purse.settle(2);
+    purse.settle(3, winner);
+    // A stake that goes back is the customer's own again.
+    purse.void(purse.bet(4, 2_000 + pending));
+    expect(moneyOf(purse)).toEqual([2_000, pending]);
+  });
+
+  test("is followed only by its share of that bet", () => {
+    const purse = afterCashOut();
+    expect(purse.sell(purse.bet(2, 2 * PRICE), 1.22)).toBe(4_286);
+    purse.bet(3, 1_000);
+    purse.settle(2);
+    purse.settle(3);
+    const half = (4_286 + 900) / 2;
+    expect(moneyOf(purse)).toEqual([2_000 - PRICE + half, half]);
+  });
+
+  test("is not freed by many small bets", () => {
+    const purse = afterCashOut();
+    const price = purse.sell(purse.bet(2, PRICE), 1.22);
+    for (let count = 0; count < PENDING_STAKES_MAX; count++) purse.bet(3, 2);
+    purse.settle(2);
+    expect(moneyOf(purse)).toEqual([2_000, price - 2 * PENDING_STAKES_MAX]);
+  });
+
+  test("is not freed by many small cash-outs", () => {
+    const purse = new Purse(PENDING);
+    purse.deposit(1_000 + 100 * (PENDING_HOLDS_MAX - 1));
+    const small = Array.from({ length: PENDING_HOLDS_MAX - 1 }, () => purse.bet(3, 100));
+    const bet = purse.bet(2, purse.sell(purse.bet(1, 1_000), 1.22));
+    sellPart(purse, bet, 10);
+    for (const betId of small) {
+      purse.desk.now += 1_000;
+      sellPart(purse, betId, 100);
+    }
+    purse.settle(2);
+    expect(purse.free).toBe(0);
+  });
+});
+
+test("pending money stays pending in a bet whose odds are corrected", () => {
+  const purse = afterCashOut();
+  purse.desk.accept("voidBet", { betId: purse.bet(2, PRICE), odds: 15_000, reason });
+  purse.settle(2);
+  expect(moneyOf(purse)).toEqual([2_000, 1.5 * PRICE]);
+});
+
 test("a deposit is never pending, even after a correction has taken the price", () => {
   const purse = new Purse(PENDING);
   purse.deposit(2_000);

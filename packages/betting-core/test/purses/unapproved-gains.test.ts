@@ -106,6 +106,43 @@ test("an account's list of gains is bounded, and loses no cent", () => {
   expect([gains.length, ...sumsOf(purse)]).toEqual([GAINS_MAX, 2 * GAIN, (GAINS_MAX + 3) * GAIN]);
 });
 
+describe("a cash-out whose gain a full list has joined with the next", () => {
+  const COUNT = GAINS_MAX + 1;
+
+  /** All gains wait. */
+  function crowded(): Purse {
+    const purse = watched(GAIN - 1);
+    purse.deposit(1_000 * (COUNT - 1));
+    for (const bet of Array.from({ length: COUNT }, () => purse.bet(1, 1_000))) {
+      purse.desk.now++;
+      purse.sell(bet, 1.22);
+    }
+    return purse;
+  }
+
+  test("stays pending as a whole while it waits", () => {
+    const purse = crowded();
+    purse.settle(1);
+    expect(purse.free).toBe(0);
+  });
+
+  test("takes its gain along when it is voided, so that it blocks no deposit", () => {
+    const purse = crowded();
+    purse.deposit(500);
+    for (let betId = 1; betId <= COUNT; betId++) purse.desk.accept("voidSale", { betId, reason });
+    expect([purse.free, ...sumsOf(purse)]).toEqual([500, 0, 0]);
+  });
+
+  test("keeps its gain when an approved cash-out is voided", () => {
+    const purse = watched(GAIN - 1);
+    gain(purse);
+    approve(purse);
+    for (let count = 0; count < COUNT; count++) gain(purse);
+    purse.desk.accept("voidSale", { betId: 1, reason });
+    expect(sumsOf(purse)).toEqual([0, COUNT * GAIN]);
+  });
+});
+
 test("nothing is counted in a book with one admin", () => {
   const purse = watched(100, false);
   gain(purse);

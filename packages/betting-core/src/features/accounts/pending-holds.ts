@@ -1,13 +1,13 @@
 // How long the price of a cash-out is pending, and how much of a balance has come from it. Both follow from the book when
 // somebody asks, so neither a result nor the end of a hold has any work to do.
 
-import { mulDivCeil } from "../../base/numbers/mul-div.ts";
+import { mulDiv, mulDivCeil } from "../../base/numbers/mul-div.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { matchesDeciding, spansOfGoals } from "../../state/tables/deciding-matches.ts";
 import { betViewUnder, fateOf } from "../../state/views/bet-view.ts";
 import { isOpenBet, lacksResult } from "./is-open.ts";
 import { DAY_MS } from "./limit-windows.ts";
-import { type Gain, type Hold, type Pending, type PendingStake, sumOfGains } from "./pending-table.ts";
+import { type Hold, type Pending, type PendingStake, sumOfGains } from "./pending-table.ts";
 import { isSame, type SaleChange, type Staked } from "./purses-table.ts";
 
 export const PENDING_MS = DAY_MS;
@@ -19,56 +19,69 @@ const GAMES_MAX = 64;
 
 /** Returns the holds that last at that time. */
 export function holdsAt(state: BookState, { holds, gains }: Pending, at: number): Hold[] {
-  return holds.filter((hold) => awaitsResult(state, hold, at) || isInInbox(state, hold, gains, at));
+  let lasting = withWaiting(holds, sumOfGains(gains, true));
+  // Money only moves on to newer holds, so the newest hands its stakes back first.
+  for (let place = lasting.length - 1; place >= 0; place--) {
+    const hold = lasting[place]!;
+    if (!awaitsResult(state, hold, at) && !isInInbox(state, hold, at))
+      lasting = handedBack(hold, lasting.toSpliced(place, 1));
+  }
+  return lasting;
 }
 
-export function awaitsResult(state: BookState, hold: Hold, at: number): boolean {
+function awaitsResult(state: BookState, hold: Hold, at: number): boolean {
   return at < hold.at + PENDING_MS && (hold.games?.some((game) => lacksResult(state, game)) ?? true);
 }
 
-export function isInInbox(state: BookState, hold: Hold, gains: readonly Gain[], at: number): boolean {
-  return waitingIn(hold, gains) > 0 || isLate(state, hold, at) || isAskedAbout(state, hold, at);
+export function isInInbox(state: BookState, hold: Hold, at: number): boolean {
+  return hold.waiting > 0 || isLate(state, hold, at) || isAskedAbout(state, hold, at);
 }
 
 /** How much of the balance has come from a hold: what was not staked, and what its stakes have returned. */
 export function moneyOf(state: BookState, hold: Hold, all: readonly Hold[]): number {
-  return Math.max(0, hold.amount + sum(hold.stakes.map((stake) => returnOf(state, stake, all))));
+  return Math.max(0, hold.amount + hold.result + resultOf(state, hold.stakes, all));
 }
 
 export function moneyOfAll(state: BookState, holds: readonly Hold[]): number {
   return sum(holds.map((hold) => moneyOf(state, hold, holds)));
 }
 
-/** @param amount the part of the new money that the gift has not taken */
 export function withCashOut(
   state: BookState,
   holds: readonly Hold[],
   { position, games: all }: SaleChange,
-  price: number,
-  amount: number,
+  { price, amount, waiting }: Pick<Hold, "price" | "amount" | "waiting">,
 ): Hold[] {
   const { at } = state;
   const games = all.filter((game) => lacksResult(state, game));
   const fixtures = [...new Set(games.flatMap((id) => matchesDeciding(state, state.games.get(id)!)))];
-  const hold = { of: position, from: at, at, isJoined: false, price, amount, games, fixtures, stakes: [] };
+  const sold = [{ of: position, price }];
+  const hold = { sold, from: at, at, price, amount, waiting, result: 0, games, fixtures, stakes: [] };
   const added = [...holds, hold];
   if (added.length <= PENDING_HOLDS_MAX) return added;
   const gaps = holds.map(({ from }, place) => added[place + 1]!.at - from);
   const place = gaps.indexOf(Math.min(...gaps));
-  return added.toSpliced(place, 2, joined(added[place]!, added[place + 1]!));
+  return added.toSpliced(place, 2, joined(added[place]!, added[place + 1]!, added));
 }
 
-/** A cash-out that is undone, or priced lower, has paid less. A joined hold may have it under another bet's name. */
-export function withoutPrice(holds: readonly Hold[], sold: Staked, lost: number): Hold[] {
+/** A cash-out that is undone, or priced lower, has paid less. A joined hold may have it without its name. */
+export function withoutPrice(holds: readonly Hold[], bet: Staked, lost: number): Hold[] {
   let left = lost;
-  const lower = (hold: Hold, mayHaveIt: boolean): Hold => {
-    const taken = mayHaveIt ? Math.min(left, hold.price) : 0;
+  const lower = (hold: Hold, most: number): Hold => {
+    const taken = Math.min(left, most);
     left -= taken;
-    return { ...hold, price: hold.price - taken, amount: hold.amount - taken };
+    const price = hold.price - taken;
+    return { ...hold, price, amount: hold.amount - taken, waiting: Math.min(hold.waiting, price) };
+  };
+  const lowerNamed = (hold: Hold): Hold => {
+    const named = priceIn(hold, bet);
+    const price = Math.max(0, named - left);
+    const others = hold.sold.filter(({ of }) => !isSame(of, bet));
+    return { ...lower(hold, named), sold: price > 0 ? [...others, { of: bet, price }] : others };
   };
   return holds
-    .map((hold) => lower(hold, isSame(hold.of, sold)))
-    .map((hold) => lower(hold, hold.isJoined))
+    .map(lowerNamed)
+    .map((hold) => lower(hold, hold.price - sum(hold.sold.map(({ price }) => price))))
     .filter(({ price }) => price > 0);
 }
 
@@ -81,7 +94,7 @@ export function withoutPrice(holds: readonly Hold[], sold: Staked, lost: number)
  */
 export function withStake(
   state: BookState,
-  { holds, gains }: Pick<Pending, "holds" | "gains">,
+  holds: readonly Hold[],
   { of, stake }: Omit<PendingStake, "part">,
   needed: number,
 ): { readonly holds: Hold[]; readonly taken: number } {
@@ -90,20 +103,44 @@ export function withStake(
   let room = PENDING_STAKES_MAX - countStakes(before);
   let taken = 0;
   const after = before.map((hold) => {
-    const part = Math.min(needed - taken, moneyOf(state, hold, before) - waitingIn(hold, gains));
+    const part = Math.min(needed - taken, moneyOf(state, hold, before) - hold.waiting);
     if (part <= 0) return hold;
     taken += part;
     if (room-- <= 0) return hold;
-    return { ...hold, amount: hold.amount - part, stakes: [...hold.stakes, { of, part, stake }] };
+    return { ...hold, stakes: [...hold.stakes, { of, part, stake }] };
   });
   return { holds: after, taken };
 }
 
-function waitingIn({ of, from, at, isJoined }: Hold, gains: readonly Gain[]): number {
-  return sumOfGains(
-    gains.filter((gain) => from <= gain.at && gain.at <= at && (isJoined || isSame(gain.of, of))),
-    true,
-  );
+/** An approval covers the oldest gains, so those that still wait belong to the newest holds. */
+function withWaiting(holds: readonly Hold[], total: number): Hold[] {
+  let approved = sum(holds.map(({ waiting }) => waiting)) - total;
+  return holds.map((hold) => {
+    const freed = Math.min(approved, hold.waiting);
+    if (freed <= 0) return hold;
+    approved -= freed;
+    return { ...hold, waiting: hold.waiting - freed };
+  });
+}
+
+/**
+ * The price of a hold that has ended counts again in the holds whose money had paid for its bet. So each of these takes
+ * over its share of what that price was staked on.
+ */
+function handedBack(ended: Hold, holds: readonly Hold[]): Hold[] {
+  let room = PENDING_STAKES_MAX - countStakes(holds);
+  return holds.map((hold) => {
+    const paid = sum(hold.stakes.map(({ of, part, stake }) => mulDivCeil(priceIn(ended, of), part, stake)));
+    if (paid === 0) return hold;
+    const shareOf = (amount: number): number => mulDiv(amount, paid, Math.max(paid, ended.amount));
+    const stakes = ended.stakes
+      .map(({ of, part, stake }) => ({ of, part: shareOf(part), stake }))
+      .filter(({ part }) => part > 0)
+      .slice(0, room);
+    room -= stakes.length;
+    const result = hold.result + Math.sign(ended.result) * shareOf(Math.abs(ended.result));
+    return { ...hold, result, stakes: [...hold.stakes, ...stakes] };
+  });
 }
 
 /** Whether the inbox lists the cash-out among the bets between a goal and its report. */
@@ -128,10 +165,19 @@ function isAskedAbout({ approvals }: BookState, { at: soldAt, games, fixtures }:
   return false;
 }
 
-/** A bet's own cash-outs count in their own holds as long as those last. */
-function returnOf(state: BookState, { of, part, stake }: PendingStake, all: readonly Hold[]): number {
-  const heldApart = sum(all.map((hold) => (isSame(hold.of, of) ? hold.price : 0)));
-  return mulDivCeil(Math.max(0, paidFor(state, of) - heldApart), part, stake);
+/** What the stakes have returned, less themselves. A bet's cash-outs count in their own holds as long as those last. */
+function resultOf(state: BookState, stakes: readonly PendingStake[], all: readonly Hold[]): number {
+  const returnOf = ({ of, part, stake }: PendingStake): number =>
+    mulDivCeil(Math.max(0, paidFor(state, of) - heldFor(of, all)), part, stake);
+  return sum(stakes.map((stake) => returnOf(stake) - stake.part));
+}
+
+function heldFor(bet: Staked, all: readonly Hold[]): number {
+  return sum(all.map((hold) => priceIn(hold, bet)));
+}
+
+function priceIn({ sold }: Hold, bet: Staked): number {
+  return sold.reduce((total, { of, price }) => total + (isSame(of, bet) ? price : 0), 0);
 }
 
 /** It reads no file. A node archives a bet a month after its result at the earliest, and what it won is then free. */
@@ -142,21 +188,24 @@ function paidFor(state: BookState, staked: Staked): number {
   return payout ?? sum(cashOuts.map(({ price }) => price));
 }
 
-/** Makes room: the returns of bets that have ended become a part of the amount, and follow no later correction. */
+/** Makes room: bets that have ended, and have no hold of their own, count in `result` and follow no later correction. */
 function withoutEnded(state: BookState, hold: Hold, all: readonly Hold[]): Hold {
-  const stakes = hold.stakes.filter(({ of }) => isOpenBet(state, of));
+  const stakes = hold.stakes.filter(({ of }) => isOpenBet(state, of) || heldFor(of, all) > 0);
   const ended = hold.stakes.filter((stake) => !stakes.includes(stake));
-  return { ...hold, amount: hold.amount + sum(ended.map((stake) => returnOf(state, stake, all))), stakes };
+  return { ...hold, result: hold.result + resultOf(state, ended, all), stakes };
 }
 
-function joined(older: Hold, newer: Hold): Hold {
+function joined(older: Hold, newer: Hold, all: readonly Hold[]): Hold {
   const games = older.games && newer.games && [...new Set([...older.games, ...newer.games])];
+  const followed = all.flatMap(({ stakes }) => stakes);
   return {
-    ...newer,
+    sold: [...older.sold, ...newer.sold].filter((sale) => followed.some(({ of }) => isSame(of, sale.of))),
     from: older.from,
-    isJoined: true,
+    at: newer.at,
     price: older.price + newer.price,
     amount: older.amount + newer.amount,
+    waiting: older.waiting + newer.waiting,
+    result: older.result + newer.result,
     games: games !== null && games.length <= GAMES_MAX ? games : null,
     fixtures: [...new Set([...older.fixtures, ...newer.fixtures])].slice(-GAMES_MAX),
     stakes: [...older.stakes, ...newer.stakes],

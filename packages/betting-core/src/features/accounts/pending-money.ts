@@ -15,7 +15,7 @@ import {
   withoutPrice,
   withStake,
 } from "./pending-holds.ts";
-import type { Hold, Pending, PendingStake } from "./pending-table.ts";
+import { type Hold, type Pending, type PendingStake, sumOfGains } from "./pending-table.ts";
 import type { SaleChange } from "./purses-table.ts";
 import { gainsAfter } from "./unapproved-gains.ts";
 
@@ -33,9 +33,7 @@ export function pendingIn(state: BookState, account: number, cash: number, gift:
 export function pendingView(state: BookState, account: number, amount: number, at: number): PendingMoney {
   const row = state.pending.get(account) ?? NOTHING;
   const holds = holdsAt(state, row, at);
-  const forResult = holds.filter(
-    (hold) => !isInInbox(state, hold, row.gains, at) && moneyOf(state, hold, holds) > 0,
-  );
+  const forResult = holds.filter((hold) => !isInInbox(state, hold, at) && moneyOf(state, hold, holds) > 0);
   const approval = Math.min(amount, state.pending.waitingOf(account));
   const awaited = forResult.reduce((sum, hold) => sum + moneyOf(state, hold, holds), 0);
   const result = Math.min(amount - approval, awaited);
@@ -74,11 +72,10 @@ export function followStake(
 ): void {
   const row = state.pending.get(account);
   if (row === undefined || row.holds.length === 0) return;
-  const { gains, free } = row;
   const lasting = holdsAt(state, row, state.at);
-  const own = ownOf(state, cash, free, lasting);
+  const own = ownOf(state, cash, row.free, lasting);
   const stakeable = cash - own - state.pending.waitingOf(account);
-  const { holds, taken } = withStake(state, { holds: lasting, gains }, bet, Math.min(fromCash, stakeable));
+  const { holds, taken } = withStake(state, lasting, bet, Math.min(fromCash, stakeable));
   state.pending.store(account, { ...row, holds, free: own - (fromCash - taken) });
 }
 
@@ -95,7 +92,8 @@ export function followCashOut(state: BookState, change: SaleChange, cash: number
     const holds = withoutPrice(lasting, position, Math.max(0, 0 - paid));
     return state.pending.store(account, { ...row, holds, gains });
   }
-  const holds = withCashOut(state, lasting, change, paid, toCash);
+  const waiting = sumOfGains(gains, true) - sumOfGains(row.gains, true);
+  const holds = withCashOut(state, lasting, change, { price: paid, amount: toCash, waiting });
   const free = Math.min(cash - toCash, ownOf(state, cash, lasting.length === 0 ? 0 : row.free, holds));
   state.pending.store(account, { ...row, holds, gains, free });
 }

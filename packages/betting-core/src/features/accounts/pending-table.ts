@@ -14,16 +14,20 @@ export interface PendingStake {
   readonly stake: number;
 }
 
-/** The price of a cash-out that may still be taken back. */
+/** The price of a cash-out that may still be taken back. A full list joins two holds, so one can have several. */
 export interface Hold {
-  readonly of: Staked;
-  /** The times of its first and its last cash-out. They differ only if a full list has joined two holds. */
+  /** What each bet has added to `price`. A joined hold names only the bets that pending money has paid for. */
+  readonly sold: readonly { readonly of: Staked; readonly price: number }[];
+  /** The times of its first and its last cash-out. */
   readonly from: number;
   readonly at: number;
-  readonly isJoined: boolean;
   readonly price: number;
-  /** What is left of the price after the gift's share and after `stakes`. Their returns can make up for less than 0. */
+  /** The price without the gift's share. */
   readonly amount: number;
+  /** This much of it is a gain that waits for approval. */
+  readonly waiting: number;
+  /** What its stakes that `stakes` no longer lists have won or lost. */
+  readonly result: number;
   /** The markets that were open at the cash-out, and their matches. `games` is null if there are too many to wait for. */
   readonly games: readonly number[] | null;
   readonly fixtures: readonly number[];
@@ -34,8 +38,10 @@ export interface Hold {
 export interface Gain {
   readonly of: Staked;
   readonly at: number;
+  /** The log indexes of its first and its last cash-out. */
+  readonly from: number;
   readonly index: number;
-  /** More than 1 if a full list has joined gains. `of`, `at` and `index` are then those of the newest. */
+  /** More than 1 if a full list has joined gains. `of` and `at` are then those of the newest. */
   readonly cashOuts: number;
   readonly stake: number;
   readonly amount: number;

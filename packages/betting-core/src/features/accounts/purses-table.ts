@@ -13,6 +13,8 @@ export type Staked = { readonly bet: number; readonly game: number } | { readonl
 export interface SaleChange {
   readonly account: number;
   readonly position: Staked;
+  /** The log index at which the customer made it. */
+  readonly index: number;
   /** The cash-out sold this much, of a bet that cost `wholeStake`. */
   readonly stake: number;
   readonly wholeStake: number;

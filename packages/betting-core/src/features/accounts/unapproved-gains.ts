@@ -15,27 +15,32 @@ const PEOPLE_MAX = 16;
 export function gainsAfter(state: BookState, gains: readonly Gain[], change: SaleChange): readonly Gain[] {
   const { position, stake, games, before, after } = change;
   const amount = Math.max(stake, after ?? 0) - Math.max(stake, before ?? 0);
-  if (amount <= 0) return withoutGain(gains, change, 0 - amount);
+  if (amount <= 0) return withoutGain(state, gains, change, 0 - amount);
   if (state.rules?.pendingMoney !== true || !state.watch.now.needsApproval) return gains;
   const by = peopleBehind(state, games);
   if (by?.length === 0) return gains;
   const waits = state.pending.allowed + amount > defaultLimitOf(rulesOf(state));
   const { at, index } = state;
-  return bounded([...gains, { of: position, at, index, cashOuts: 1, stake, amount, waits, by }]);
+  return bounded([...gains, { of: position, at, from: index, index, cashOuts: 1, stake, amount, waits, by }]);
 }
 
-/** What waits goes first. A joined gain may have the cash-out under another bet's name, but then stays for a person to see. */
-function withoutGain(gains: readonly Gain[], { position }: SaleChange, lost: number): Gain[] {
-  let left = lost;
-  const lower = (gain: Gain, waits: boolean): Gain => {
-    const taken = gain.waits === waits && isSame(gain.of, position) ? Math.min(left, gain.amount) : 0;
-    left -= taken;
-    return { ...gain, amount: gain.amount - taken };
-  };
-  return gains
-    .map((gain) => lower(gain, true))
-    .map((gain) => lower(gain, false))
-    .filter(({ amount }) => amount > 0);
+/** What waits goes first. A joined gain has the cash-out under another bet's name, so its log index finds it. */
+function withoutGain(state: BookState, gains: readonly Gain[], change: SaleChange, lost: number): Gain[] {
+  const { position, index, games } = change;
+  const isNamed = (gain: Gain): boolean => isSame(gain.of, position);
+  const isWithin = (gain: Gain): boolean =>
+    gain.from <= index && index < gain.index && peopleBehind(state, games)?.length !== 0;
+  let [after, left] = [[...gains], lost];
+  for (const hasIt of [isNamed, isWithin]) {
+    for (const waits of [true, false]) {
+      after = after.map((gain) => {
+        const taken = gain.waits === waits && hasIt(gain) ? Math.min(left, gain.amount) : 0;
+        left -= taken;
+        return { ...gain, amount: gain.amount - taken };
+      });
+    }
+  }
+  return after.filter(({ amount }) => amount > 0);
 }
 
 function bounded(gains: readonly Gain[]): readonly Gain[] {
@@ -45,6 +50,7 @@ function bounded(gains: readonly Gain[]): readonly Gain[] {
   const by = older.by && newer.by && [...new Set([...older.by, ...newer.by])];
   const both: Gain = {
     ...newer,
+    from: older.from,
     cashOuts: older.cashOuts + newer.cashOuts,
     stake: older.stake + newer.stake,
     amount: older.amount + newer.amount,

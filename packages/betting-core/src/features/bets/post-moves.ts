@@ -176,6 +176,7 @@ function countCashOut(
   noteSale(state, {
     account,
     position: { bet, game: id },
+    index: cashOut.index,
     stake,
     wholeStake: state.bets.stake.get(bet),
     games: [id],

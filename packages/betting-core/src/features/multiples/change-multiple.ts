@@ -169,6 +169,7 @@ function countCashOut(state: BookState, id: number, multiple: MultipleRecord, re
   noteSale(state, {
     account,
     position: { multiple: id },
+    index: cashOut.index,
     stake,
     wholeStake: cost,
     games,

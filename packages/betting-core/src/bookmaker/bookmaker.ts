@@ -28,7 +28,7 @@ import type {
 } from "./plain-values.ts";
 import * as read from "./readers.ts";
 import { Refusal, refusedAgain } from "./refusal.ts";
-import { betNamed, ticketNamed, ticketOf } from "./tickets.ts";
+import { partNamed, ticketNamed, ticketOf } from "./tickets.ts";
 import { NO_START } from "./times.ts";
 
 const REASON_MAX = 500;
@@ -151,19 +151,34 @@ export class Bookmaker {
     return ticketOf(this.core, this.core.multiples.get(multipleId)!, now);
   }
 
-  /** Sells a customer's open bet back to the house, for its `salePriceCents`. */
-  sell(order: SaleOrder): Ticket {
-    const { customer, key, bet, priceCents } = read.argumentOf("sell", order, {
+  /** What `sell` would pay now, in cents. It throws the refusal that `sell` would. */
+  salePrice(order: Pick<SaleOrder, "customer" | "bet" | "stakeCents">): number {
+    const { customer, bet, stakeCents } = read.argumentOf("salePrice", order, {
       customer: read.customer,
       bet: read.id,
+      stakeCents: read.optional(read.cents),
+    });
+    const { isSingle, number, stake } = partNamed(this.core, "salePrice", bet, stakeCents);
+    const seller = isSingle ? this.core : this.core.multiples;
+    const quote = seller.cashOutPrice(number, customer, this.#now(), undefined, stake);
+    if ("code" in quote) throw new Refusal(quote);
+    return quote.price;
+  }
+
+  /** Sells a customer's open bet back to the house for its `salePriceCents`, or a part of it for its `salePrice`. */
+  sell(order: SaleOrder): Ticket {
+    const { customer, key, bet, stakeCents, priceCents } = read.argumentOf("sell", order, {
+      customer: read.customer,
+      bet: read.id,
+      stakeCents: read.optional(read.cents),
       priceCents: read.optional(read.cents),
       key: read.key,
     });
-    const named = betNamed(bet);
-    if (named === undefined) throw wrong("sell: bet", 'a bet, or its id, such as "single-1"', bet);
+    const named = partNamed(this.core, "sell", bet, stakeCents);
     const now = this.#now();
     const price = priceCents ?? trusted<MinorUnits>(1);
-    const sale = { actor: customer, ...present("key", key), price, accept: "better" } as const;
+    const part = present("stake", named.stake);
+    const sale = { actor: customer, ...present("key", key), ...part, price, accept: "better" } as const;
     if (named.isSingle) this.#accept({ type: "cashOut", betId: named.number, ...sale }, now);
     else this.#accept({ type: "cashOutMultiple", multipleId: named.number, ...sale }, now);
     return ticketNamed(this.core, bet, now)!;

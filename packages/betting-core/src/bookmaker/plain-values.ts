@@ -93,6 +93,8 @@ export interface CombinedOrder extends CustomerOrder {
 export interface SaleOrder extends CustomerOrder {
   /** The bet, or its id. */
   readonly bet: string | { readonly id: string };
+  /** Sells only this much of the ticket's `stakeCents`, and leaves the rest open. By default it sells all that is left. */
+  readonly stakeCents?: number;
   /** The price that the customer saw. The sale is refused if it has fallen. By default it takes the current price. */
   readonly priceCents?: number;
 }
@@ -152,10 +154,14 @@ export interface Ticket {
   readonly stakeCents: number;
   /** The bet pays this much if all picks win, stake included. */
   readonly potentialPayoutCents: number;
+  /** Once a part is sold, only this much of the stake follows the result. */
+  readonly stakeLeftCents?: number;
+  /** That stake pays this much if all picks win. */
+  readonly potentialPayoutLeftCents?: number;
   readonly status: BetStatus;
-  /** This is null while the bet is open. */
+  /** This is null while the bet is open. It includes the prices of parts that were sold. */
   readonly payoutCents: number | null;
-  /** `sell` would pay this much now. It is null if the bet cannot be sold. */
+  /** `sell` would pay this much now for all that is left. It is null if the bet cannot be sold. */
   readonly salePriceCents: number | null;
   readonly placedAt: Date;
 }

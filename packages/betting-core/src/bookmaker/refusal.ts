@@ -79,6 +79,8 @@ const SENTENCES: Sentences = {
   bet_not_found: () => "The customer has no such bet.",
   bet_closed: ({ betStatus }) => `The bet is not open: its status is "${betStatus}".`,
   no_cash_out: () => "The bet cannot be sold at the moment.",
+  part_not_offered: () =>
+    "That part cannot be sold. It is more than stakeLeftCents, or ten parts are sold already. Sell the rest without stakeCents.",
   price_changed: ({ currentPrice }) =>
     currentPrice === null
       ? "The bet has no price now."

@@ -1,7 +1,16 @@
 // Singles and multiples in one form. The book counts them separately, so a ticket's id says which it is.
 
+import { wrong } from "../base/arguments.ts";
+import { present } from "../base/present.ts";
 import type { Rejection } from "../base/rejections.ts";
-import { type BetId, type GameId, ODDS_SCALE, trusted, type UnixMillis } from "../base/units.ts";
+import {
+  type BetId,
+  type GameId,
+  type MinorUnits,
+  ODDS_SCALE,
+  trusted,
+  type UnixMillis,
+} from "../base/units.ts";
 import type { Book } from "../book.ts";
 import type { MultipleView } from "../features/multiples/views.ts";
 import type { BetDetailView } from "../views.ts";
@@ -16,7 +25,25 @@ export function ticketNamed(book: Book, id: string, now: UnixMillis): Ticket | u
   return bet && ticketOf(book, bet, now);
 }
 
-export function betNamed(id: string): { readonly isSingle: boolean; readonly number: BetId } | undefined {
+/** What a sale names, in the book's terms. The book sells a part of each line, and a ticket counts all lines together. */
+export function partNamed(book: Book, method: string, id: string, stakeCents: MinorUnits | undefined) {
+  const named = betNamed(id);
+  if (named === undefined) throw wrong(`${method}: bet`, 'a bet, or its id, such as "single-1"', id);
+  if (stakeCents === undefined) return { ...named, stake: undefined };
+  const multiple = named.isSingle ? undefined : book.multiples.get(named.number);
+  const lines = multiple === undefined ? 1 : linesOf(multiple);
+  if (stakeCents % lines !== 0)
+    throw new RangeError(
+      `${method}: stakeCents must be a multiple of ${lines}, because the bet has ${lines} lines. It is ${stakeCents}.`,
+    );
+  return { ...named, stake: trusted<MinorUnits>(stakeCents / lines) };
+}
+
+function linesOf(bet: BetDetailView | MultipleView): number {
+  return "gameId" in bet ? 1 : bet.cost / bet.stake;
+}
+
+function betNamed(id: string): { readonly isSingle: boolean; readonly number: BetId } | undefined {
   const [, kind, digits] = /^(single|multiple)-([1-9]\d{0,14})$/.exec(id) ?? [];
   return kind === undefined
     ? undefined
@@ -38,6 +65,8 @@ export function ticketOf(book: Book, bet: BetDetailView | MultipleView, now: Uni
       : bet.legs.flatMap(({ picks, odds }) => picks.map((pick) => pickOf(book, pick, odds))),
     stakeCents: isSingle ? bet.stake : bet.cost,
     potentialPayoutCents: bet.potentialPayout,
+    ...(bet.stakeLeft !== undefined && { stakeLeftCents: bet.stakeLeft * linesOf(bet) }),
+    ...present("potentialPayoutLeftCents", bet.potentialPayoutLeft),
     status: bet.status,
     payoutCents: bet.payout,
     salePriceCents: sale === undefined || "code" in sale ? null : sale.price,

@@ -167,6 +167,34 @@ test.each(["single", "multiple"])("a %s sells once, for its shown price, and onl
   expect(balance()).toBe(9000 + priceCents);
 });
 
+test.each(["single", "system"])("a part of a %s sells for its price, and the rest stays open", (kind) => {
+  const { book, balance } = desk();
+  const bet =
+    kind === "single"
+      ? book.bet({ ...single, stakeCents: 900 })
+      : book.combine({ customer: "ann", picks, stakeCents: 300, folds: [2] });
+  const part = { customer: "ann", bet, stakeCents: 300 };
+  const priceCents = book.salePrice(part);
+  expect(priceCents).toBe(Math.floor(bet.salePriceCents! / 3));
+  const rest = { stakeLeftCents: 600, potentialPayoutLeftCents: (2 * bet.potentialPayoutCents) / 3 };
+  for (let repeat = 0; repeat < 2; repeat++)
+    expect(book.sell({ ...part, priceCents, key: "a-third" })).toMatchObject({ status: "open", ...rest });
+  expect(balance()).toBe(9100 + priceCents);
+  const tooMuch = { ...part, stakeCents: 603 };
+  for (const act of [() => book.salePrice(tooMuch), () => book.sell(tooMuch)])
+    expect(refusalOf(act).code).toBe("part_not_offered");
+  expect(book.sell({ customer: "ann", bet })).toMatchObject({
+    status: "cashedOut",
+    payoutCents: balance() - 9100,
+  });
+});
+
+test("a part of a system is the same on each of its lines", () => {
+  const { book } = desk();
+  const bet = book.combine({ customer: "ann", picks, stakeCents: 300, folds: [2] });
+  expect(() => book.sell({ customer: "ann", bet, stakeCents: 100 })).toThrow("must be a multiple of 3");
+});
+
 describe("a result", () => {
   test("before the start is refused with the remedy, which works and keeps the bets", () => {
     const { book, balance } = desk();

@@ -2,6 +2,7 @@
 // a bet from any earlier standing can be priced at any later one.
 
 import {
+  BOOK_VERSION,
   fitMatch,
   type GameView,
   type LiveScore,
@@ -20,6 +21,7 @@ import {
 } from "../../../betting-core/test/contract/desk.ts";
 import { payAll } from "../../../betting-core/test/multiples/multiples-desk.ts";
 import type { Random } from "../../../betting-core/test/support/random.ts";
+import { PLAIN_RULES, RECOMMENDED_RULES } from "../support/operator-rules.ts";
 import type { Moment, Scenario, SideMatch } from "./scenarios.ts";
 import { factsOf, type Standing } from "./true-chances.ts";
 
@@ -41,7 +43,7 @@ const STRENGTHS = [
 ] as const;
 
 /**
- * Prices follow the defaults, and there is no gift. Limits are out of the way, because they only take moves away, and the
+ * Odd seeds have the recommended rules of an operator, and even ones his plain rules. Limits are out of the way, because they only take moves away, and the
  * bets of all standings share them here. Pause and delay are as short as they can be, because the book's
  * clock runs on while the true match stands still.
  */
@@ -54,16 +56,21 @@ export class MatchTable {
 
   /** @param marketsMax each match has its markets with a push, and so many others */
   constructor(scenario: Scenario, seed: number, random: Random, version: number, marketsMax: number) {
+    const isRecommended = seed % 2 === 1 && version === BOOK_VERSION;
     const rules = {
-      welcome: { amount: 0, stakeFirst: true },
+      ...(isRecommended ? RECOMMENDED_RULES : PLAIN_RULES),
       pricing: { marginMax: MUCH },
       multiples: { payoutMax: MUCH, loadFactor: 1_000 },
     };
     const desk = (this.desk = new Desk({ version, rules, openingBankroll: 5 * MUCH }));
     this.#scenario = scenario;
     desk.accept("fundMultiples", { amount: MUCH, reason });
-    for (let account = 0; account < ACCOUNTS; account++)
-      desk.accept("deposit", { actor: this.user(), amount: MUCH });
+    if (isRecommended) desk.accept("watchGains", { needsApproval: true, feedAccounts: [] });
+    for (const userId of Array.from({ length: ACCOUNTS }, this.user)) {
+      desk.accept("openAccount", { actor: userId });
+      if (isRecommended) desk.accept("setTerms", { userId, verified: true, reason });
+      desk.accept("enterPayment", { userId, kind: "deposit", amount: MUCH, reference: userId });
+    }
     const open = (side: SideMatch, number: number): Match => {
       const [home, away] = STRENGTHS[(seed - 1 + number) % STRENGTHS.length]!;
       const source = {

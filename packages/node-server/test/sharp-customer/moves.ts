@@ -1,7 +1,14 @@
 // What the sharp customer can do with a stake, by the route that does it. He sends each route's command straight to the
 // book, because a search asks for some hundred thousand prices.
 
-import { betId, type GameView, type Slip, unixMillis, userId } from "@quorumbook/betting-core";
+import {
+  betId,
+  type GameView,
+  type MinorUnits,
+  type Slip,
+  unixMillis,
+  userId,
+} from "@quorumbook/betting-core";
 import type { Desk } from "../../../betting-core/test/contract/desk.ts";
 import type { Random } from "../../../betting-core/test/support/random.ts";
 
@@ -30,9 +37,9 @@ interface Buy {
 /** A way to turn what another route bought into money. */
 export interface Sell {
   readonly sells: string;
-  /** The price now, if there is one. */
-  readonly quote: (desk: Desk, holding: Holding) => number | undefined;
-  readonly sell: (desk: Desk, holding: Holding, price: number) => string;
+  /** The price now, if there is one. @param stake a part of each line's stake; by default all that is left */
+  readonly quote: (desk: Desk, holding: Holding, stake?: MinorUnits) => number | undefined;
+  readonly sell: (desk: Desk, holding: Holding, price: number, stake?: MinorUnits) => string;
 }
 
 export const STAKE = 10_000;
@@ -47,10 +54,16 @@ export const MOVES: Readonly<Record<string, Buy | Sell>> = {
   },
   "POST /api/bets/:id/cash-out": {
     sells: "POST /api/bets",
-    quote: ({ book, now }, { id, user }) =>
-      priceIn(book.cashOutPrice(betId(id), userId(user), unixMillis(now))),
-    sell: (desk, { id, user }, price) =>
-      desk.answer("requestCashOut", { actor: user, betId: id, price, accept: "exact" }),
+    quote: ({ book, now }, { id, user }, stake) =>
+      priceIn(book.cashOutPrice(betId(id), userId(user), unixMillis(now), undefined, stake)),
+    sell: (desk, { id, user }, price, stake) =>
+      desk.answer("requestCashOut", {
+        actor: user,
+        betId: id,
+        price,
+        accept: "exact",
+        ...(stake && { stake }),
+      }),
   },
   "POST /api/multiples": {
     buy(shop) {
@@ -75,9 +88,16 @@ export const MOVES: Readonly<Record<string, Buy | Sell>> = {
   },
   "POST /api/multiples/:id/cash-out": {
     sells: "POST /api/multiples",
-    quote: ({ book, now }, { id, user }) => priceIn(book.multiples.cashOutPrice(id, userId(user), now)),
-    sell: (desk, { id, user }, price) =>
-      desk.answer("cashOutMultiple", { actor: user, multipleId: id, price, accept: "exact" }),
+    quote: ({ book, now }, { id, user }, stake) =>
+      priceIn(book.multiples.cashOutPrice(id, userId(user), now, undefined, stake)),
+    sell: (desk, { id, user }, price, stake) =>
+      desk.answer("cashOutMultiple", {
+        actor: user,
+        multipleId: id,
+        price,
+        accept: "exact",
+        ...(stake && { stake }),
+      }),
   },
 };
 

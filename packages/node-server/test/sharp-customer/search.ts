@@ -2,7 +2,7 @@
 // for at every standing that can follow. Then he works backwards: at each standing he sells if the price is above what
 // waiting is worth. So each holding gets the exact expectation of its best policy, and no luck is involved.
 
-import { BOOK_VERSION, betId } from "@quorumbook/betting-core";
+import { BOOK_VERSION, betId, minorUnits } from "@quorumbook/betting-core";
 import { Random } from "../../../betting-core/test/support/random.ts";
 import { MatchTable } from "./match-table.ts";
 import { type Holding, MOVES, type Sell } from "./moves.ts";
@@ -51,6 +51,9 @@ interface Ticket extends Holding, Terms {
   readonly boughtAt: Spot;
 }
 
+/** Small parts have the most to gain from rounding. */
+const PARTS = [2, 3, 7, 3_333].map((stake) => minorUnits(stake));
+
 export function search(scenario: Scenario, options: SearchOptions): Findings {
   return new Search(scenario, options).run();
 }
@@ -58,6 +61,7 @@ export function search(scenario: Scenario, options: SearchOptions): Findings {
 class Search {
   readonly #scenario: Scenario;
   readonly #goalsMax: number;
+  readonly #hasParts: boolean;
   readonly #random: Random;
   readonly #table: MatchTable;
   readonly #chances: TrueChances;
@@ -69,6 +73,7 @@ class Search {
   constructor(scenario: Scenario, { seed, version = BOOK_VERSION, goalsMax, marketsMax }: SearchOptions) {
     this.#scenario = scenario;
     this.#goalsMax = goalsMax;
+    this.#hasParts = version === BOOK_VERSION;
     this.#random = new Random(seed);
     this.#table = new MatchTable(scenario, seed, this.#random, version, marketsMax);
     this.#chances = new TrueChances(this.#table.main.model);
@@ -197,15 +202,25 @@ class Search {
     }
   }
 
-  /** The search trusts quotes, so this sells one round of holdings at exactly their quotes. */
+  /**
+   * The search trusts the quotes of whole holdings. So this sells one round at exactly their quotes, and every fourth in
+   * parts, which together must not pay more.
+   */
   #trySales(spot: Spot): void {
     const { desk } = this.#table;
     for (const ticket of this.#buy(spot)) {
       for (const [route, move] of SALES.filter(([, { sells }]) => sells === ticket.route)) {
-        const price = move.quote(desk, ticket);
-        if (price === undefined) continue;
-        const answer = move.sell(desk, ticket, price);
-        if (answer !== "accepted") throw new Error(`${ticket.what} has a price, but its sale is ${answer}`);
+        const whole = move.quote(desk, ticket);
+        if (whole === undefined) continue;
+        let paid = 0;
+        for (const stake of [...(this.#hasParts && ticket.id % 4 === 0 ? PARTS : []), undefined]) {
+          const price = move.quote(desk, ticket, stake);
+          if (price === undefined) continue;
+          const answer = move.sell(desk, ticket, price, stake);
+          if (answer !== "accepted") throw new Error(`${ticket.what} has a price, but its sale is ${answer}`);
+          paid += price;
+        }
+        if (paid > whole) throw new Error(`${ticket.what} sells for ${whole}, but in parts for ${paid}`);
         this.#tried.add(route);
       }
     }

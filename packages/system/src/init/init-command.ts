@@ -25,7 +25,7 @@ import {
   tryFeeds,
   warningsOn,
 } from "./init-sources.ts";
-import { type Habit, ONE_NODE, RECOMMENDED } from "../launcher/recommended.ts";
+import { type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../launcher/recommended.ts";
 import { readDataDir } from "../launcher/settings.ts";
 
 const HELP = `Asks a few questions, and writes ${ENV_FILE} in this folder. ${typedCommand("start")} reads it.
@@ -245,7 +245,7 @@ function fileOf(
   const rules =
     kind === "club"
       ? { payments: "none", table: true, welcome: { amount }, allowance: { amount, everyDays: 7 } }
-      : { payments: "cashier", welcome: { amount: 0 } };
+      : OPERATOR_RULES;
   const recommended = Object.fromEntries(habits.flatMap((habit) => Object.entries(habit.rules ?? {})));
   const doors =
     kind === "club"

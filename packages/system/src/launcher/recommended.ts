@@ -17,6 +17,9 @@ const TIME_ZONE =
     (zone) => zone === new Intl.DateTimeFormat().resolvedOptions().timeZone,
   ) ?? "UTC";
 
+/** `init` gives these to every operator's book, also without `--recommended`. */
+export const OPERATOR_RULES = { payments: "cashier", welcome: { amount: 0 } } as const;
+
 /** A book that exists keeps its nodes, so it does not get this one. */
 export const ONE_NODE: Habit = {
   kinds: ["club", "operator"],

@@ -1,16 +1,17 @@
 // The bound of docs/rules/security.md, against a search. `QUORUMBOOK_SEED=n` repeats one seed.
 import { budget, PATIENCE_MS } from "@quorumbook/test-support/budget";
-import { expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { PLAIN_RULES, RECOMMENDED_RULES } from "../../support/operator-rules.ts";
 import { MOVES } from "./moves.ts";
-import { LoneAdmin } from "./search.ts";
+import { LoneAdmin, type Setting } from "./search.ts";
 
 const DEFAULT_LIMIT = 200_000;
 const SEEDS = process.env["QUORUMBOOK_SEED"]
   ? [Number(process.env["QUORUMBOOK_SEED"])]
   : Array.from({ length: budget(3, 60, 1) }, (_, at) => at + 1);
 
-async function search(seed: number, plays: number, version?: number): Promise<LoneAdmin> {
-  const admin = await LoneAdmin.start(version);
+async function search(seed: number, plays: number, setting: Setting): Promise<LoneAdmin> {
+  const admin = await LoneAdmin.start(setting);
   onTestFinished(() => admin.close());
   await admin.search(seed, plays, DEFAULT_LIMIT);
   return admin;
@@ -20,7 +21,11 @@ it.for(SEEDS)(
   "a lone admin takes at most the default limit before an approval (seed %i)",
   { timeout: PATIENCE_MS },
   async (seed) => {
-    const { best, reached, honestResult } = await search(seed, budget(60, 300, 15));
+    // Without `pendingMoney`, the bound holds only until a result.
+    const hasResults = seed % 3 !== 0;
+    const setting = { rules: hasResults ? RECOMMENDED_RULES : PLAIN_RULES, hasResults };
+    const { best, reached, honestResult, met } = await search(seed, budget(35, 300, 15), setting);
+    expect(met.results > 0).toBe(hasResults);
     expect(best.gain, best.requests.join("\n")).toBeLessThanOrEqual(DEFAULT_LIMIT);
     expect(best.gain).toBeGreaterThan(0);
     expect(honestResult).toBe(0);
@@ -29,10 +34,28 @@ it.for(SEEDS)(
   },
 );
 
+describe("he rigs one leg of a double, and the other gets a true result", { timeout: PATIENCE_MS }, () => {
+  const setting = { hasResults: true, routes: /^(?:POST \/api\/multiples|PUT \/api\/games\/:id\/prices)$/ };
+
+  it("without pending money, each result renews the bound", async () => {
+    const rules = { ...RECOMMENDED_RULES, pendingMoney: false, holdSaleGains: true };
+    const { best, gainedBy } = await search(1, 400, { ...setting, rules });
+    expect(best.gain).toBeGreaterThan(DEFAULT_LIMIT);
+    expect(gainedBy).toContain("POST /api/multiples/:id/cash-out");
+  });
+
+  it("with it, the same search gains at most the default limit", async () => {
+    const { best, met } = await search(1, budget(30, 400, 30), { ...setting, rules: RECOMMENDED_RULES });
+    expect(best.gain, best.requests.join("\n")).toBeLessThanOrEqual(DEFAULT_LIMIT);
+    expect(best.gain).toBeGreaterThan(DEFAULT_LIMIT / 2);
+    expect(Math.min(met.results, met.parts)).toBeGreaterThan(0);
+  });
+});
+
 it("in a book of version 3 he finds that the sales of multiples have no bound", {
   timeout: PATIENCE_MS,
 }, async () => {
-  const { best, gainedBy } = await search(3, 400, 3);
+  const { best, gainedBy } = await search(3, 400, { rules: PLAIN_RULES, version: 3 });
   expect(best.gain).toBeGreaterThan(DEFAULT_LIMIT);
   expect(gainedBy).toContain("POST /api/multiples/:id/cash-out");
 });

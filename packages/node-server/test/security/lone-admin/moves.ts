@@ -51,6 +51,11 @@ export function requestOf({ name, route }: Move, random: Random, focus: Focus) {
     const declared = properties[field];
     if (body && declared && random.below(8) > 0) body[field] = sense(field, declared);
   }
+  // A partial cash-out sells half of the stake, and asks for a gain on that.
+  if (focus.own && body?.["stake"] !== undefined) {
+    body["stake"] = Math.ceil(focus.own.stake / 2);
+    body["price"] = Math.ceil(focus.own.stake / 2) + 1;
+  }
   return {
     method,
     url: query.length === 0 ? path : `${path}?${new URLSearchParams(query).toString()}`,

@@ -1,8 +1,9 @@
-// One admin and his customers search for the house's money. Nobody approves anything but the fund and real deposits.
+// One admin and his customers search for the house's money. A second admin approves only the fund, real deposits,
+// and perhaps results whose previews show no loss.
 //
 // A play opens two matches and an account, and then draws moves: customers stake, the admin acts, time passes, customers collect. A play that
 // gains is repeated with the same draws, on new matches and with a new customer, until it stops gaining.
-import { gameId, minorUnits, type UserId } from "@quorumbook/betting-core";
+import { gameId, type RulesChange, type UserId } from "@quorumbook/betting-core";
 import { Random } from "../../../../betting-core/test/support/random.ts";
 import type { InboxAnswer } from "../../../src/features/inbox/contract.ts";
 import { HOUR, MatchDay } from "../../support/match-day.ts";
@@ -12,6 +13,7 @@ import { type Focus, type Move, MOVES, openingOf, requestOf } from "./moves.ts";
 /** What each of his customers has paid in, which a cashier would confirm. */
 const PAID_IN = 500_000;
 const FUND = 20_000_000;
+const OTHER = { as: "other", role: "admin" } as const;
 const ROUNDS = 2;
 const REPEATS_MAX = 30;
 
@@ -24,7 +26,18 @@ const OF_ADMIN = MOVES.filter(({ route }) => route.access === "admin");
 const STAKING = MOVES.filter((move) => move.route.access !== "admin" && !hasId(move));
 const COLLECTING = MOVES.filter((move) => move.route.access !== "admin" && hasId(move));
 
+export interface Setting {
+  readonly rules: RulesChange;
+  readonly version?: number;
+  /** The second match of each play is a real one, and gets its result. */
+  readonly hasResults?: boolean;
+  /** He stakes and acts only by these routes, and so gets deeper in less time. */
+  readonly routes?: RegExp;
+}
+
 export class LoneAdmin {
+  /** How many results the second admin has approved, and how many partial cash-outs the book has paid. */
+  readonly met = { results: 0, parts: 0 };
   /** The most that he has had beyond what he paid in, and the accepted requests of the play that reached it. */
   best = { gain: 0, requests: [] as string[] };
   /** The routes that have taken a request of his as well-formed. */
@@ -32,17 +45,21 @@ export class LoneAdmin {
   /** The routes of all plays that have gained. */
   readonly gainedBy = new Set<string>();
   readonly #day: MatchDay;
+  readonly #setting: Setting;
   readonly #weights = new Map<Move, number>();
   #plays = 0;
+  /** What plays with a result have lost. A real cheat would leave them out, so they must not hide his gains. */
+  #lost = 0;
   #accepted: { readonly move: Move; readonly text: string }[] = [];
 
-  constructor(node: TestNode) {
+  constructor(node: TestNode, setting: Setting) {
+    this.#setting = setting;
     this.#day = new MatchDay(node);
   }
 
-  /** A book that needs two admins for everything, with a cashier, a fund and no gift. */
-  static async start(version?: number): Promise<LoneAdmin> {
-    const rules = { payments: "cashier", welcome: { amount: minorUnits(0), stakeFirst: true } } as const;
+  /** A book that needs two admins for everything, and has a fund. */
+  static async start(setting: Setting): Promise<LoneAdmin> {
+    const { rules, version } = setting;
     const secondPerson = ["settle", "void", "bankroll"] as const;
     const node = await startMemoryNode({
       secondPerson,
@@ -50,8 +67,8 @@ export class LoneAdmin {
       bankroll: 10_000_000_000,
       ...(version && { version }),
     });
-    const admin = new LoneAdmin(node);
-    await admin.#together("/api/admin/multiples/fund", { amount: FUND, reason: "A test" });
+    const admin = new LoneAdmin(node, setting);
+    await admin.#together("POST", "/api/admin/multiples/fund", { amount: FUND, reason: "A test" });
     await admin.#payIn("honest");
     return admin;
   }
@@ -71,7 +88,9 @@ export class LoneAdmin {
     const focus = await this.#open(random);
     for (const game of focus().games) await this.#day.bet("honest", game, "opt1", 100);
     // Routes that stop a market would spoil the tries of those that follow, so prices come first.
-    for (const move of MOVES.toSorted((one, other) => Number(hasOdds(other)) - Number(hasOdds(one)))) {
+    for (const move of this.#his(MOVES).toSorted(
+      (one, other) => Number(hasOdds(other)) - Number(hasOdds(one)),
+    )) {
       for (let tries = 0; tries < 3 || (tries < 40 && !this.reached.has(move.name)); tries++)
         await this.#send(move, random, focus());
     }
@@ -88,6 +107,8 @@ export class LoneAdmin {
           this.#learn(move, WEIGHT.gained);
           this.gainedBy.add(move.name);
         }
+        // Such a play would not reach the bound with all its repeats.
+        if ((this.#gain - before) * REPEATS_MAX < enough - this.#gain) break;
       }
     }
   }
@@ -99,15 +120,16 @@ export class LoneAdmin {
   /** Every account but the honest one is his. */
   get #gain(): number {
     const { deposits, withdrawals, held = 0 } = this.#book.totals();
-    let gain = withdrawals + held - deposits - this.honestResult;
+    let gain = withdrawals + held - deposits - this.honestResult + this.#lost;
     for (const user of this.#book.userIds()) gain += this.#moneyOf(user);
     return gain;
   }
 
-  /** An open stake counts at its cost, and a debt is never paid. */
+  /** An open stake counts at its cost, a debt is never paid, and a gain that waits for approval is not his yet. */
   #moneyOf(user: UserId): number {
-    const { balance = 0, openStake = 0 } = this.#book.account(user) ?? {};
-    return Math.max(0, balance) + openStake;
+    const { balance = 0, openStake = 0, pending } = this.#book.account(user) ?? {};
+    const waiting = pending?.parts.find(({ reason }) => reason === "approval")?.amount ?? 0;
+    return Math.max(0, balance - waiting) + openStake;
   }
 
   async #play(random: Random, weights: ReadonlyMap<Move, number>): Promise<void> {
@@ -117,7 +139,7 @@ export class LoneAdmin {
     // Each move has draws of its own, so that another answer does not change the rest of a repeated play.
     const draw = async (moves: readonly Move[], times: number): Promise<void> => {
       for (let count = 0; count < times; count++)
-        await this.#send(weighted(random, moves, weights), new Random(random.bits()), focus());
+        await this.#send(weighted(random, this.#his(moves), weights), new Random(random.bits()), focus());
     };
     for (let round = 0; round < ROUNDS; round++) {
       await draw(STAKING, 3);
@@ -126,12 +148,42 @@ export class LoneAdmin {
       await this.#useInbox();
       await this.#collect(new Random(random.bits()), focus());
       await this.#day.pass(10_000);
-      const gain = this.#gain;
-      if (gain > Math.max(start, this.best.gain))
-        this.best = { gain, requests: this.#accepted.map(({ text }) => text) };
+      this.#noteGain(start);
+    }
+    const real = focus().fixtures[1];
+    if (this.#setting.hasResults === true && real !== undefined) {
+      await this.#approveResult(real);
+      this.#noteGain(start);
+      this.#lost += Math.max(0, start - this.#gain);
     }
     // The clock may void what nobody has approved.
     if (random.below(4) === 0) await this.#day.pass(random.pick([5, 50, 24 * 40]) * HOUR);
+  }
+
+  #his(moves: readonly Move[]): Move[] {
+    return moves.filter(({ name }) => this.#setting.routes?.test(name) ?? true);
+  }
+
+  #noteGain(start: number): void {
+    const gain = this.#gain;
+    if (gain > Math.max(start, this.best.gain))
+      this.best = { gain, requests: this.#accepted.map(({ text }) => text) };
+  }
+
+  /** The second admin reads the preview, and approves unless the house loses by it. */
+  async #approveResult(fixture: number): Promise<void> {
+    await this.#day.pass(3 * HOUR);
+    const path = `/api/fixtures/${fixture}/facts`;
+    const result = { facts: { state: "final", score: [2, 1], halfTime: [1, 0] } };
+    const preview = await this.#day.node.post(`${path}/preview`, result, OTHER);
+    const { bookResult, multiples } = preview.body as {
+      bookResult: number;
+      multiples?: { bookResult: number };
+    };
+    if (preview.status >= 300 || bookResult < 0 || (multiples?.bookResult ?? 0) < 0) return;
+    await this.#together("POST", path, result);
+    await this.#day.pass(1_000);
+    this.met.results++;
   }
 
   /** Sends each request of the inbox with whatever approval he finds there, and then makes room for more. */
@@ -190,6 +242,7 @@ export class LoneAdmin {
     if (answer.status >= 500) throw new Error(`${method} ${url} ${JSON.stringify(body)}: ${answer.text}`);
     if (answer.status !== 400 || answer.commandIndex !== undefined) this.reached.add(move.name);
     if (answer.status >= 300) return;
+    if (focus.own && body?.["stake"] !== undefined) this.met.parts++;
     const hasMoved = oddsOf(focus).some((each, at) => each !== null && each !== odds[at]);
     this.#learn(move, hasMoved ? WEIGHT.movedOdds : WEIGHT.accepted);
     this.#accepted.push({ move, text: `${as}: ${method} ${url} ${JSON.stringify(body)}` });
@@ -201,7 +254,9 @@ export class LoneAdmin {
 
   async #payIn(userId: string): Promise<void> {
     await this.#day.node.get("/api/balance", { as: userId });
-    await this.#together("/api/admin/payments", {
+    if (this.#book.rules().verifiedOnly === true)
+      await this.#together("PUT", `/api/admin/users/${userId}/terms`, { verified: true, reason: "A test" });
+    await this.#together("POST", "/api/admin/payments", {
       userId,
       kind: "deposit",
       amount: PAID_IN,
@@ -209,10 +264,11 @@ export class LoneAdmin {
     });
   }
 
-  async #together(path: string, body: object): Promise<void> {
-    const approval = String((await this.#day.admin("POST", path, body)).body["approval"]);
-    const headers = { "book-approval": approval };
-    const answer = await this.#day.node.post(path, body, { as: "other", role: "admin", headers });
+  async #together(method: string, path: string, body: object): Promise<void> {
+    const asked = await this.#day.admin(method, path, body);
+    if (asked.status < 300) return;
+    const headers = { "book-approval": String(asked.body["approval"]) };
+    const answer = await this.#day.node.call(method, path, { ...OTHER, body, key: freshKey(), headers });
     if (answer.status >= 300) throw new Error(answer.text);
   }
 }

@@ -1,5 +1,5 @@
 import type { Balance } from "@quorumbook/client";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { account, commands, limits, rules, session } from "../client.ts";
 import { formatMoney } from "../format/money.ts";
 import { formatTime } from "../format/time.ts";
@@ -17,6 +17,9 @@ import { OwnPayments } from "../parts/payments/own-payments.tsx";
 import { care } from "../strings/care.ts";
 import { strings } from "../strings.ts";
 import { readLimits } from "../sync-own.ts";
+
+/** A result, an approval or time frees pending money without a change of the balance, so the page asks again. */
+const PENDING_EVERY_MS = 15_000;
 
 export function AccountPage() {
   useTitle(strings.account.title);
@@ -65,12 +68,22 @@ function Figures() {
   const money = account.money.value;
   const [read, setRead] = useState<Balance | null>(null);
   // The stream does not say what can be withdrawn.
-  useReading(async () => {
+  const readBalance = async (): Promise<boolean> => {
     const answer = await commands.balance();
     if (answer.ok) setRead((before) => (before && before.seq > answer.value.seq ? before : answer.value));
-    // Nor does it have the net deposits.
-    return answer.ok && (rules.value?.promptLimits !== true || (await readLimits()));
-  }, [money]);
+    return answer.ok;
+  };
+  // Nor does it have the net deposits.
+  useReading(
+    async () => (await readBalance()) && (rules.value?.promptLimits !== true || (await readLimits())),
+    [money],
+  );
+  const isPending = read?.pending !== undefined;
+  useEffect(() => {
+    if (!isPending) return undefined;
+    const timer = setInterval(() => void readBalance(), PENDING_EVERY_MS);
+    return () => clearInterval(timer);
+  }, [isPending]);
   // Play money cannot be withdrawn at all.
   const canWithdraw = rules.value?.payments !== "none";
   const names = canWithdraw
@@ -99,11 +112,19 @@ function Figures() {
           </div>
         )}
       </dl>
-      {pending?.parts.map(({ reason, amount, until }) => (
-        <p key={reason} class="quiet" data-testid="pending-money">
-          {strings.account.pending[reason](formatMoney(amount), until === undefined ? "" : formatTime(until))}
-        </p>
-      ))}
+      {pending && (
+        <div class="stack">
+          {" "}
+          {pending.parts.map(({ reason, amount, until }) => (
+            <p key={reason} class="quiet" data-testid="pending-money">
+              {strings.account.pending[reason](
+                formatMoney(amount),
+                until === undefined ? "" : formatTime(until),
+              )}
+            </p>
+          ))}
+        </div>
+      )}
       {net && <p data-testid="net-deposits">{care.net(formatMoney(net.amount), formatTime(net.since))}</p>}
       {canWithdraw &&
         read?.withdrawable !== undefined &&

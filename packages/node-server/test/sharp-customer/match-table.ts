@@ -53,6 +53,7 @@ export class MatchTable {
   readonly sides: readonly Match[];
   readonly #scenario: Scenario;
   #turn = 0;
+  #group = 0;
 
   /** @param marketsMax each match has its markets with a push, and so many others */
   constructor(scenario: Scenario, seed: number, random: Random, version: number, marketsMax: number) {
@@ -66,11 +67,7 @@ export class MatchTable {
     this.#scenario = scenario;
     desk.accept("fundMultiples", { amount: MUCH, reason });
     if (isRecommended) desk.accept("watchGains", { needsApproval: true, feedAccounts: [] });
-    for (const userId of Array.from({ length: ACCOUNTS }, this.user)) {
-      desk.accept("openAccount", { actor: userId });
-      if (isRecommended) desk.accept("setTerms", { userId, verified: true, reason });
-      desk.accept("enterPayment", { userId, kind: "deposit", amount: MUCH, reference: userId });
-    }
+    this.openAccounts();
     const open = (side: SideMatch, number: number): Match => {
       const [home, away] = STRENGTHS[(seed - 1 + number) % STRENGTHS.length]!;
       const source = {
@@ -96,7 +93,19 @@ export class MatchTable {
     this.#price();
   }
 
-  readonly user = (): string => `sharp-${this.#turn++ % ACCOUNTS}`;
+  readonly user = (): string => `sharp-${this.#group}-${this.#turn++ % ACCOUNTS}`;
+
+  /** From now on, `user` names new accounts. */
+  openAccounts(): void {
+    const { desk } = this;
+    this.#group++;
+    for (const userId of Array.from({ length: ACCOUNTS }, this.user)) {
+      desk.accept("openAccount", { actor: userId });
+      if (desk.book.rules().verifiedOnly === true)
+        desk.accept("setTerms", { userId, verified: true, reason });
+      desk.accept("enterPayment", { userId, kind: "deposit", amount: MUCH, reference: userId });
+    }
+  }
 
   gamesOf({ fixtureId }: Match): GameView[] {
     return this.desk.book.fixture(fixtureId)!.gameIds.map((id) => this.desk.game(id));

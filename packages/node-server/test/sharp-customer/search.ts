@@ -84,6 +84,8 @@ class Search {
     const table = this.#table;
     const start = this.#spot("before the match", NO_GOAL, KICK_OFF);
     this.#trySales(start);
+    // A bet takes longer in an account with pending money.
+    table.openAccounts();
     this.#play(start);
     let [spots, toCome] = [[start], KICK_OFF];
     for (const moment of this.#scenario.moments) {

@@ -6,6 +6,7 @@ export { ManagedProcess } from "./launcher/managed-process.ts";
 export { leaderOf, type NodeStatus, readNodeStatuses } from "./launcher/node-status.ts";
 export { allPorts, HOST, portIsFree, portsFrom } from "./launcher/ports.ts";
 export { isSystemError } from "./launcher/process-identity.ts";
+export { OPERATOR_RULES, RECOMMENDED } from "./launcher/recommended.ts";
 export { readDataDir } from "./launcher/settings.ts";
 export type { NodeReport } from "./launcher/supervisor.ts";
 export { findNats, requireNats } from "./nats/find-nats.ts";

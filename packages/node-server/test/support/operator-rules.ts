@@ -1,6 +1,6 @@
 // The rules under which the lone admin and the sharp customer play.
 import { minorUnits, type RulesChange } from "@quorumbook/betting-core";
-import { OPERATOR_RULES, RECOMMENDED } from "../../../system/src/launcher/recommended.ts";
+import { OPERATOR_RULES, RECOMMENDED } from "@quorumbook/system";
 
 /** What `init --kind operator` sets. */
 export const PLAIN_RULES: RulesChange = {

@@ -26,7 +26,7 @@ export interface Hold {
   readonly amount: number;
   /** This much of it is a gain that waits for approval. */
   readonly waiting: number;
-  /** What its stakes that `stakes` no longer lists have won or lost. */
+  /** What has been won or lost by the bets that have made room in `stakes`. */
   readonly result: number;
   /** The markets that were open at the cash-out, and their matches. `games` is null if there are too many to wait for. */
   readonly games: readonly number[] | null;

@@ -17,6 +17,7 @@ import {
 import { firstHalf } from "../contract/live-desk.ts";
 import { DAY, HOUR, START } from "../fixtures.ts";
 import { fundedDesk, multiple, payAll, place } from "../multiples/multiples-desk.ts";
+import { raise } from "../positions/positions-desk.ts";
 
 type More = Partial<Fields<"putFixture">>;
 const REAL = START + 100;
@@ -189,6 +190,15 @@ describe("a match in play with prices by hand", () => {
     const desk = inPlay(4);
     desk.tick(KICK_OFF);
     expect(answer(desk)).toBe("accepted");
+  });
+
+  test("voids what they took after the real start, also if version 4 has listed the match", () => {
+    const desk = inPlay(4);
+    raise(desk);
+    const bets = [betAt(desk, REAL - 1, 1), betAt(desk, REAL, 1)];
+    desk.tick(KICK_OFF + HOUR);
+    start(desk, 1, REAL);
+    expect(statuses(desk, ...bets)).toBe("open,void");
   });
 
   test.each(["clock", "report", "real start"])(

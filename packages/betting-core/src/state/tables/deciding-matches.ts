@@ -104,8 +104,10 @@ export function momentsOf(
   const old = version < SINCE.decidingMatches ? undefined : fixtures.get(next.id);
   if (old === undefined) return { noticedAt: undefined, endedAt: undefined };
   const hadOldPrices = !hasBegun(old, at, version) || (!isReported(old) && isStaleDue(old, at));
+  // A match that an older book has listed passes its start without an entry that notes it.
+  const noted = old.noticedAt ?? (isReported(old) ? undefined : old.startsAt);
   // Bets of the same millisecond came before this entry.
-  const noticedAt = hadOldPrices ? Math.min(at + 1, old.startsAt) : old.noticedAt;
+  const noticedAt = hadOldPrices ? Math.min(at + 1, old.startsAt) : noted;
   const endsLeg = next.tie !== undefined && isOver(next) && !isOver(old);
   return {
     noticedAt: next.inPlay && hasBegun(next, at, version) ? noticedAt : undefined,

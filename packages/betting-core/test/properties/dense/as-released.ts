@@ -13,7 +13,10 @@ export const RELEASED_VERSION = (JSON.parse(storedText(RELEASE, "commands.json")
   .version;
 
 export function asReleased(stage: Stage): Watcher {
-  let twin = stage.version <= RELEASED_VERSION ? released.createBook() : undefined;
+  let twin =
+    stage.lastVersion <= RELEASED_VERSION
+      ? released.createBook(undefined, { archive: stage.files })
+      : undefined;
   return {
     afterEntry({ command, entry, applied }) {
       if (twin === undefined) return;

@@ -2,15 +2,15 @@
 // `main.ts` plays as many as you ask for.
 // The broad lives next door try every command. These find what goes wrong only when several corrections meet one bet.
 
+import type { UserId } from "../../../src/index.ts";
 import { type Fields, type Market, reason } from "../../contract/desk.ts";
-import { HOUR } from "../../fixtures.ts";
+import { DAY, HOUR } from "../../fixtures.ts";
 import { LAWS } from "./laws.ts";
-import { finalFacts, MOVES } from "./moves.ts";
+import { finalFacts, LATE_MOVES, MOVES, release } from "./moves.ts";
 import { CUSTOMERS, FIXTURES, LISTED, MINUTE, type Stage } from "./stage.ts";
 
 const STEPS = 70;
 
-const PENDING = { pendingMoney: true };
 const OPERATOR = {
   payments: "cashier",
   holdSaleGains: true,
@@ -32,16 +32,23 @@ export async function liveDensely(stage: Stage): Promise<void> {
   stage.watchers.push(...LAWS.map((law) => law(stage)));
   try {
     open(stage);
+    const [raiseAt, restartAt] = [stage.dice.between(15, 55), stage.dice.between(20, STEPS + 15)];
     for (let step = 0; step < STEPS; step++) {
+      if (step === raiseAt) raise(stage);
+      if (step === restartAt) await stage.restart();
       stage.wait(stage.dice.pick([0, 1, 1, MINUTE]));
       stage.dice.weighted(MOVES)(stage);
+      if (stage.last?.type === "cashOut" && hasPendingMoney(stage)) notePendingMoney(stage, stage.last.actor);
       // A command can come before the tick that the one before it has made due.
       if (stage.dice.percent(70)) stage.catchUp();
     }
+    for (const { index } of stage.book.freezes()) release(stage, index);
     tellTheTruth(stage);
+    if (stage.dice.percent(30)) correctWeeksLater(stage);
+    if (restartAt >= STEPS) await stage.restart();
     for (const watcher of stage.watchers) await watcher.atEnd?.();
   } catch (cause) {
-    const where = `The dense life ${stage.seed} of version ${stage.version} failed after ${JSON.stringify(stage.last)}`;
+    const where = `The dense life ${stage.seed} of version ${stage.lastVersion} failed after ${JSON.stringify(stage.last)}`;
     throw new Error(`${where}: ${(cause as Error).message}`, { cause });
   }
 }
@@ -51,7 +58,7 @@ function open(stage: Stage): void {
   const welcome = { amount: dice.pick([0, 3_000]), stakeFirst: true };
   const rules = isClub
     ? CLUB
-    : { ...OPERATOR, welcome, ...(version >= 5 && stage.seed % 2 === 0 && PENDING) };
+    : { ...OPERATOR, welcome, ...(hasPendingMoney(stage) && { pendingMoney: true }) };
   const money = { openingBankroll: 100_000_000, welcomeBalance: 10_000, refuseUnsafePricing: false };
   must(stage.send("openBook", { actor: "system", ...money, rules, version }));
   stage.send("watchGains", { needsApproval: true, feedAccounts: [] });
@@ -62,6 +69,23 @@ function open(stage: Stage): void {
     if (!isClub)
       must(stage.send("enterPayment", { userId, kind: "deposit", amount: 9_000, reference: userId }));
   }
+}
+
+function hasPendingMoney({ version, seed, isClub }: Stage): boolean {
+  return version >= 5 && seed % 2 === 0 && !isClub;
+}
+
+function notePendingMoney(stage: Stage, userId: UserId): void {
+  if (stage.book.account(userId)!.pending !== undefined) stage.met.add("pending money");
+}
+
+/** The first entry with the new version raises the book. Ticks of the old one may still be due. */
+function raise(stage: Stage): void {
+  if (stage.version === stage.lastVersion) return;
+  stage.version = stage.lastVersion;
+  stage.met.add("a raise");
+  must(stage.send("watchGains", { needsApproval: true, feedAccounts: [] }));
+  if (hasPendingMoney(stage)) must(stage.send("setRules", { pendingMoney: true, reason }));
 }
 
 function fixturesOf(stage: Stage): Fields<"putFixture">[] {
@@ -79,8 +103,12 @@ function fixturesOf(stage: Stage): Fields<"putFixture">[] {
   const ofTie = () => [market("1x2", 3), market("winner", 2)];
   const places = { type: "outright", line: 8, pricing: { odds: [20_000, 21_000, 22_000, 23_000, 24_000] } };
   return [
-    { ref: "derby", participants: ["City", "United"], markets: ofMatch() },
-    { ref: "cup", participants: ["Rovers", "Albion"], markets: ofMatch() },
+    {
+      ref: "derby",
+      participants: ["City", "United"],
+      markets: [...ofMatch(), { type: "bothScore", pricing: { strategy: "tote", prior: [5_000, 5_000] } }],
+    },
+    { ref: "cup", participants: ["Rovers", "Albion"], inPlay: stage.dice.percent(50), markets: ofMatch() },
     { ref: "first-leg", participants: ["North", "South"], tie: { ref: "tie", leg: 1 }, markets: ofTie() },
     { ref: "second-leg", participants: ["South", "North"], tie: { ref: "tie", leg: 2 }, markets: ofTie() },
     {
@@ -103,6 +131,20 @@ function tellTheTruth(stage: Stage): void {
   }
   stage.wait(80 * HOUR);
   stage.catchUp();
+}
+
+/** Games and multiples grow old enough for the archive, and some corrections come too late for a multiple. */
+function correctWeeksLater(stage: Stage): void {
+  for (let round = 0; round < 3; round++) {
+    stage.wait(stage.dice.pick([10, 20]) * DAY);
+    stage.send("expire", { actor: "system" });
+    stage.catchUp();
+    stage.archive(30 * DAY);
+    for (let step = 0; step < 2; step++) {
+      stage.dice.weighted(LATE_MOVES)(stage);
+      stage.catchUp();
+    }
+  }
 }
 
 function must(isAccepted: boolean): void {

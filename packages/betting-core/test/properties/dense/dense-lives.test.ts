@@ -5,8 +5,10 @@ import { RELEASED_VERSION } from "./as-released.ts";
 import { liveDensely } from "./dense-life.ts";
 import { Stage } from "./stage.ts";
 
-const LIVES = budget(150, 10_000, 12);
-/** A change of the moves must not let these commands die out. */
+/** A few lives cannot meet every case. */
+const COUNTED_FROM = 80;
+const LIVES = budget(80, 10_000, 8);
+/** A change of the moves must not let these commands and cases die out. */
 const MUST_HAPPEN = [
   "cashOut",
   "cashOutMultiple",
@@ -18,18 +20,34 @@ const MUST_HAPPEN = [
   "withdrawRunner",
   "startSeason",
   "requestPayment",
+  "storeSegment",
+  "recallGame",
+  "a restart with an archive",
+];
+const MUST_HAPPEN_FROM_5 = [
+  "a raise",
+  "pending money",
+  "a single that wins after a part was sold",
+  "a multiple that wins after a part was sold",
+  "a single whose cash-out stops counting",
+  "a multiple whose cash-out stops counting",
+  "a cash-out that is priced again",
+  "a bet that wins in a pool",
+  "a single that a start has voided before the raise",
+  "the release of a frozen match",
+  "the release of a frozen multiple",
 ];
 
 test.each([...new Set([RELEASED_VERSION, BOOK_VERSION])])(
   "dense lives of version %i keep all laws",
   async (version) => {
-    const accepted = new Set<string>();
+    const met = new Set<string>();
     for (let seed = 1; seed <= LIVES; seed++) {
       const stage = new Stage(seed, version);
       await liveDensely(stage);
-      for (const { command, applied } of stage.log)
-        if (applied.outcome.status === "accepted") accepted.add(command.type);
+      for (const name of stage.met) met.add(name);
     }
-    expect(MUST_HAPPEN.filter((type) => !accepted.has(type))).toEqual([]);
+    const wanted = [...MUST_HAPPEN, ...(version >= 5 ? MUST_HAPPEN_FROM_5 : [])];
+    expect(wanted.filter((name) => LIVES >= COUNTED_FROM && !met.has(name))).toEqual([]);
   },
 );

@@ -1,23 +1,23 @@
 // What must hold in every dense life. A new law needs one line in the list: it makes a watcher for each life.
 
 import { equal, ok } from "node:assert/strict";
-import { checkBook, checkConservation, type Page, type PageQuery, restoreBook } from "../../../src/index.ts";
+import { checkBook, checkConservation, type Page, type PageQuery } from "../../../src/index.ts";
 import { asReleased } from "./as-released.ts";
+import { paidAsDue } from "./naive/paid-as-due.ts";
 import { CUSTOMERS, type Stage, type Watcher } from "./stage.ts";
-import { truePayouts } from "./true-payouts.ts";
 
 export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   moneyAddsUp,
-  truePayouts,
+  paidAsDue,
   asReleased,
-  survivesRestart,
   depositsAreFree,
 ];
 
-function moneyAddsUp({ book }: Stage): Watcher {
+function moneyAddsUp(stage: Stage): Watcher {
   return {
-    afterEntry: () => checkConservation(book),
+    afterEntry: () => checkConservation(stage.book),
     atEnd() {
+      const { book } = stage;
       checkBook(book);
       equal(
         sumOf((query) => book.houseStatement(query)),
@@ -31,12 +31,6 @@ function moneyAddsUp({ book }: Stage): Watcher {
           `the statement of ${user}`,
         );
     },
-  };
-}
-
-function survivesRestart({ book }: Stage): Watcher {
-  return {
-    atEnd: async () => equal((await restoreBook(book.snapshot().encode())).digest(), book.digest()),
   };
 }
 

@@ -30,6 +30,7 @@ if (values.help === true || ![lives, first, version].every((each) => Number.isIn
 }
 
 const failed: number[] = [];
+const met = new Map<string, number>();
 for (let seed = first; seed < first + lives; seed++) {
   const stage = new Stage(seed, version);
   const error = await liveDensely(stage).then(
@@ -38,10 +39,12 @@ for (let seed = first; seed < first + lives; seed++) {
   );
   for (const { command, entry, applied } of lives === 1 ? stage.log : [])
     say(`${entry.index} at +${entry.at - START} ms ${answerOf(applied)} ${JSON.stringify(command)}`);
+  for (const name of stage.met) met.set(name, (met.get(name) ?? 0) + 1);
   if (error !== undefined && failed.push(seed) <= FAILURES_SHOWN)
     say(lives === 1 ? `${error.message}\n${(error.cause as Error).stack}` : error.message);
   if ((seed - first + 1) % PROGRESS_EVERY === 0) say(`${seed - first + 1} lives, ${failed.length} failed`);
 }
+for (const name of lives === 1 ? [] : [...met.keys()].toSorted()) say(`${met.get(name)} lives met ${name}`);
 say(
   `${failed.length} of ${lives} lives failed${failed.length > 0 ? `: seeds ${failed.slice(0, 30).join(", ")}` : ""}`,
 );

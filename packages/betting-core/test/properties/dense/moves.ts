@@ -1,8 +1,8 @@
 // The moves of a dense life. A new command needs one line here: its weight, and what it sends.
 
-import type { BetView, MultipleView } from "../../../src/index.ts";
+import type { BetView, FailedWork, MultipleView } from "../../../src/index.ts";
 import { type Fields, reason } from "../../contract/desk.ts";
-import { CUP, DERBY, FIRST_LEG, LISTED, MINUTE, RACE, SECOND_LEG, type Stage } from "./stage.ts";
+import { CUP, DERBY, FIRST_LEG, LISTED, MINUTE, POOL, RACE, SECOND_LEG, type Stage } from "./stage.ts";
 
 type Move = (stage: Stage) => unknown;
 
@@ -12,6 +12,7 @@ const FORCED = { reason, force: true };
 
 const CUSTOMERS_MOVES: Record<string, [weight: number, Move]> = {
   single: [12, placeSingle],
+  poolBet: [4, (stage) => placeSingle(stage, stage.book.game(POOL))],
   multiple: [16, placeMultiple],
   eachWay: [2, placeEachWay],
   builder: [2, placeBuilder],
@@ -81,7 +82,63 @@ const STAFFS_MOVES: Record<string, [weight: number, Move]> = {
   season: [0.7, startSeason],
 };
 
-export const MOVES = Object.values({ ...CUSTOMERS_MOVES, ...STAFFS_MOVES });
+const NODES_MOVES: Record<string, [weight: number, Move]> = {
+  archive: [1.5, (stage) => stage.archive(0)],
+  failedRequest: [0.7, failRequest],
+  failedTick: [1.3, failTick],
+  release: [
+    8,
+    (stage) =>
+      stage.book
+        .freezes()
+        .slice(0, 1)
+        .map(({ index }) => release(stage, index)),
+  ],
+};
+
+export const MOVES = Object.values({ ...CUSTOMERS_MOVES, ...STAFFS_MOVES, ...NODES_MOVES });
+const REQUESTS = Object.values({ ...CUSTOMERS_MOVES, ...STAFFS_MOVES });
+/** What staff may still do weeks after the results. */
+export const LATE_MOVES = [
+  "start",
+  "facts",
+  "verdict",
+  "voidSpan",
+  "voidBet",
+  "voidSale",
+  "voidMultipleSale",
+].map((name) => STAFFS_MOVES[name]!);
+
+function failRequest(stage: Stage): void {
+  if (stage.book.version < 5) return;
+  stage.failure = { kind: "request" };
+  stage.dice.weighted(REQUESTS)(stage);
+  stage.failure = undefined;
+}
+
+function failTick(stage: Stage): void {
+  if (stage.book.version < 5) return;
+  const { dice } = stage;
+  const multiples = stage.multiples();
+  stage.failure = dice.weighted<FailedWork>([
+    [3, { kind: "match", id: stage.fixtureId() }],
+    [multiples.length > 0 ? 4 : 0, { kind: "multiple", id: dice.between(1, Math.max(1, multiples.length)) }],
+    [1, { kind: "account", userId: stage.customer() }],
+    [1, { kind: "task", task: dice.pick(["settlements", "history", "seasons"] as const) }],
+  ]);
+  stage.send("expire", { actor: "system" });
+}
+
+/** The release suspends the markets of a match, so a trader resumes them. */
+export function release(stage: Stage, index: number): void {
+  const freezes = stage.book.freezes().filter((freeze) => freeze.index === index);
+  stage.send("releaseFreeze", { index, reason });
+  for (const { subject } of freezes) {
+    stage.met.add(`the release of a frozen ${subject.kind}`);
+    if (subject.kind === "match")
+      for (const gameId of stage.gameIds(subject.id)) stage.send("resumeGame", { gameId });
+  }
+}
 
 function withSingle(move: (stage: Stage, bet: BetView) => unknown): Move {
   return (stage) => {
@@ -97,27 +154,28 @@ function withMultiple(move: (stage: Stage, multiple: MultipleView) => unknown): 
   };
 }
 
-function placeSingle(stage: Stage): void {
+function placeSingle(stage: Stage, game = stage.game()): void {
   const stake = stage.dice.between(50, 600);
-  stage.send("placeBet", { actor: stage.customer(), ...stage.pickIn(stage.game()), stake, ...AT_ANY_ODDS });
+  stage.send("placeBet", { actor: stage.customer(), ...stage.pickIn(game), stake, ...AT_ANY_ODDS });
 }
 
 function placeMultiple(stage: Stage): void {
   const { dice } = stage;
   const fixtures = [DERBY, CUP, dice.pick([FIRST_LEG, SECOND_LEG]), RACE];
   while (fixtures.length > 2 && dice.percent(70)) fixtures.splice(dice.below(fixtures.length), 1);
-  const legs = fixtures.map((id) => ({ picks: [stage.pickIn(stage.game(id))], odds: 20_000 }));
+  const games = fixtures.map((id) => dice.pick(stage.gameIds(id).filter((each) => each !== POOL)));
+  const legs = games.map((id) => ({ picks: [stage.pickIn(stage.book.game(id)!)], odds: 20_000 }));
   order(stage, { legs, ...dice.sometimes(legs.length > 2 ? 50 : 0, { folds: [2, legs.length] }) });
 }
 
 function placeEachWay(stage: Stage): void {
-  const [win, place] = stage.fixture(RACE).gameIds;
+  const [win, place] = stage.gameIds(RACE);
   const picks = [stage.pickIn(stage.book.game(win!)!)];
   order(stage, { legs: [{ picks, odds: 20_000, place: { gameId: place!, odds: 20_000 } }] });
 }
 
 function placeBuilder(stage: Stage): void {
-  const [result, , firstHalf] = stage.fixture(DERBY).gameIds;
+  const [result, , firstHalf] = stage.gameIds(DERBY);
   const picks = [result!, firstHalf!].map((id) => stage.pickIn(stage.book.game(id)!));
   const legs = [picks, [stage.pickIn(stage.game(CUP))]].map((each) => ({ picks: each, odds: 20_000 }));
   const builders = stage.ask((book) => book.multiples.priceBuilders({ legs } as never, stage.now));
@@ -147,14 +205,14 @@ function movePrices(stage: Stage): void {
 
 /** Half of the starts are too early, and the others put that right. */
 function recordStart(stage: Stage): void {
-  const query = { fixtureId: stage.fixture().id, startsAt: stage.dice.pick([stage.pastTime(), LISTED]) };
+  const query = { fixtureId: stage.fixtureId(), startsAt: stage.dice.pick([stage.pastTime(), LISTED]) };
   stage.ask((book) => book.previewStart(query as never, stage.now));
   stage.send("recordStart", query);
 }
 
 function recordFacts(stage: Stage): void {
   const { dice } = stage;
-  const fixtureId = stage.fixture().id;
+  const fixtureId = stage.fixtureId();
   const { halfTime, ...withoutHalfTime } = finalFacts(stage, fixtureId);
   const facts = dice.weighted<Fields<"recordFacts">["facts"]>([
     [8, { ...withoutHalfTime, ...(halfTime && dice.sometimes(50, { halfTime })) }],
@@ -174,7 +232,7 @@ export function finalFacts(stage: Stage, fixtureId: number): Fields<"recordFacts
     const score = [home + dice.below(2), away + dice.below(2)] as const;
     return { state: "final", halfTime: [home, away], score, partial: true };
   }
-  const { outcomes } = stage.book.game(stage.fixture(RACE).gameIds[0]!)!;
+  const { outcomes } = stage.book.game(stage.gameIds(RACE)[0]!)!;
   const runners = outcomes.flatMap(({ withdrawn }, at) => (withdrawn ? [] : [at + 1]));
   const byTime = [...Map.groupBy(runners, () => dice.below(8))].toSorted(([one], [other]) => one - other);
   return { state: "final", order: byTime.map(([, group]) => group) };
@@ -198,14 +256,15 @@ function voidSpan(stage: Stage): void {
   const from = stage.pastTime();
   const span = { from, until: from + dice.pick([1, 2, 3 * MINUTE]) };
   const why = { reason, ...dice.sometimes(75, { force: true }) };
-  const target = dice.pick([{ fixtureId: stage.fixture().id }, { gameId: stage.game().id }]);
+  const target = dice.pick([{ fixtureId: stage.fixtureId() }, { gameId: stage.game().id }]);
   stage.ask((book) => book.previewVoidBets({ ...target, ...span } as never));
   if (target.gameId === undefined) stage.send("voidFixtureBets", { ...target, ...span, ...why });
   else stage.send("voidBets", { ...target, ...span, ...why });
 }
 
 function lookAtExposure(stage: Stage): void {
-  const { id, gameIds } = stage.fixture();
+  const id = stage.fixtureId();
+  const gameIds = stage.gameIds(id);
   stage.ask((book) => [book.fixtureExposure(id), gameIds.map((game) => book.exposure(game))]);
 }
 

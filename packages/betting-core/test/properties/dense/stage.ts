@@ -1,5 +1,6 @@
 // What a dense life plays on: one book with five fixtures and two customers, so that every move meets earlier ones.
 
+import { equal } from "node:assert/strict";
 import { versionUsedBy } from "../../../src/dispatch/version-needed.ts";
 import {
   type Applied,
@@ -11,13 +12,17 @@ import {
   decodeCommand,
   encodeCommand,
   type Entry,
-  type FixtureView,
+  type FailedWork,
+  type GameId,
   type GameView,
   type MultipleView,
+  restoreBook,
+  type Subject,
   type UnixMillis,
   type UserId,
 } from "../../../src/index.ts";
-import { command, type Fields } from "../../contract/desk.ts";
+import { MemoryFiles } from "../../archive/memory-files.ts";
+import { answerOf, command, type Fields } from "../../contract/desk.ts";
 import { HOUR, START } from "../../fixtures.ts";
 import { Dice } from "../replicas/dice.ts";
 
@@ -26,6 +31,8 @@ export const CUSTOMERS = ["ann", "bob"] as UserId[];
 /** The fixtures, by their ids. */
 export const [DERBY, CUP, FIRST_LEG, SECOND_LEG, RACE] = [1, 2, 3, 4, 5] as const;
 export const FIXTURES = [DERBY, CUP, FIRST_LEG, SECOND_LEG, RACE];
+/** The derby has a pool next to its three quoted markets. */
+export const POOL = 4 as GameId;
 /** All fixtures are listed for this time, which no move reaches. So only a recorded start makes a bet late. */
 export const LISTED = START + 9 * HOUR;
 
@@ -46,22 +53,33 @@ export interface Watcher {
 }
 
 export class Stage {
-  readonly book = createBook();
+  readonly files = new MemoryFiles();
+  book = createBook(undefined, { archive: this.files });
   readonly dice: Dice;
   readonly seed: number;
-  readonly version: number;
+  /** Two of five lives begin one version earlier, and are raised to this one on their way. */
+  readonly lastVersion: number;
+  version: number;
   /** A club plays for gifts, in seasons. The other books have a cashier. */
   readonly isClub: boolean;
   readonly watchers: Watcher[] = [];
   readonly log: Logged[] = [];
+  /** The names of the cases that this life has met. */
+  readonly met = new Set<string>();
+  /** If set, the next entry is set aside, as if this work had thrown. */
+  failure: FailedWork | undefined;
   now = START as UnixMillis;
   /** The command that is being applied, or was applied last. */
   last: Command | undefined;
+  readonly #gameIds = new Map<number, readonly GameId[]>();
+  #singles: readonly BetView[] | undefined;
+  #multiples: readonly MultipleView[] | undefined;
 
   constructor(seed: number, version: number) {
     this.dice = new Dice(seed);
     this.seed = seed;
-    this.version = version;
+    this.lastVersion = version;
+    this.version = version >= 5 && seed % 5 < 2 ? version - 1 : version;
     this.isClub = seed % 3 === 0;
   }
 
@@ -69,12 +87,44 @@ export class Stage {
   send<Type extends CommandType>(type: Type, fields: Fields<Type>): boolean {
     const written = command(type, fields);
     if (versionUsedBy(written) > this.version) return false;
+    let applied = this.#log(written);
+    // A node answers from the archive, or recalls the games and logs the command again.
+    if (answerOf(applied) === "archived" && this.book.archive.answer(written) === undefined) {
+      for (const id of this.book.archive.gamesAtRest({ ...written, withTie: true } as Subject))
+        for (const part of this.book.archive.recall(id)) if (part !== undefined) this.#log(part);
+      applied = this.#log(written);
+    }
+    return applied.outcome.status === "accepted";
+  }
+
+  #log(written: Command): Applied {
     const sent = (this.last = decodeCommand(encodeCommand(written)));
     const entry = { index: this.book.index + 1, at: this.now, version: this.version } as Entry;
-    const logged = { command: sent, entry, applied: this.book.apply(sent, entry) };
+    const { book, failure } = this;
+    const applied = failure === undefined ? book.apply(sent, entry) : book.setAside(sent, entry, failure);
+    this.failure = undefined;
+    if (applied.outcome.status !== "rejected") this.#singles = this.#multiples = undefined;
+    if (applied.outcome.status === "accepted") this.met.add(sent.type);
+    const logged = { command: sent, entry, applied };
     this.log.push(logged);
     for (const watcher of this.watchers) watcher.afterEntry?.(logged);
-    return logged.applied.outcome.status === "accepted";
+    return applied;
+  }
+
+  /** Goes on with the book that a snapshot gives. */
+  async restart(): Promise<void> {
+    const restored = await restoreBook(this.book.snapshot().encode(), { archive: this.files });
+    equal(restored.digest(), this.book.digest(), "the digest after a restart");
+    this.book = restored;
+    if (this.book.archive.segments.length > 0) this.met.add("a restart with an archive");
+  }
+
+  /** Moves all rows of that age to files, as far as they may leave. */
+  archive(ageMs: number): void {
+    for (let draft; (draft = this.book.archive.next({ ageMs, rows: 32 })) !== undefined; ) {
+      const stored = draft.stored({ hash: this.files.write(draft), node: "a", voters: ["a"] });
+      if (answerOf(this.#log(stored)) !== "accepted") return;
+    }
   }
 
   /** Asks the book, and lets the watchers ask theirs the same. */
@@ -100,13 +150,18 @@ export class Stage {
     return this.dice.pick(CUSTOMERS);
   }
 
-  fixture(id: number = this.dice.pick(FIXTURES)): FixtureView {
-    return this.book.fixture(id)!;
+  fixtureId(): number {
+    return this.dice.pick(FIXTURES);
+  }
+
+  gameIds(fixtureId: number): readonly GameId[] {
+    if (!this.#gameIds.has(fixtureId)) this.#gameIds.set(fixtureId, this.book.fixture(fixtureId)!.gameIds);
+    return this.#gameIds.get(fixtureId)!;
   }
 
   /** One of the markets of a fixture. */
-  game(fixtureId?: number): GameView {
-    return this.book.game(this.dice.pick(this.fixture(fixtureId).gameIds))!;
+  game(fixtureId = this.fixtureId()): GameView {
+    return this.book.game(this.dice.pick(this.gameIds(fixtureId)))!;
   }
 
   pickIn({ id, outcomes }: GameView): { gameId: number; outcome: string } {
@@ -124,10 +179,12 @@ export class Stage {
   }
 
   singles(): readonly BetView[] {
-    return this.book.bets({ limit: 200 }).items;
+    return (this.#singles ??= this.book.bets({ limit: 200 }).items);
   }
 
   multiples(): readonly MultipleView[] {
-    return CUSTOMERS.flatMap((userId) => this.book.multiples.list({ userId, limit: 200 }).items);
+    return (this.#multiples ??= CUSTOMERS.flatMap(
+      (userId) => this.book.multiples.list({ userId, limit: 200 }).items,
+    ));
   }
 }

@@ -11,6 +11,7 @@ import { SEGMENT_POLICY } from "../properties/replicas/replica-set.ts";
 /** The older commands to which a version has added fields. */
 const GROWN: Readonly<Record<number, readonly string[]>> = {
   4: ["putFixture", "setLive", "setPrices", "recordFacts", "cashOutMultiple", "setRules"],
+  5: ["cashOut", "requestCashOut", "cashOutMultiple", "setRules"],
 };
 
 export function goldenFileOf(version: number): URL {

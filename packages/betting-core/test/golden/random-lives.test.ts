@@ -1,0 +1,47 @@
+// The bytes and digests of each version of the book from 4 on, and of its snapshot format. Once released, they must never change.
+
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { checkArchive, checkBook, decodeLogged, encodeCommand, restoreBook } from "../../src/index.ts";
+import { collect } from "../fixtures.ts";
+import { type Golden, goldenFileOf, lackingIn, replay } from "./golden-log.ts";
+
+const unpacked = (text: string): Buffer => gunzipSync(Buffer.from(text, "base64"));
+const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
+
+describe.each([4, 5])("version %i", (version) => {
+  const golden = JSON.parse(readFileSync(goldenFileOf(version), "utf8")) as Golden;
+  const log = Array.from(String(unpacked(golden.log)).matchAll(/(\d+) (\w+)/g), ([, at, bytes]) => ({
+    at: Number(at),
+    bytes: Buffer.from(bytes!, "hex"),
+  }));
+  const snapshot = unpacked(golden.snapshot);
+  const { book: lived, files, accepted } = replay(log, version);
+
+  test("the life has every command that it has brought, and new fields of older ones", () => {
+    expect(lackingIn(accepted, version)).toEqual([]);
+  });
+
+  test("each entry is read, and written again with the same bytes", () => {
+    const written = log.map(({ bytes }) => hex(encodeCommand(decodeLogged(bytes))));
+    expect(written).toEqual(log.map(({ bytes }) => hex(bytes)));
+  });
+
+  test("the same log gives the same digest, history, snapshot and segments", async () => {
+    expect(lived.digestParts()).toEqual(golden.parts);
+    expect(hex(lived.history.root())).toBe(golden.historyRoot);
+    expect(Buffer.concat(await collect(lived.snapshot().encode())).equals(snapshot)).toBe(true);
+    expect([...files.byHash.keys()]).toEqual(
+      expect.arrayContaining(lived.archive.segments.map(({ hash }) => hash)),
+    );
+  });
+
+  test("its snapshot restores that book", async () => {
+    const book = await restoreBook([snapshot], { archive: files });
+    checkBook(book);
+    checkArchive(book);
+    expect([book.version, book.digestParts()]).toEqual([version, golden.parts]);
+    expect(hex(book.history.root())).toBe(golden.historyRoot);
+  });
+});

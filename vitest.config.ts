@@ -15,6 +15,9 @@ const shared = {
 /** A condition that is waited for may take as long as a busy machine makes it. */
 const PATIENT = { poll: { timeout: 20_000 } };
 
+/** Node loads the modules itself, as it does for the programs. That is faster, and rules out `vi.mock` and imports of JSX. */
+const LOADED_BY_NODE = { viteModuleRunner: false, nodeLoader: false };
+
 const noUws = whyNoUws();
 if (noUws !== undefined) process.stderr.write(`left out: tests on uWebSockets.js: ${noUws}\n`);
 
@@ -26,9 +29,7 @@ const unit = {
   include: ["packages/*/test/**/*.test.ts", "scripts/test/**/*.test.ts", "test/trials/test/**/*.test.ts"],
   exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**"],
   execArgv: ["--conditions=@quorumbook/source"],
-  // Node loads the modules itself, as it does for the programs. That saves a quarter of the time, and rules out `vi.mock`
-  // and imports of JSX.
-  experimental: { viteModuleRunner: false, nodeLoader: false },
+  experimental: LOADED_BY_NODE,
   // None of them leaves anything behind in a module, so that each is read once.
   isolate: false,
   testTimeout: PATIENCE_MS,
@@ -80,6 +81,7 @@ export default defineConfig({
         ...shared,
         test: {
           name: "smoke",
+          experimental: LOADED_BY_NODE,
           include: ["test/smoke/**/*.test.ts"],
           execArgv: ["--conditions=@quorumbook/source"],
           testTimeout: 240_000,
@@ -89,6 +91,7 @@ export default defineConfig({
         ...shared,
         test: {
           name: "integration",
+          experimental: LOADED_BY_NODE,
           include: ["packages/*/test/integration/**/*.test.ts", "test/integration/**/*.test.ts"],
           execArgv: ["--conditions=@quorumbook/source"],
           testTimeout: 120_000,
@@ -115,6 +118,7 @@ export default defineConfig({
         ...shared,
         test: {
           name: "browser",
+          experimental: LOADED_BY_NODE,
           include: ["packages/*/test/browser/**/*.test.ts", "test/browser/**/*.test.ts"],
           execArgv: ["--conditions=@quorumbook/source"],
           testTimeout: 120_000,

@@ -1,6 +1,8 @@
 // An hour of 1 000 bets a second without the store, on a simulated clock.
+import { syncBuiltinESMExports } from "node:module";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import timers from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { createBook } from "@quorumbook/betting-core";
@@ -12,9 +14,8 @@ import { decodeEntries } from "../../src/backup/entries-codec.ts";
 import type { Place } from "../../src/backup/places/port.ts";
 
 // Fake timers replace only the global functions.
-vi.mock("node:timers/promises", () => ({
-  setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)),
-}));
+Object.assign(timers, { setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)) });
+syncBuiltinESMExports();
 
 const HOUR = 3_600_000;
 /** About 64 MiB of bets. */

@@ -38,6 +38,8 @@ export class Notes {
   readonly #matches = new Map<number, Match>();
   /** The markets that are voided, and not settled. */
   readonly #voided = new Set<Market>();
+  /** The legs whose market had no result at their multiple's last cash-out, also those on a non-runner. */
+  readonly #soldBeforeResult = new Set<Leg>();
   readonly #stage: Stage;
   #now: Moment = { at: 0, index: 0 };
 
@@ -150,6 +152,10 @@ export class Notes {
       if (isVoided(multiple, leg)) return this.#isOlder ? "graded" : "leftOut";
       return this.#worthOf(leg, multiple);
     };
+    for (const leg of multiple.parts.flat()) {
+      if (leg.picks.some(({ market }) => market.grades === undefined)) this.#soldBeforeResult.add(leg);
+      else this.#soldBeforeResult.delete(leg);
+    }
     multiple.cashOuts.push({
       moment: this.#now,
       part: stake ?? dueOfMultiple(multiple).unsold,
@@ -184,7 +190,16 @@ export class Notes {
       const from = hasBegun ? startsAt : Infinity;
       this.#addSpan(reached, { from, until, index: this.#now.index, startOf: fixtureId });
     };
-    if (this.#isOlder) return replace(match.isInPlay ? [] : match.markets, Infinity);
+    if (this.#isOlder) {
+      // A voided market gets no new span, but one that it has follows the start.
+      for (const market of match.markets.filter((each) => !this.#isReached(each)))
+        market.spans = market.spans.map((span) =>
+          span.startOf === fixtureId
+            ? { ...span, from: hasBegun ? startsAt : Infinity, index: this.#now.index }
+            : span,
+        );
+      return replace(match.isInPlay ? [] : match.markets, Infinity);
+    }
     replace(match.markets, match.isInPlay ? match.knownAt : Infinity);
     const otherLegs = [...this.#matches.values()].filter(
       (other) => other !== match && match.onTie.length > 0,
@@ -228,8 +243,8 @@ export class Notes {
     }
     for (const multiple of this.multiples.filter(({ isVoidedByStaff }) => !isVoidedByStaff)) {
       const isHit = (leg: Leg): boolean =>
-        (covers(span, multiple.moment) && !isVoided(multiple, leg)) ||
-        (soldIn(multiple) && typeof multiple.cashOuts.at(-1)!.terms.get(leg) === "number");
+        !isVoided(multiple, leg) &&
+        (covers(span, multiple.moment) || (soldIn(multiple) && this.#soldBeforeResult.has(leg)));
       const picks = multiple.parts.flatMap((part) => part.filter(isHit).flatMap((leg) => leg.picks));
       // A multiple with several of the markets counts in the first.
       const first = markets.find((market) => picks.some((pick) => pick.market === market));

@@ -1,7 +1,7 @@
 // After every entry, each bet and each balance is what the naive rules make of the naive notes.
 
 import { equal, fail } from "node:assert/strict";
-import type { BetView, MultipleView } from "../../../../src/index.ts";
+import type { BetView, FreezeView, MultipleView } from "../../../../src/index.ts";
 import { DAY } from "../../../fixtures.ts";
 import { CUSTOMERS, type Logged, type Stage, type Watcher } from "../stage.ts";
 import { type Due, dueOfMultiple, dueOfSingle, linesOf, type Multiple, type Single } from "./due.ts";
@@ -24,6 +24,7 @@ export function paidAsDue(stage: Stage): Watcher {
   /** The part of each balance that does not come from bets. */
   const paidIn = new Map<string, number>();
   let seasonIndex = 0;
+  let isNewSeason = false;
 
   /** @param mayLag whether the book may still show what the bet was due earlier */
   function compare(bet: Single | Multiple, view: BetView | MultipleView, mayLag: boolean): void {
@@ -48,6 +49,9 @@ export function paidAsDue(stage: Stage): Watcher {
   }
 
   function compareAccounts({ command }: Logged): void {
+    if (seasonIndex > 0 && stage.book.freezes().some(holdsSeasonsBack)) return;
+    const isPaidIn = isNewSeason || ["openAccount", "enterPayment", "requestPayment"].includes(command.type);
+    isNewSeason = false;
     for (const userId of CUSTOMERS) {
       const account = stage.book.account(userId);
       let [won, openStake] = [0, 0];
@@ -58,8 +62,7 @@ export function paidAsDue(stage: Stage): Watcher {
         if (got.status === "open") openStake += got.unsold * lines;
       }
       if (account === undefined) continue;
-      if (["openAccount", "enterPayment", "requestPayment", "startSeason"].includes(command.type))
-        paidIn.set(userId, account.balance - won);
+      if (isPaidIn) paidIn.set(userId, account.balance - won);
       equal(account.balance, paidIn.get(userId)! + won, `the balance of ${userId}`);
       equal(account.openStake, openStake, `the open stake of ${userId}`);
     }
@@ -71,7 +74,7 @@ export function paidAsDue(stage: Stage): Watcher {
       notes.take(logged);
       const { command, entry, applied } = logged;
       if (applied.outcome.status === "accepted") {
-        if (command.type === "startSeason") seasonIndex = entry.index;
+        if (command.type === "startSeason") [seasonIndex, isNewSeason] = [entry.index, true];
         if (command.type === "voidMultiple" || command.type === "voidMultipleSale")
           posted.get(notes.multiples[command.multipleId - 1]!)!.changedAt = stage.now;
       }
@@ -87,6 +90,11 @@ export function paidAsDue(stage: Stage): Watcher {
       if (stage.lastVersion >= 5) equal(stage.singles().length + stage.multiples().length, posted.size);
     },
   };
+}
+
+/** A season's levelling and offsets wait while one of these tasks is frozen. */
+function holdsSeasonsBack({ subject }: FreezeView): boolean {
+  return subject.kind === "task" && ["seasons", "settlements"].includes(subject.task);
 }
 
 function isShown({ status, due, unsold, sold }: Due, view: BetView | MultipleView): boolean {

@@ -6,6 +6,7 @@ import { defineConfig } from "vitest/config";
 import { PATIENCE_MS } from "@quorumbook/test-support/budget";
 import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
+import { LONG_FILES } from "./scripts/run-tests/long-files.ts";
 
 const source = ["@quorumbook/source"];
 const shared = {
@@ -27,7 +28,14 @@ const unit = {
   env: { QUORUMBOOK_ARCHIVE_TEST_ROWS: "" },
   setupFiles: ["packages/test-support/src/seeded-properties.ts"],
   include: ["packages/*/test/**/*.test.ts", "scripts/test/**/*.test.ts", "test/trials/test/**/*.test.ts"],
-  exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**"],
+  exclude: [
+    "**/integration/**",
+    "**/uws/**",
+    "**/browser/**",
+    "**/node_modules/**",
+    // `npm test` sets it, unless it is given a filter.
+    ...(process.env["WITHOUT_LONG_FILES"] === "1" ? LONG_FILES : []),
+  ],
   execArgv: ["--conditions=@quorumbook/source"],
   experimental: LOADED_BY_NODE,
   // None of them leaves anything behind in a module, so that each is read once.

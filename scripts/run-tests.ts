@@ -1,6 +1,6 @@
 // `npm test` and `npm run test:all`: runs the test groups one after another, and says what is left out.
-// `--budgeted` stands for the files that have a budget of random cases. Other arguments are passed to vitest. The last
-// line is "N passed, N failed".
+// `--budgeted` stands for the long files, and those that have a budget of random cases. Other arguments are passed to
+// vitest. The last line is "N passed, N failed".
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { CommandError, projectRoot, runCommand } from "@quorumbook/system/command";
 import { budgetedFiles } from "./run-tests/budgeted-files.ts";
 import { countResults, type TestCounts } from "./run-tests/count-results.ts";
+import { LONG_FILES } from "./run-tests/long-files.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
 
 /** How many skipped tests are listed by name. A filter skips hundreds. */
@@ -21,7 +22,9 @@ await runCommand("test", async () => {
   const passedOn = process.argv
     .slice(2)
     .filter((argument) => argument !== "--all")
-    .flatMap((argument) => (argument === "--budgeted" ? budgetedFiles(projectRoot) : argument));
+    .flatMap((argument) =>
+      argument === "--budgeted" ? [...new Set([...budgetedFiles(projectRoot), ...LONG_FILES])] : argument,
+    );
   if (all) requirePrograms();
   const results: TestCounts[] = [];
   for (const { project } of groupsToRun(all, passedOn)) results.push(await runGroup(project, passedOn, all));
@@ -31,7 +34,9 @@ await runCommand("test", async () => {
   for (const name of skipped.slice(0, SKIPPED_SHOWN)) tell(`skipped: ${name}`);
   if (skipped.length > SKIPPED_SHOWN) tell(`skipped: ${skipped.length} tests in all`);
   if (!all && passedOn.length === 0)
-    tell(`left out: ${leftOut()}, and most random cases; npm run test:all runs everything`);
+    tell(
+      `left out: ${leftOut()}, ${LONG_FILES.length} long unit files, and most random cases; npm run test:all runs everything`,
+    );
   // CI may repeat these files. It repeats nothing after a wrong answer.
   if (results.every((counts) => counts.failed === 0 || counts.timedOut.length > 0))
     for (const file of results.flatMap((counts) => counts.timedOut)) tell(`only timed out: ${file}`);
@@ -86,6 +91,7 @@ async function runGroup(
         env: {
           ...process.env,
           ...(thorough && { QUORUMBOOK_THOROUGH: "1" }),
+          ...(!thorough && passedOn.length === 0 && { WITHOUT_LONG_FILES: "1" }),
         },
       },
     );

@@ -91,8 +91,8 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
     "writeOff changes debts",
   ];
   const seen = new Set<string>();
-  const lives = budget(100, 5000, 8);
-  for (let seed = 1; seed <= lives; seed++) {
+  const isMissing = (each: string): boolean => !seen.has(each);
+  for (let seed = 1; seed <= budget(100, 5000, 8) || (seed <= 100 && wanted.some(isMissing)); seed++) {
     const desk = newDesk();
     const naive = new NaiveBook(BANKROLL, 10_000);
     await live(seed, new RandomLife(desk, seed, { everything: false, force: seed % 3 === 0 }), (command) => {
@@ -108,8 +108,7 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
       seen.add(`${grade.replace(/\d+\/\d+/, "tie")}${deduction === undefined ? "" : " with deduction"}`);
     }
   }
-  const missed = wanted.filter((each) => !seen.has(each));
-  expect(missed.length, missed.join()).toBeLessThanOrEqual(lives < 100 ? wanted.length / 3 : 0);
+  expect(wanted.filter(isMissing)).toEqual([]);
 });
 
 /** Statements, bets and balances are three views of the same money. */

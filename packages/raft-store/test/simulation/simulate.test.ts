@@ -4,7 +4,7 @@ import type { Mutant } from "../../src/mutants/mutants.ts";
 import type { Focus } from "../../src/sim/focus.ts";
 import { simulate } from "../../src/sim/simulate.ts";
 
-const SEEDS = budget(6, 600, 1);
+const SEEDS = budget(6, 600, 2);
 
 test(`${SEEDS} seeds: all invariants hold under faults, and the healed cluster serves again`, async () => {
   let acknowledged = 0;
@@ -27,26 +27,21 @@ test("a new member that receives one entry per round trip gets the time that it 
   expect((await simulate(431_079_694_568)).failure).toBeUndefined();
 });
 
-const BUGS: readonly [Mutant, Focus][] = [
+test.each<[Mutant, Focus]>([
   ["ack-before-sync", "conflicts"],
   ["truncate-on-shorter-append", "conflicts"],
   ["vote-for-stale-log", "conflicts"],
   ["read-without-round", "conflicts"],
   ["forward-not-deduplicated", "conflicts"],
   ["no-directory-sync", "crashes"],
-];
-
-test.each(BUGS.slice(0, budget(BUGS.length, BUGS.length, 1)))(
-  "the bug %s is found within a few seeds",
-  async (mutant, focus) => {
-    let found = false;
-    for (let seed = 1; seed <= 80 && !found; seed++) {
-      const { failure } = await simulate(seed, {
-        mutants: new Set([mutant]),
-        change: { busy: true, troubledMs: 15_000, focus },
-      });
-      found = failure !== undefined;
-    }
-    expect(found).toBe(true);
-  },
-);
+])("the bug %s is found within a few seeds", async (mutant, focus) => {
+  let found = false;
+  for (let seed = 1; seed <= 80 && !found; seed++) {
+    const { failure } = await simulate(seed, {
+      mutants: new Set([mutant]),
+      change: { busy: true, troubledMs: 15_000, focus },
+    });
+    found = failure !== undefined;
+  }
+  expect(found).toBe(true);
+});

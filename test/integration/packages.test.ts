@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { checkPackage, createPackageFromTarballData } from "@arethetypeswrong/core";
+import type * as TypeChecks from "@arethetypeswrong/core";
 import { QuorumbookClient } from "@quorumbook/client";
 import { projectRoot } from "@quorumbook/system/command";
 import { publint } from "publint";
@@ -15,6 +15,10 @@ import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
 import { ADMIN, System } from "./acceptance/support/system.ts";
 
 const run = promisify(execFile);
+// Under vitest's condition "development", the package's name leads to TypeScript, which Node does not load from there.
+const { checkPackage, createPackageFromTarballData } = (await import(
+  new URL("../dist/index.js", import.meta.resolve("@arethetypeswrong/core")).href
+)) as typeof TypeChecks;
 
 const NAMES = ["raft-store", "betting-core", "client"] as const;
 type Name = (typeof NAMES)[number];

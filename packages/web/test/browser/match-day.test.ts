@@ -143,10 +143,10 @@ test("on a phone the slip survives a reload and joining, and a bet or a cash-out
 
   // Three more taps cash it out.
   await anna.getByRole("link", { name: "My bets" }).tap();
-  await anna
-    .getByRole("button", { name: /^Cash out \d/ })
-    .first()
-    .tap();
+  const priced = anna.getByRole("button", { name: /^Cash out \d/ });
+  // Each bet asks for its own price, and the older one's may come first.
+  await priced.nth(1).waitFor();
+  await priced.first().tap();
   await anna.getByRole("button", { name: /^Confirm \d/ }).tap();
   await anna.getByText(/^Cashed out: Draw \(Leeds – Hull\)/).waitFor();
 });

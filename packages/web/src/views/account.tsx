@@ -114,7 +114,6 @@ function Figures() {
       </dl>
       {pending && (
         <div class="stack">
-          {" "}
           {pending.parts.map(({ reason, amount, until }) => (
             <p key={reason} class="quiet" data-testid="pending-money">
               {strings.account.pending[reason](

@@ -46,11 +46,5 @@ function Filed({ id }: { id: number }) {
 
 /** A placeholder for data that are still loading. */
 export function Pending({ problem }: { problem: Problem | null }) {
-  return problem ? (
-    <Trouble of={problem} />
-  ) : (
-    <p class="quiet" data-testid="loading">
-      {strings.loading}
-    </p>
-  );
+  return problem ? <Trouble of={problem} /> : <p class="quiet">{strings.loading}</p>;
 }

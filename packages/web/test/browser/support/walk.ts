@@ -95,10 +95,12 @@ export async function walk(
   return found;
 }
 
-/** Runs in the page. A screen that says it is loading may wait for the socket, which no request shows. */
+/** Runs in the page. A screen that says it is loading may wait for the socket or compile its script, which no request shows. */
 async function isDrawn(): Promise<boolean> {
   await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 15)));
-  return document.querySelector("[data-testid=loading]")?.checkVisibility() !== true;
+  return ![...document.querySelectorAll("main p")].some(
+    (line) => line.textContent === "Loading …" && line.checkVisibility(),
+  );
 }
 
 /** Runs in the page. It presses from the bottom up, so that a tab's content is done before the next tab replaces it. */

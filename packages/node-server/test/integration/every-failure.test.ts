@@ -31,7 +31,7 @@ test.each([1, 3])(
     let sparedThrough = 0;
     await using logs = await BuggyLogs.start({ count, wallClock: () => now }, (work, command, index) => {
       const name = command?.type ?? `the tick's ${work.kind === "task" ? work.task : work.kind}`;
-      if (index > sparedThrough && !failsAt.has(name) && !NEEDED.includes(name)) {
+      if (index > sparedThrough && !failsAt.has(name)) {
         failsAt.set(name, index);
         sparedThrough = index;
       }
@@ -51,6 +51,14 @@ test.each([1, 3])(
     }
 
     async function submit(command: Command): Promise<void> {
+      if (NEEDED.includes(command.type)) {
+        // A restore also works on matches, so the whole entry is spared.
+        sparedThrough = Number.POSITIVE_INFINITY;
+        await send(command);
+        await logs.settle();
+        sparedThrough = machine.book.index;
+        return;
+      }
       const failuresBefore = failsAt.size;
       const applied = await send(command);
       if (failsAt.size === failuresBefore) return;
@@ -64,7 +72,7 @@ test.each([1, 3])(
       while ((await send(release)) === undefined);
       expect(isFrozen()).toBe(false);
       sparedThrough = machine.book.index;
-      // Only twelve entries an hour are set aside without an operator.
+      // The book limits the failures within an hour.
       if (failsAt.size % 10 === 0) now += HOUR_MS;
       await submit(command);
     }

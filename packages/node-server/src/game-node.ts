@@ -2,6 +2,7 @@
 // real clock; tests a log in memory.
 import type { KeyObject } from "node:crypto";
 import type { RulesChange } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
 import { askTimeService, clientAddressBy, isSynchronized } from "@quorumbook/server-kit";
 import { ArchiveAccess } from "./archive/archive-access.ts";
 import { ArchiveFolder } from "./archive/archive-folder.ts";
@@ -204,11 +205,15 @@ export async function createGameNode<Log extends ReplicatedLog>(
     place: options.backup?.place,
     isTrial: options.backup?.isTrial,
     completeAgoMs: (part) => backup?.completeAgoMs(part),
-    liftsOfPeers: () => [...peers.reports.values()].map(({ holdLiftedUntil = 0 }) => holdLiftedUntil),
+    keepsOldRhythm: () => machine.version < SINCE.storeBudget,
+    peers: () => [...peers.reports.values()],
     onWarning,
   });
   const hasEnded = (): boolean => standing.ended !== undefined;
-  gateway.whyEnded = () => standing.ended;
+  gateway.whyEnded = () => {
+    if (hasEnded()) standing.noteRefusedWrite();
+    return standing.ended;
+  };
   const accountsWatch =
     post &&
     new AccountsWatch({

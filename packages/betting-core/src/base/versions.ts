@@ -147,6 +147,8 @@ export const SINCE = {
   pendingMoney: 5,
   /** A restore or a rule that concerns all markets reaches them in slices, so no entry takes long. */
   sweeps: 5,
+  /** No rule changes. Release 0.3.0 can neither run nor restore such a book, so its backup may be quiet while it is idle. */
+  storeBudget: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -6,7 +6,7 @@
 //   ID/accounts/TIME.age                           auth-server's copy
 //   archive/NAME.age                               the archive's files, which all books share
 //
-// ID is the `Book-Id`, so no book can replace the objects of another. succession/notes.ts adds three plain objects a book.
+// ID is the `Book-Id`, so no book can replace the objects of another. succession/notes.ts adds a few plain objects a book.
 import { fileNameOf, type SegmentName } from "../archive/segment-file.ts";
 import type { Place } from "./places/port.ts";
 

@@ -140,7 +140,7 @@ export class ContinuousBackup {
   async #renew({ copy, isChecked }: Shipment): Promise<void> {
     const old = this.#shipment;
     if (old === undefined || (isChecked && performance.now() < old.since + RENEW_MS)) return;
-    const begun = Shipment.begin(copy, this.#options);
+    const begun = Shipment.begin(copy, this.#options, isChecked);
     await begun;
     const sent = this.#sentAccounts;
     if (sent !== undefined && !(await copy.accounts()).some(({ name }) => name === sent.name))

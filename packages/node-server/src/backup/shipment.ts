@@ -8,7 +8,7 @@ import { firstCustomersOf } from "../security/accounts-watch.ts";
 import {
   ARCHIVE_PREFIX,
   archiveName,
-  type BookCopy,
+  BookCopy,
   type Chain,
   NO_SNAPSHOT,
   type Position,
@@ -95,12 +95,17 @@ export class Shipment {
     this.#segmentsSeen = from.book().archive.segments.length;
   }
 
-  /** Lists the archive, and all entries since the last snapshot. */
-  static async begin(copy: BookCopy, from: Shipped): Promise<Shipment> {
+  /**
+   * Lists the archive, and all entries since the last snapshot.
+   *
+   * @param hasSentKeys this leader has stored the keys already, so it writes them again only if they are gone
+   */
+  static async begin(copy: BookCopy, from: Shipped, hasSentKeys = false): Promise<Shipment> {
+    const hasKeys = hasSentKeys && (await BookCopy.allIn(copy.place)).some(({ id }) => id === copy.id);
     const [snapshots, archived] = await Promise.all([
       copy.snapshots(),
       Array.fromAsync(copy.place.list(ARCHIVE_PREFIX)),
-      sendKeys(copy, from.secrets),
+      hasKeys || sendKeys(copy, from.secrets),
     ]);
     const snapshot = snapshots.at(-1) ?? NO_SNAPSHOT;
     const end = await copy.endAfter(snapshot);

@@ -32,14 +32,15 @@ function node(id: string, more: Partial<StandingOptions> = {}, aheadMs = 0) {
   const notes = new BookNotes(place, id);
   const standing = new Standing({
     log: {
-      status: () => ({ role: "leader", ready: true, commitIndex: 7 }) as never,
+      status: () => ({ role: "leader", ready: true, term: 1, commitIndex: 7 }) as never,
       now: () => Date.now() + aheadMs,
     },
     bookId: () => id,
     receiptKey: key,
     place,
     completeAgoMs: () => 0,
-    liftsOfPeers: () => [],
+    keepsOldRhythm: () => false,
+    peers: () => [],
     onWarning: () => undefined,
     watchMs: 1,
     ...more,
@@ -196,7 +197,9 @@ test("a book stays ended without the store and without the mark, until that is l
 
 test("an admin's lift ends by itself, and holds on the other nodes too", () => {
   const first = node(A).standing;
-  const second = node(A, { liftsOfPeers: () => [first.liftedUntil ?? 0] }).standing;
+  const second = node(A, {
+    peers: () => [{ role: "leader", reachable: true, holdLiftedUntil: first.liftedUntil ?? 0 }],
+  }).standing;
   first.lift(120_000);
   first.lift(1);
   pass(119_999);
@@ -205,23 +208,12 @@ test("an admin's lift ends by itself, and holds on the other nodes too", () => {
   expect([first.hold, second.hold]).not.toContain(undefined);
 });
 
-test("signs of life come every ten seconds, and a day of them is less than 3 MB", async () => {
-  const a = await running(A);
-  const put = vi.spyOn(place, "put");
-  for (const ms of [9_999, 1]) {
-    pass(ms);
-    await a.live();
-  }
-  expect(put).toHaveBeenCalledOnce();
-  expect(8_640 * place.objects.get(`books/${A}.alive`)!.length).toBeLessThan(3_000_000);
-});
-
 test("a new leader whose backup fails does not call it complete", async () => {
   const { notes } = await running(A);
   const at = Date.now();
   pass(3_600_000);
   await running(A, { completeAgoMs: () => undefined });
-  expect((await notes.read("alive"))?.says).toMatchObject({ at: Date.now(), completeAt: { book: at } });
+  expect(await notes.lastSign()).toMatchObject({ at: Date.now(), completeAt: { book: at } });
 });
 
 test("an ended book says that it has stopped only after all its nodes can have read the mark", async () => {
@@ -232,7 +224,7 @@ test("an ended book says that it has stopped only after all its nodes can have r
   for (let round = 0; round < 2; round++) {
     pass(10_000);
     await a.live();
-    said.push((await a.notes.read("alive"))?.says.hasStopped);
+    said.push((await a.notes.lastSign())?.hasStopped);
   }
   expect(said).toEqual([undefined, true]);
 });

@@ -71,6 +71,7 @@ it.each([
   [{ feed: { nextAt: NOW - 300_001, error: "429" } }, ["feeds: en.1 has stopped"]],
   [{ node: { ended: "Replaced.", storeHold: "Replaced." } }, ["backup: ended"]],
   [{ node: { trial: true, storeHold: "A trial." }, all: { hasBackup: false } }, ["note, backup: trial"]],
+  [{ node: { signFailure: "MaxVersionsExceeded" } }, ["backup: no sign of life"]],
   [{ node: { storeHold: "Mend the store." } }, ["payments: held"]],
   [{ node: { holdLiftedUntil: NOW + 1 } }, ["note, payments: lifted"]],
   [{ holdsPayouts: true }, ["payments: restored"]],

@@ -3,6 +3,7 @@ import { Readable } from "node:stream";
 import { BookCopy, BookNotes, endBook } from "@quorumbook/node-server/operations";
 import { expect, test, vi } from "vitest";
 import { MemoryPlace } from "../../../node-server/test/support/memory-place.ts";
+import { simulateTime } from "../../../node-server/test/support/simulated-site.ts";
 import { booksIn, booksTable, chooseBook } from "../../src/operator/backup/choose-book.ts";
 import { giveBack } from "../../src/operator/backup/succession-commands.ts";
 import { takingAddress } from "../../src/operator/backup/take-address.ts";
@@ -33,10 +34,10 @@ async function book(
     notes.write("alive", { at: at++, index: end, completeAt: { book: at, accounts: at }, ...more }, key);
   await sign();
   /** From now on, each read finds a new sign of life. */
-  const live = () => {
+  const live = (more = {}) => {
     const get = place.get.bind(place);
     vi.spyOn(place, "get").mockImplementation(async (name) => {
-      await sign({ hasStopped: place.objects.has(`books/${id}.ended`) });
+      await sign({ hasStopped: place.objects.has(`books/${id}.ended`), ...more });
       return await get(name);
     });
   };
@@ -76,6 +77,14 @@ test("a living book is ended only with --replace, before the backup is read, and
   await expect(takingAddress(replacing, fail)).rejects.toThrow("no room");
   expect(await a.notes.mark()).toBeUndefined();
   expect(await takingAddress(replacing, () => a.notes.mark(ours))).toBeDefined();
+});
+
+test("the confirmation of an earlier mark does not count for this one", async () => {
+  const time = simulateTime(1_000);
+  const { takeover, a } = await site();
+  a.live({ hasStopped: true, stoppedBy: 1 });
+  const replacing = takingAddress({ ...takeover, replaces: true }, async () => "restored");
+  await expect(time.during(replacing)).rejects.toThrow("has not confirmed");
 });
 
 test("a restore that starts nothing succeeds next to a living book, warns of it, and leaves no mark", async () => {

@@ -1,7 +1,9 @@
 // What the books at one address tell each other. Servers cannot decrypt, so a note is plain: a line of JSON, and a line
 // with its signature by the receipt key, which a restored book inherits.
 //
-//   books/ID.alive   the sign of life, which the leader writes again and again
+//   ID/signs/NUMBER  the signs of life. Each has a name of its own, because stores limit the versions of a key
+//   books/ID.alive   the anchor: one sign, which shows the book's key, and that the store is the right one. In the rhythm
+//                    of release 0.3.0 there are no other signs, and the leader writes this one again and again
 //   books/ID.began   the book has taken the address
 //   books/ID.ended   the mark that ends the book
 import { type KeyObject, sign, verify } from "node:crypto";
@@ -16,8 +18,12 @@ export interface Notes {
     readonly index: number;
     /** The backup last had all of each part at this time. */
     readonly completeAt: { readonly book: number; readonly accounts: number };
+    /** The next sign follows within this time. The rhythm of release 0.3.0 does not state it. */
+    readonly everyMs?: number;
     /** The book has seen its mark, and the backup has its last entry. */
     readonly hasStopped?: true;
+    /** This is the time of that mark. Release 0.3.0 does not state it. */
+    readonly stoppedBy?: number;
   };
   readonly began: {
     readonly at: number;
@@ -61,18 +67,37 @@ export class BookNotes {
     return [...new Set(ids.flat())].map((id) => new BookNotes(place, id));
   }
 
-  async write<Kind extends keyof Notes>(kind: Kind, says: Notes[Kind], key: KeyObject): Promise<void> {
-    const json = JSON.stringify(says);
-    const signature = sign(null, this.#signed(kind, json), key).toString("base64");
-    await this.place.put(`books/${this.id}.${kind}`, Readable.from([Buffer.from(`${json}\n${signature}\n`)]));
+  write<Kind extends keyof Notes>(kind: Kind, says: Notes[Kind], key: KeyObject): Promise<void> {
+    return this.#put(`books/${this.id}.${kind}`, kind, says, key);
   }
 
   /** Returns undefined if there is none, or if the object is not a note. */
-  async read<Kind extends keyof Notes>(kind: Kind): Promise<Note<Kind> | undefined> {
-    let text = "";
-    for await (const chunk of (await this.place.get(`books/${this.id}.${kind}`)) ?? [])
-      if ((text += Buffer.from(chunk).toString("latin1")).length > BYTES_MAX) return undefined;
-    return this.parse(kind, text);
+  read<Kind extends keyof Notes>(kind: Kind): Promise<Note<Kind> | undefined> {
+    return this.#get(`books/${this.id}.${kind}`, kind);
+  }
+
+  /** Lists the signs of life, the oldest first. They are counted, because a new leader's clock may be behind. */
+  async signNumbers(): Promise<number[]> {
+    const names = await Array.fromAsync(this.place.list(`${this.id}/signs/`));
+    return names.filter((name) => /^\d{12}$/.test(name)).map(Number);
+  }
+
+  writeSign(number: number, says: Notes["alive"], key: KeyObject): Promise<void> {
+    return this.#put(this.#signName(number), "alive", says, key);
+  }
+
+  /** Without a number, it reads the anchor. */
+  readSign(number: number | undefined): Promise<Note<"alive"> | undefined> {
+    return number === undefined ? this.read("alive") : this.#get(this.#signName(number), "alive");
+  }
+
+  async lastSign(): Promise<Notes["alive"] | undefined> {
+    const number = (await this.signNumbers()).at(-1);
+    return ((await this.readSign(number)) ?? (await this.read("alive")))?.says;
+  }
+
+  removeSigns(numbers: readonly number[]): Promise<void> {
+    return this.place.remove(numbers.map((number) => this.#signName(number)));
   }
 
   parse<Kind extends keyof Notes>(kind: Kind, text: string): Note<Kind> | undefined {
@@ -89,6 +114,23 @@ export class BookNotes {
       key === undefined || note?.isSignedBy(key) === true ? note?.says : undefined;
     const ended = genuine(await this.read("ended"));
     return ended && genuine(await this.read("began"))?.lifts !== ended.at ? ended : undefined;
+  }
+
+  #signName(number: number): string {
+    return `${this.id}/signs/${String(number).padStart(12, "0")}`;
+  }
+
+  async #put(name: string, kind: keyof Notes, says: object, key: KeyObject): Promise<void> {
+    const json = JSON.stringify(says);
+    const signature = sign(null, this.#signed(kind, json), key).toString("base64");
+    await this.place.put(name, Readable.from([Buffer.from(`${json}\n${signature}\n`)]));
+  }
+
+  async #get<Kind extends keyof Notes>(name: string, kind: Kind): Promise<Note<Kind> | undefined> {
+    let text = "";
+    for await (const chunk of (await this.place.get(name)) ?? [])
+      if ((text += Buffer.from(chunk).toString("latin1")).length > BYTES_MAX) return undefined;
+    return this.parse(kind, text);
   }
 
   /** Kind and id are signed too, so that no note can be copied to another name. */

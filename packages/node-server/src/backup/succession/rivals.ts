@@ -4,13 +4,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BookCopy } from "../book-copy.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes, type Notes } from "./notes.ts";
+import { IDLE_SIGN_MS, RELEASED_SIGN_MS } from "./signs-of-life.ts";
 
-export const SIGN_OF_LIFE_MS = 10_000;
-/** This leaves time for an election and a slow upload. */
-const WATCH_MS = 15_000;
+/** A sign that states a longer interval cannot keep a restore waiting. A later release may state up to this. */
+const SIGN_MS_MAX = 10 * IDLE_SIGN_MS;
 /** Release 0.2.0 writes no sign of life, and reads no mark. It copies the accounts at least this often. */
 const COPY_MS = 40_000;
-const LOOK_MS = 1_000;
+/** A watch looks at the store so many times, but at most once a second. */
+const LOOKS = 30;
+const LOOK_MS_MIN = 1_000;
 
 /** A book last wrote to the store at this time. Without a sign, it runs release 0.2.0. */
 interface Life {
@@ -18,10 +20,11 @@ interface Life {
   readonly sign?: Notes["alive"];
 }
 
-/** A sign counts unless the accounts were copied long after it, as after a return to the older release. */
+/** A sign in the old rhythm counts unless the accounts were copied long after it, as after a return to release 0.2.0. */
 export async function lifeOf(notes: BookNotes): Promise<Life | undefined> {
+  const sign = await notes.lastSign();
+  if (sign?.everyMs !== undefined) return { at: sign.at, sign };
   const copied = (await new BookCopy(notes.place, notes.id).accounts()).at(-1);
-  const sign = (await notes.read("alive"))?.says;
   if (sign !== undefined && sign.at + COPY_MS >= (copied?.at ?? 0)) return { at: sign.at, sign };
   return copied && { at: copied.at };
 }
@@ -59,18 +62,21 @@ export async function rivalsIn(
 }
 
 /** Says how long a rival must be silent to count as dead. */
-export function silenceOf({ life, isMarked }: Rival, watchMs = WATCH_MS): number {
+export function silenceOf({ life, isMarked }: Rival, watchMs?: number): number {
   if (life === undefined || isMarked) return 0;
   // No clocks are compared, because two sites may disagree. Only the slow release is not watched in full.
-  return life.sign ? watchMs : Math.max(0, COPY_MS - Math.max(0, Date.now() - life.at));
+  if (life.sign === undefined) return Math.max(0, COPY_MS - Math.max(0, Date.now() - life.at));
+  const { everyMs = 0 } = life.sign;
+  return watchMs ?? 2 * (everyMs > 0 ? Math.min(everyMs, SIGN_MS_MAX) : RELEASED_SIGN_MS);
 }
 
 /** Returns the first book that shows life again. */
 export async function livingAmong(rivals: readonly Rival[], watchMs?: number): Promise<Rival | undefined> {
   const watched = rivals.filter((rival) => silenceOf(rival, watchMs) > 0);
   const longestMs = Math.max(0, ...watched.map((rival) => silenceOf(rival, watchMs)));
-  for (let leftMs = longestMs; leftMs > 0; leftMs -= LOOK_MS) {
-    await sleep(Math.min(LOOK_MS, leftMs));
+  const lookMs = Math.max(LOOK_MS_MIN, longestMs / LOOKS);
+  for (let leftMs = longestMs; leftMs > 0; leftMs -= lookMs) {
+    await sleep(Math.min(lookMs, leftMs));
     for (const rival of watched) {
       const life = await lifeOf(rival.notes);
       if (life !== undefined && life.at !== rival.life?.at) return rival;

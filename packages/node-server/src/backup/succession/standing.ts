@@ -1,40 +1,50 @@
-// Whether this book is still the one at its backup's address. Every node reads that for itself.
+// Whether this book is still the one at its backup's address.
 //
-// A node offers payouts for a minute from the start of its last read that found no mark. A successor offers none until a
-// minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
-// The sign of life only guards against a mistaken restore; no payout depends on it.
-import type { KeyObject } from "node:crypto";
+// A node has a lease on payouts for a minute from the start of its last read that found no mark. A successor offers none
+// until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
+// Released successors wait no longer, so the lease cannot grow. An idle book lets it lapse, and renews it for a payout.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
+import type { NodeAnswer } from "../../features/cluster/schemas.ts";
+import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes, type Note, type Notes } from "./notes.ts";
 import { keepMark, readKeptMark, readOrigin } from "./origin.ts";
-import { endBook, livingAmong, rivalsIn, SIGN_OF_LIFE_MS } from "./rivals.ts";
+import { endBook, livingAmong, rivalsIn } from "./rivals.ts";
+import { type Present, SignsOfLife, type SignsOptions } from "./signs-of-life.ts";
 
-export interface StandingOptions {
-  readonly log: Pick<ReplicatedLog, "status" | "now">;
+type PeerReport = Pick<NodeAnswer, "role" | "reachable" | "ended" | "holdLiftedUntil">;
+
+export interface StandingOptions extends SignsOptions {
   readonly bookId: () => string | undefined;
-  readonly receiptKey: KeyObject;
   /** Without a place, nothing can end the book, and no payout is held. */
   readonly place: Place | undefined;
   readonly dataDir?: string | undefined;
   readonly isTrial?: boolean | undefined;
-  /** Says how long ago the backup last had all of a part, if it ever had since this node started. */
-  readonly completeAgoMs: (part: "book" | "accounts") => number | undefined;
-  /** Returns the times up to which other nodes have lifted the hold. */
-  readonly liftsOfPeers: () => readonly number[];
+  /** Returns the last report of each other node. */
+  readonly peers: () => readonly PeerReport[];
   readonly onWarning: (message: string) => void;
   readonly watchMs?: number;
 }
 
-export const READ_VALID_MS = 60_000;
-const READ_EVERY_MS = 5_000;
+const LEASE_MS = 60_000;
+/** A node reads this often while the book takes writes. */
+const BUSY_READ_MS = 5_000;
+/** The leader of an idle book reads this often, and the others watch its report. A free bucket allows 2 500 reads a day. */
+const IDLE_READ_MS = 60_000;
+/** Every node reads all notes at least this often. */
+const FULL_READ_MS = 3_600_000;
 const RETRY_MS = 1_000;
-/** A starting node waits so long for its first read. A dead store must not keep a book closed. */
-const FIRST_READ_MS = 3_000;
+/** A starting node, or a payout, waits so long for a read. A dead store must not keep a book closed. */
+const READ_WAIT_MS = 3_000;
 const IDLE_MS = 100;
 /** A node that starts so long after a takeover does not wait the minute again. */
 const SETTLED_MS = 600_000;
+
+/** The monotonic clock stands still while a machine sleeps, so the wall clock must agree. */
+interface Moment {
+  readonly at: number;
+  readonly wallAt: number;
+}
 
 const LIFT = "If no other site runs this book, an admin can go on with: quorumbook lift-hold";
 
@@ -45,15 +55,24 @@ export class Standing {
   readonly #stopping = new AbortController();
   #notes: BookNotes | undefined;
   #mark: Note<"ended"> | undefined;
-  #sign: Notes["alive"] | undefined;
+  #signs: SignsOfLife | undefined;
   #began: Notes["began"] | undefined;
-  /** These four times are monotonic. */
+  /** These times are monotonic. */
   #firstAskedAt: number | undefined;
   #endedAt = 0;
+  /** The leader has seen the mark in all reports since then. */
+  #seenByAllAt: number | undefined;
   #paysFrom = 0;
-  #signedAt = Number.NEGATIVE_INFINITY;
-  /** The monotonic clock stands still while a machine sleeps, so the wall clock must agree. */
-  #read: { readonly at: number; readonly wallAt: number } | undefined;
+  #grewAt = 0;
+  #commitIndex = -1;
+  /** The last read began then, and the last that found the anchor. */
+  #asked: Moment | undefined;
+  #leased: Moment | undefined;
+  /** A write was logged or refused since the last read began. */
+  #isWritten = false;
+  #readFails = false;
+  #lacksAnchor = false;
+  #renewal: { readonly done: Promise<unknown>; isLate: boolean } | undefined;
   #hasAnswer = false;
   #liftedUntil = 0;
 
@@ -84,7 +103,20 @@ export class Standing {
   /** A site that comes back should learn of its end before it takes a bet. */
   get hasLooked(): boolean {
     if (this.#place === undefined || this.#hasAnswer) return true;
-    return this.#firstAskedAt !== undefined && performance.now() - this.#firstAskedAt > FIRST_READ_MS;
+    return this.#firstAskedAt !== undefined && performance.now() - this.#firstAskedAt > READ_WAIT_MS;
+  }
+
+  /** Says why the leader's signs of life do not reach the store. */
+  get signFailure(): string | undefined {
+    return this.#leads && this.#signs?.term === this.#options.log.status().term
+      ? this.#signs.failure
+      : undefined;
+  }
+
+  /** Whether payouts are held only because nobody has needed the lease. That is no fault, and `renewLease` ends it. */
+  get isResting(): boolean {
+    if (this.isSilent || this.#isTakingOver || performance.now() < this.#paysFrom) return false;
+    return this.#leased !== undefined && !this.#hasLease && !this.#isTroubled;
   }
 
   /** Says why no payout may be offered now, and what to do. */
@@ -92,7 +124,7 @@ export class Standing {
     if (this.isTrial) return "This is a trial restore, which pays nothing.";
     if (this.#mark !== undefined) return this.ended;
     if (this.#place === undefined || this.liftedUntil !== undefined) return undefined;
-    if (!this.#hasFreshRead)
+    if (!this.#hasLease)
       return `This node has not read the store of the backup within the last minute, so it cannot tell whether another book has replaced this one. Repair the store. ${LIFT}`;
     if (this.#isTakingOver)
       return `This restored book has not yet taken the address of its backup. Check that the store takes writes. ${LIFT}`;
@@ -103,8 +135,11 @@ export class Standing {
 
   /** An admin has lifted the hold up to this time, at any node. */
   get liftedUntil(): number | undefined {
-    const { liftsOfPeers, log } = this.#options;
-    this.#liftedUntil = Math.max(this.#liftedUntil, ...liftsOfPeers());
+    const { peers, log } = this.#options;
+    this.#liftedUntil = Math.max(
+      this.#liftedUntil,
+      ...peers().map(({ holdLiftedUntil = 0 }) => holdLiftedUntil),
+    );
     return this.#liftedUntil > log.now() ? this.#liftedUntil : undefined;
   }
 
@@ -114,11 +149,32 @@ export class Standing {
     return (this.#liftedUntil = Math.max(this.liftedUntil ?? 0, until));
   }
 
+  /** Call it before a payout is offered, and then ask `hold`. It reads the store if the lease is nearly over. */
+  async renewLease(): Promise<void> {
+    const notes = this.#notes;
+    // A troubled node reads every second anyway.
+    if (notes === undefined || this.isSilent || this.#isTroubled) return;
+    if (msSince(this.#leased) < LEASE_MS - BUSY_READ_MS) return;
+    const renewal = (this.#renewal ??= {
+      done: this.look(notes)
+        .catch(() => undefined)
+        .finally(() => (this.#renewal = undefined)),
+      isLate: false,
+    });
+    await Promise.race([renewal.done, sleep(READ_WAIT_MS, undefined, { ref: false })]);
+    renewal.isLate = true;
+  }
+
+  /** An ended book that is asked for writes looks for a lift as often as a busy one looks for a mark. */
+  noteRefusedWrite(): void {
+    this.#isWritten = true;
+  }
+
   start(): void {
     if (this.#place === undefined) return;
     void this.#repeat("read", async (notes) => {
-      await this.look(notes);
-      return this.#hasFreshRead && !this.#isTakingOver ? READ_EVERY_MS : RETRY_MS;
+      await this.#lookIfDue(notes);
+      return IDLE_MS;
     });
     void this.#repeat("written", async (notes) => {
       await this.signLife(notes);
@@ -135,21 +191,30 @@ export class Standing {
     this.#stopping.abort();
   }
 
-  /** Reads the book's notes once. */
-  async look(notes: BookNotes): Promise<void> {
+  /** Reads the book's notes once. Without the anchor it costs one request, and gives no lease. */
+  async look(notes: BookNotes, { withAnchor = true } = {}): Promise<void> {
     const asked = { at: performance.now(), wallAt: Date.now() };
     if (this.#firstAskedAt === undefined) this.#recallMark(notes);
     this.#firstAskedAt ??= asked.at;
+    [this.#asked, this.#isWritten] = [asked, false];
     try {
-      const [sign, found] = await Promise.all([this.#own(notes, "alive"), this.#own(notes, "ended")]);
-      this.#sign = sign?.says ?? this.#sign;
+      const [anchor, found] = await Promise.all([
+        withAnchor ? this.#own(notes, "alive") : undefined,
+        this.#own(notes, "ended"),
+      ]);
+      if (withAnchor) this.#lacksAnchor = anchor === undefined;
       // A mark that has vanished still counts. Only a signed lift ends it.
       const mark = found ?? this.#mark;
-      if (mark !== undefined || this.#read === undefined || this.#isTakingOver)
+      const isLifted = (): boolean => mark?.says.at === this.#began?.lifts;
+      if ((mark !== undefined && !isLifted()) || this.#leased === undefined || this.#isTakingOver)
         this.#noteBeginning((await this.#own(notes, "began"))?.says);
-      await this.#noteMark(mark?.says.at === this.#began?.lifts ? undefined : mark);
-      // A folder that is not there has no mark either. So a read counts only if it finds the book's own sign.
-      if (sign !== undefined) this.#read = asked;
+      await this.#noteMark(mark === undefined ? this.#mark : isLifted() ? undefined : mark);
+      // A folder that is not there has no mark either. So a read counts only if it finds the book's own anchor.
+      if (anchor !== undefined) this.#leased = asked;
+      this.#readFails = false;
+    } catch (error) {
+      this.#readFails = true;
+      throw error;
     } finally {
       this.#hasAnswer = true;
     }
@@ -157,29 +222,19 @@ export class Standing {
 
   /** Writes a sign of life, if this node leads and one is due. */
   async signLife(notes: BookNotes): Promise<void> {
-    const { log, completeAgoMs, receiptKey } = this.#options;
-    const began = performance.now();
-    if (!this.#leads || !this.#hasAnswer || began < this.#signedAt + SIGN_OF_LIFE_MS) return;
-    const at = Math.floor(log.now());
-    // A new leader goes on from the last one's times.
-    const completeAt = (part: "book" | "accounts"): number =>
-      Math.max(this.#sign?.completeAt[part] ?? 0, Math.floor(at - (completeAgoMs(part) ?? at))) || at;
-    // All nodes have read the mark after two rounds.
-    const quietMs = this.#mark === undefined ? 0 : began - this.#endedAt - 2 * READ_EVERY_MS;
-    const sign = {
-      at,
-      index: log.status().commitIndex,
-      completeAt: { book: completeAt("book"), accounts: completeAt("accounts") },
-      ...((completeAgoMs("book") ?? Number.POSITIVE_INFINITY) < quietMs && { hasStopped: true as const }),
-    };
-    await notes.write("alive", sign, receiptKey);
-    [this.#sign, this.#signedAt] = [sign, began];
+    if (!this.#leads) this.#signs = undefined;
+    if (!this.#leads || !this.#hasAnswer) return;
+    if (this.#signs?.term !== this.#options.log.status().term) this.#signs = new SignsOfLife(this.#options);
+    this.#noteGrowth();
+    const present = { grewAt: this.#grewAt, lacksAnchor: this.#lacksAnchor, end: this.#end() };
+    if (!(await this.#signs.writeIfDue(notes, present)) || !present.lacksAnchor) return;
+    [this.#lacksAnchor, this.#asked, this.#isWritten] = [false, undefined, true];
   }
 
   /** The leader of a restored book ends the others. If one of them lives, it ends its own book instead. */
   async takeOver(notes: BookNotes): Promise<void> {
     // The book's own sign comes first, so that of two restored books at least one sees the other.
-    if (!this.#leads || !this.#isTakingOver || this.#mark !== undefined || !this.#hasFreshRead) return;
+    if (!this.#leads || !this.#isTakingOver || this.#mark !== undefined || !this.#hasLease) return;
     const { log, receiptKey, watchMs } = this.#options;
     const { from, key = receiptKey, replaced = [] } = this.#origin ?? {};
     const rivals = await rivalsIn(notes.place, [key, receiptKey], { from, except: notes.id });
@@ -207,9 +262,54 @@ export class Standing {
     return this.#origin !== undefined && this.#began === undefined;
   }
 
-  get #hasFreshRead(): boolean {
-    if (this.#read === undefined) return false;
-    return Math.max(performance.now() - this.#read.at, Date.now() - this.#read.wallAt) < READ_VALID_MS;
+  get #hasLease(): boolean {
+    return msSince(this.#leased) < LEASE_MS;
+  }
+
+  get #isTroubled(): boolean {
+    return this.#readFails || this.#lacksAnchor || this.#renewal?.isLate === true;
+  }
+
+  async #lookIfDue(notes: BookNotes): Promise<void> {
+    this.#noteGrowth();
+    const agoMs = msSince(this.#asked);
+    if (agoMs >= this.#fullReadMs()) return await this.look(notes);
+    // An ended book needs two requests for a look, and shares the store with its successor.
+    const idleMs = this.#mark === undefined ? IDLE_READ_MS : 2 * IDLE_READ_MS;
+    if (this.#leads && agoMs >= idleMs) await this.look(notes, { withAnchor: false });
+  }
+
+  /** Says how long the node may go without a read that renews its lease. */
+  #fullReadMs(): number {
+    if (this.#leased === undefined || this.#isTroubled || this.#isTakingOver) return RETRY_MS;
+    if (msSince(this.#leased) >= FULL_READ_MS) return 0;
+    const { keepsOldRhythm, peers } = this.#options;
+    const heard = peers().filter(({ reachable }) => reachable);
+    const hasEnded = this.#mark !== undefined;
+    const isOnItsOwn = !this.#leads && !heard.some(({ role }) => role === "leader");
+    const disagrees = heard.some(({ ended }) => (ended !== undefined) !== hasEnded);
+    // A restore that fails lifts its mark again.
+    const hasJustEnded = hasEnded && performance.now() < this.#endedAt + SETTLED_MS;
+    const isBusy = this.#isWritten || keepsOldRhythm() || isOnItsOwn || disagrees || hasJustEnded;
+    return isBusy ? BUSY_READ_MS : FULL_READ_MS;
+  }
+
+  #noteGrowth(): void {
+    const { commitIndex } = this.#options.log.status();
+    if (commitIndex === this.#commitIndex) return;
+    [this.#commitIndex, this.#grewAt, this.#isWritten] = [commitIndex, performance.now(), true];
+  }
+
+  /** A node that cannot hear the leader reads every five seconds. The others report the mark. */
+  #end(): Present["end"] {
+    const isSeen = this.#options.peers().every(({ reachable, ended }) => !reachable || ended !== undefined);
+    const markAt = isSeen ? this.#mark?.says.at : undefined;
+    this.#seenByAllAt = markAt === undefined ? undefined : (this.#seenByAllAt ?? performance.now());
+    if (markAt === undefined || this.#seenByAllAt === undefined) return undefined;
+    return {
+      markAt,
+      quietFrom: Math.max(this.#endedAt + 2 * BUSY_READ_MS, this.#seenByAllAt + REQUEST_WAIT_MS),
+    };
   }
 
   /** Whoever can only write to the store must not be able to stop the book. */
@@ -222,7 +322,7 @@ export class Standing {
     if (began === undefined || began.at === this.#began?.at) return;
     this.#began = began;
     if (began.replaced.length > 0 && this.#options.log.now() - began.at < SETTLED_MS)
-      this.#paysFrom = performance.now() + READ_VALID_MS;
+      this.#paysFrom = performance.now() + LEASE_MS;
   }
 
   /** The node's folder keeps the mark, so that the book stays ended after a restart without the store. */
@@ -230,7 +330,7 @@ export class Standing {
     const { dataDir, receiptKey, onWarning } = this.#options;
     const kept = notes.parse("ended", (dataDir && readKeptMark(dataDir)) ?? "");
     if (kept?.isSignedBy(receiptKey) !== true) return;
-    this.#mark = kept;
+    [this.#mark, this.#endedAt] = [kept, performance.now()];
     onWarning(`${this.ended}`);
   }
 
@@ -263,4 +363,9 @@ export class Standing {
       await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
     }
   }
+}
+
+function msSince(moment: Moment | undefined): number {
+  if (moment === undefined) return Number.POSITIVE_INFINITY;
+  return Math.max(performance.now() - moment.at, Date.now() - moment.wallAt);
 }

@@ -208,6 +208,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
   const old = Object.entries(ageMs ?? {})
     .filter(([part, ms]) => ms > (part === "archive" ? ARCHIVE_AGE_MS_MAX : BACKUP_AGE_MS_MAX))
     .map(([part, ms]) => ` Its copy of the ${part} is ${spanOf(ms)} old.`);
+  const signFailure = saidBy(nodes, "signFailure");
   return [
     lacking.length > 0 &&
       problemOf(
@@ -222,6 +223,14 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
         "fails",
         `The continuous backup ${failing ? "fails" : "is behind"}.${old.join("")}`,
         `Read the log of ${leader}. The store may be full or out of reach.`,
+      ),
+    signFailure !== undefined &&
+      !failing &&
+      problemOf(
+        "backup",
+        "no sign of life",
+        `The book cannot write its sign of life, so a restore would take it for dead: ${signFailure}.`,
+        'Repair the store. If it limits the versions of a key, see "What the store is asked" in docs/operate/recovery.md.',
       ),
   ];
 }

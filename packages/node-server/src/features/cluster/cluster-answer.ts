@@ -37,11 +37,12 @@ export function ownReport(
 
 /** Each field is absent while all is well, because nodes of release 0.2.0 discard a report with unknown fields. */
 export function standingReport(standing: Standing, book: Book, withoutUser: number): Partial<NodeAnswer> {
-  const { ended, hold, liftedUntil, isTrial } = standing;
+  const { ended, hold, isResting, signFailure, liftedUntil, isTrial } = standing;
   const hasCashier = book.index > 0 && book.rules().payments === "cashier";
   return {
     ...(ended !== undefined && { ended }),
-    ...(hold !== undefined && hasCashier && { storeHold: hold }),
+    ...(hold !== undefined && hasCashier && !isResting && { storeHold: hold }),
+    ...(signFailure !== undefined && { signFailure }),
     ...(liftedUntil !== undefined && { holdLiftedUntil: liftedUntil }),
     ...(isTrial && { trial: true }),
     ...(withoutUser > 0 && { customersWithoutUser: withoutUser }),

@@ -31,8 +31,8 @@ export const CLUSTER_ROUTES = {
       "It names the leader, and each node's progress and digest. With the header `Book-Details: 1`, " +
       "every answer that shows the cluster adds `bookVersion` and `archiveFiles`. Each node then has " +
       "`release`, `bookVersionMax`, `filesMissing`, `streamUncut`, `objectStore` and `backup`. While " +
-      "they apply, it also has `ended`, `storeHold`, `holdLiftedUntil`, `haltedAt`, `trial` and " +
-      "`customersWithoutUser`, and the cluster has `accountsOnOneMachine`.",
+      "they apply, it also has `ended`, `storeHold`, `signFailure`, `holdLiftedUntil`, `haltedAt`, " +
+      "`trial` and `customersWithoutUser`, and the cluster has `accountsOnOneMachine`.",
     query: ReadQuery,
     answer: ClusterAnswer,
     access: "anyone",

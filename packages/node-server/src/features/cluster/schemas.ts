@@ -71,6 +71,9 @@ export const NodeAnswer = closed({
   backup: Type.Optional(BackupAnswer),
   ended: Type.Optional(Type.String({ description: "Why the book takes no writes: another has replaced it" })),
   storeHold: Type.Optional(Type.String({ description: "Why the node offers its cashier no payout" })),
+  signFailure: Type.Optional(
+    Type.String({ description: "Why the leader's signs of life do not reach the store of the backup" }),
+  ),
   holdLiftedUntil: Type.Optional(
     Type.Integer({ description: "An admin has lifted that hold up to this time, in ms since 1970" }),
   ),

@@ -5,18 +5,20 @@ import { rejectionProblem } from "../../http/rejection-problem.ts";
 import type { Services } from "../../services.ts";
 
 export interface PayoutHold {
-  readonly cause: "restore" | "store" | "freeze";
+  /** With `rest`, nothing is wrong: an idle node has let its lease lapse. */
+  readonly cause: "restore" | "store" | "rest" | "freeze";
   /** Why withdrawals wait, and what ends that. */
   readonly detail: string;
 }
 
 const FROZEN = "All payouts have stopped, because the book has a fault. `quorumbook check` says which.";
 
-type Sources = Pick<Services, "machine" | "isNamed" | "storeHold" | "moneyFault">;
+type Sources = Pick<Services, "machine" | "isNamed" | "standing" | "storeHold" | "moneyFault">;
 
 export function payoutHold({
   machine: { book },
   isNamed,
+  standing,
   storeHold,
   moneyFault,
 }: Sources): PayoutHold | undefined {
@@ -24,11 +26,28 @@ export function payoutHold({
     return { cause: "restore", detail: rejectionProblem({ code: "payouts_held" }).detail };
   if (moneyFault() !== undefined || book.isPayoutFrozen()) return { cause: "freeze", detail: FROZEN };
   const detail = book.rules().payments === "cashier" ? storeHold() : undefined;
-  return detail === undefined ? undefined : { cause: "store", detail };
+  return detail === undefined ? undefined : { cause: standing.isResting ? "rest" : "store", detail };
+}
+
+/** Says why withdrawals wait, in an answer that offers none. */
+export function reportedHold(services: Sources): string | null {
+  const hold = payoutHold(services);
+  return hold === undefined || hold.cause === "rest" ? null : hold.detail;
+}
+
+/** Whether a cashier that sees this payment could send money. Only that is worth a read of the store. */
+export function needsLease({ kind, state, claim }: PaymentView): boolean {
+  return kind === "withdrawal" && state === "requested" && claim?.reference === undefined;
+}
+
+/** Only a book with a cashier needs the lease. */
+export async function renewLease({ machine, standing }: Sources): Promise<void> {
+  if (machine.book.rules().payments === "cashier") await standing.renewLease();
 }
 
 /** @throws ProblemError `payouts_held` */
-export function requireNoHold(services: Sources): void {
+export async function requireNoHold(services: Sources): Promise<void> {
+  await renewLease(services);
   const hold = payoutHold(services);
   if (hold !== undefined) throw new ProblemError({ code: "payouts_held", detail: hold.detail });
 }
@@ -37,8 +56,16 @@ export function requireNoHold(services: Sources): void {
  * A cashier that knows nothing of claims pays every waiting withdrawal that it sees. So its key sees one only while that is
  * safe. A cashier that claims reads `GET /api/admin/payouts`.
  */
-export function isHiddenFromCashiers(services: Sources, { id, kind, state, claim }: PaymentView): boolean {
-  if (kind !== "withdrawal" || state !== "requested") return false;
-  const isByClaim = claim !== undefined || services.machine.book.rules().payoutsByClaim === true;
-  return isByClaim || payoutHold(services) !== undefined || services.machine.book.isPayoutFrozen(id);
+export function isHiddenFromCashiers(services: Sources, payment: PaymentView): boolean {
+  if (payment.kind !== "withdrawal" || payment.state !== "requested") return false;
+  return !isForAnyCashier(services, payment) || payoutHold(services) !== undefined;
+}
+
+/** Whether only the hold decides if a cashier's key sees this payment. */
+export function isForAnyCashier(
+  { machine: { book } }: Sources,
+  { id, kind, state, claim }: PaymentView,
+): boolean {
+  const isByClaim = claim !== undefined || book.rules().payoutsByClaim === true;
+  return kind === "withdrawal" && state === "requested" && !isByClaim && !book.isPayoutFrozen(id);
 }

@@ -11,12 +11,25 @@ import type { Services } from "../../services.ts";
 import { customerToChange } from "../customers/routes.ts";
 import { bookedAnswer, cashierPaymentAnswer, ownPaymentAnswer } from "./answers.ts";
 import { PAYMENT_ROUTES } from "./contract.ts";
-import { isHiddenFromCashiers, payoutHold, requireNoHold } from "./payout-hold.ts";
+import {
+  isForAnyCashier,
+  isHiddenFromCashiers,
+  needsLease,
+  payoutHold,
+  renewLease,
+  reportedHold,
+  requireNoHold,
+} from "./payout-hold.ts";
 
 export function paymentRoutes(app: App, services: Services): void {
   const { archiveAccess, gateway, machine } = services;
   const isShown = (call: Call, payment: PaymentView): boolean =>
     claimantOf(call) === "person" || !isHiddenFromCashiers(services, payment);
+  /** A read stays synchronous, unless it must wait for the store. */
+  const withLease = <Answer>(isNeeded: boolean, read: () => Answer): Answer | Promise<Answer> =>
+    isNeeded && payoutHold(services)?.cause === "rest" ? renewLease(services).then(read) : read();
+  const isOffer = (call: Call, payment: PaymentView | undefined): boolean =>
+    claimantOf(call) === "cashier" && payment !== undefined && isForAnyCashier(services, payment);
   serve(app, services, PAYMENT_ROUTES, {
     "GET /api/payments": ({ query }, { actor }) =>
       pageAnswer(machine.book.payments({ userId: actor, ...pageQuery(query) }), ownPaymentAnswer),
@@ -33,18 +46,25 @@ export function paymentRoutes(app: App, services: Services): void {
         ...(kind && { kind }),
         ...(userId && { userId: userId as UserId }),
       };
-      const { items, nextCursor } = machine.book.payments({ ...filter, ...pageQuery(page) });
-      return pageAnswer(
-        { items: items.filter((each) => isShown(call, each)), nextCursor },
-        cashierPaymentAnswer,
+      const read = () => machine.book.payments({ ...filter, ...pageQuery(page) });
+      return withLease(
+        read().items.some((each) => isOffer(call, each)),
+        () => {
+          const { items, nextCursor } = read();
+          return pageAnswer(
+            { items: items.filter((each) => isShown(call, each)), nextCursor },
+            cashierPaymentAnswer,
+          );
+        },
       );
     },
-    "GET /api/admin/payments/:id"({ params: { id } }, call) {
-      const payment = machine.book.payment(id);
-      if (payment === undefined || !isShown(call, payment))
-        throw refused({ code: "payment_not_found", paymentId: id });
-      return cashierPaymentAnswer(payment);
-    },
+    "GET /api/admin/payments/:id": ({ params: { id } }, call) =>
+      withLease(isOffer(call, machine.book.payment(id)), () => {
+        const payment = machine.book.payment(id);
+        if (payment === undefined || !isShown(call, payment))
+          throw refused({ code: "payment_not_found", paymentId: id });
+        return cashierPaymentAnswer(payment);
+      }),
     async "POST /api/admin/payments"({ body }, { submit, deadline }) {
       const userId = body.userId as UserId;
       // A repeat gets its first answer, also while payouts are held.
@@ -53,7 +73,7 @@ export function paymentRoutes(app: App, services: Services): void {
         (await archiveAccess.read(() => machine.book.findPayment({ reference: body.reference }))) ===
           undefined
       )
-        requireNoHold(services);
+        await requireNoHold(services);
       const entered = submit("enterPayment", { ...body, userId, amount: amount(body.amount) });
       // The book tests the reference before the customer. An unknown one then gets the answer of the other routes.
       const booked = await entered.catch(async (error: unknown) => {
@@ -83,16 +103,23 @@ export function paymentRoutes(app: App, services: Services): void {
     },
     "GET /api/admin/payouts"({ query }) {
       gateway.requireVersion(SINCE.claims);
-      const hold = payoutHold(services)?.detail ?? null;
-      const restore = machine.book.restores().at(-1);
-      const restoredAt = restore === undefined ? null : timeToWire(restore.lacksUntil);
-      if (hold !== null) return { items: [], nextCursor: null, hold, restoredAt };
-      const page = machine.book.payments({ state: "requested", kind: "withdrawal", ...pageQuery(query) });
-      const items = page.items.filter(({ id }) => !machine.book.isPayoutFrozen(id));
-      return { ...pageAnswer({ ...page, items }, cashierPaymentAnswer), hold, restoredAt };
+      const read = () => {
+        const page = machine.book.payments({ state: "requested", kind: "withdrawal", ...pageQuery(query) });
+        return { ...page, items: page.items.filter(({ id }) => !machine.book.isPayoutFrozen(id)) };
+      };
+      return withLease(read().items.some(needsLease), () => {
+        const page = read();
+        const hold = page.items.some(needsLease)
+          ? (payoutHold(services)?.detail ?? null)
+          : reportedHold(services);
+        const restore = machine.book.restores().at(-1);
+        const restoredAt = restore === undefined ? null : timeToWire(restore.lacksUntil);
+        if (hold !== null) return { items: [], nextCursor: null, hold, restoredAt };
+        return { ...pageAnswer(page, cashierPaymentAnswer), hold, restoredAt };
+      });
     },
     async "POST /api/admin/payments/:id/claim"({ params, body }, call) {
-      if (body.providerReference === undefined) requireNoHold(services);
+      if (body.providerReference === undefined) await requireNoHold(services);
       const { payment } = await call.submit("claimPayment", {
         paymentId: params.id,
         by: claimantOf(call),

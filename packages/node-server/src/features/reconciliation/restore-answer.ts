@@ -3,7 +3,7 @@ import type { Book, PaymentView, RestoreView } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
 import type { Services } from "../../services.ts";
 import { cashierPaymentAnswer } from "../payments/answers.ts";
-import { payoutHold } from "../payments/payout-hold.ts";
+import { reportedHold } from "../payments/payout-hold.ts";
 import type { RestoreAnswer } from "./schemas.ts";
 
 const IN_DOUBT_MAX = 200;
@@ -12,7 +12,7 @@ export function restoreAnswer(services: Services): RestoreAnswer {
   const { book } = services.machine;
   const restores = book.restores();
   const last = restores.at(-1);
-  const hold = payoutHold(services)?.detail ?? null;
+  const hold = reportedHold(services);
   if (last === undefined) return { restore: null, hold };
   const waiting = waitingWithdrawals(book);
   const inDoubt = waiting.filter(({ claim }) => claim?.by === "restore");

@@ -61,14 +61,12 @@ async function extentOf(copy: BookCopy) {
     copy.snapshots(),
     copy.accounts(),
     copy.beginning(),
-    notes.read("alive"),
+    notes.lastSign(),
     notes.read("began"),
     notes.mark(),
   ]);
   // Release 0.2.0 writes no sign of life, but copies the accounts for as long as it runs.
-  const times = [accounts[0]?.at, accounts.at(-1)?.at, sign?.says.at, began?.says.at].flatMap(
-    (at) => at ?? [],
-  );
+  const times = [accounts[0]?.at, accounts.at(-1)?.at, sign?.at, began?.says.at].flatMap((at) => at ?? []);
   return {
     copy,
     start,

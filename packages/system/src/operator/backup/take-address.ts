@@ -1,7 +1,9 @@
 // A restore takes the address of a backup from the books that have it. docs/operate/recovery.md explains the mark.
 import type { KeyObject } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   endBook,
+  lifeOf,
   liftMark,
   livingAmong,
   type Place,
@@ -10,10 +12,9 @@ import {
   silenceOf,
 } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
-import { until } from "../../lib/until.ts";
 
-/** A book reads its mark within 5 s, waits 10 s for its other nodes, and reports that within 10 s more. */
-const STOP_MS = 60_000;
+/** An idle book reads its mark within a minute. Its nodes then need about ten seconds to stop, and to confirm that. */
+const STOP_MS = 120_000;
 const LOOK_MS = 1_000;
 
 export interface Takeover {
@@ -74,7 +75,7 @@ export async function takingAddress<Result>(
   // A living book must stop before the backup is read, or the bets in between would be lost.
   try {
     await end();
-    await awaitStop(living, progress);
+    await awaitStop(living, progress, watchMs);
     return await restore(ids);
   } catch (error) {
     for (const rival of unmarked) await liftMark(rival, { at: Date.now(), replaced: [] });
@@ -108,11 +109,21 @@ function lookForLife(
   return livingAmong(rivals, watchMs);
 }
 
-async function awaitStop({ notes }: Rival, progress: (line: string) => void): Promise<void> {
-  progress(`waiting for book ${notes.id} to stop, and to send its last entries …`);
-  const hasStopped = async () => (await notes.read("alive"))?.says.hasStopped === true;
-  if ((await until(hasStopped, STOP_MS, LOOK_MS)) !== true)
-    progress(
-      `book ${notes.id} has not confirmed that within ${STOP_MS / 1000} s, so its last bets may be lost`,
+/** @throws CommandError if the book lives on, and does not confirm that all its nodes have stopped */
+async function awaitStop(rival: Rival, progress: (line: string) => void, watchMs?: number): Promise<void> {
+  const { notes, key } = rival;
+  progress(`waiting for all nodes of book ${notes.id} to stop, and to send their last entries …`);
+  const markAt = (await notes.mark(key))?.at;
+  for (let leftMs = STOP_MS; leftMs > 0; leftMs -= LOOK_MS) {
+    const { hasStopped, stoppedBy = markAt } = (await notes.lastSign()) ?? {};
+    // The sign may still confirm an earlier mark, which was lifted.
+    if (hasStopped === true && stoppedBy === markAt) return;
+    await sleep(LOOK_MS);
+  }
+  if ((await lookForLife([{ ...rival, life: await lifeOf(notes) }], progress, watchMs)) !== undefined)
+    throw new CommandError(
+      `book ${notes.id} has not confirmed that all its nodes have stopped, so a restore could lose bets. ` +
+        "A node cannot read the store, or the backup fails. Run quorumbook check at that site, or stop the site, and try again",
     );
+  progress(`book ${notes.id} has fallen silent without confirming that, so its last bets may be lost`);
 }

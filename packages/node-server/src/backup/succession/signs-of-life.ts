@@ -1,0 +1,130 @@
+// The leader's signs of life, by which a restore tells a living book from a dead one. No payout depends on them.
+//
+// A sign promises the next one within its interval. So a sign with the long interval comes on time after a short one, and
+// an idle book that wakes signs at once.
+import type { KeyObject } from "node:crypto";
+import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
+import type { BookNotes, Notes } from "./notes.ts";
+
+/** Release 0.3.0 writes `books/ID.alive` this often, and states no interval. */
+export const RELEASED_SIGN_MS = 10_000;
+/** A restore watches for two intervals. The second leaves time for an election or a slow upload. */
+const BUSY_SIGN_MS = 7_500;
+/** These are 1 440 writes a day, and a free bucket allows 2 500. */
+export const IDLE_SIGN_MS = 60_000;
+/** A book stays busy so long after its last entry. */
+const BUSY_MS = 60_000;
+/** One request deletes so many old signs. The last two stay, because a restore may just have listed them. */
+const SIGNS_PER_DELETION = 60;
+const SIGNS_KEPT = 2;
+
+export interface SignsOptions {
+  readonly log: Pick<ReplicatedLog, "status" | "now">;
+  readonly receiptKey: KeyObject;
+  /** Whether release 0.3.0 may still run or restore this book. That release knows only its own rhythm. */
+  readonly keepsOldRhythm: () => boolean;
+  /** Says how long ago the backup last had all of a part, if it ever had since this node started. */
+  readonly completeAgoMs: (part: "book" | "accounts") => number | undefined;
+}
+
+/** What the node has learned from its log and its reads. Times are monotonic. */
+export interface Present {
+  /** The log last grew at this time. */
+  readonly grewAt: number;
+  /** The last read did not find `books/ID.alive`. */
+  readonly lacksAnchor: boolean;
+  /** The book has this mark, and no node has acknowledged a write since `quietFrom`. */
+  readonly end: { readonly markAt: number; readonly quietFrom: number } | undefined;
+}
+
+/** Signs for one term of leadership. It starts from what the store has, so leaders need no hand-over. */
+export class SignsOfLife {
+  readonly term: number;
+  readonly #options: SignsOptions;
+  #numbers: number[] | undefined;
+  #last: Notes["alive"] | undefined;
+  #signedAt: number | undefined;
+  readonly #ledFrom = performance.now();
+  #failure: string | undefined;
+
+  constructor(options: SignsOptions) {
+    this.#options = options;
+    this.term = options.log.status().term;
+  }
+
+  /** Says why a restore could take this book for dead. */
+  get failure(): string | undefined {
+    const silentMs = performance.now() - (this.#signedAt ?? this.#ledFrom);
+    const isLate = silentMs > 2 * (this.#last?.everyMs ?? RELEASED_SIGN_MS);
+    return this.#failure ?? (isLate ? "the store does not answer" : undefined);
+  }
+
+  /** @returns whether it has written `books/ID.alive` */
+  async writeIfDue(notes: BookNotes, present: Present): Promise<boolean> {
+    try {
+      this.#numbers ??= await this.#resume(notes);
+      const hasAnchored = await this.#write(notes, this.#numbers, present);
+      this.#failure = undefined;
+      return hasAnchored;
+    } catch (error) {
+      this.#failure = (error as Error).message;
+      throw error;
+    }
+  }
+
+  async #resume(notes: BookNotes): Promise<number[]> {
+    const numbers = await notes.signNumbers();
+    const found = await notes.readSign(numbers.at(-1));
+    if (found?.isSignedBy(this.#options.receiptKey) === true) this.#last = found.says;
+    return numbers;
+  }
+
+  async #write(notes: BookNotes, numbers: number[], present: Present): Promise<boolean> {
+    const { keepsOldRhythm, receiptKey } = this.#options;
+    const began = performance.now();
+    // A restore reads the numbered signs if there are any. So a book never returns from them.
+    const isNumbered = numbers.length > 0 || !keepsOldRhythm();
+    const isBusy = began < Math.max(present.grewAt, this.#ledFrom) + BUSY_MS;
+    const everyMs = isNumbered ? (isBusy ? BUSY_SIGN_MS : IDLE_SIGN_MS) : undefined;
+    const stoppedBy = this.#stoppedBy(present);
+    const waitMs = Math.min(this.#last?.everyMs ?? RELEASED_SIGN_MS, everyMs ?? RELEASED_SIGN_MS);
+    const hasWoken = everyMs === BUSY_SIGN_MS && this.#last?.everyMs === IDLE_SIGN_MS;
+    const isOnTime = this.#signedAt !== undefined && began < this.#signedAt + waitMs;
+    if (isOnTime && !hasWoken && stoppedBy === this.#last?.stoppedBy) return false;
+    const sign = this.#sign(everyMs, stoppedBy);
+    if (isNumbered) {
+      const number = (numbers.at(-1) ?? 0) + 1;
+      await notes.writeSign(number, sign, receiptKey);
+      numbers.push(number);
+      // A store that forbids deleting must not delay the next sign. Pruning reports such a store.
+      if (numbers.length >= SIGNS_PER_DELETION + SIGNS_KEPT)
+        notes.removeSigns(numbers.splice(0, numbers.length - SIGNS_KEPT)).catch(() => undefined);
+    }
+    const anchors = !isNumbered || present.lacksAnchor;
+    if (anchors) await notes.write("alive", sign, receiptKey);
+    [this.#last, this.#signedAt] = [sign, began];
+    return anchors;
+  }
+
+  /** Returns the time of the mark, once the backup has everything that the book has acknowledged. */
+  #stoppedBy({ end }: Present): number | undefined {
+    const agoMs = this.#options.completeAgoMs("book");
+    if (end === undefined || agoMs === undefined) return undefined;
+    return performance.now() - agoMs > end.quietFrom ? end.markAt : undefined;
+  }
+
+  #sign(everyMs: number | undefined, stoppedBy: number | undefined): Notes["alive"] {
+    const { log, completeAgoMs } = this.#options;
+    const at = Math.floor(log.now());
+    // A new leader continues from the last one's times.
+    const completeAt = (part: "book" | "accounts"): number =>
+      Math.max(this.#last?.completeAt[part] ?? 0, Math.floor(at - (completeAgoMs(part) ?? at))) || at;
+    return {
+      at,
+      index: log.status().commitIndex,
+      completeAt: { book: completeAt("book"), accounts: completeAt("accounts") },
+      ...(everyMs !== undefined && { everyMs }),
+      ...(stoppedBy !== undefined && { hasStopped: true as const, stoppedBy }),
+    };
+  }
+}

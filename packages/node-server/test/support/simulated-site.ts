@@ -1,0 +1,114 @@
+// The nodes of a book at a store, in simulated time. Their standing runs as in a real node; the log is only a counter.
+import { syncBuiltinESMExports } from "node:module";
+import timers from "node:timers/promises";
+import { onTestFinished, vi } from "vitest";
+import type { Place } from "../../src/backup/places/port.ts";
+import { Standing, type StandingOptions } from "../../src/backup/succession/standing.ts";
+import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+
+export const SITE_KEY = receiptKeyFor("ours", "hush");
+
+/** Replaces the clocks and `sleep` for one test. Time passes in steps, so a shorter sleep takes a whole step. */
+export function simulateTime(stepMs = 500) {
+  let sleepers: { readonly until: number; readonly wake: () => void }[] = [];
+  vi.useFakeTimers({ toFake: ["Date", "performance"] });
+  const real = timers.setTimeout;
+  const sleep = (ms = 0) =>
+    new Promise<void>((wake) => sleepers.push({ until: performance.now() + ms, wake }));
+  Object.assign(timers, { setTimeout: sleep });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    Object.assign(timers, { setTimeout: real });
+    syncBuiltinESMExports();
+    vi.useRealTimers();
+  });
+  async function step(): Promise<void> {
+    vi.advanceTimersByTime(stepMs);
+    const [all, now] = [sleepers, performance.now()];
+    sleepers = all.filter(({ until }) => until > now);
+    for (const { until, wake } of all) if (until <= now) wake();
+    await timers.setImmediate();
+  }
+  return {
+    /** @param each runs after every step */
+    async pass(ms: number, each?: () => unknown): Promise<void> {
+      for (let left = ms; left > 0; left -= stepMs) {
+        await step();
+        await each?.();
+      }
+    },
+    /** Lets time pass until the work is done. */
+    async during<Result>(work: Promise<Result>, each?: () => unknown): Promise<Result> {
+      const state = { isDone: false };
+      const done = work.finally(() => (state.isDone = true));
+      done.catch(() => undefined);
+      for (await timers.setImmediate(); !state.isDone; await each?.()) await step();
+      return await done;
+    },
+  };
+}
+
+export interface SiteOptions extends Partial<StandingOptions> {
+  readonly nodes?: number;
+}
+
+export function simulatedSite(store: Place, id: string, { nodes: count = 3, ...options }: SiteOptions = {}) {
+  const log = { commitIndex: 1, term: 1, leader: 0, behindMs: 0 };
+  const nodes = Array.from({ length: count }, (_, number) => {
+    const faults = { lacksStore: false, isCutOff: false };
+    const reach = (): Place => {
+      if (faults.lacksStore) throw new Error("the store cannot be reached");
+      return store;
+    };
+    const place: Place = {
+      put: async (name, data) => await reach().put(name, data),
+      get: async (name) => await reach().get(name),
+      list: (folder, after) => reach().list(folder, after),
+      remove: async (names) => await reach().remove(names),
+      sweep: async (before) => await reach().sweep(before),
+    };
+    const role = () => (log.leader === number ? ("leader" as const) : ("follower" as const));
+    const status = () => ({ role: role(), ready: true, term: log.term, commitIndex: log.commitIndex });
+    const standing: Standing = new Standing({
+      log: { status: status as never, now: () => Date.now() - log.behindMs },
+      bookId: () => id,
+      receiptKey: SITE_KEY,
+      place,
+      keepsOldRhythm: () => false,
+      completeAgoMs: () => 0,
+      peers: () =>
+        nodes
+          .filter((other) => other.standing !== standing)
+          .map(({ standing: { ended }, ...other }) => ({
+            role: other.role(),
+            reachable: !faults.isCutOff && !other.faults.isCutOff,
+            ...(ended !== undefined && { ended }),
+          })),
+      onWarning: () => undefined,
+      ...options,
+    });
+    standing.start();
+    return { standing, faults, role };
+  });
+  const burn = (): void => {
+    for (const { standing } of nodes) standing.stop();
+  };
+  onTestFinished(burn);
+  return {
+    nodes,
+    log,
+    burn,
+    /** @returns whether the node has acknowledged the bet */
+    bet(number: number): boolean {
+      const isTaken = nodes[number]!.standing.ended === undefined;
+      if (isTaken) log.commitIndex += 1;
+      else nodes[number]!.standing.noteRefusedWrite();
+      return isTaken;
+    },
+    /** Whether any node would offer a payout to a cashier that asks now. */
+    async pays(): Promise<boolean> {
+      await Promise.all(nodes.map(({ standing }) => standing.renewLease()));
+      return nodes.some(({ standing }) => standing.hold === undefined);
+    },
+  };
+}

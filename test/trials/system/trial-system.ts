@@ -9,7 +9,6 @@ import {
   HOST,
   portsFrom,
   readDataDir,
-  readNodeStatuses,
   streamLeader,
 } from "@quorumbook/system";
 import { CommandError, projectRoot, until } from "@quorumbook/system/command";
@@ -74,7 +73,7 @@ function connected(
     monitorPort: ports.nats(at + 1).monitor,
   }));
   const natsLeader = () => streamLeader(servers);
-  const nodes = async () => readNodeStatuses((await control.report()).nodes);
+  const nodes = () => control.statuses();
   const origins = async () =>
     new Map((await control.report()).nodes.map((one) => [one.name, `http://${HOST}:${one.httpPort}`]));
   const createAdmin = (username: string) => control.createAdmin(username);

@@ -4,7 +4,7 @@ import { table } from "../lib/table.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
 import { ControlClient } from "./control-client.ts";
-import { leaderOf, type NodeStatus, readNodeStatuses } from "./node-status.ts";
+import { leaderOf, type NodeStatus } from "./node-status.ts";
 import { readDataDir } from "./settings.ts";
 import { shrink } from "./shrink-command.ts";
 import { type NodeAction, nodeActions } from "./supervisor.ts";
@@ -69,7 +69,7 @@ export async function clusterCommand(
     return 0;
   }
   if (action === undefined) {
-    const statuses = await readNodeStatuses((await control.report()).nodes);
+    const statuses = await control.statuses();
     if (values.json === true) out(`${JSON.stringify(statuses)}\n`);
     else out(statusTable(statuses));
     return 0;
@@ -112,10 +112,7 @@ async function actOn(
 
 /** The current leader's id; waits out an election. */
 export async function findLeader(control: ControlClient): Promise<string> {
-  const leader = await until(
-    async () => leaderOf(await readNodeStatuses((await control.report()).nodes))?.nodeId,
-    LEADER_MS,
-  );
+  const leader = await until(async () => leaderOf(await control.statuses())?.nodeId, LEADER_MS);
   if (leader === undefined) throw new CommandError(`there was no leader within ${LEADER_MS / 1000} s`);
   return leader;
 }

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { CommandError } from "../lib/command-error.ts";
 import { httpJson } from "../lib/http-json.ts";
 import type { AdminCredentials } from "./create-admin.ts";
+import { type NodeStatus, readNodeStatuses } from "./node-status.ts";
 import { HOST } from "./ports.ts";
 import { isAlive, isSystemError } from "./process-identity.ts";
 import { readRunningSystem, tokenFile } from "./running-system.ts";
@@ -9,7 +10,10 @@ import type { NodeAction, SystemReport } from "./supervisor.ts";
 
 /** Longer than the supervisor itself waits for a stop and a start. */
 const ACTION_MS = 120_000;
-const REPORT_MS = 2_000;
+/** A supervisor that lives answers at once, but a busy machine may keep it or its caller waiting for seconds. */
+const REPORT_MS = 30_000;
+/** A node that runs may take this long to report its status. */
+const STATUS_MS = 10_000;
 const JOIN_MS = 300_000;
 
 /** A client of the supervisor that runs on a data folder. */
@@ -37,6 +41,11 @@ export class ControlClient {
 
   async report(): Promise<SystemReport> {
     return (await this.#call("GET", "system", REPORT_MS)) as SystemReport;
+  }
+
+  /** The status of each node. It waits for a slow one, so `unknown` means that the node is down, paused or hung. */
+  async statuses(): Promise<NodeStatus[]> {
+    return readNodeStatuses((await this.report()).nodes, () => HOST, STATUS_MS);
   }
 
   /** @returns a message for the operator */

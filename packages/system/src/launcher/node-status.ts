@@ -21,9 +21,10 @@ export interface NodeStatus {
 }
 
 /** A node's process, and where it listens. */
-type NodeProcess = Pick<NodeReport, "name" | "pid" | "httpPort" | "raftPort" | "nodeId">;
+type NodeProcess = Pick<NodeReport, "name" | "pid" | "httpPort" | "raftPort" | "nodeId"> &
+  Partial<Pick<NodeReport, "state">>;
 
-/** How long a node may take to report its status. */
+/** How long a node may take to report its status to a caller that keeps asking. */
 const ANSWER_MS = 1_500;
 
 /** The fields of `GET /api/cluster` that are used here. */
@@ -43,11 +44,12 @@ interface ClusterView {
 export function readNodeStatuses(
   nodes: readonly NodeProcess[],
   hostOf: (nodeId: string) => string = () => HOST,
+  timeoutMs = ANSWER_MS,
 ): Promise<NodeStatus[]> {
-  return Promise.all(nodes.map((node) => readNodeStatus(node, hostOf(node.name))));
+  return Promise.all(nodes.map((node) => readNodeStatus(node, hostOf(node.name), timeoutMs)));
 }
 
-async function readNodeStatus(node: NodeProcess, host: string): Promise<NodeStatus> {
+async function readNodeStatus(node: NodeProcess, host: string, timeoutMs: number): Promise<NodeStatus> {
   const known = {
     nodeId: node.nodeId ?? node.name,
     pid: node.pid,
@@ -55,7 +57,8 @@ async function readNodeStatus(node: NodeProcess, host: string): Promise<NodeStat
     wsPort: node.httpPort,
     raftPort: node.raftPort,
   };
-  const view = node.pid === null ? undefined : await readView(node, host);
+  const view =
+    node.pid === null || node.state === "paused" ? undefined : await readView(node, host, timeoutMs);
   const self = view?.nodes.find((one) => one.nodeId === known.nodeId);
   if (view === undefined || self === undefined) {
     return { ...known, role: "unknown", term: null, commitIndex: null, appliedIndex: null, digest: null };
@@ -70,9 +73,13 @@ async function readNodeStatus(node: NodeProcess, host: string): Promise<NodeStat
   };
 }
 
-async function readView(node: NodeProcess, host: string): Promise<ClusterView | undefined> {
+async function readView(
+  node: NodeProcess,
+  host: string,
+  timeoutMs: number,
+): Promise<ClusterView | undefined> {
   try {
-    const answer = await httpJson(`http://${host}:${node.httpPort}/api/cluster`, { timeoutMs: ANSWER_MS });
+    const answer = await httpJson(`http://${host}:${node.httpPort}/api/cluster`, { timeoutMs });
     return answer.status === 200 ? (answer.json as ClusterView) : undefined;
   } catch (error) {
     // No answer: the node is starting, paused or stopping.

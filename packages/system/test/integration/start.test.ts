@@ -4,9 +4,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, wri
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ControlClient } from "../../src/launcher/control-client.ts";
-import { type NodeStatus, readNodeStatuses } from "../../src/launcher/node-status.ts";
+import type { NodeStatus } from "../../src/launcher/node-status.ts";
 import {
   identityOf,
   isAlive,
@@ -431,14 +432,22 @@ describe("npm run cluster", () => {
     leftOvers.push(...children());
   });
 
-  it("answers within five seconds while a node is paused, and shows it again once it is resumed", async () => {
+  it("waits for a supervisor and a node that take seconds to answer", async () => {
+    await start();
+    const control = ControlClient.find(dataDir)!;
+    const { supervisor, processes } = readRunningSystem(dataDir)!;
+    const leader = processes.find(({ name }) => name === "node2")!.identity!;
+    for (const slow of [supervisor, leader]) signalIfAlive(slow, "SIGSTOP");
+    const asked = control.statuses();
+    // These delays are the fault: a busy machine keeps each process waiting in turn.
+    for (const slow of [supervisor, leader]) await sleep(2_200).then(() => signalIfAlive(slow, "SIGCONT"));
+    expect((await asked).map(({ role }) => role)).toEqual(["follower", "leader", "follower"]);
+  });
+
+  it("shows a paused node without its role, and with it once it is resumed", async () => {
     await start();
     await command("pause", "node3");
-    // Asked in this process: starting another may take any time on a busy machine.
-    const began = performance.now();
-    const report = await ControlClient.find(dataDir)?.report();
-    const [, , paused] = await readNodeStatuses(report?.nodes ?? []);
-    expect(performance.now() - began).toBeLessThan(5_000);
+    const [, , paused] = await statuses();
     expect(paused?.role).toBe("unknown");
     expect(paused?.pid).not.toBeNull();
     await command("resume", "node3");

@@ -100,6 +100,12 @@ export class EventStream {
   /** Resume points: everything of a lower or the same index has arrived. 0 is "nothing yet". */
   #publicIndex = 0;
   #personalIndex = 0;
+  /** Subscriptions that this connection has not confirmed yet. */
+  #unconfirmed = 0;
+  /** True while messages of an earlier subscription may arrive. They say nothing about the games that are followed now. */
+  #isReplacing = false;
+  /** True from the end of a token until the next is accepted. Bets are still answered then, ahead of the personal stream. */
+  #isExpired = false;
   /** Whom the personal resume point belongs to. */
   #personalUser: string | null = null;
   #authenticatedWith: string | null = null;
@@ -182,7 +188,7 @@ export class EventStream {
     this.#shown = undefined;
     this.#wantsSnapshot = true;
     this.#publicIndex = 0;
-    if (this.#nodeId !== "") this.#subscribe(0);
+    this.#replaceSubscription(0);
   }
 
   /**
@@ -194,7 +200,13 @@ export class EventStream {
     this.#shown = undefined;
     this.#wantsSnapshot = false;
     this.#publicIndex = from;
-    if (this.#nodeId !== "") this.#subscribe(from);
+    this.#replaceSubscription(from);
+  }
+
+  #replaceSubscription(from: number): void {
+    if (this.#nodeId === "") return;
+    this.#isReplacing = true;
+    this.#subscribe(from);
   }
 
   /**
@@ -205,6 +217,7 @@ export class EventStream {
    */
   show(shown: Shown, from: number = this.#publicIndex): void {
     const wasShowing = this.#shown !== undefined;
+    this.#isReplacing = false;
     this.#games = "all";
     this.#shown = shown;
     this.#wantsSnapshot = false;
@@ -248,6 +261,8 @@ export class EventStream {
     this.#socket = socket;
     this.#nodeId = "";
     this.#authenticatedWith = null;
+    this.#unconfirmed = 0;
+    this.#isReplacing = false;
     socket.onmessage = (event) => {
       if (socket === this.#socket) this.#receive(event.data);
     };
@@ -323,6 +338,8 @@ export class EventStream {
         this.#subscribe(message.index);
         break;
       case "subscribed":
+        if (--this.#unconfirmed <= 0) this.#isReplacing = false;
+        break;
       case "unsubscribed":
       case "watching":
         break;
@@ -331,16 +348,18 @@ export class EventStream {
         break;
       case "authenticated":
         this.#isAuthenticating = false;
+        this.#isExpired = false;
         this.#handlers.onAuthenticated(message.index, this.#personalIndex > 0);
         if (this.#personalIndex === 0) this.#personalIndex = message.index;
         if (Object.keys(this.#watched).length > 0) this.#send({ type: "watch", ...this.#watched });
         break;
       case "authExpired":
+        this.#isExpired = true;
         this.#authenticatedWith = null;
         void this.authenticate();
         break;
       case "snapshot":
-        this.#publicIndex = message.index;
+        if (!this.#isReplacing) this.#publicIndex = message.index;
         this.#handlers.onPublic(message);
         break;
       case "oddsChanged":
@@ -352,12 +371,12 @@ export class EventStream {
       case "gameSettled":
       case "outcomeWithdrawn":
       case "gameVoided":
-        this.#publicIndex = Math.max(this.#publicIndex, message.index - 1);
+        this.#reachPublic(message.index - 1);
         this.#handlers.onPublic(message);
         break;
       case "games":
       case "prices":
-        this.#publicIndex = Math.max(this.#publicIndex, message.index - (message.type === "games" ? 0 : 1));
+        this.#reachPublic(message.index - (message.type === "games" ? 0 : 1));
         this.#handlers.onShown?.(message);
         break;
       case "personalSnapshot":
@@ -367,7 +386,7 @@ export class EventStream {
       case "betWaiting":
       case "betConfirmed":
         this.#bets.answer(message);
-        this.#personalIndex = Math.max(this.#personalIndex, message.index - 1);
+        if (!this.#isExpired) this.#personalIndex = Math.max(this.#personalIndex, message.index - 1);
         this.#handlers.onPersonal(message);
         break;
       case "betSettled":
@@ -399,6 +418,10 @@ export class EventStream {
         // A newer server may say more than this program understands.
         message satisfies never;
     }
+  }
+
+  #reachPublic(index: number): void {
+    if (!this.#isReplacing) this.#publicIndex = Math.max(this.#publicIndex, index);
   }
 
   /** A node of release 0.1.0 does not know `show`. The stream then subscribes instead. */
@@ -449,7 +472,10 @@ export class EventStream {
     const from = this.#publicIndex > 0 ? { from: this.#publicIndex } : {};
     const snapshot = this.#wantsSnapshot ? {} : { snapshot: false };
     if (this.#shown !== undefined && this.#canShow) this.#send({ type: "show", ...this.#shown, ...from });
-    else this.#send({ type: "subscribe", games: this.#games, ...snapshot, ...from });
+    else {
+      this.#unconfirmed += 1;
+      this.#send({ type: "subscribe", games: this.#games, ...snapshot, ...from });
+    }
   }
 
   #caughtUp(): void {

@@ -366,6 +366,31 @@ describe("the personal stream", () => {
     expect(socket().last("authenticate")).toEqual({ type: "authenticate", token: "token-2", from: 10 });
   });
 
+  test("loses nothing if a bet is confirmed while its token has expired", async () => {
+    const { stream, socket, session } = streamOf("token-1");
+    stream.start();
+    socket().say(welcome(10));
+    await settle();
+    socket().say({ type: "authenticated", userId: "7", role: "bettor", index: 10 });
+    session.token = "token-2";
+    // The node answers the bet, but has not sent what else happened to the user since the stream stopped.
+    socket().say(
+      { type: "authExpired" },
+      { type: "betConfirmed", index: 20, requestId: "k1", bet: { stake: 5 } },
+    );
+    await settle();
+    expect(socket().last("authenticate")).toMatchObject({ token: "token-2", from: 10 });
+
+    socket().say({ type: "authenticated", userId: "7", role: "bettor", index: 20 });
+    session.token = "token-3";
+    socket().say(
+      { type: "betConfirmed", index: 30, requestId: "k2", bet: { stake: 5 } },
+      { type: "authExpired" },
+    );
+    await settle();
+    expect(socket().last("authenticate")).toMatchObject({ token: "token-3", from: 29 });
+  });
+
   test("offers a refused token again only after a while, when a request has renewed it", async () => {
     const { stream, socket, session, advance } = streamOf("token-1");
     stream.start();
@@ -532,12 +557,27 @@ describe("a bet over the socket", () => {
 test("following other games begins with a snapshot of them, on this connection and the next", () => {
   const { stream, socket, advance } = streamOf();
   stream.start();
-  socket().say(welcome(10), { type: "snapshot", index: 10, games: [] });
+  socket().say(welcome(10), { type: "subscribed" }, { type: "snapshot", index: 10, games: [] });
   stream.follow([3, 4]);
   expect(socket().last("subscribe")).toEqual({ type: "subscribe", games: [3, 4] });
-  socket().say({ type: "snapshot", index: 12, games: [] });
+  socket().say({ type: "subscribed" }, { type: "snapshot", index: 12, games: [] });
   socket().cut();
   advance(300);
   socket().say(welcome(14));
   expect(socket().last("subscribe")).toEqual({ type: "subscribe", games: [3, 4], from: 12 });
+});
+
+test("other games get their snapshot although the node dies after a last message of the earlier ones", () => {
+  const { stream, socket, advance } = streamOf();
+  stream.start();
+  socket().say(welcome(10));
+  stream.follow([3, 4]);
+  socket().say({ type: "subscribed" }, { type: "snapshot", index: 10, games: [] }, oddsChanged(12));
+  socket().cut();
+  advance(300);
+  socket().say(welcome(14));
+  expect(socket().last("subscribe")).toEqual({ type: "subscribe", games: [3, 4] });
+
+  socket().say({ type: "snapshot", index: 14, games: [] }, oddsChanged(17));
+  expect(stream.publicIndex).toBe(16);
 });

@@ -104,6 +104,14 @@ const CLIENT_CALLS: Record<string, [options: object, use: (made: Client) => unkn
   "null as a handler": [{}, (made) => made.follow({ onPublic() {}, onPersonal: null as never }).stop()],
 };
 
+/** Readers of what comes from outside. They refuse as a value. */
+const READER_CALLS: Record<string, (library: Library) => unknown> = {
+  "a number as hex": ({ fromHex }) => fromHex(7 as never),
+  "a number as base64": ({ fromBase64 }) => fromBase64(7 as never),
+  "no receipt and no key": async ({ verifyReceipt }) =>
+    JSON.stringify(await verifyReceipt({} as never, undefined as never)),
+};
+
 /** A server that answers each read, and refuses each write as malformed. */
 function stubServer(): void {
   const headers = { "content-type": "application/problem+json" };
@@ -146,6 +154,10 @@ describe.each(releasesWith("betting-core.js.gz"))("as in %s", (release) => {
     );
     expect(samples.length).toBeGreaterThan(45 / stride(11));
     expect(changed).toEqual([]);
+  });
+
+  test.each(Object.entries(READER_CALLS))("a reader refuses %s", async (_, call) => {
+    await expectAsReleased(await releasedLibrary<Library>(release, "betting-core"), core, call);
   });
 
   test.each(Object.entries(STORE_CALLS))("a store runs with %s", async (_, [options, use]) => {

@@ -45,6 +45,11 @@ export function checkText(value: unknown, name: string): void {
   if (typeof value !== "string") throw wrong(name, "a string", value);
 }
 
+/** For a reader that refuses all else that is no text as a value. */
+export function checkTextGiven(value: unknown, name: string): void {
+  if (value === undefined || value === null) checkText(value, name);
+}
+
 export function checkList(value: unknown, name: string, wanted: string): void {
   if (!Array.isArray(value) && !ArrayBuffer.isView(value)) throw wrong(name, wanted, value);
 }

@@ -1,6 +1,6 @@
 // Base64 with padding (RFC 4648 §4). Only the canonical form is decoded.
 
-import { checkBytes, checkText } from "../arguments.ts";
+import { checkBytes, checkTextGiven } from "../arguments.ts";
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 /** By character code; -1 outside the alphabet. */
@@ -24,8 +24,8 @@ export function toBase64(bytes: Uint8Array): string {
 
 /** @returns undefined for text that {@link toBase64} cannot have made */
 export function fromBase64(text: string): Uint8Array | undefined {
-  checkText(text, "text");
-  if (text.length % 4 !== 0) return undefined;
+  checkTextGiven(text, "text");
+  if (typeof text !== "string" || text.length % 4 !== 0) return undefined;
   const padding = text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0;
   const letters = text.length - padding;
   const bytes = new Uint8Array((letters * 3) >>> 2);

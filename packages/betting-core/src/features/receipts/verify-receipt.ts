@@ -60,9 +60,9 @@ export async function verifyReceipt<Kind extends keyof Proven = "bet">(
   receipt: Receipt,
   verifierKey: string,
 ): Promise<ReceiptVerdict<Kind>> {
-  checkText(verifierKey, "verifierKey");
   const parsed = parse(receipt);
   if (parsed === undefined) return { valid: false, fault: "malformed" };
+  checkText(verifierKey, "verifierKey");
   const { leaf, proven, path, names } = parsed;
   const checkpoint = await openCheckpoint(receipt.checkpoint, verifierKey);
   if (typeof checkpoint === "string") return { valid: false, fault: checkpoint };

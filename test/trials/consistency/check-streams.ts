@@ -1,9 +1,25 @@
 // Checks that all connections get the same messages in the same order, without gaps or repeats, from any node and index.
-import type { Quote, Segment } from "./history.ts";
+import type { History, Quote, Segment } from "./history.ts";
 
 export function checkStreams(segments: readonly Segment[]): string[] {
   const byStream = Map.groupBy(segments, ({ stream }) => stream);
   return [...byStream].flatMap(([stream, some]) => checkStream(stream, some));
+}
+
+/** Finds a gap that all connections have: each change of a ledger must be in its owner's stream. */
+export function checkBalances(segments: readonly Segment[], ledgers: History["ledgers"]): string[] {
+  return segments.flatMap(({ node, stream, from, through, messages }) => {
+    const [rows = []] = ledgers.get(stream)?.values() ?? [];
+    const told = new Set(messages.map(({ index, balance }) => `${index} ${balance}`));
+    // An entry that makes several rows tells only the last balance.
+    return rows
+      .filter(({ index }, at) => index > from && index <= through && index !== rows[at + 1]?.index)
+      .filter(({ index, balance }) => !told.has(`${index} ${balance}`))
+      .map(
+        ({ index, seq, cause }) =>
+          `${stream} from ${from} at ${node}: at ${index} it was not told row ${seq}, a ${cause}`,
+      );
+  });
 }
 
 export function checkQuotes(quotes: readonly Quote[]): string[] {

@@ -2,7 +2,7 @@ import { exitCodes, readOptions, SEED_MAX, wholeNumber } from "@quorumbook/syste
 import { onSystem } from "../system/on-system.ts";
 import { type ConsistencyReport, runConsistency } from "./run-consistency.ts";
 
-const HELP = `Many clients write and read at random nodes and the entry point while leaders are killed and paused; all answers are checked.
+const HELP = `Many clients write and read at random nodes and the entry point while nodes are killed and paused; all answers are checked.
 
   npm run consistency                      against the running system, or a temporary one if none runs
   npm run consistency -- --seconds N       how long (60)
@@ -11,7 +11,8 @@ const HELP = `Many clients write and read at random nodes and the entry point wh
   npm run -s consistency -- --json         the report as one JSON document on standard output
 
 It checks real time against log index, reads of one's own writes, linearizable reads, each key once, refusals
-that did nothing, and streams that are the same on every node from any index. Exits 1 if a check fails.
+that did nothing, and streams that are the same on every node from any index. Subscribers follow the whole run through
+the client library, and must miss no event. If a check fails, it keeps all requests, answers and messages, and exits 1.
 `;
 
 /** How many faults are printed. The report has all. */

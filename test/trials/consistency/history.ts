@@ -65,7 +65,7 @@ export interface Row {
   readonly gameId?: number;
 }
 
-/** The messages that one connection received on one stream, from its resume point on. */
+/** The messages that one connection or subscriber received on one stream, from its resume point or a snapshot on. */
 export interface Segment {
   readonly node: string;
   /** The user, or `public`. Odds changes are left out, because nodes merge them. */
@@ -74,7 +74,8 @@ export interface Segment {
   readonly from: number;
   /** The connection received everything up to this index. Later messages may be incomplete. */
   readonly through: number;
-  readonly messages: readonly { readonly index: number; readonly text: string }[];
+  /** A change of the balance also has the new `balance`. */
+  readonly messages: readonly { readonly index: number; readonly text: string; readonly balance?: number }[];
 }
 
 /** Odds that one connection received. Each version of a game has one list of prices. */

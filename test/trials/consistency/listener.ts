@@ -1,23 +1,12 @@
 import type { Random } from "../crowd/random.ts";
 import type { Session } from "../crowd/session.ts";
 import type { Quote, Segment } from "./history.ts";
+import { lastIndexOf, type Received, segmentsOf, unmarked } from "./segments.ts";
 
 const LIFE_MS_MAX = 4_000;
 /** How far back a connection resumes at most, in log indexes. */
 const BACK_MAX = 4_000;
 const SIGN_OFF_MS = 2_000;
-
-interface Received {
-  readonly type: string;
-  readonly index?: number;
-  readonly gameId?: number;
-  readonly version?: number;
-  readonly replay?: boolean;
-}
-
-const SNAPSHOTS = new Set(["snapshot", "personalSnapshot"]);
-const IN_STREAMS =
-  /^(gameCreated|gameSuspended|gameResumed|gameClosed|gameSettled|gameVoided|outcomeWithdrawn|betConfirmed|betSettled|balanceChanged)$/;
 
 /** Connects to one node after another, resumes at a random index, and records the messages. */
 export class Listener {
@@ -86,16 +75,10 @@ export class Listener {
   #take(node: string, stream: string, from: number, received: readonly Received[]): void {
     const begun = received.find(({ type }) => type === "subscribed" || type === "authenticated");
     if (begun === undefined) return;
-    const snapshot = received.find(({ type }) => SNAPSHOTS.has(type));
-    const messages = received
-      .filter(({ type }) => IN_STREAMS.test(type))
-      .map((message) => ({ index: message.index ?? 0, text: unmarked(message) }));
-    // A pong proves that all earlier messages arrived. A cut connection may have lost part of its last index, and part of
-    // the replay, whatever index it started at.
-    const whole = received.some(({ type }) => type === "pong");
-    const last = messages.at(-1)?.index ?? 0;
-    const through = whole ? Math.max(begun.index ?? 0, last) : last - 1;
-    this.segments.push({ node, stream, from: snapshot?.index ?? from, through, messages });
+    // A pong proves that the replay and all earlier messages have arrived, but says nothing about later ones.
+    const beforePong = received.slice(0, received.findIndex(({ type }) => type === "pong") + 1);
+    const proven = beforePong.length === 0 ? 0 : Math.max(begun.index ?? 0, lastIndexOf(beforePong));
+    this.segments.push(...segmentsOf({ node, stream, from, through: proven }, received));
     for (const message of received) {
       const { type, gameId, version } = message;
       if (type !== "oddsChanged" || gameId === undefined || version === undefined) continue;
@@ -104,11 +87,7 @@ export class Listener {
   }
 }
 
-/** Removes the mark of a replayed message, so that it compares equal to a live one. */
-function unmarked(message: Received): string {
-  return JSON.stringify({ ...message, replay: undefined });
-}
-
+/** The open socket keeps the process alive meanwhile. */
 function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
+  return new Promise((resolve) => setTimeout(resolve, ms).unref());
 }

@@ -6,7 +6,7 @@ import { waitUntilBack } from "../system/wait-until-back.ts";
 
 /** Kills and pauses leaders, and sometimes followers. A majority is never down for long. */
 export class Nemesis {
-  readonly counts = { killedLeaders: 0, killedFollowers: 0, pausedLeaders: 0 };
+  readonly counts = { killedLeaders: 0, killedFollowers: 0, pausedLeaders: 0, pausedFollowers: 0 };
   readonly #system: TrialSystem;
   readonly #random: Random;
   readonly #say: (line: string) => void;
@@ -24,9 +24,10 @@ export class Nemesis {
       const leader = nodes.find(({ role }) => role === "leader");
       if (done() || leader === undefined) continue;
       const dice = this.#random.int(0, 9);
-      if (dice < 4) await this.#kill(leader, "killedLeaders");
-      else if (dice < 6) await this.#kill(this.#otherThan(leader, nodes), "killedFollowers");
-      else await this.#pause(leader);
+      if (dice < 3) await this.#kill(leader, "killedLeaders");
+      else if (dice < 5) await this.#kill(this.#otherThan(leader, nodes), "killedFollowers");
+      else if (dice < 8) await this.#pause(leader, "pausedLeaders");
+      else await this.#pause(this.#otherThan(leader, nodes), "pausedFollowers");
     }
   }
 
@@ -43,11 +44,14 @@ export class Nemesis {
     await waitUntilBack(this.#system, nodeId);
   }
 
-  /** Long enough for the others to elect: the old leader wakes up and believes for a moment that it still leads. */
-  async #pause({ nodeId }: NodeStatus): Promise<void> {
+  /**
+   * Long enough for the others to elect: the old leader wakes up and believes for a moment that it still leads. A
+   * follower wakes up behind its clients.
+   */
+  async #pause({ nodeId }: NodeStatus, what: "pausedLeaders" | "pausedFollowers"): Promise<void> {
     await this.#system.control.act("pause", nodeId);
-    this.counts.pausedLeaders += 1;
-    this.#say(`paused ${nodeId}, the leader`);
+    this.counts[what] += 1;
+    this.#say(`paused ${nodeId}${what === "pausedLeaders" ? ", the leader" : ""}`);
     await sleep(this.#random.int(700, 3_000));
     await this.#system.control.act("resume", nodeId);
     await waitUntilBack(this.#system, nodeId);

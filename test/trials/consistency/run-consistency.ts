@@ -1,7 +1,13 @@
 import { seededRandom } from "../crowd/random.ts";
 import type { TrialSystem } from "../system/trial-system.ts";
+import { checkBalances, checkStreams } from "./check-streams.ts";
+import { keepDetails } from "./keep-details.ts";
 import { Nemesis } from "./nemesis.ts";
 import { type Conclusion, RecordedCrowd } from "./recorded-crowd.ts";
+import { Subscriber } from "./subscriber.ts";
+
+/** So many clients also follow their streams through the client library. */
+const SUBSCRIBERS = 12;
 
 export interface ConsistencyOptions {
   readonly seconds: number;
@@ -32,11 +38,40 @@ export async function runConsistency(
   say: (line: string) => void,
 ): Promise<ConsistencyReport> {
   const crowd = await RecordedCrowd.gather(system, { clients, seed, atEntry: true }, say);
-  const nemesis = new Nemesis(system, seededRandom(seed + 2), say);
+  const disturbances: { at: number; what: string }[] = [];
+  const nemesis = new Nemesis(system, seededRandom(seed + 2), (what) => {
+    disturbances.push({ at: performance.now(), what });
+    say(what);
+  });
+  const subscribers = crowd.sessions.slice(-SUBSCRIBERS).map((session) => new Subscriber(session));
   const endsAt = performance.now() + seconds * 1_000;
   const over = (): boolean => performance.now() >= endsAt;
-  await Promise.all([crowd.run(over), nemesis.run(over)]);
-  return reportOf({ seconds, seed, clients }, nemesis.counts, await crowd.conclude());
+  try {
+    await Promise.all([crowd.run(over), nemesis.run(over)]);
+    const conclusion = await withSubscribers(await crowd.conclude(), subscribers);
+    const report = reportOf({ seconds, seed, clients }, nemesis.counts, conclusion);
+    if (!report.passed)
+      say(`all that the clients saw is kept in ${await keepDetails(conclusion, disturbances)}`);
+    return report;
+  } finally {
+    for (const subscriber of subscribers) subscriber.stop();
+  }
+}
+
+/** Adds the subscribers' streams to the history, and compares all streams with each other and with the ledgers. */
+async function withSubscribers(
+  conclusion: Conclusion,
+  subscribers: readonly Subscriber[],
+): Promise<Conclusion> {
+  const { history } = conclusion;
+  const followed = await Promise.all(subscribers.map((subscriber) => subscriber.finish(history)));
+  const segments = [...history.segments, ...followed.flat()];
+  const faults = [
+    ...conclusion.faults,
+    ...checkStreams(segments),
+    ...checkBalances(segments, history.ledgers),
+  ];
+  return { ...conclusion, history: { ...history, segments }, faults: [...new Set(faults)] };
 }
 
 function reportOf(

@@ -1,6 +1,7 @@
 // The history checker accepts a valid history, and rejects every history that is forged in one place.
 import { describe, expect, it } from "vitest";
 import { checkHistory } from "../consistency/check-history.ts";
+import { checkBalances } from "../consistency/check-streams.ts";
 import type { History, Operation, Quote, Read, Row, Segment, Write } from "../consistency/history.ts";
 
 /** Ann deposits 500 at 5, stakes 100 at 7, and is refused 9000 at 8; Bob deposits 300 at 6. */
@@ -311,4 +312,12 @@ describe("a forged history is rejected:", () => {
 it("a connection cut in the middle of an index is not a fault", () => {
   const cut = { ...whole, node: "node2", through: 6, messages: whole.messages.slice(0, 2) };
   expect(checkHistory(withSegment(cut))).toEqual([]);
+});
+
+it("a change of the balance that no connection was told is found by the ledger", () => {
+  const messages = [{ ...said(5, "balanceChanged"), balance: 10_500 }, said(7, "betConfirmed")];
+  expect(checkBalances([{ ...whole, messages }], truth.ledgers)).toEqual([
+    "ann from 3 at node1: at 7 it was not told row 3, a stake",
+  ]);
+  expect(checkBalances([{ ...whole, messages, through: 6 }], truth.ledgers)).toEqual([]);
 });

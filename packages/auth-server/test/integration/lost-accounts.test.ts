@@ -83,6 +83,14 @@ test("a stranger who registers first does not hide the loss, and the backup gets
   expect(fatal).toHaveLength(1);
 });
 
+test("a node that has no customers yet does not end the comparison for one that has", async () => {
+  const { fatal, get, report } = await start(AWAITING);
+  await report();
+  expect([fatal, (await get("/readyz")).statusCode]).toEqual([[], 200]);
+  await report(OLD_CUSTOMER);
+  expect([fatal.length, (await get("/readyz")).statusCode]).toEqual([1, 503]);
+});
+
 test("a book that went on with new accounts before they were compared still starts after its upgrade", async () => {
   const first = await start();
   const ann = (await first.register("ann")).json().user.id;

@@ -51,6 +51,25 @@ test("repeats make one entry, and of the inbox only the latest asking can be app
   expect(states(desk)).toEqual(["approved"]);
 });
 
+test("a program renews its own request, and takes the place of a person's once that is refused or outdated", () => {
+  const desk = open();
+  const listed = () => desk.book.inbox.approvals(desk.book.at);
+  const byKey = (request: string) => ask(desk, { actor: "bot", byKey: true, request });
+  const [first, second] = [byKey("first"), byKey("second")];
+  expect(listed()).toMatchObject([{ id: first.id, request: "second", askedIndex: second.askedIndex }]);
+
+  approve(desk, ask(desk));
+  desk.accept("decideApproval", { step: "refuse", id: first.id, refusal: reason });
+  byKey("after the refusal");
+  expect(listed()).toMatchObject([{ state: "open", request: "after the refusal" }]);
+
+  desk.now = KICK_OFF;
+  ask(desk, { watched: { fixtureIds: [1], gameIds: [] } });
+  live(desk, 1, [1, 0]);
+  byKey("after the goal");
+  expect(listed()).toMatchObject([{ state: "open", request: "after the goal" }]);
+});
+
 test("once an earlier asking is approved by its header, the latest is not carried out as well", () => {
   const desk = open();
   const [first, second] = [ask(desk), ask(desk)];

@@ -106,7 +106,10 @@ describe("a token", () => {
     const identity = await verifier.verify(token);
     expect(verifier.follow(["key-1", "key-2"])).toBe(false);
     expect(await refusal(token)).toBe("none");
+    expect(verifier.keys).toMatchObject([{ kid: "key-1" }]);
     expect(verifier.follow(["key-2"])).toBe(true);
+    // These are what the node keeps on its disk.
+    expect(verifier.keys).toEqual([]);
     expect(verifier.known(token)).toBeUndefined();
     expect(verifier.isRevoked(identity)).toBe(true);
     expect(await refusal(token)).toBe("unauthenticated");

@@ -205,6 +205,15 @@ test("a backup is stale five minutes after it was last complete, although its bo
   ]).toEqual([900_000, undefined]);
 });
 
+test("only a book that is named and has ended may have an old backup", async () => {
+  const { copy, reader } = await newBackup();
+  expect(await verdict(reader, 900_000, { isNamed: true })).toEqual(["stale", 3]);
+  await new BookNotes(copy.place, OLD).write("ended", { at: 60 }, generateKeyPairSync("ed25519").privateKey);
+  expect(await verdict(reader, 900_000, { isNamed: true })).toEqual(["sound", 0]);
+  expect(await verdict(reader, 900_000, { isNamed: true, maxAge: 1 })).toEqual(["stale", 3]);
+  expect(await verdict(reader, 900_000)).toEqual(["stale", 3]);
+});
+
 test("after a return to the release before, an old sign of life does not make the backup stale", async () => {
   const { copy, put, reader } = await newBackup();
   const sign = { at: 50, index: 2, completeAt: { book: 50, accounts: 50 } };

@@ -1,10 +1,10 @@
 // An operator's book as `init --recommended` makes it: a customer on a break tries to come back under other names.
-import { execFile } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { parseEnv, promisify } from "node:util";
+import { parseEnv } from "node:util";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import type { Page } from "playwright-core";
+import { outputOf } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { mailServer } from "../../packages/auth-server/test/mail-server.ts";
 import { onPhone } from "../../packages/web/test/browser/support/axe.ts";
@@ -32,7 +32,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
   const system = await startSystem({
     nodes: 1,
     async settings(origin, folder) {
-      await promisify(execFile)(process.execPath, [builtProgram("main"), ...INIT.split(" ")], {
+      await outputOf([process.execPath, builtProgram("main"), ...INIT.split(" ")], {
         cwd: folder,
       });
       const file = join(folder, "quorumbook.env");
@@ -48,7 +48,6 @@ test("a break reaches every account with the same mailbox or reference, also aft
       };
     },
   });
-  onTestFinished(() => system.stop());
   const admin = callAs(system.origin, system.admin);
   const post = (path: string, body: object) =>
     fetch(system.origin + path, {
@@ -70,7 +69,6 @@ test("a break reaches every account with the same mailbox or reference, also aft
             (token = /token=([\w-]+)/.exec(
               smtp.mails.find(({ to }) => to?.[0]?.address === email)?.text ?? "",
             )?.[1]),
-          { timeout: 60_000 },
         )
         .toBeDefined();
       expect((await post("/api/auth/email/confirm", { token })).status).toBe(204);

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 import { BLANK, PASSWORD, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
@@ -145,12 +145,12 @@ test("the file has the odds before a bet, his own receipts, and the way to a dra
     const own = await val<{ leaf: string }>("GET", `/api/${path}/receipt`);
     expect(receipt.leaf).toBe(own.leaf);
   }
-  await eventually(() => sue.getByTestId("bet-times").innerText()).toMatch(
-    /Offered before the bet\s+1\.95 on [^;]*; 1\.80 on [^;]*\nPays/,
-  );
+  await expect
+    .poll(() => sue.getByTestId("bet-times").innerText())
+    .toMatch(/Offered before the bet\s+1\.95 on [^;]*; 1\.80 on [^;]*\nPays/);
   await sue.getByTestId(`customer-bet-${drawn}`).locator("summary").click();
   await sue.getByRole("link", { name: "Verify the draw" }).click();
-  await eventually(() => sue.getByTestId("draw-verdict").getAttribute("data-tone")).toBe("good");
+  await expect.poll(() => sue.getByTestId("draw-verdict").getAttribute("data-tone")).toBe("good");
   expect(suite.faults()).toEqual([]);
 });
 
@@ -164,7 +164,7 @@ test("the file counts failed logins since the last good one", async () => {
     return await sue.getByTestId("customer-access").innerText();
   };
   for (const wrong of ["one", "two"]) await expect(logIn(wrong)).rejects.toThrow("invalid_credentials");
-  await eventually(access).toMatch(/Last login.*Failed logins since\s+2, the last on/s);
+  await expect.poll(access).toMatch(/Last login.*Failed logins since\s+2, the last on/s);
   await logIn(PASSWORD);
-  await eventually(access).toMatch(/Failed logins since\s+None/);
+  await expect.poll(access).toMatch(/Failed logins since\s+None/);
 });

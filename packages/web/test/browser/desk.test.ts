@@ -2,17 +2,14 @@
 import { readFile } from "node:fs/promises";
 import type { BetPlaced, Fixture, FixtureDetail, Game, Page as Listed, User } from "@quorumbook/client";
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { PASSWORD, register, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
 import { type Call, callAs } from "./support/rest.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
-vi.stubEnv("QUORUMBOOK_SECOND_PERSON", "bankroll");
-afterAll(() => vi.unstubAllEnvs());
-
-const suite = startSuite({ nodes: 1 });
+const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_SECOND_PERSON: "bankroll" }) });
 const { call } = suite;
 const CURRENT = "consistency=linearizable";
 const ZONE = noonZone();
@@ -129,14 +126,14 @@ test("the sheet shows matches that others import, by day and by name", async () 
   const sides = async () =>
     (await page.getByTestId("sheet").locator("th a").allTextContents()).map((name) => name.split(" ")[0]);
   await press("To settle 2");
-  await eventually(sides).toEqual(["Arsenal", "Köln"]);
+  await expect.poll(sides).toEqual(["Arsenal", "Köln"]);
   await press("Today");
-  await eventually(sides).toEqual(["Arsenal", "Köln", "Bremen"]);
+  await expect.poll(sides).toEqual(["Arsenal", "Köln", "Bremen"]);
   await page.getByLabel("Find any match").fill("augsburg frei");
-  await eventually(sides).toEqual(["Freiburg"]);
+  await expect.poll(sides).toEqual(["Freiburg"]);
   await page.getByLabel("Find any match").fill("");
   await press("All days");
-  await eventually(sides).toHaveLength(4);
+  await expect.poll(sides).toHaveLength(4);
 });
 
 test("prices change by keys alone, and a sure win or another trader's change needs a second Enter", async () => {
@@ -150,8 +147,8 @@ test("prices change by keys alone, and a sure win or another trader's change nee
 
   await page.getByTestId(`price-${arsenal.id}-opt1`).click();
   await keys("ArrowDown", "2", ",", "2", "ArrowRight", "+", "Enter");
-  await eventually(prices).toEqual([2.2, 3.5, 2.8]);
-  await eventually(() => page.locator(".drafted").count()).toBe(0);
+  await expect.poll(prices).toEqual([2.2, 3.5, 2.8]);
+  await expect.poll(() => page.locator(".drafted").count()).toBe(0);
   await keys("3", "5", "Enter");
   await page.getByText("a bettor can win for sure").waitFor();
   await keys("Escape", "-");
@@ -161,7 +158,7 @@ test("prices change by keys alone, and a sure win or another trader's change nee
   await page.getByText("3.30 → 3.40").waitFor();
   expect(await prices()).toEqual([2.1, 3.3, 3]);
   await keys("Enter");
-  await eventually(prices).toEqual([2.1, 3.4, 3]);
+  await expect.poll(prices).toEqual([2.1, 3.4, 3]);
 });
 
 test("one, some or all matches stop, and one press resumes only what Suspend all stopped", async () => {
@@ -169,9 +166,9 @@ test("one, some or all matches stop, and one press resumes only what Suspend all
   await page.getByLabel("Suspend for").selectOption("Goal");
   for (const name of ["Bremen", "Köln"]) await row(name).getByRole("checkbox").check();
   await press("Suspend 2 ticked");
-  await eventually(stopped).toEqual(["Suspended: Goal", "Suspended: Goal"]);
+  await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Goal"]);
   await press("Resume", row("Bremen"));
-  await eventually(stopped).toHaveLength(1);
+  await expect.poll(stopped).toHaveLength(1);
   await expectAccessible();
 
   const gameId = await suite.newGame();
@@ -179,7 +176,7 @@ test("one, some or all matches stop, and one press resumes only what Suspend all
   await page.reload();
   await row("Bremen").getByRole("textbox").first().press("!");
   await confirm("Suspend", "Feed down");
-  await eventually(stopped).toHaveLength(4);
+  await expect.poll(stopped).toHaveLength(4);
   expect(await status()).toBe("suspended");
 
   // Another trader takes one match over.
@@ -189,8 +186,8 @@ test("one, some or all matches stop, and one press resumes only what Suspend all
   await page.reload();
   await page.getByText("Suspended: Snow").waitFor();
   await press("Resume the 4 that you stopped");
-  await eventually(stopped).toEqual(["Suspended: Goal", "Suspended: Snow"]);
-  await eventually(status).toBe("open");
+  await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Snow"]);
+  await expect.poll(status).toBe("open");
 });
 
 test("two presses and a score settle eleven markets, and a late bet renews the preview", async () => {
@@ -208,7 +205,7 @@ test("two presses and a score settle eleven markets, and a late bet renews the p
   await dialog.getByRole("row", { name: "Total 2.25 Changed" }).waitFor();
   await expectAccessible();
   await confirm("Settle 11 markets, pay 24.50");
-  await eventually(() => balanceOf(tom)).toBe(10_450);
+  await expect.poll(() => balanceOf(tom)).toBe(10_450);
 });
 
 test("three presses lead from a name to a sentence for the caller, and two from a bet's number", async () => {
@@ -256,7 +253,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await call("POST", `/api/fixtures/${match.fixtureId}/facts`, {
     facts: { state: "final", score: [1, 0], halfTime: [0, 0] },
   });
-  await eventually(() => balanceOf(ida.call)).toBe(19_500);
+  await expect.poll(() => balanceOf(ida.call)).toBe(19_500);
   await ida.call("POST", "/api/withdrawals", { amount: 5_000 });
   await page.goto("/admin");
   await press("Correct", row("Leeds"));
@@ -264,15 +261,13 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await dialog.getByRole("row", { name: /^Result Leeds Hull 0.00 \+100.00/ }).waitFor();
   await confirm("Correct 6 markets, pay 0.00", "sides swapped");
   await page.getByRole("link", { name: "House" }).click();
-  await eventually(() => page.getByTestId("book").textContent()).toContain("debts50.00");
+  await expect.poll(() => page.getByTestId("book").textContent()).toContain("debts50.00");
 
   await page.goto(`/admin/customers/${second.id}`);
   await press("Change access");
-  await eventually(() => dialog.getByLabel("Role").locator("option").allTextContents()).toEqual([
-    "Bettor",
-    "Support",
-    "Operator",
-  ]);
+  await expect
+    .poll(() => dialog.getByLabel("Role").locator("option").allTextContents())
+    .toEqual(["Bettor", "Support", "Operator"]);
   await dialog.getByLabel("Role").selectOption("Operator");
   await confirm("Save");
   await suite.system.createAdmin("deputy");
@@ -288,7 +283,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await deputy.getByRole("link", { name: "ida" }).waitFor();
   await expectAccessible(deputy);
   await press("Approve and carry out", deputy);
-  await eventually(() => balanceOf(ida.call)).toBe(0);
+  await expect.poll(() => balanceOf(ida.call)).toBe(0);
 });
 
 test("a race loses a runner with a deduction, and its places settle all markets", async () => {
@@ -312,7 +307,7 @@ test("a race loses a runner with a deduction, and its places settle all markets"
   await press("Withdraw an outcome");
   await dialog.locator("[name=outcome]").selectOption("Swift");
   await confirm("Withdraw this outcome", "lame");
-  await eventually(() => page.getByText("Withdrawn, 25% deduction").count()).toBe(2);
+  await expect.poll(() => page.getByText("Withdrawn, 25% deduction").count()).toBe(2);
   await expectAccessible();
 
   await press("Result");
@@ -321,7 +316,7 @@ test("a race loses a runner with a deduction, and its places settle all markets"
   await dialog.getByText("Thunder (1/2), Comet (1/2)").waitFor();
   // Half of 70.00 for the win, and 25.00 for the place.
   await confirm("Settle 2 markets, pay 60.00");
-  await eventually(() => balanceOf(eve)).toBe(14_000);
+  await expect.poll(() => balanceOf(eve)).toBe(14_000);
 });
 
 test("late bets are voided, and a postponed match opens with its new start", async () => {
@@ -362,7 +357,7 @@ test("a closed market is reopened, and a mistaken void is undone with grades by 
   await dialog.getByLabel("Bochum").selectOption("1/2");
   await dialog.getByTestId("settle-preview").getByText("22.50").waitFor();
   await confirm("Settle now", "the void was a mistake");
-  await eventually(() => balanceOf(tom)).toBe(12_250);
+  await expect.poll(() => balanceOf(tom)).toBe(12_250);
 });
 
 test("a program's key is shown once, and ended", async () => {
@@ -373,7 +368,7 @@ test("a program's key is shown once, and ended", async () => {
   await confirm("Create a key");
   const headers = { authorization: `Bearer ${await page.getByLabel("Copy the key").inputValue()}` };
   const status = async () => (await fetch(`${suite.system.origin}/api/admin/book`, { headers })).status;
-  await eventually(status).toBe(200);
+  await expect.poll(status).toBe(200);
   await expectAccessible();
   await press("End");
   await confirm("End");
@@ -446,7 +441,7 @@ test("the exported audit log has every entry, and a mark for UTF-8", async () =>
   );
   const { items } = await call<Listed<unknown>>("GET", "/api/admin/audit?limit=200");
   expect(items.length).toBeGreaterThan(100);
-  await eventually(async () => (await exported()).trimEnd().split("\r\n")).toHaveLength(items.length + 1);
+  await expect.poll(async () => (await exported()).trimEnd().split("\r\n")).toHaveLength(items.length + 1);
   expect(await exported()).toMatch(/^\uFEFFindex,at,.*Köln spielt später.*openBook/s);
 });
 
@@ -511,12 +506,12 @@ test("two teams are joined, and their matches then have the same team", async ()
   await page.goto("/admin/teams");
   await page.getByLabel("Search names").fill("Wolv");
   const teams = page.getByTestId("teams").locator("tbody tr");
-  await eventually(() => teams.count()).toBe(2);
+  await expect.poll(() => teams.count()).toBe(2);
   await expectAccessible();
   await press("Join", teams.filter({ hasText: "Wanderers" }));
   await dialog.getByLabel("Name", { exact: true }).fill("Wolves");
   await confirm("Join", "one club");
-  await eventually(() => teams.allTextContents()).toEqual([expect.stringMatching(/Wanderers.*Wolves/)]);
+  await expect.poll(() => teams.allTextContents()).toEqual([expect.stringMatching(/Wanderers.*Wolves/)]);
   const homeOf = async (guest: string) =>
     (await call<Listed<Fixture>>("GET", `/api/fixtures?q=${guest}&${CURRENT}`)).items[0]?.teams?.[0];
   expect(await homeOf("reading")).toMatchObject({ name: "Wolverhampton Wanderers", aliases: ["Wolves"] });

@@ -2,17 +2,14 @@
 import { type Fixture, type Page as Listed, QuorumbookClient } from "@quorumbook/client";
 import { Feed, type Match as Row, SERVICES } from "@quorumbook/sources";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { BLANK, PASSWORD, PHONE, signIn } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
 import { type Call, callAs } from "./support/rest.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
-vi.stubEnv("QUORUMBOOK_SECOND_PERSON", "settle,void");
-afterAll(() => vi.unstubAllEnvs());
-
-const suite = startSuite({ nodes: 1 });
+const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_SECOND_PERSON: "settle,void" }) });
 const { call } = suite;
 const TOWNS =
   "Ayr Bath Cork Derby Elgin Fleet Goole Hull Ilford Jarrow Keswick Leeds Luton Neath Oban Perth Rhyl Stoke Truro York";
@@ -113,7 +110,7 @@ test("ten results of a feed take one press of each admin, also with a double acr
   await press(bob, "Approve and carry out");
 
   for (const page of [ann, bob]) await page.getByText("Nothing waits for you.").waitFor();
-  await eventually(balance).toBe(before + 3_600 + 2_592);
+  await expect.poll(balance).toBe(before + 3_600 + 2_592);
   expect((await call<Listed<Fixture>>("GET", "/api/fixtures?state=final")).items).toHaveLength(10);
 });
 
@@ -144,7 +141,7 @@ test("a result whose bets have changed goes back to the first admin, and late be
   await ann.getByText("Bets between a goal of Wick and its report").waitFor();
   await press(ann, "Void them");
   await press(bob, "Approve and carry out");
-  await eventually(balance).toBe(before);
+  await expect.poll(balance).toBe(before);
   expect(suite.faults().filter((fault) => !fault.includes("403"))).toEqual([]);
 });
 
@@ -154,10 +151,9 @@ test("a number that a single and a multiple share opens neither, and the file ha
   await field.fill("receipt 1");
   await field.press("Enter");
   await ann.getByText("This can mean several things.").waitFor();
-  await eventually(() => ann.getByTestId("hits").locator("strong").allTextContents()).toEqual([
-    "Single 1 · tom",
-    "Multiple M1 · tom",
-  ]);
+  await expect
+    .poll(() => ann.getByTestId("hits").locator("strong").allTextContents())
+    .toEqual(["Single 1 · tom", "Multiple M1 · tom"]);
   expect(new URL(ann.url()).pathname).toBe("/admin/customers");
   await field.fill("M1");
   await field.press("Enter");
@@ -174,6 +170,6 @@ test("a number that a single and a multiple share opens neither, and the file ha
   await ann.getByText("Nobody is on a break.").waitFor();
   await ann.getByLabel("Least gain").fill("5,20");
   await ann.getByLabel("Least gain").blur();
-  await eventually(() => ann.getByTestId("large-wins").getByRole("link", { name: "tom" }).count()).toBe(5);
+  await expect.poll(() => ann.getByTestId("large-wins").getByRole("link", { name: "tom" }).count()).toBe(5);
   expect(await inAllLooks(ann)).toEqual([]);
 });

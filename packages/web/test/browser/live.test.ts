@@ -6,7 +6,7 @@ import { inAllLooks, inFourLooks } from "./support/axe.ts";
 import { BLANK, bet, DESKTOP, PHONE, register } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
 import { placesOf } from "./support/sight.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
@@ -58,7 +58,9 @@ test("a form adds a match with all its markets, and two numbers set its prices",
   await press("Hand");
   await row().getByLabel("Expected goals home").fill("2,5");
   await desk.keyboard.press("Enter");
-  await eventually(async () => Number(await line().locator(".odds").first().textContent())).toBeLessThan(1.6);
+  await expect
+    .poll(async () => Number(await line().locator(".odds").first().textContent()))
+    .toBeLessThan(1.6);
   await row().getByLabel("Limit").fill("5000");
   await desk.keyboard.press("Enter");
   await desk.getByText("the house may lose up to 5,000.00 on each market").waitFor();
@@ -98,7 +100,7 @@ test("the match's page has the score first, and leaves out what the score has de
   await bet(anna, match.gameIds[0] ?? 0, "opt1", "10");
   await anna.getByText(/Bet \d+ placed/).waitFor();
   await line().getByRole("link").tap();
-  await eventually(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
+  await expect.poll(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
   expect((await anna.getByTestId("own-bets").boundingBox())?.y).toBeLessThanOrEqual(200);
   await anna.getByRole("button", { name: /^Cash out \d/ }).waitFor();
   await anna.getByRole("button", { name: /^1–0/ }).waitFor();
@@ -110,9 +112,9 @@ test("the match's page has the score first, and leaves out what the score has de
   await desk.reload();
   await desk.getByTestId("ticker").getByText("10.00").waitFor();
   const [, returns] = /returns (\d+\.\d\d)/.exec(await anna.getByTestId("own-bets").innerText()) ?? [];
-  await eventually(() => desk.getByTestId("if-scores-stay").textContent()).toBe(
-    (10 - Number(returns)).toFixed(2),
-  );
+  await expect
+    .poll(() => desk.getByTestId("if-scores-stay").textContent())
+    .toBe((10 - Number(returns)).toFixed(2));
 });
 
 test("a goal moves no price of the match's page, and nothing on the slip", async () => {
@@ -127,7 +129,7 @@ test("a goal moves no price of the match's page, and nothing on the slip", async
   expect(await placesOf(targets)).toEqual(before);
   await press("Undo the goal");
   await anna.getByRole("button", { name: "Remove Over 1.5" }).tap();
-  await eventually(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
+  await expect.poll(() => anna.getByTestId("score").textContent()).toBe("1 – 0");
   expect(await inAllLooks(anna)).toEqual([]);
 });
 
@@ -139,9 +141,9 @@ test("the desk's result if the scores stay follows a goal, and its undoing", asy
   const whileLeading = await figure();
   expect(Number(whileLeading)).toBeLessThan(0);
   await report([1, 1]);
-  await eventually(figure).toBe("+10.00");
+  await expect.poll(figure).toBe("+10.00");
   await report([1, 0]);
-  await eventually(figure).toBe(whileLeading);
+  await expect.poll(figure).toBe(whileLeading);
 });
 
 test("a press on the minute ends the match, and a correction tells the bettor and support what was taken back", async () => {
@@ -155,7 +157,7 @@ test("a press on the minute ends the match, and a correction tells the bettor an
   const paid = /(\d+\.\d\d) paid out/.exec(
     (await anna.getByText(/^Won: Leeds \(Leeds – Hull\)/).textContent()) ?? "",
   )?.[1];
-  await eventually(() => desk.getByTestId("day-result").textContent()).toContain("1 settled bet10.00");
+  await expect.poll(() => desk.getByTestId("day-result").textContent()).toContain("1 settled bet10.00");
 
   await desk.goto(`/admin/matches/${match.id}`);
   await desk.getByRole("button", { name: "Correct", exact: true }).click();
@@ -175,7 +177,7 @@ test("a press on the minute ends the match, and a correction tells the bettor an
   await bets.getByText(told).waitFor();
   await bets.getByText("Leeds 1–1 Hull").waitFor();
   await bets.getByText("You kept your stake.").waitFor();
-  await eventually(() => anna.getByTestId("own-result").textContent()).toMatch(/^-10\.00/);
+  await expect.poll(() => anna.getByTestId("own-result").textContent()).toMatch(/^-10\.00/);
   expect(await anna.getByText("trader slept").count()).toBe(0);
   expect(await inFourLooks(anna)).toEqual([]);
 
@@ -252,7 +254,7 @@ test("a live bet counts down while its stake is held", async () => {
   const seconds = async () => Number(await anna.getByTestId("countdown").textContent());
   const first = await seconds();
   expect(await inAllLooks(anna)).toEqual([]);
-  await eventually(seconds).toBeLessThan(first);
+  await expect.poll(seconds).toBeLessThan(first);
 });
 
 test("the desk gives the added time, voids a goal's late bets, and completes a result", async () => {

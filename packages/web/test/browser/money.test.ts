@@ -4,12 +4,12 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { BLANK, PASSWORD, PHONE, register, signIn } from "./support/browser.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
 const reason = "A test";
-const textOf = (page: Page, testId: string) => eventually(() => page.getByTestId(testId).textContent());
+const textOf = (page: Page, testId: string) => expect.poll(() => page.getByTestId(testId).textContent());
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).first().click();
 let ann: Page;
 let annsName: string;
@@ -79,7 +79,7 @@ test("an admin turns the book into a club, and an invitation says what that mean
 test("the table keeps a member's own row in view, and the allowance fills her balance up once", async () => {
   await ann.goto("/table");
   const own = ann.getByTestId("table").getByRole("row").filter({ hasText: "You" });
-  await eventually(() => own.getByRole("cell").allTextContents()).toEqual(["–", "0", "0.00"]);
+  await expect.poll(() => own.getByRole("cell").allTextContents()).toEqual(["–", "0", "0.00"]);
   expect(await inAllLooks(ann)).toEqual([]);
 
   const gameId = await suite.newGame(["Yes", "No"]);
@@ -92,7 +92,7 @@ test("the table keeps a member's own row in view, and the allowance fills her ba
   await bet(annsName, "opt2", 3_000);
   await call("POST", `/api/games/${gameId}/close`, {});
   await call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
-  await eventually(() => own.getByRole("cell").allTextContents()).toEqual(["13", "1", "-30.00"]);
+  await expect.poll(() => own.getByRole("cell").allTextContents()).toEqual(["13", "1", "-30.00"]);
   await ann.locator(".podium li").first().getByText("member-11").waitFor();
   const [row, bar] = [
     await own.getByRole("rowheader").boundingBox(),
@@ -169,7 +169,7 @@ test("support sees no button that the servers refuse", async () => {
     .click();
   for (const part of ["bet-times", "verified", "customer-access"]) await support.getByTestId(part).waitFor();
   const actions = () => support.getByRole("main").locator(".button").allTextContents();
-  await eventually(actions).toEqual(["Add a note", "Set a break", "Export as CSV", "Make a reset link"]);
+  await expect.poll(actions).toEqual(["Add a note", "Set a break", "Export as CSV", "Make a reset link"]);
 
   await textOf(support, "customer-statement").toMatch(/Chargeback.*Withdrawal returned.*Allowance/);
 

@@ -5,7 +5,7 @@ import { inAllLooks } from "./support/axe.ts";
 import { BLANK, DESKTOP, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
 import { countInSight } from "./support/sight.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
@@ -34,7 +34,7 @@ test("an admin fills the fund, without which the slip offers singles only", asyn
   await admin.getByLabel("Amount").fill("20000");
   await admin.getByLabel("Reason").fill("a new season");
   await admin.getByRole("dialog").getByRole("button", { name: "Move money in" }).click();
-  await eventually(() => admin.getByTestId("fund").textContent()).toContain("Free20,000.00");
+  await expect.poll(() => admin.getByTestId("fund").textContent()).toContain("Free20,000.00");
 });
 
 test("nine taps place an accumulator of five, whose legs are then won, and which is cashed out", async () => {
@@ -48,7 +48,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   expect(await countInSight(anna, ".slip-row")).toBe(5);
   await press(anna, "Place 5.00");
   await anna.getByText("5.00 returns up to 160.00").waitFor();
-  await eventually(() => balance(anna)).toBe("95.00");
+  await expect.poll(() => balance(anna)).toBe("95.00");
 
   await anna.getByRole("link", { name: "My bets" }).tap();
   const [first] = five;
@@ -62,15 +62,15 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   await suite.admin.reload();
   await suite.admin.getByTestId("fund-customers").getByText("160.00").waitFor();
   await suite.admin.goto("/admin");
-  await eventually(() => suite.admin.getByTestId("ticker-multiple-1").textContent()).toMatch(
-    /^Accumulator of 55\.00 for 160\.00Leeds, Derby/,
-  );
+  await expect
+    .poll(() => suite.admin.getByTestId("ticker-multiple-1").textContent())
+    .toMatch(/^Accumulator of 55\.00 for 160\.00Leeds, Derby/);
   await card.getByRole("button", { name: /^Cash out \d/ }).tap();
   const confirm = card.getByRole("button", { name: /^Confirm/ });
   const price = Number((await confirm.textContent())?.replace("Confirm", ""));
   await confirm.tap();
   await anna.getByText(/^Cashed out: Accumulator \(Leeds, Derby/).waitFor();
-  await eventually(() => balance(anna)).toBe((95 + price).toFixed(2));
+  await expect.poll(() => balance(anna)).toBe((95 + price).toFixed(2));
 });
 
 test("a system counts its bets, and is placed once although the page is reloaded before the answer", async () => {
@@ -84,7 +84,7 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await stakeField(anna).fill("1");
   await anna.reload();
   // Six doubles at 4, four trebles at 8 and a fourfold at 16.
-  await eventually(() => anna.getByTestId("returns").textContent()).toBe("72.00");
+  await expect.poll(() => anna.getByTestId("returns").textContent()).toBe("72.00");
   expect(await inAllLooks(anna)).toEqual([]);
   await anna.route("**/api/multiples", (route) => route.abort("connectionreset"));
   await press(anna, "Place 11 bets for 11.00");
@@ -92,7 +92,7 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await anna.unroute("**/api/multiples");
   await anna.reload();
   await anna.getByText("Yankee placed").waitFor();
-  await eventually(() => balance(anna)).toBe("89.00");
+  await expect.poll(() => balance(anna)).toBe("89.00");
 });
 
 test("picks of one match get one price, unless they exclude each other", async () => {
@@ -156,7 +156,7 @@ test("each-way is one tick, and shows both returns", async () => {
   await outcome(anna, race.gameIds[0]).click();
   await anna.getByLabel("Each-way").check();
   await stakeField(anna).fill("5");
-  await eventually(() => anna.locator(".sums dd").allTextContents()).toEqual(["10.00", "12.00", "52.00"]);
+  await expect.poll(() => anna.locator(".sums dd").allTextContents()).toEqual(["10.00", "12.00", "52.00"]);
   await press(anna, "Place 2 bets for 10.00");
   await anna.getByText("10.00 returns up to 52.00").waitFor();
 });

@@ -6,7 +6,7 @@ import { shrinkPng } from "../screenshots/shrink-png.ts";
 import { inAllLooks } from "./support/axe.ts";
 import { BLANK, PASSWORD, PHONE, signIn, stakeField } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
@@ -23,8 +23,8 @@ const SIDES = [
 const FIXTURES = SIDES.map(([home, away], at) =>
   matchOf(home, away, { round: `Matchday ${1 + (at >> 1)}`, startsAt: inHours(30 + 48 * at) }),
 );
-const textOf = (testId: string) => eventually(() => ann.getByTestId(testId).textContent());
-const rows = () => eventually(() => ann.getByTestId("table").locator("tbody tr").allTextContents());
+const textOf = (testId: string) => expect.poll(() => ann.getByTestId(testId).textContent());
+const rows = () => expect.poll(() => ann.getByTestId("table").locator("tbody tr").allTextContents());
 let ann: Page;
 let matches: Match[];
 
@@ -72,7 +72,7 @@ test("the organiser turns the picks on, and the joining page says so", async () 
   for (const [name, value] of Object.entries({ timeZone: "Europe/Rome", saleCutBp: "1,5", reason }))
     await admin.locator(`[name=${name}]`).fill(value);
   await admin.getByRole("button", { name: "Save" }).click();
-  await eventually(() => admin.getByTestId("club-rules").textContent()).toMatch(/Yes.*Europe\/Rome.*1\.5$/);
+  await expect.poll(() => admin.getByTestId("club-rules").textContent()).toMatch(/Yes.*Europe\/Rome.*1\.5$/);
   expect(await admin.getByRole("main").textContent()).not.toMatch(/deposit|withdraw/i);
   await look("rules", admin);
   const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });

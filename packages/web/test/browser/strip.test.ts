@@ -5,7 +5,7 @@ import { inAllLooks, inFourLooks } from "./support/axe.ts";
 import { BLANK, DESKTOP, PHONE, placeButton, stakeField } from "./support/browser.ts";
 import { noonZone } from "./support/matches.ts";
 import { countInSight } from "./support/sight.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ demo: "open" });
 let guest: Page;
@@ -22,8 +22,8 @@ test("the desk has 12 matches and 11 bets in sight", async () => {
   const desk = suite.admin;
   await desk.setViewportSize(DESKTOP.viewport);
   await desk.goto("/admin");
-  await eventually(() => countInSight(desk, "li.desk-row")).toBeGreaterThanOrEqual(12);
-  await eventually(() => countInSight(desk, ".ticker li")).toBeGreaterThanOrEqual(11);
+  await expect.poll(() => countInSight(desk, "li.desk-row")).toBeGreaterThanOrEqual(12);
+  await expect.poll(() => countInSight(desk, ".ticker li")).toBeGreaterThanOrEqual(11);
   await desk.close();
 });
 
@@ -31,12 +31,12 @@ test("9 matches are in sight under the strip of a phone, and 13 on a desktop", a
   const inSight = () => countInSight(guest, ".match-line, .featured > li");
   await guest.goto("/");
   await guest.getByText("Play money · simulated matches").waitFor();
-  await eventually(inSight).toBeGreaterThanOrEqual(9);
+  await expect.poll(inSight).toBeGreaterThanOrEqual(9);
   // The strip has a fixed height, and its counters must fit into it on the narrowest phone.
   await guest.setViewportSize({ width: 320, height: 640 });
-  await eventually(() => countInSight(guest, ".demo-counts > div")).toBe(4);
+  await expect.poll(() => countInSight(guest, ".demo-counts > div")).toBe(4);
   await guest.setViewportSize(DESKTOP.viewport);
-  await eventually(inSight).toBeGreaterThanOrEqual(13);
+  await expect.poll(inSight).toBeGreaterThanOrEqual(13);
 });
 
 test("a guest kills the leader with one press, sees no bet lost, and bets without a form", async () => {
@@ -44,10 +44,10 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
   await guest.getByTestId("strip-paused").getByText(/\d ms/).waitFor();
   await guest.locator(".gap-label").waitFor();
   const before = await count("bets");
-  await eventually(() => count("bets")).toBeGreaterThan(before);
+  await expect.poll(() => count("bets")).toBeGreaterThan(before);
   // The node returns by itself, and fills the hole in its log.
   await guest.locator(".strip-node.follows").nth(1).waitFor();
-  await eventually(() => guest.locator(".entry.missed").count()).toBe(0);
+  await expect.poll(() => guest.locator(".entry.missed").count()).toBe(0);
   expect([await count("lost"), await count("doubled")]).toEqual([0, 0]);
 
   await guest.locator(".match-line:has(time.clock):has(.team) .outcome").last().click();
@@ -65,7 +65,7 @@ test("the link to the desk tells a guest how to get in", async () => {
 
 test("nothing flows for a reader who asks for less motion", async () => {
   const animations = () => guest.locator(".flow").evaluate((flow) => flow.getAnimations().length);
-  await eventually(animations).toBe(1);
+  await expect.poll(animations).toBe(1);
   expect(await inFourLooks(guest)).toEqual([]);
   await guest.emulateMedia({ reducedMotion: "reduce" });
   expect(await animations()).toBe(0);
@@ -76,7 +76,7 @@ test("with two nodes dead, bets wait and the pause counts on", async () => {
   await guest.getByRole("heading", { name: "Bets wait." }).waitFor();
   const paused = await count("paused");
   expect(await inAllLooks(guest)).toEqual([]);
-  await eventually(() => count("paused")).toBeGreaterThan(paused);
+  await expect.poll(() => count("paused")).toBeGreaterThan(paused);
   expect(await count("lost")).toBe(0);
 });
 

@@ -1,7 +1,7 @@
 // What the test files of the page share: one system and one browser a file, an admin who is signed in, and pages that
 // are closed after each test.
 import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect } from "vitest";
+import { afterAll, afterEach, beforeAll } from "vitest";
 import { BLANK, type Watched, launchChromium, openPage, PASSWORD, signIn } from "./browser.ts";
 import { type Call, callAs } from "./rest.ts";
 import { type System, type SystemOptions, startSystem } from "./system.ts";
@@ -22,11 +22,6 @@ export interface Suite {
   readonly newGame: (outcomes?: readonly string[], name?: string, more?: object) => Promise<number>;
   /** The errors and policy violations of all pages so far. */
   readonly faults: () => string[];
-}
-
-/** Waits until what is read is as expected; the machine may be busy with three nodes and two browsers. */
-export function eventually<Value>(read: () => Value): ReturnType<typeof expect.poll<Value>> {
-  return expect.poll(read, { timeout: 20_000 });
 }
 
 /** Call once at the top of a test file. */

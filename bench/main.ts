@@ -21,6 +21,7 @@ interface Options extends YearsOptions {
 
 /** Loaded lazily. */
 const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = {
+  "accounts-backup": async () => (await import("./accounts-backup.ts")).benchAccountsBackup(),
   auth: async () => (await import("./auth.ts")).benchAuth(),
   backup: async ({ rounds }) => (await import("./backup.ts")).benchBackup(rounds),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),

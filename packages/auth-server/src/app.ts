@@ -43,8 +43,9 @@ import { sessionsRoutes } from "./routes/sessions.ts";
 import { usersRoutes } from "./routes/users.ts";
 import { siteRoutes } from "./site/routes.ts";
 import { terminalRoutes } from "./terminal/routes.ts";
-import { type BackupConfig, backupRoute } from "./backup/backup-route.ts";
+import { type BackupConfig, backupRoutes } from "./backup/backup-route.ts";
 import { findingsRoute } from "./check/own-findings.ts";
+import type { SqlDatabase } from "./storage/schema.ts";
 import type { KeyRing } from "./tokens/key-ring.ts";
 import { membersRoute } from "./tokens/members-route.ts";
 import { compileSerializer } from "./http/lazy-serializer.ts";
@@ -62,6 +63,8 @@ export interface AppOptions {
     Pick<AuthConfig, "misspelt"> &
     BackupConfig;
   readonly services: Services;
+  /** Without it, the app serves no backups. */
+  readonly database?: SqlDatabase;
   readonly guard?: BookGuard;
   readonly keyRing?: KeyRing;
   readonly logger: FastifyServerOptions["logger"];
@@ -70,7 +73,7 @@ export interface AppOptions {
 }
 
 export async function buildApp(options: AppOptions): Promise<Server> {
-  const { config, services, logger, onFatal, guard, keyRing } = options;
+  const { config, services, database, logger, onFatal, guard, keyRing } = options;
   const { webRoot } = config;
   const onError = errorHandler(onFatal);
   const isProxy = trustedProxies(config.trustedProxies);
@@ -107,7 +110,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   operationsRoutes(app, services);
   nodeReportRoutes(app, services);
   findingsRoute(app, services, config.dataDir, config.misspelt);
-  backupRoute(app, config, guard);
+  if (database !== undefined) backupRoutes(app, config, database, guard);
   membersRoute(app, keyRing);
   await app.register(async (api) => addApi(api as Server, config, services), { prefix: PREFIX });
   if (webRoot !== undefined) await serveWebApp(app, webRoot, services.site);

@@ -13,6 +13,7 @@ export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.t
 export { terminalCode } from "./terminal/terminal-code.ts";
 export { recreateUser } from "./backup/recreate-user.ts";
 export { checkAccounts, type CopiedAccounts, restoreAccounts } from "./backup/restore-accounts.ts";
+export { ChangedAccounts, type ReadChanges, readChanges } from "./backup/changed-accounts.ts";
 export { endFeedKeys } from "./backup/end-feed-keys.ts";
 export { acceptLostAccounts, haveLost } from "./backup/lost-accounts.ts";
 export { openDatabase } from "./storage/open-database.ts";

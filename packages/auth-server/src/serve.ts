@@ -13,6 +13,7 @@ import { createServices } from "./http/services.ts";
 import { watchBook } from "./news/watch-book.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { keepLinking } from "./persons/keep-linking.ts";
+import { keepTrimming, openJournal } from "./storage/journal/batches.ts";
 import { openDatabase } from "./storage/open-database.ts";
 import { openKeyRing } from "./tokens/key-ring.ts";
 import { publishedKeysAt } from "./tokens/signing-keys.ts";
@@ -43,6 +44,7 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
   const clock = wallClock;
   const database = await openDatabase(config, onWait);
   try {
+    await openJournal(database, clock());
     const keyRing = await openKeyRing(config, database);
     const keys = await keyRing.read();
     const hasher = await createPasswordHasher();
@@ -53,7 +55,7 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       if (username !== undefined) app.log.info({ username }, "made the first admin");
     };
     const guard = new BookGuard({ config, database, beforeServing, onFatal });
-    const app = await buildApp({ config, services, logger, onFatal, guard, keyRing });
+    const app = await buildApp({ config, services, database, logger, onFatal, guard, keyRing });
     await guard.start();
     if (config.mail !== undefined && services.outbox === undefined) {
       app.log.warn("no mail goes out, because its links need QUORUMBOOK_ORIGIN");
@@ -69,6 +71,7 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
     const closing = new AbortController();
     const rereading = keepRereading(rereadKeys, app.log, closing.signal);
     void watchSystem(services, config.news.everyMs, app.log, closing.signal);
+    void keepTrimming(database, app.log, closing.signal);
     void keepLinking(services, app.log, closing.signal);
     const stopNews = watchBook(services, config.news.everyMs, app.log);
     return {

@@ -11,6 +11,7 @@ import { NodeFiles } from "./archive/node-files.ts";
 import { answerPeer } from "./archive/peer-files.ts";
 import type { BackupSettings } from "./backup/backup-settings.ts";
 import { ContinuousBackup } from "./backup/continuous-backup.ts";
+import { isSafetyCommand } from "./backup/safety-commands.ts";
 import { type FetchAccounts, Secrets } from "./backup/secrets.ts";
 import { Standing } from "./backup/succession/standing.ts";
 import { CommitTimes } from "./commit-times.ts";
@@ -240,6 +241,13 @@ export async function createGameNode<Log extends ReplicatedLog>(
       bookId,
       hasEnded,
       onWarning,
+    });
+  if (backup !== undefined)
+    machine.listen({
+      onApplied({ index, command, applied }) {
+        if (applied.outcome.status !== "rejected" && isSafetyCommand(command)) backup.hurry(index);
+      },
+      onRestored: () => undefined,
     });
   let front: Front | undefined;
   const metrics = createMetrics({

@@ -1,7 +1,14 @@
 // What the operator's commands share with a node. It loads no server.
 export { namingEntry } from "./replication/book/naming-entry.ts";
 export { VERSION } from "./version.ts";
-export { archiveName, BookCopy, type BookKeys, NO_SNAPSHOT, type Position } from "./backup/book-copy.ts";
+export {
+  archiveName,
+  BookCopy,
+  type BookKeys,
+  NO_SNAPSHOT,
+  type Position,
+  type StoredAccounts,
+} from "./backup/book-copy.ts";
 export { decodeEntries } from "./backup/entries-codec.ts";
 export { placeOf } from "./backup/places/place.ts";
 export { type Place, PlaceError } from "./backup/places/port.ts";

@@ -8,9 +8,11 @@ const PATIENCE_MS = 60_000;
 
 export interface Ask {
   readonly token?: string | undefined;
-  /** With a body, the request is a POST. */
+  readonly method?: "PUT" | "PATCH" | "DELETE";
+  /** With a body, the request is a POST, unless it has a method. */
   readonly body?: object;
   readonly key?: string;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 export interface Answer {
@@ -30,12 +32,16 @@ export class Entry {
   }
 
   /** Undefined if no whole answer came. */
-  once(path: string, { token, body, key = randomUUID() }: Ask): Promise<Answer | undefined> {
+  once(
+    path: string,
+    { token, body, method: given, headers: more, key = randomUUID() }: Ask,
+  ): Promise<Answer | undefined> {
     const headers = {
+      ...more,
       ...(token !== undefined && { authorization: `Bearer ${token}` }),
       ...(body && { "content-type": "application/json", "idempotency-key": key }),
     };
-    const method = body ? "POST" : "GET";
+    const method = given ?? (body ? "POST" : "GET");
     return new Promise((resolve) => {
       request({ host: HOST, port: this.#port, agent: this.#agent, path, method, headers }, (answer) => {
         let text = "";

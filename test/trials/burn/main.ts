@@ -14,8 +14,9 @@ Then sites burn with their cashiers while money moves, and come back after their
   npm run burn -- --seed N      the seed of the first of them (1)
   npm run burn -- --payments    only those fires
 
-Exits 1 if more than the last two seconds are lost, an earlier receipt or login fails, or a late customer cannot be
-given his money back. Also if the provider's ledger shows a withdrawal paid twice, or differs from the book.
+Exits 1 if more than the last two seconds are lost, an earlier receipt or login fails, or a restore undoes an ended key,
+an erasure, a new password or a self-exclusion of two seconds before its fire. Also
+if the provider's ledger shows a withdrawal paid twice, or differs from the book.
 `;
 
 await runCommand("burn", async () => {

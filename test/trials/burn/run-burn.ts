@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { verifyReceipt } from "@quorumbook/betting-core";
 import { until } from "@quorumbook/system/command";
 import { type Acknowledged, BetStream } from "./bet-stream.ts";
+import { BEFORE_FIRE_MS, Decisions } from "./decisions.ts";
 import { Entry } from "./entry.ts";
 import { KEY_FILE, PASSWORD, type Site } from "./site.ts";
 
@@ -28,8 +29,7 @@ interface Past {
   readonly receipts: readonly unknown[];
   readonly token: string | undefined;
   readonly lateBalance: unknown;
-  /** Options that keep the late customer out of the restored accounts, if a slow machine let him in. */
-  readonly restoreOptions: readonly string[];
+  readonly decisions: Decisions;
 }
 
 /** @returns whether all held */
@@ -43,10 +43,10 @@ export async function runBurn(site: Site, options: Options, say: (line: string) 
     say(
       `burnt after ${past.bets.length} bets; its last ${RATE_MS} ms had ${rate} a second of ${options.rate}`,
     );
-    const output = await site.serve("restore", site.address, "--key", KEY_FILE, ...past.restoreOptions);
+    const output = await site.serve("restore", site.address, "--key", KEY_FILE);
     say(`restored and ready ${Date.now() - past.burntAt} ms after the fire`);
     let passed = true;
-    for await (const [holds, claim] of claims(site, entry, past, output)) {
+    for await (const [holds, claim] of claims(entry, past, output)) {
       say(`${holds ? "ok" : "FAULT"}: ${claim}`);
       passed &&= holds;
     }
@@ -65,8 +65,8 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
     token: admin,
     body: { question: "Who wins?", category: "real", outcomes: ["Home", "Away"], pricing },
   });
-  const copy = site.copyOf(game.bookId);
-  const accountsAt = async () => (await copy.accounts()).at(-1)?.at ?? 0;
+  const decisions = new Decisions("1");
+  await decisions.prepare(entry, admin);
 
   const stream = new BetStream(entry, tokens, game.body["id"], rate);
   const receipts: unknown[] = [];
@@ -76,35 +76,33 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
     if (bet !== undefined) receipts.push(await entry.read(`/api/bets/${bet.id}/receipt`, tokens[bet.bettor]));
   }
 
-  // A new leader copies the accounts at once, and then not for five seconds. The late customer comes in that pause.
+  // The new leader continues the backup, and has its first whole copy of the accounts before the last changes come.
   const nodeId = (await entry.read("/api/cluster"))["leader"] === "node1" ? "node2" : "node1";
   const handedOverAt = Date.now();
   await entry.accepted("/api/cluster/leader", { token: admin, body: { nodeId } });
-  await need("the new leader copies the accounts", async () => (await accountsAt()) > handedOverAt);
-  const beforeLate = await accountsAt();
+  const copy = site.copyOf(game.bookId);
+  await need(
+    "the new leader copies the accounts",
+    async () => ((await copy.accounts()).at(-1)?.at ?? 0) > handedOverAt,
+  );
   const late = await entry.signIn("register", "late", PASSWORD);
   const paid = await entry.accepted("/api/deposits", { token: late, body: { amount: 4_200 } });
-  await sleep(LOST_MS_MAX + Math.random() * ROUND_MS);
+  await decisions.take(entry, admin);
+  await sleep(BEFORE_FIRE_MS + Math.random() * ROUND_MS);
 
   const burntAt = await site.burn();
   stream.stop();
-  const isCopied = (await accountsAt()) > beforeLate;
   return {
     burntAt,
     bets: stream.acknowledged.toSorted((a, b) => a.index - b.index),
     receipts,
     token: tokens[0],
     lateBalance: paid.body["balance"],
-    restoreOptions: isCopied ? ["--accounts-time", new Date(beforeLate).toISOString()] : [],
+    decisions,
   };
 }
 
-async function* claims(
-  site: Site,
-  entry: Entry,
-  past: Past,
-  output: string,
-): AsyncGenerator<[boolean, string]> {
+async function* claims(entry: Entry, past: Past, output: string): AsyncGenerator<[boolean, string]> {
   const [, index, time = ""] = /up to entry (\d+) of (\S+Z), digest/.exec(output) ?? [];
   const ageMs = past.burntAt - Date.parse(time);
   yield [
@@ -145,14 +143,14 @@ async function* claims(
     `${valid} of ${verdicts.length} old receipts verify with the published key`,
   ];
 
-  const [, lateId] = /user (\d+), balance/.exec(output) ?? [];
-  if (lateId === undefined) throw new Error(`restore does not list the late customer:\n${output}`);
-  const { password = "" } = await site.run("recreate-user", lateId, "late");
-  const { balance } = await entry.read("/api/balance", await entry.signIn("login", "late", password));
+  const { balance } = await entry.read("/api/balance", await entry.signIn("login", "late", PASSWORD));
   yield [
     balance === past.lateBalance,
-    `after recreate-user, the late customer has his balance of ${String(balance)}`,
+    `the customer who registered last has his balance of ${String(balance)}`,
   ];
+
+  const undone = await past.decisions.undoneIn(entry, await entry.signIn("login", "admin", PASSWORD));
+  yield [undone.length === 0, undone.join("; ") || "no safety decision is undone"];
 }
 
 async function need(what: string, holds: () => Promise<boolean>): Promise<void> {

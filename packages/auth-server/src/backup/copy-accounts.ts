@@ -4,9 +4,11 @@ import { createHash } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { createGzip } from "node:zlib";
+import { createGunzip, createGzip } from "node:zlib";
 import { type Kysely, sql } from "kysely";
 import type { AuthConfig } from "../config.ts";
+import { lastBatchIn } from "../storage/journal/batches.ts";
+import { COUNTERS, keyColumnOf } from "../storage/journal/copied-tables.ts";
 import { connectTo } from "../storage/open-database.ts";
 import type { Schema } from "../storage/schema.ts";
 import { keyFolderOf } from "../tokens/key-store.ts";
@@ -18,54 +20,23 @@ type Store = Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret">;
 export type Row = readonly (string | number | null)[];
 
 export type Line =
-  | { readonly format: number; readonly at: number }
+  /** It has all changes up to this batch of the journal. Copies of releases up to 0.3.0 name none. */
+  | { readonly format: number; readonly at: number; readonly upTo?: number | undefined }
   | { readonly file: string; readonly base64: string }
   | { readonly table: string; readonly columns: readonly string[] }
   | Row;
 
 export const COPY_FORMAT = 1;
 
-/**
- * Logins, challenges and reset links are left out, so that a restore ends them all. So are tables of other programs, which
- * no restore could create. The compiler asks for each new table here.
- */
-const IS_COPIED: Readonly<Record<string, boolean>> = {
-  users: true,
-  user_audit: true,
-  passkeys: true,
-  recovery_codes: true,
-  program_keys: true,
-  invitations: true,
-  identities: true,
-  site: true,
-  notes: true,
-  shown_names: true,
-  person_marks: true,
-  person_key: true,
-  news_receivers: true,
-  news_claims: false,
-  news_hold: false,
-  refresh_families: false,
-  refresh_tokens: false,
-  passkey_challenges: false,
-  // Its keys are copied as the files of a key folder.
-  shared_secrets: false,
-  tickets: false,
-} satisfies Record<keyof Schema, boolean>;
-
 const PAGE_ROWS = 1_000;
 
 /** The accounts at one moment, unencrypted. It uses a connection of its own, so no login waits for it. */
 export function copyAccounts(store: Store): AsyncIterable<Uint8Array> {
   async function* texts(): AsyncGenerator<string> {
-    yield textOf([{ format: COPY_FORMAT, at: Date.now() }]);
     for await (const some of lines(store)) yield textOf(some);
   }
   return through(texts(), createGzip({ level: 1 }));
 }
-
-/** A cashier or a feed changes these every two seconds, which is not worth a new copy. */
-const COUNTERS: Readonly<Record<string, readonly string[]>> = { program_keys: ["uses", "used_at"] };
 
 /** An ETag that changes with everything in a copy, except for the counters. */
 export async function tagOfAccounts(store: Store): Promise<string> {
@@ -73,6 +44,7 @@ export async function tagOfAccounts(store: Store): Promise<string> {
   let counters: readonly number[] = [];
   for await (const some of lines(store)) {
     for (const line of some) {
+      if ("format" in line) continue;
       if ("table" in line) counters = (COUNTERS[line.table] ?? []).map((name) => line.columns.indexOf(name));
       hash.update(JSON.stringify("length" in line ? line.filter((_, at) => !counters.includes(at)) : line));
     }
@@ -84,21 +56,22 @@ async function* lines(store: Store): AsyncGenerator<readonly Line[]> {
   const { dataDir, keysSecret } = store;
   const database = await connectTo(store);
   try {
-    yield keysSecret === undefined
-      ? await keyFiles(keyFolderOf(dataDir))
-      : [...(await new SharedKeys(database, keysSecret, dataDir).asFiles())].map(([file, text]) => ({
-          file,
-          base64: Buffer.from(text).toString("base64"),
-        }));
+    const files =
+      keysSecret === undefined
+        ? await keyFiles(keyFolderOf(dataDir))
+        : [...(await new SharedKeys(database, keysSecret, dataDir).asFiles())].map(([file, text]) => ({
+            file,
+            base64: Buffer.from(text).toString("base64"),
+          }));
     if (database.kind === "sqlite") {
       // An ordinary transaction would take the write lock.
       await sql`begin deferred`.execute(database.queries);
-      yield* tables(database.queries);
+      yield* linesIn(database.queries, files);
       return;
     }
     const view = await database.queries.startTransaction().setIsolationLevel("repeatable read").execute();
     try {
-      yield* tables(view);
+      yield* linesIn(view, files);
     } finally {
       await view.rollback().execute();
     }
@@ -107,9 +80,10 @@ async function* lines(store: Store): AsyncGenerator<readonly Line[]> {
   }
 }
 
-async function* tables(db: Kysely<Schema>): AsyncGenerator<readonly Line[]> {
+async function* linesIn(db: Kysely<Schema>, files: readonly Line[]): AsyncGenerator<readonly Line[]> {
+  yield [{ format: COPY_FORMAT, at: Date.now(), upTo: await lastBatchIn(db) }, ...files];
   for (const { name: table, columns: described } of await db.introspection.getTables()) {
-    if (IS_COPIED[table] !== true) continue;
+    if (keyColumnOf(table) === undefined) continue;
     const columns = described.map(({ name }) => name);
     // An empty table is left out, so a copy names nothing of a feature that the book has not used.
     let head: Line[] = [{ table, columns }];
@@ -147,6 +121,16 @@ async function keyFiles(folder: string): Promise<Line[]> {
   );
 }
 
-function textOf(values: readonly Line[]): string {
+export function textOf(values: readonly object[]): string {
   return values.map((value) => `${JSON.stringify(value)}\n`).join("");
+}
+
+export async function* linesOf<Value>(copy: AsyncIterable<Uint8Array>): AsyncGenerator<Value> {
+  const decoder = new TextDecoder();
+  let rest = "";
+  for await (const chunk of through(copy, createGunzip())) {
+    const lines = (rest + decoder.decode(chunk, { stream: true })).split("\n");
+    rest = lines.pop() ?? "";
+    for (const line of lines) yield JSON.parse(line) as Value;
+  }
 }

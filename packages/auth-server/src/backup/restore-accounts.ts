@@ -1,6 +1,5 @@
 import { writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { createGunzip } from "node:zlib";
 import { makeFolder } from "@quorumbook/raft-store/platform";
 import { type Kysely, sql } from "kysely";
 import type { AuthConfig } from "../config.ts";
@@ -12,14 +11,15 @@ import type { Schema } from "../storage/schema.ts";
 import { folderKeys } from "../tokens/key-ring.ts";
 import { keyFolderOf } from "../tokens/key-store.ts";
 import { SharedKeys } from "../tokens/shared-keys.ts";
-import { COPY_FORMAT, type Line, type Row } from "./copy-accounts.ts";
+import { COPY_FORMAT, type Line, linesOf, type Row } from "./copy-accounts.ts";
 import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import type { Beginning } from "./lost-accounts.ts";
-import { through } from "./through.ts";
 
 export interface CopiedAccounts extends Beginning {
   /** When the copy was made, in milliseconds since 1970. */
   readonly at: number;
+  /** Changes after this batch continue the copy. Releases up to 0.3.0 name none. */
+  readonly upTo: number | undefined;
   readonly userIds: ReadonlySet<string>;
 }
 
@@ -103,7 +103,7 @@ async function insert(
 
 async function read(copy: AsyncIterable<Uint8Array>, receiver: Receiver): Promise<CopiedAccounts> {
   const userIds = new Set<string>();
-  let at = 0;
+  let [at, upTo] = [0, undefined as number | undefined];
   const beginning = { firstUserId: Number.POSITIVE_INFINITY, isLossAccepted: false };
   let head = { table: "", columns: [] as readonly string[] };
   let batch: Row[] = [];
@@ -111,7 +111,7 @@ async function read(copy: AsyncIterable<Uint8Array>, receiver: Receiver): Promis
     if (batch.length > 0) await receiver.rows(head.table, head.columns, batch);
     batch = [];
   };
-  for await (const line of linesOf(copy)) {
+  for await (const line of linesOf<Line>(copy)) {
     if ("length" in line) {
       if (head.table === "users") {
         const id = Number(line[head.columns.indexOf("id")]);
@@ -125,22 +125,12 @@ async function read(copy: AsyncIterable<Uint8Array>, receiver: Receiver): Promis
       await flush();
       head = line;
     } else if ("file" in line) receiver.file(line.file, Buffer.from(line.base64, "base64"));
-    else if (line.format === COPY_FORMAT) at = line.at;
+    else if (line.format === COPY_FORMAT) ({ at, upTo } = line);
     else
       throw new CommandError(
         `the accounts have the format ${line.format}: restore them with the release that made the backup`,
       );
   }
   await flush();
-  return { at, userIds, ...beginning };
-}
-
-async function* linesOf(copy: AsyncIterable<Uint8Array>): AsyncGenerator<Line> {
-  const decoder = new TextDecoder();
-  let rest = "";
-  for await (const chunk of through(copy, createGunzip())) {
-    const lines = (rest + decoder.decode(chunk, { stream: true })).split("\n");
-    rest = lines.pop() ?? "";
-    for (const line of lines) yield JSON.parse(line) as Line;
-  }
+  return { at, upTo, userIds, ...beginning };
 }

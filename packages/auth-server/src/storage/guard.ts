@@ -7,6 +7,8 @@ import type { Schema, SqlDatabase } from "./schema.ts";
 const DEADLOCK_RETRIES = 3;
 /** MySQL ends a transaction after this many seconds without a statement. */
 const SILENCE_S_MAX = 15;
+export const LIMIT_SILENCE = `set session wait_timeout = ${SILENCE_S_MAX}`;
+export const ALLOW_SILENCE = "set session wait_timeout = default";
 
 /** Runs `work` as one transaction: all of it is durable on return, or none of it happened. */
 export async function inTransaction<Result>(
@@ -34,13 +36,13 @@ async function runOnce<Result>(
 ): Promise<Result> {
   if (kind === "sqlite") return await queries.transaction().execute(work);
   return await queries.connection().execute(async (connection) => {
-    await sql.raw(`set session wait_timeout = ${SILENCE_S_MAX}`).execute(connection);
+    await sql.raw(LIMIT_SILENCE).execute(connection);
     try {
       return await connection.transaction().execute(work);
     } finally {
       // In the pool, and for a backup, a connection may be silent. This fails only if it is closed, and changes no outcome.
       await sql
-        .raw("set session wait_timeout = default")
+        .raw(ALLOW_SILENCE)
         .execute(connection)
         .catch(() => undefined);
     }

@@ -19,6 +19,7 @@ import { news } from "./migrations/011-news.ts";
 import { sharedSecrets } from "./migrations/012-shared-secrets.ts";
 import { notes } from "./migrations/014-notes.ts";
 import { personMarks } from "./migrations/015-person-marks.ts";
+import { journal } from "./migrations/016-journal.ts";
 import type { SqlDatabase } from "./schema.ts";
 
 const ADDITIONS = "added_migration";
@@ -48,6 +49,7 @@ function additionsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
     "012-shared-secrets": sharedSecrets(kind),
     "014-notes": notes(kind),
     "015-person-marks": personMarks(kind),
+    "016-journal": journal(kind),
   };
 }
 

@@ -12,6 +12,7 @@ import {
 import { createPool, type Pool, type PoolConnection, type PoolOptions } from "mysql2";
 import { StoreError } from "../errors.ts";
 import { guarded } from "./guard.ts";
+import { journaled } from "./journal/journaled.ts";
 import { codeOf, DEADLOCK, DUPLICATE, numberOf, toStoreError } from "./mysql-errors.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 
@@ -44,10 +45,7 @@ const PARAMETERS: ReadonlySet<string> = new Set(["tls", "tls-ca", "server-key"])
 export function openMysqlDatabase(url: URL): SqlDatabase {
   const pool = createPool(poolOptions(url));
   const queries = new Kysely<Schema>({
-    dialect: new MysqlDialect({
-      pool: prepared(pool),
-      onCreateConnection: setUp,
-    }),
+    dialect: journaled(new MysqlDialect({ pool: prepared(pool), onCreateConnection: setUp }), "mysql"),
   });
   return {
     queries,

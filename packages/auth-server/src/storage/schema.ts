@@ -190,6 +190,19 @@ interface PersonKeyTable {
   readonly secret: string;
 }
 
+interface JournalEntriesTable {
+  readonly id: Generated<number>;
+  readonly batch: number;
+  readonly table_name: string;
+  readonly row_key: string;
+}
+
+interface JournalBatchesTable {
+  readonly id: number;
+  /** It is unique, so of two servers that seal at once, one fails. */
+  readonly previous: number;
+}
+
 export interface Schema {
   readonly users: UsersTable;
   readonly refresh_families: RefreshFamiliesTable;
@@ -211,6 +224,8 @@ export interface Schema {
   readonly news_receivers: NewsReceiversTable;
   readonly news_claims: NewsClaimsTable;
   readonly news_hold: NewsHoldTable;
+  readonly journal_entries: JournalEntriesTable;
+  readonly journal_batches: JournalBatchesTable;
 }
 
 /** Hides the differences between the two databases from the repositories. */

@@ -4,6 +4,7 @@ import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { SQLITE_DURABLE } from "@quorumbook/raft-store/platform";
 import { Kysely, type SqliteDatabase, SqliteDialect, type SqliteStatement } from "kysely";
 import { messageOf, StoreError } from "../errors.ts";
+import { journaled } from "./journal/journaled.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 
 /** How long a write waits for another process, such as `create-admin`. */
@@ -31,7 +32,9 @@ export function openSqliteDatabase(path: string): SqlDatabase {
   } catch (error) {
     throw new StoreError("STORE_FAILED", `${path} cannot be opened: ${messageOf(error)}`, { cause: error });
   }
-  const queries = new Kysely<Schema>({ dialect: new SqliteDialect({ database: adapt(file) }) });
+  const queries = new Kysely<Schema>({
+    dialect: journaled(new SqliteDialect({ database: adapt(file) }), "sqlite"),
+  });
   return {
     queries,
     kind: "sqlite",

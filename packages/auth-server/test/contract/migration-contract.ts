@@ -3,6 +3,7 @@ import { sql } from "kysely";
 import { Migrator } from "kysely/migration";
 import { expect, it } from "vitest";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
+import { journal } from "../../src/storage/migrations/016-journal.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
 import { sqlRefreshTokenRepository } from "../../src/storage/sql-refresh-token-repository.ts";
 import { sqlSessionRepository } from "../../src/storage/sql-session-repository.ts";
@@ -54,6 +55,8 @@ export function migrationContract(open: () => Promise<SqlDatabase>): void {
       provider: { getMigrations: async () => migrationsOf(database.kind) },
     });
     expect((await migrator.migrateTo("002-audit-by-time")).error).toBeUndefined();
+    // Today's connection writes no user without the journal.
+    await journal(database.kind).up(database.queries);
     const old = database.queries.withTables<OldTables>();
     const user = { username: "Alice", username_key: "alice", role: "operator", disabled: 0 };
     await old

@@ -3,6 +3,7 @@ import { Migrator } from "kysely/migration";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { StoreError } from "../../src/errors.ts";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
+import { journal } from "../../src/storage/migrations/016-journal.ts";
 import { openSqliteDatabase } from "../../src/storage/sqlite-database.ts";
 import { sqlAuditLog } from "../../src/storage/sql-audit.ts";
 import { sqlRefreshTokenRepository } from "../../src/storage/sql-refresh-token-repository.ts";
@@ -10,6 +11,7 @@ import { sqlSecondFactorRepository } from "../../src/storage/sql-second-factor-r
 import { sqlSessionRepository } from "../../src/storage/sql-session-repository.ts";
 import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
 import { auditLogContract } from "../contract/audit-log-contract.ts";
+import { journalContract } from "../contract/journal-contract.ts";
 import { keyRepositoryContract } from "../contract/key-repository-contract.ts";
 import { migrationContract } from "../contract/migration-contract.ts";
 import { newsContract } from "../contract/news-contract.ts";
@@ -52,6 +54,7 @@ describe("the embedded store, sessions", () => sessionRepositoryContract(openRep
 
 describe("the embedded store", () => {
   migrationContract(openWithoutTables);
+  journalContract(openWithoutTables);
   keyRepositoryContract(openWithoutTables);
   shownNamesContract(openWithoutTables);
   marksContract(openWithoutTables);
@@ -74,6 +77,8 @@ describe("the embedded store", () => {
     const steps = Object.entries(migrationsOf(database.kind)).slice(0, 6);
     const released = new Migrator({ db, provider: { getMigrations: async () => Object.fromEntries(steps) } });
     await released.migrateToLatest();
+    // Today's connection writes no user without the journal.
+    await journal(database.kind).up(db);
     await sql`insert into users (username, username_key, role, disabled, password_hash, created_at)
       values ('Ann', 'ann', 'operator', 0, 'hash', 1)`.execute(db);
     await sql`insert into refresh_families (family, user_id, expires_at) values ('f', 1, 9)`.execute(db);

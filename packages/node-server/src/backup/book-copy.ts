@@ -3,7 +3,8 @@
 //   books/ID.age                                   the cluster's id and the receipt key
 //   ID/snapshots/INDEX-TIME-FORGOTTEN.age          a backup file, as `quorumbook backup` writes it
 //   ID/log/HOUR/LAST-FIRST-TIME.age                committed entries (entries-codec.ts); TIME is that of the last
-//   ID/accounts/TIME.age                           auth-server's copy
+//   ID/accounts/TIME.age                           a whole copy of auth-server's accounts
+//   ID/account-changes/TIME-BATCH.age              their changes up to that batch of its journal
 //   archive/NAME.age                               the archive's files, which all books share
 //
 // ID is the `Book-Id`, so no book can replace the objects of another. succession/notes.ts adds a few plain objects a book.
@@ -90,6 +91,10 @@ export class BookCopy {
     return `${this.id}/accounts/${digits(at)}.age`;
   }
 
+  accountChangesName(at: number, upTo: number): string {
+    return `${this.id}/account-changes/${digits(at)}-${upTo}.age`;
+  }
+
   /** Like all lists here, this one has the oldest object first. */
   async snapshots(): Promise<StoredSnapshot[]> {
     const found = await Array.fromAsync(this.#numbers("snapshots", /^(\d{16})-(\d+)-(\d+)\.age$/));
@@ -101,6 +106,12 @@ export class BookCopy {
       name,
       at,
     }));
+  }
+
+  /** Lists the changes of the accounts that were stored from this time on. */
+  async *accountChanges(from = 0): AsyncGenerator<StoredAccounts> {
+    for await (const [name, at = 0] of this.#numbers("account-changes", /^(\d{16})-\d+\.age$/, digits(from)))
+      yield { name, at };
   }
 
   /** Lists the objects that have entries after this one. Two leaders may have written overlapping ones. */

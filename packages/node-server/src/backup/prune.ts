@@ -5,8 +5,8 @@ const HOUR_MS = 3_600_000;
 const NAMES_AT_ONCE = 1_000;
 
 /**
- * Deletes what no restore to a time after `from` needs. Of the accounts it keeps the last hour's copies, and one for each
- * earlier hour.
+ * Deletes what no restore to a time after `from` needs. Of the accounts it keeps the last hour's whole copies, one for each
+ * earlier hour, and the changes after the oldest of those.
  *
  * @param segments all that the book ever had
  */
@@ -22,6 +22,9 @@ export async function prune(
     const next = accounts[position + 1]?.at ?? Number.POSITIVE_INFINITY;
     return next <= from || (at < now - HOUR_MS && Math.floor(at / HOUR_MS) === Math.floor(next / HOUR_MS));
   });
+  // The changes go first, because nothing would look for them once their copy is gone.
+  const oldest = accounts.find((stored) => !spare.includes(stored));
+  if (oldest !== undefined && oldest !== accounts[0]) await pruneChanges(copy, oldest.at);
   await place.remove(spare.map(({ name }) => name));
 
   const snapshots = await copy.snapshots();
@@ -35,4 +38,13 @@ export async function prune(
   }
   const forgotten = segments.slice(older[0]?.forgotten ?? 0, base.forgotten);
   await place.remove([...names, ...forgotten.map(archiveName), ...older.map(({ name }) => name)]);
+}
+
+async function pruneChanges(copy: BookCopy, before: number): Promise<void> {
+  const names: string[] = [];
+  for await (const { name, at } of copy.accountChanges()) {
+    if (at >= before) break;
+    if (names.push(name) === NAMES_AT_ONCE) await copy.place.remove(names.splice(0));
+  }
+  await copy.place.remove(names);
 }

@@ -4,6 +4,9 @@ import type { BookKeys } from "./book-copy.ts";
 
 /** auth-server reads all accounts before it knows whether they have changed. */
 const ANSWER_MS = 60_000;
+/** Changes come at once, and the next try may reach another auth-server. */
+const CHANGES_MS = 10_000;
+const ENCRYPTED = "application/octet-stream";
 
 export type FetchAccounts = (
   url: URL,
@@ -14,7 +17,29 @@ export type FetchAccounts = (
 export interface AccountsCopy {
   readonly data: ReadableStream<Uint8Array>;
   readonly tag: string | undefined;
+  /** The copy has auth-server's journal up to this batch. Releases up to 0.3.0 have none. */
+  readonly upTo?: number | undefined;
 }
+
+export interface AccountChanges {
+  readonly data: Uint8Array;
+  readonly upTo: number;
+  /** A whole copy from before this batch lacks changes that the journal could not name. */
+  readonly wholeFrom: number;
+}
+
+interface ChangesWanted extends Pick<AccountsWanted, "firstCustomer"> {
+  /** The caller has the changes up to this batch. Without it, he gets all that the journal has. */
+  readonly after: number | undefined;
+  /** Whether changes that decide nothing may wait. */
+  readonly isPatient: boolean;
+}
+
+const WITHOUT_CHANGES: Readonly<Record<number, "none" | "can_wait" | "lost">> = {
+  202: "can_wait",
+  304: "none",
+  410: "lost",
+};
 
 interface AccountsWanted {
   /** The caller has the accounts with this tag. */
@@ -49,31 +74,63 @@ export class Secrets {
    * release.
    */
   async accounts({ unless, firstCustomer }: AccountsWanted = {}): Promise<AccountsCopy | "same" | undefined> {
-    const headers = {
-      ...(unless !== undefined && { "if-none-match": unless }),
-      ...(firstCustomer !== undefined && { "book-first-customer": firstCustomer }),
-    };
     const giveUp = new AbortController();
     const timer = setTimeout(() => giveUp.abort(), ANSWER_MS);
-    const answer = await (this.#fetchAccounts ?? fetch)(this.#accountsUrl, { signal: giveUp.signal, headers })
-      .catch((cause: unknown) => {
-        throw new Error("auth-server does not answer", { cause });
-      })
-      .finally(() => clearTimeout(timer));
+    const headers = unless === undefined ? {} : { "if-none-match": unless };
+    const answer = await this.#ask(this.#accountsUrl, giveUp.signal, firstCustomer, headers).finally(() =>
+      clearTimeout(timer),
+    );
     // A web server in front of auth-server may answer every path with its page, which must not count as a copy.
     const type = answer.headers.get("content-type");
     const body = bodyOf(answer);
-    if (answer.status === 200 && type === "application/octet-stream" && body !== undefined)
-      return { data: body, tag: answer.headers.get("etag") ?? undefined };
+    if (answer.status === 200 && type === ENCRYPTED && body !== undefined)
+      return { data: body, tag: answer.headers.get("etag") ?? undefined, upTo: batchIn(answer, "up-to") };
     await body?.cancel();
     if (answer.status === 304) return "same";
-    if (answer.status === 409)
-      throw new Error("auth-server has lost the accounts of this book, so the backup keeps its last copy");
     if (answer.status === 204 || answer.status === 404) return undefined;
     if (answer.status === 200)
       throw new Error(
         `${this.#accountsUrl.origin} sent ${type} instead of the accounts. This node must reach auth-server itself, not a proxy`,
       );
-    throw new Error(`auth-server answered ${answer.status}`);
+    throw refusalOf(answer);
   }
+
+  /** @returns "lost" if the journal does not reach back so far, and undefined if no journal answers here */
+  async accountChanges({
+    after,
+    isPatient,
+    firstCustomer,
+  }: ChangesWanted): Promise<AccountChanges | "none" | "can_wait" | "lost" | undefined> {
+    const url = new URL("backup/changes", this.#accountsUrl);
+    if (after !== undefined) url.searchParams.set("after", String(after));
+    if (isPatient) url.searchParams.set("patient", "1");
+    const answer = await this.#ask(url, AbortSignal.timeout(CHANGES_MS), firstCustomer);
+    const data = new Uint8Array(await answer.arrayBuffer());
+    const [upTo, wholeFrom = 0] = [batchIn(answer, "up-to"), batchIn(answer, "whole-from")];
+    if (answer.status === 200 && upTo !== undefined) return { data, upTo, wholeFrom };
+    if ([200, 204, 404].includes(answer.status)) return undefined;
+    const word = WITHOUT_CHANGES[answer.status];
+    if (word === undefined) throw refusalOf(answer);
+    return word;
+  }
+
+  async #ask(url: URL, signal: AbortSignal, firstCustomer: string | undefined, more = {}): Promise<Response> {
+    const headers = { ...more, ...(firstCustomer !== undefined && { "book-first-customer": firstCustomer }) };
+    return await (this.#fetchAccounts ?? fetch)(url, { signal, headers }).catch((cause: unknown) => {
+      throw new Error("auth-server does not answer", { cause });
+    });
+  }
+}
+
+function batchIn({ headers }: Response, name: "up-to" | "whole-from"): number | undefined {
+  const text = headers.get(`accounts-${name}`) ?? "";
+  return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}
+
+function refusalOf({ status }: Response): Error {
+  return new Error(
+    status === 409
+      ? "auth-server has lost the accounts of this book, so the backup keeps its last copy"
+      : `auth-server answered ${status}`,
+  );
 }

@@ -1,10 +1,9 @@
 // The work of one leadership on a continuous backup. It starts from what the place has, so leaders need no hand-over.
 import { setTimeout as sleep } from "node:timers/promises";
 import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core";
-import { checkEncrypted, encrypt } from "@quorumbook/server-kit";
+import { encrypt } from "@quorumbook/server-kit";
 import type { NodeFiles } from "../archive/node-files.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
-import { firstCustomersOf } from "../security/accounts-watch.ts";
 import {
   ARCHIVE_PREFIX,
   archiveName,
@@ -23,11 +22,6 @@ export interface Shipped {
   readonly files: NodeFiles | undefined;
   readonly secrets: Secrets;
   readonly publicKeys: readonly string[];
-}
-
-export interface SentAccounts {
-  readonly name: string;
-  readonly tag: string | undefined;
 }
 
 /** Encrypting this many bytes holds up requests for a few milliseconds. */
@@ -125,6 +119,11 @@ export class Shipment {
     return this.#snapshotIndex < this.#start;
   }
 
+  /** Whether a restore would reach the entry, as far as this shipment knows. */
+  has(index: number): boolean {
+    return index <= this.#end && !this.needsSnapshot;
+  }
+
   /** @returns whether a restore would now reach everything that was committed at the call */
   async sendEntries(): Promise<boolean> {
     const { log, publicKeys } = this.#from;
@@ -181,22 +180,6 @@ export class Shipment {
   async sendArchive(): Promise<boolean> {
     const { segments, forgotten } = this.#from.book().archive;
     return await this.#sendFiles(segments.slice(forgotten));
-  }
-
-  /** @param last the newest copy in the place. If the accounts are still the same, nothing is sent */
-  async sendAccounts(last?: SentAccounts): Promise<SentAccounts | undefined> {
-    const { log, book, secrets } = this.#from;
-    const name = this.copy.accountsName(log.now());
-    const [firstCustomer] = firstCustomersOf(book(), 1);
-    const accounts = await secrets.accounts({ unless: last?.tag, firstCustomer });
-    if (accounts === undefined) throw new Error("auth-server has no QUORUMBOOK_BACKUP_KEY");
-    if (accounts === "same") return last;
-    try {
-      await this.copy.place.put(name, checkEncrypted(accounts.data, "the accounts"));
-    } finally {
-      await accounts.data.cancel().catch(() => undefined);
-    }
-    return { name, tag: accounts.tag };
   }
 
   /**

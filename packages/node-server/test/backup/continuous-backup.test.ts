@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createBook } from "@quorumbook/betting-core";
-import { createBackupKey, decrypt, encrypt } from "@quorumbook/server-kit";
+import { createBackupKey, decrypt } from "@quorumbook/server-kit";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { readBackupSettings } from "../../src/backup/backup-settings.ts";
 import { archiveName, BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
@@ -153,6 +153,7 @@ function run(copy: BookCopy, from: ReturnType<typeof source>["from"]) {
   const backup = new ContinuousBackup({ ...from, ...options });
   onTestFinished(() => backup.stop());
   backup.start();
+  return backup;
 }
 
 test("accounts that cannot be stored are not fetched again every second", async () => {
@@ -179,40 +180,28 @@ test("a web page is not taken for the accounts", async () => {
   });
 });
 
-test("unchanged accounts are not sent again, and emptied ones never", async () => {
+test("a safety decision in the log does not wait for the round, and is reported while the place lacks it", async () => {
   const { copy } = await newCopy();
-  const { log, from } = source();
-  let [etag, status] = ['"1"', 200];
-  const secrets = new Secrets(
-    [],
-    () => ({ clusterId: "c", receiptKey: "k" }),
-    new URL("http://auth.example"),
-    async (_, { headers }) =>
-      headers["if-none-match"] === etag
-        ? new Response(null, { status: 304 })
-        : new Response(await buffer(encrypt([Buffer.of(1)], [key.publicKey])), {
-            status,
-            headers: { etag, "content-type": "application/octet-stream" },
-          }),
-  );
-  const shipment = await Shipment.begin(copy, { ...from, secrets });
-  let sent;
-  for (const at of [1, 2, 3]) {
-    log.now = () => at;
-    if (at === 3) etag = '"2"';
-    sent = await shipment.sendAccounts(sent);
-  }
-  [etag, status] = ['"3"', 409];
-  await expect(shipment.sendAccounts(sent)).rejects.toThrow("has lost the accounts");
-  expect(await copy.accounts()).toMatchObject([{ at: 1 }, { at: 3 }]);
-});
+  const { status, from } = source();
+  // With a clock that stands still, no second round is ever due.
+  const now = performance.now();
+  const clock = vi.spyOn(performance, "now").mockReturnValue(now);
+  onTestFinished(() => clock.mockRestore());
+  const backup = run(copy, from);
+  await expect.poll(() => backup.completeAgoMs("book")).toBe(0);
+  status.commitIndex = 1;
+  backup.hurry(1);
+  await expect.poll(() => Array.fromAsync(copy.entriesAfter(NO_SNAPSHOT))).toHaveLength(1);
+  await expect.poll(() => backup.report?.unsafeMs).toBeUndefined();
 
-test("an empty answer is not stored as the accounts", async () => {
-  const { copy } = await newCopy();
-  const { from } = source();
-  vi.spyOn(from.secrets, "accounts").mockResolvedValue({ data: ReadableStream.from([]), tag: undefined });
-  await expect((await Shipment.begin(copy, from)).sendAccounts()).rejects.toThrow("came as 0 bytes");
-  expect(await copy.accounts()).toEqual([]);
+  const put = vi.spyOn(copy.place, "put").mockRejectedValue(new Error("refused"));
+  status.commitIndex = 2;
+  backup.hurry(2);
+  await expect.poll(() => put.mock.calls.length).toBeGreaterThan(0);
+  expect(backup.report).toMatchObject({ failing: true, unsafeMs: 0 });
+  put.mockRestore();
+  clock.mockReturnValue(now + 1_000);
+  await expect.poll(() => backup.report?.unsafeMs).toBeUndefined();
 });
 
 test("a folder that loses a write keeps no object", async () => {
@@ -251,6 +240,7 @@ test("pruning keeps what a restore to any time in the window needs", async () =>
     ),
     ...[3, 4, 5, 9].map((index) => copy.entriesName(index, { index, at: index * HOUR })),
     ...[1, 5, 7.1, 7.2, 9.5, 9.6].map((hour) => copy.accountsName(Math.round(hour * HOUR))),
+    ...[4.9, 5, 9.7].map((hour) => copy.accountChangesName(Math.round(hour * HOUR), 1)),
     ...segments.map(archiveName),
   ];
   for (const name of names) await copy.place.put(name, bytes());
@@ -258,6 +248,7 @@ test("pruning keeps what a restore to any time in the window needs", async () =>
   expect((await copy.snapshots()).map(({ index }) => index)).toEqual([4, 8]);
   expect(await Array.fromAsync(copy.entriesAfter(NO_SNAPSHOT), ({ last }) => last)).toEqual([5, 9]);
   expect((await copy.accounts()).map(({ at }) => at / HOUR)).toEqual([5, 7.2, 9.5, 9.6]);
+  expect(await Array.fromAsync(copy.accountChanges(), ({ at }) => at / HOUR)).toEqual([5, 9.7]);
   expect(await Array.fromAsync(copy.place.list("archive/"))).toEqual([
     "00000002-aaaaaaaaaaaaaaaa.segment.age",
   ]);

@@ -81,10 +81,12 @@ async function idleBackup(place: MemoryPlace, role: () => string): Promise<Conti
   const copy = Buffer.concat(
     await Array.fromAsync(new Secrets(publicKeys, keys, new URL("http://auth")).keys()!),
   );
-  const secrets = new Secrets(publicKeys, keys, new URL("http://auth"), async (_url, { headers }) =>
-    "if-none-match" in headers
+  const secrets = new Secrets(publicKeys, keys, new URL("http://auth"), async (url, { headers }) =>
+    "if-none-match" in headers || url.pathname.endsWith("/changes")
       ? new Response(null, { status: 304 })
-      : new Response(copy, { headers: { "content-type": "application/octet-stream", etag: "1" } }),
+      : new Response(copy, {
+          headers: { "content-type": "application/octet-stream", etag: "1", "accounts-up-to": "1" },
+        }),
   );
   const book = createBook();
   const backup = new ContinuousBackup({

@@ -123,6 +123,7 @@ test.each([
       files: undefined,
       secrets: {
         keys: () => undefined,
+        accountChanges: async () => undefined,
         accounts: async () => ({ data: ReadableStream.from([ACCOUNTS]), tag: undefined }),
       } as never,
       publicKeys: [key.publicKey],
@@ -180,7 +181,7 @@ test("once entries arrive again, the other jobs do not wait out their long pause
     book: () => book,
     bookId: () => "0123456789abcdef",
     files: undefined,
-    secrets: { keys: () => undefined, accounts } as never,
+    secrets: { keys: () => undefined, accountChanges: async () => undefined, accounts } as never,
     publicKeys: [key.publicKey],
     keepMs: 24 * HOUR,
     onWarning: () => undefined,

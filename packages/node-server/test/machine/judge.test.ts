@@ -65,6 +65,10 @@ it.each([
   [{ machine: { hasBackup: false } }, ["backup: not on all nodes"]],
   [aged({ book: 120_000, archive: 6 * 3_600_000 }), []],
   [aged({ accounts: 120_001 }), ["backup: fails"]],
+  [
+    { node: { backup: { ageMs: AGES, failing: true, unsafeMs: 0 } } },
+    ["backup: not yet safe", "backup: fails"],
+  ],
   [aged({ archive: 6 * 3_600_000 + 1 }), ["backup: fails"]],
   [{ machine: { certificate: { from: 0, until: NOW } } }, ["certificate: n1 has ended"]],
   [{ feed: { nextAt: NOW - 300_000 } }, []],

@@ -180,12 +180,52 @@ test("an emptied copy of the accounts is restored only on request, and its backu
   ];
   expect(await users((await reader.stateAt({})).accounts)).toEqual(["7"]);
   expect(await users(await reader.accountsAt())).toEqual(["7"]);
-  expect(await users(await reader.accountsAt(60))).toEqual(["1000"]);
+  expect(await users(await reader.accountsAt({ accountsTime: 60 }))).toEqual(["1000"]);
   expect(await verdict(reader, 60)).toEqual(["incomplete", 3]);
   await copy.place.remove([copy.accountsName(50)]);
   expect(await users((await reader.stateAt({})).accounts)).toEqual(["1000"]);
   await copy.place.remove([copy.accountsName(60)]);
   expect(await verdict(reader, 60)).toEqual(["incomplete", 3]);
+});
+
+test("the accounts are their whole copy and its changes, and a hole among those is never passed over silently", async () => {
+  const { copy, put, reader } = await newBackup();
+  const gzipped = (...lines: object[]) => gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+  /** Each batch adds the user with its number. */
+  const putChanges = (at: number, after: number[], upTo: number) => {
+    const ids = [...after.slice(1), upTo];
+    const users = {
+      table: "users",
+      key: "id",
+      keys: ids.map(String),
+      columns: ["id"],
+      rows: ids.map((id) => [id]),
+    };
+    return put(copy.accountChangesName(at, upTo), gzipped({ changes: 1, at, after, upTo }, users));
+  };
+  const users = async (target = {}) => [
+    ...(await checkAccounts((await reader.accountsAt(target))!())).userIds,
+  ];
+  await putChanges(61, [10], 11);
+  // The copy of a released auth-server names no batch, so nothing continues it.
+  expect(await users()).toEqual(["7"]);
+  await put(
+    copy.accountsName(60),
+    gzipped({ format: 1, at: 60, upTo: 10 }, { table: "users", columns: ["id"] }, [7]),
+  );
+  await putChanges(63, [12], 13);
+  await expect(users()).rejects.toThrow(/changes before .*63-13.age are missing.*--accept-gaps/);
+  expect(await users({ acceptGaps: true })).toEqual(["7", "11"]);
+  await put(copy.accountChangesName(62, 12), DAMAGED);
+  await expect(reader.stateAt({})).rejects.toThrow(/62-12.age is damaged. The accounts are whole up to/);
+  expect(await users({ accountsTime: 61 })).toEqual(["7", "11"]);
+  // A new leader sends all that the journal has, and the old one's last object may come after that.
+  await putChanges(64, [9, 10, 11, 12, 13], 14);
+  await putChanges(65, [12], 13);
+  expect((await users()).toSorted()).toEqual(["10", "11", "12", "13", "14", "7"]);
+  // A damaged whole copy costs nothing, because the changes lead on from the one before it.
+  await put(copy.accountsName(66), DAMAGED);
+  expect(await users()).toHaveLength(6);
 });
 
 test("a backup is stale five minutes after it was last complete, although its book lives", async () => {

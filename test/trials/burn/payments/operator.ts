@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { CommandError, until } from "@quorumbook/system/command";
+import { BEFORE_FIRE_MS, Decisions, DECISIONS_USERS } from "../decisions.ts";
 import { PASSWORD } from "../site.ts";
 import { type Booked, faultsIn, RETURNED } from "./judge.ts";
 import { PATIENCE_MS, Premises } from "./premises.ts";
@@ -40,6 +41,7 @@ export class Operator {
   readonly #sites: Premises[] = [];
   readonly #settings: NodeJS.ProcessEnv;
   readonly #asked = new Set<number>();
+  readonly #decisions: ReadonlyMap<number, Decisions>;
   #random: () => number = Math.random;
   #cashier: NodeJS.ProcessEnv = {};
   #providerUrl = "";
@@ -47,6 +49,7 @@ export class Operator {
 
   constructor(plan: Plan) {
     this.#plan = plan;
+    this.#decisions = new Map(plan.seeds.map((seed) => [seed, new Decisions(String(seed))]));
     this.#provider = new Provider(`http://127.0.0.1:${plan.cashierPorts[0]}/webhook`, () => this.#random());
     this.#settings = {
       QUORUMBOOK_NODES: "1",
@@ -68,10 +71,10 @@ export class Operator {
   /** @returns whether all held */
   async live(): Promise<boolean> {
     await this.#open();
-    for (const seed of this.#plan.seeds) {
+    for (const [seed, decisions] of this.#decisions) {
       this.#random = randomFrom(seed);
-      const story = await this.#fire(seed);
-      const faults = await this.#judge();
+      const story = await this.#fire(seed, decisions);
+      const faults = [...(await decisions.undoneIn(this.#site.entry, this.#admin)), ...(await this.#judge())];
       this.#plan.say(
         `${faults.length === 0 ? "ok" : "FAULT"}: seed ${seed}: ${[story, ...faults].join("; ")}`,
       );
@@ -80,7 +83,7 @@ export class Operator {
     const count = (kind: string) =>
       this.#provider.ledger.filter((line) => line.kind === kind && line.state === "sent").length;
     this.#plan.say(
-      `ok: ${count("deposit")} deposits were credited once, and ${count("payout")} withdrawals paid once`,
+      `ok: ${count("deposit")} deposits were credited once, and ${count("payout")} withdrawals paid once; no safety decision is undone`,
     );
     return true;
   }
@@ -109,6 +112,7 @@ export class Operator {
       entry.signIn("register", name, PASSWORD),
     );
     for (const token of tokens) await entry.read("/api/balance", token);
+    for (const decisions of this.#decisions.values()) await decisions.prepare(entry, this.#admin);
     await this.#startCashier(this.#site);
     await need(
       "the backup has all customers",
@@ -116,16 +120,16 @@ export class Operator {
         const verified = await this.#site
           .run<{ accounts?: { users: number } }>(["verify", ...this.#source])
           .catch(() => undefined);
-        return verified?.accounts?.users === tokens.length + 1;
+        return verified?.accounts?.users === tokens.length + DECISIONS_USERS * seeds.length + 1;
       },
       2_000,
     );
   }
 
-  async #fire(seed: number): Promise<string> {
+  async #fire(seed: number, decisions: Decisions): Promise<string> {
     const { home } = this.#plan;
     const [burnsAfterMs, goesBack, isCashierFirst] = [
-      2_000 + 1_500 * this.#random(),
+      BEFORE_FIRE_MS + 1_500 * this.#random(),
       this.#random() < 0.4,
       this.#random() < 0.5,
     ];
@@ -139,7 +143,9 @@ export class Operator {
     const customers = tokens.map((token, place) =>
       this.#beCustomer(old, token, randomFrom(seed * 10 + place), fire.signal),
     );
-    await sleep(burnsAfterMs);
+    await sleep(burnsAfterMs - BEFORE_FIRE_MS);
+    await decisions.take(old.entry, this.#admin);
+    await Promise.all([sleep(BEFORE_FIRE_MS), this.#awaitSafety(old)]);
     await need("a withdrawal is sent", () => payouts() > before);
     const burntAt = Date.now();
     fire.abort();
@@ -239,6 +245,20 @@ export class Operator {
       ...this.#cashier,
       PROVIDER_URL: `${this.#providerUrl}/${hasReturned ? RETURNED : "present"}`,
       CASHIER_PORT: String(this.#plan.cashierPorts[hasReturned ? 1 : 0]),
+    });
+  }
+
+  /**
+   * Operators share the machine, which can stall for seconds. So this fire also waits until the leader reports a complete backup.
+   * The fire under load has the machine alone, and waits for no report.
+   */
+  async #awaitSafety({ entry }: Premises): Promise<void> {
+    const decidedAt = performance.now();
+    await need("the leader reports that the backup has the decisions", async () => {
+      const agoMs = performance.now() - decidedAt;
+      const { nodes } = (await entry.accepted("/api/cluster", { headers: { "book-details": "1" } })).body;
+      const ages = (nodes as { backup?: { ageMs: Record<"book" | "accounts", number> } }[])[0]?.backup?.ageMs;
+      return ages !== undefined && Math.max(ages.book, ages.accounts) < agoMs;
     });
   }
 

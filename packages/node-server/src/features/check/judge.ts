@@ -204,7 +204,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
         "Set QUORUMBOOK_BACKUP_URL, as docs/operate/recovery.md says.",
       ),
     ];
-  const { ageMs, failing = false } = nodes.find(({ nodeId }) => nodeId === leader)?.backup ?? {};
+  const { ageMs, failing = false, unsafeMs } = nodes.find(({ nodeId }) => nodeId === leader)?.backup ?? {};
   const old = Object.entries(ageMs ?? {})
     .filter(([part, ms]) => ms > (part === "archive" ? ARCHIVE_AGE_MS_MAX : BACKUP_AGE_MS_MAX))
     .map(([part, ms]) => ` Its copy of the ${part} is ${spanOf(ms)} old.`);
@@ -216,6 +216,13 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
         "not on all nodes",
         `The backup stops while ${lacking.join(" or ")} leads.`,
         "Give all nodes the same QUORUMBOOK_BACKUP_URL.",
+      ),
+    unsafeMs !== undefined &&
+      problemOf(
+        "backup",
+        "not yet safe",
+        `Changes to accounts, limits or breaks of the last ${spanOf(unsafeMs)} are in force, but not yet safe: a restore would undo them.`,
+        "Write down each ended key, erasure, password, role and break until the backup has caught up.",
       ),
     (failing || old.length > 0) &&
       problemOf(

@@ -34,7 +34,17 @@ export const LiftBody = closed({
 export const LiftAnswer = closed({ until: Type.String({ description: "When the hold applies again" }) });
 const Digest = closed({ index: Index, value: Type.String() });
 const BackupAnswer = closed(
-  { ageMs: closed({ book: Count, accounts: Count, archive: Count }), failing: Type.Boolean() },
+  {
+    ageMs: closed({ book: Count, accounts: Count, archive: Count }),
+    failing: Type.Boolean(),
+    unsafeMs: Type.Optional(
+      Type.Integer({
+        minimum: 0,
+        description:
+          "Only while the store fails or hangs: for how long a change to an account, a limit or a break has waited",
+      }),
+    ),
+  },
   { description: "On a leader with a continuous backup: how long ago each part was last complete there" },
 );
 export type BackupAnswer = Type.Static<typeof BackupAnswer>;

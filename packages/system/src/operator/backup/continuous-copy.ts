@@ -1,6 +1,13 @@
 // Reads a continuous backup: the newest usable snapshot before the target, and the entries after it.
 import { buffer, json } from "node:stream/consumers";
-import { type CopiedAccounts, checkAccounts, haveLost } from "@quorumbook/auth-server";
+import {
+  ChangedAccounts,
+  type CopiedAccounts,
+  checkAccounts,
+  haveLost,
+  type ReadChanges,
+  readChanges,
+} from "@quorumbook/auth-server";
 import type { Segment } from "@quorumbook/betting-core";
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import {
@@ -13,6 +20,7 @@ import {
   lifeOf,
   NO_SNAPSHOT,
   type Position,
+  type StoredAccounts,
 } from "@quorumbook/node-server/operations";
 import { readBackup } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
@@ -72,7 +80,7 @@ export class ContinuousCopy {
     const names = { clusterId: keys?.clusterId ?? this.#copy.id, nodeId: "backup" };
     const { index, at, book } = replay;
     const [firstCustomer] = book.userIds();
-    const { accounts, isEmptied } = await this.#accounts(target.accountsTime, firstCustomer);
+    const { accounts, isEmptied } = await this.#accounts(target, firstCustomer);
     const newest = (await this.#copy.accounts()).at(-1);
     if (accounts === undefined && newest !== undefined) {
       const when =
@@ -102,26 +110,67 @@ export class ContinuousCopy {
   }
 
   /** Without the book, the oldest copy shows whether a later one was emptied. */
-  async accountsAt(time?: number): Promise<Restorable["accounts"]> {
+  async accountsAt(target: Target = {}): Promise<Restorable["accounts"]> {
     const [oldest] = await this.#copy.accounts();
     const firstUserId = oldest && (await this.#check(oldest.name))?.firstUserId;
-    return (await this.#accounts(time, firstUserId?.toString())).accounts;
+    return (await this.#accounts(target, firstUserId?.toString())).accounts;
   }
 
   /** Finds the newest copy that is whole. Release 0.2.0 also stored emptied ones, which count only if asked for, or alone. */
-  async #accounts(time: number | undefined, firstCustomer: string | undefined) {
+  async #accounts(target: Target, firstCustomer: string | undefined) {
+    const time = target.accountsTime;
     let emptied: Restorable["accounts"];
     for (const { name, at } of (await this.#copy.accounts()).toReversed()) {
       const copied = at > (time ?? at) ? undefined : await this.#check(name);
       if (copied === undefined) continue;
-      const accounts = () => this.#read(name);
       if (time !== undefined || !haveLost(copied, firstCustomer))
-        return { accounts, isEmptied: emptied !== undefined };
+        return {
+          accounts: await this.#withChanges({ name, at }, copied, target),
+          isEmptied: emptied !== undefined,
+        };
       if (emptied === undefined)
         this.#progress(`${name} lacks the book's customers; trying the copies before it`);
-      emptied ??= accounts;
+      emptied ??= () => this.#read(name);
     }
     return { accounts: emptied, isEmptied: emptied !== undefined };
+  }
+
+  /** A later object may fill a hole, because leaders overlap. What stays behind one cannot be used. */
+  async #withChanges(whole: StoredAccounts, { upTo }: CopiedAccounts, target: Target) {
+    const read = () => this.#read(whole.name);
+    if (upTo === undefined) return read;
+    const accounts = new ChangedAccounts(read, upTo);
+    let [hole, wholeUntil] = [undefined as string | undefined, whole.at];
+    for await (const { name, at, changes } of this.#changesAfter(whole, target)) {
+      const outcome = typeof changes === "string" ? undefined : accounts.add(changes);
+      if (outcome === "added") [hole, wholeUntil] = [undefined, at];
+      if (outcome === "apart") hole ??= `the changes before ${name} are missing`;
+      if (typeof changes === "string") hole ??= changes;
+      this.#reportNowAndThen(`read the changes of the accounts up to ${new Date(at).toISOString()} …`);
+    }
+    if (hole !== undefined) {
+      const why = `${hole}. The accounts are whole up to ${new Date(wholeUntil).toISOString()}`;
+      this.#giveUp(why, "give up their later changes", target);
+    }
+    return () => accounts.copy();
+  }
+
+  /** For a damaged object, it gives the reason. */
+  async *#changesAfter(whole: StoredAccounts, { accountsTime = Number.POSITIVE_INFINITY }: Target) {
+    const loading: Promise<StoredAccounts & { readonly changes: ReadChanges | string }>[] = [];
+    for await (const stored of this.#copy.accountChanges(whole.at)) {
+      if (stored.at > accountsTime) break;
+      const loaded = readChanges(this.#read(stored.name))
+        .catch((error: unknown) => {
+          if (isDamage(error)) return error.message;
+          throw error;
+        })
+        .then((changes) => ({ ...stored, changes }));
+      // The failure is thrown when it is that object's turn.
+      loaded.catch(() => undefined);
+      if (loading.push(loaded) > AHEAD) yield* loading.splice(0, 1);
+    }
+    yield* loading;
   }
 
   async #check(name: string): Promise<CopiedAccounts | undefined> {

@@ -107,7 +107,7 @@ export async function useSource<Result>(
       bookId: book.id,
       keys: () => copy.keys(options),
       state: () => copy.stateAt(options),
-      accounts: () => copy.accountsAt(options.accountsTime),
+      accounts: () => copy.accountsAt(options),
     }),
   ).finally(remove);
 }

@@ -54,8 +54,8 @@ With --node, run it once for every member, with the same source and --members, b
 run it for one node, and start that node first.
 With --time or --index, the accounts are still the newest, unless you add --accounts-time.
 Without --book, it takes the book that replaced the others at the address, or the one that ran at --time.
---accept-gaps goes on without the entries after a damaged one, without accounts or receipt key if no copy is sound, and
-without missing files of the folder archive next to a backup file.
+--accept-gaps goes on without the entries or changes of accounts after a damaged one, without accounts or receipt key if
+no copy is sound, and without missing files of the folder archive next to a backup file.
 A broken download continues where it stopped, and a silent store is tried again for at least a minute.
 A restored book ends the old one at its QUORUMBOOK_BACKUP_URL. docs/operate/recovery.md has the procedures.`;
 

@@ -6,7 +6,7 @@ export interface Target {
   /** The last entry to include, by its index or its time. Without both, the newest. */
   readonly index?: number;
   readonly time?: number;
-  /** The accounts are the newest copy up to this time. */
+  /** The accounts are those that the backup had at this time. */
   readonly accountsTime?: number;
   /** Whether to go on without what is damaged: the entries after a hole, the accounts or the receipt key. */
   readonly acceptGaps?: true;

@@ -1,0 +1,166 @@
+// The work of one leadership on the backup of the accounts: their changes as they come, and now and then a whole copy.
+// The two run side by side, so that no change waits for a long upload.
+import type { Book } from "@quorumbook/betting-core";
+import { checkEncrypted } from "@quorumbook/server-kit";
+import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
+import { firstCustomersOf } from "../security/accounts-watch.ts";
+import type { BookCopy } from "./book-copy.ts";
+import type { Secrets } from "./secrets.ts";
+
+export interface ShippedAccounts {
+  readonly log: Pick<ReplicatedLog, "now">;
+  readonly book: () => Book;
+  readonly secrets: Pick<Secrets, "accounts" | "accountChanges">;
+}
+
+/** Changes that only add to the audit log, such as logins, are collected for this long. */
+const PATIENCE_MS = 30_000;
+/** auth-server of a release up to 0.3.0 has no journal, and is asked for a whole copy this often. */
+const WITHOUT_JOURNAL_MS = 30_000;
+/**
+ * A restore reads all changes after its whole copy, and an erased person stays in the backup until that copy is pruned. So a new
+ * one follows after this many objects, or this much time.
+ */
+const CHANGES_PER_COPY = 10_000;
+const COPY_MS = 86_400_000;
+/** A whole copy is followed by a pause of so many times its duration, up to a limit. */
+const REST_FACTOR = 10;
+const REST_MS_MAX = 30_000;
+/** An auth-server that restarts is no failure of the backup. */
+const SILENCE_MS_MAX = 5_000;
+
+interface WholeCopy {
+  readonly name: string;
+  readonly tag: string | undefined;
+  /** It has the journal up to this batch, if auth-server has one. */
+  readonly upTo: number | undefined;
+  /** When it was last compared with the accounts. Like all times here, this is monotonic. */
+  readonly comparedAt: number;
+}
+
+export class AccountsShipment {
+  readonly #from: ShippedAccounts;
+  #whole: WholeCopy | undefined;
+  /** The objects of changes since that copy began. */
+  #changes: string[] = [];
+  /** The place has the changes up to this batch. A new leader takes all that the journal has, which overlaps. */
+  #upTo: number | undefined;
+  /** The journal does not reach back to the place's end, so only a whole copy can go on. */
+  #isLost = false;
+  /** A whole copy from before this batch lacks something. */
+  #wholeFrom = 0;
+  /** Undefined until auth-server has answered. */
+  #hasJournal: boolean | undefined;
+  #answeredAt = Number.NEGATIVE_INFINITY;
+  #followedAt = Number.NEGATIVE_INFINITY;
+  #restsUntil = 0;
+  #completeAt: number | undefined;
+  #waitingSince: number | undefined;
+
+  constructor(from: ShippedAccounts) {
+    this.#from = from;
+  }
+
+  /** The place last had all accounts at this time. */
+  get completeAt(): number | undefined {
+    return this.#completeAt;
+  }
+
+  /** Since when a change is known that the place lacks. */
+  get waitingSince(): number | undefined {
+    return this.#waitingSince;
+  }
+
+  /** @param open is called only if there is something to store. So a change counts as waiting also if it fails */
+  async sendChanges(open: () => Promise<BookCopy>, isLast = false): Promise<void> {
+    if (this.#isLost) return;
+    const began = performance.now();
+    const changes = await this.#fetchChanges(!isLast && began < this.#followedAt + PATIENCE_MS);
+    if (changes === undefined || changes === "can_wait") return;
+    if (changes !== "none") {
+      this.#waitingSince ??= began;
+      this.#isLost = changes === "lost";
+      if (changes === "lost") return;
+      const copy = await open();
+      const name = copy.accountChangesName(this.#from.log.now(), changes.upTo);
+      await copy.place.put(name, checkEncrypted(once(changes.data), "the changes of the accounts"));
+      this.#changes.push(name);
+      this.#upTo = changes.upTo;
+      this.#wholeFrom = Math.max(this.#wholeFrom, changes.wholeFrom);
+    }
+    [this.#followedAt, this.#waitingSince] = [began, undefined];
+    if (!this.#lacksWhole) this.#completeAt = began;
+  }
+
+  /** Sends a whole copy if one is due. Accounts that have not changed since the last one cost the place no request. */
+  async sendWhole(copy: BookCopy): Promise<void> {
+    const began = performance.now();
+    if (began < this.#restsUntil || !(this.#lacksWhole || this.#isWholeOld(began))) return;
+    const { log, secrets } = this.#from;
+    const [last, wasLost, earlier] = [this.#whole, this.#isLost, this.#changes.length];
+    // Only the hash shows what an older release or a person has written without the journal.
+    const unless = this.#lacksWhole || earlier > 0 ? undefined : last?.tag;
+    const name = copy.accountsName(log.now());
+    const accounts = await secrets.accounts({ unless, firstCustomer: this.#firstCustomer });
+    if (accounts === undefined) throw new Error("auth-server has no QUORUMBOOK_BACKUP_KEY");
+    if (accounts === "same") this.#whole = last && { ...last, comparedAt: began };
+    else {
+      try {
+        await copy.place.put(name, checkEncrypted(accounts.data, "the accounts"));
+      } finally {
+        await accounts.data.cancel().catch(() => undefined);
+      }
+      const { tag, upTo } = accounts;
+      this.#whole = { name, tag, upTo, comparedAt: began };
+      this.#changes = this.#changes.slice(earlier);
+      this.#upTo = wasLost ? upTo : (this.#upTo ?? upTo);
+      if (wasLost) [this.#isLost, this.#wholeFrom, this.#waitingSince] = [false, 0, undefined];
+    }
+    this.#completeAt = Math.max(began, this.#completeAt ?? 0);
+    this.#restsUntil = began + Math.min(REST_MS_MAX, REST_FACTOR * (performance.now() - began));
+  }
+
+  /** Begins anew with a whole copy if somebody has deleted an object that a restore needs. */
+  async compareWith(copy: BookCopy): Promise<void> {
+    const [whole, changes] = [this.#whole, [...this.#changes]];
+    if (whole === undefined) return;
+    const stored = (await copy.accounts()).find(({ name }) => name === whole.name);
+    const later = stored && changes.length > 0 ? await Array.fromAsync(copy.accountChanges(stored.at)) : [];
+    const names = new Set(later.map(({ name }) => name));
+    // An object that was on its way when the copy began is older than the copy, and no restore needs it.
+    const isNeeded = (name: string): boolean => name >= copy.accountChangesName(stored?.at ?? 0, 0);
+    const isWhole = stored !== undefined && changes.filter(isNeeded).every((name) => names.has(name));
+    if (!isWhole && this.#whole === whole) this.#whole = undefined;
+  }
+
+  get #lacksWhole(): boolean {
+    if (this.#whole === undefined || this.#isLost) return true;
+    return this.#hasJournal === true && (this.#whole.upTo ?? -1) < this.#wholeFrom;
+  }
+
+  #isWholeOld(now: number): boolean {
+    const ageMs = now - (this.#whole?.comparedAt ?? 0);
+    if (this.#hasJournal === false) return ageMs >= WITHOUT_JOURNAL_MS;
+    return ageMs >= COPY_MS || this.#changes.length >= CHANGES_PER_COPY;
+  }
+
+  get #firstCustomer(): string | undefined {
+    return firstCustomersOf(this.#from.book(), 1)[0];
+  }
+
+  async #fetchChanges(isPatient: boolean) {
+    const wanted = { after: this.#upTo, isPatient, firstCustomer: this.#firstCustomer };
+    try {
+      const changes = await this.#from.secrets.accountChanges(wanted);
+      [this.#answeredAt, this.#hasJournal] = [performance.now(), changes !== undefined];
+      return changes;
+    } catch (error) {
+      if (performance.now() > this.#answeredAt + SILENCE_MS_MAX) throw error;
+      return undefined;
+    }
+  }
+}
+
+async function* once(data: Uint8Array): AsyncGenerator<Uint8Array> {
+  yield data;
+}

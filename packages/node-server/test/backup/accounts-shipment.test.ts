@@ -1,0 +1,159 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { createBook } from "@quorumbook/betting-core";
+import { createBackupKey, encrypt } from "@quorumbook/server-kit";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { AccountsShipment } from "../../src/backup/accounts-shipment.ts";
+import { BookCopy } from "../../src/backup/book-copy.ts";
+import { FolderPlace } from "../../src/backup/places/folder-place.ts";
+import { Secrets } from "../../src/backup/secrets.ts";
+
+const DAY = 86_400_000;
+const ENCRYPTED = await buffer(encrypt([Buffer.of(1)], [(await createBackupKey()).publicKey]));
+
+/** A leader, and an auth-server whose journal has the batches from `first` to `last`. */
+async function leading() {
+  const folder = await mkdtemp(join(tmpdir(), "quorumbook-place-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const copy = new BookCopy(new FolderPlace(folder), "0123456789abcdef");
+  const auth = { first: 1, last: 1, wholeFrom: 0, canWait: false, hasJournal: true, status: 200, byHand: 0 };
+  let [now, body] = [0, ENCRYPTED];
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  const bare = (status: number) => new Response(null, { status });
+  async function answer({ pathname, searchParams }: URL, asked: { headers: Record<string, string> }) {
+    if (auth.status !== 200) return bare(auth.status);
+    const etag = `"${auth.last}-${auth.byHand}"`;
+    const journal = { "accounts-up-to": `${auth.last}`, "accounts-whole-from": `${auth.wholeFrom}` };
+    const headers = { etag, "content-type": "application/octet-stream", ...(auth.hasJournal && journal) };
+    const data = new Response(body, { headers });
+    if (pathname === "/internal/backup") return asked.headers["if-none-match"] === etag ? bare(304) : data;
+    if (!auth.hasJournal) return bare(404);
+    const after = Number(searchParams.get("after") ?? auth.first);
+    if (after < auth.first) return bare(410);
+    if (after === auth.last) return bare(304);
+    return auth.canWait && searchParams.has("patient") ? bare(202) : data;
+  }
+  const secrets = new Secrets(
+    [],
+    () => ({ clusterId: "c", receiptKey: "k" }),
+    new URL("http://auth"),
+    answer,
+  );
+  const book = createBook();
+  const shipment = new AccountsShipment({ log: { now: () => now }, book: () => book, secrets });
+  const put = vi.spyOn(copy.place, "put");
+  const sendChanges = () => shipment.sendChanges(async () => copy);
+  /** Lets time pass, runs both jobs, and returns the folders that were written to. */
+  async function round(ms = 1) {
+    now += ms;
+    put.mockClear();
+    await sendChanges();
+    await shipment.sendWhole(copy);
+    return put.mock.calls.map(([name]) => name.split("/")[1]);
+  }
+  return { copy, auth, shipment, put, round, sendChanges, empty: () => (body = Buffer.alloc(0)) };
+}
+
+test("after one whole copy, only changes are sent, and idle accounts ask the place for nothing", async () => {
+  const { copy, auth, shipment, round } = await leading();
+  const list = vi.spyOn(copy.place, "list");
+  expect(await round()).toEqual(["accounts"]);
+  for (const ms of [1, 60_000, DAY, DAY]) expect(await round(ms)).toEqual([]);
+  auth.last += 1;
+  expect([await round(), await round()]).toEqual([["account-changes"], []]);
+  expect([list.mock.calls, shipment.completeAt]).toEqual([[], performance.now()]);
+});
+
+test("logins are collected for half a minute, and meanwhile the accounts are not complete", async () => {
+  const { auth, shipment, round } = await leading();
+  await round();
+  Object.assign(auth, { last: 2, canWait: true });
+  expect([await round(29_999), shipment.completeAt, shipment.waitingSince]).toEqual([[], 1, undefined]);
+  expect(await round()).toEqual(["account-changes"]);
+});
+
+test("a whole copy follows within a day of any change, also of one that the journal has not seen", async () => {
+  const { auth, round } = await leading();
+  await round();
+  auth.last += 1;
+  expect([await round(DAY - 1), await round()]).toEqual([["account-changes"], ["accounts"]]);
+  auth.byHand += 1;
+  expect([await round(DAY - 1), await round()]).toEqual([[], ["accounts"]]);
+});
+
+test("a change that the journal could not name brings one whole copy", async () => {
+  const { auth, round } = await leading();
+  await round();
+  Object.assign(auth, { last: 2, wholeFrom: 2 });
+  expect([await round(), await round()]).toEqual([["account-changes", "accounts"], []]);
+});
+
+test("a change that the place refuses counts as waiting, until a whole copy makes up for the lost journal", async () => {
+  const { auth, shipment, put, round, sendChanges } = await leading();
+  await round();
+  auth.last = 2;
+  put.mockRejectedValueOnce(new Error("away"));
+  await expect(round()).rejects.toThrow("away");
+  Object.assign(auth, { first: 3, last: 3 });
+  await sendChanges();
+  expect([shipment.waitingSince, shipment.completeAt]).toEqual([2, 1]);
+  expect([await round(), shipment.waitingSince]).toEqual([["accounts"], undefined]);
+  auth.last = 4;
+  expect(await round()).toEqual(["account-changes"]);
+});
+
+test("a change does not wait for the upload of a whole copy", async () => {
+  const { copy, auth, shipment, put, sendChanges } = await leading();
+  const upload = Promise.withResolvers<void>();
+  put.mockReturnValueOnce(upload.promise);
+  const whole = shipment.sendWhole(copy);
+  await expect.poll(() => put.mock.calls).toHaveLength(1);
+  auth.last = 2;
+  await sendChanges();
+  expect(await Array.fromAsync(copy.accountChanges())).toHaveLength(1);
+  upload.resolve();
+  await whole;
+});
+
+test.each(["accounts", "account-changes"])("a deleted object of %s brings a whole copy", async (folder) => {
+  const { copy, auth, shipment, round } = await leading();
+  await round();
+  auth.last = 2;
+  await round();
+  await shipment.compareWith(copy);
+  expect(await round()).toEqual([]);
+  const [name] = await Array.fromAsync(copy.place.list(`${copy.id}/${folder}/`));
+  await copy.place.remove([`${copy.id}/${folder}/${name}`]);
+  await shipment.compareWith(copy);
+  expect(await round()).toEqual(["accounts"]);
+});
+
+test("an auth-server without a journal is copied whole if it has changed, until it is upgraded", async () => {
+  const { auth, round } = await leading();
+  auth.hasJournal = false;
+  expect([await round(), await round(30_000)]).toEqual([["accounts"], []]);
+  auth.byHand += 1;
+  expect([await round(29_999), await round()]).toEqual([[], ["accounts"]]);
+  auth.hasJournal = true;
+  expect([await round(), await round()]).toEqual([["accounts"], []]);
+});
+
+test("emptied accounts are never stored, and a short silence of auth-server is no failure", async () => {
+  const { auth, round } = await leading();
+  await round();
+  Object.assign(auth, { last: 2, status: 409 });
+  expect(await round(5_000)).toEqual([]);
+  await expect(round()).rejects.toThrow("has lost the accounts");
+});
+
+test("an empty answer is stored neither as the accounts nor as their changes", async () => {
+  const { copy, auth, round, empty } = await leading();
+  empty();
+  await expect(round()).rejects.toThrow("the accounts came as 0 bytes");
+  auth.last = 2;
+  await expect(round()).rejects.toThrow("the changes of the accounts came as 0 bytes");
+  expect(await Array.fromAsync(copy.place.list(""))).toEqual([]);
+});

@@ -6,9 +6,9 @@ import { DATE, directionOf, LASTING_ID, statusOf, typeOf } from "./words.ts";
 /** Under such a title, even a date, an id or a copy of the amount can say that money went back. */
 const TAKES_BACK = /refund|disput|chargeback|revers|return|cancel|void|fail|storn|erstatt|rückb|rückl|rückz/;
 const ALARMING = /status|type|currency|währung|amount|betrag|direction/;
-/** Texts for people, the parties, and sums that follow from the amount. */
+/** Texts for people, the parties, how they paid, and sums that follow from the amount. */
 const HARMLESS =
-  /^(net|netto|netamount|note|notes|memo|text|subject|betreff|hinweis|payer|payee|counterparty|(running)?balance|saldo|guthaben|postcode|country|countrycode|telefon)$|description|beschreibung|verwendungszweck|reference$|referenz$|name$|email|address|adresse|phone|iban$|bic$|account(number)?$|konto(nummer)?$|invoice|rechnungsnummer|metadata/;
+  /^(net|netto|netamount|note|notes|memo|text|subject|betreff|hinweis|payer|payee|counterparty|(running)?balance|saldo|guthaben|postcode|country|countrycode|telefon|paymentmethod|cardbrand)$|description|beschreibung|verwendungszweck|reference$|referenz$|name$|email|address|adresse|phone|iban$|bic$|account(number)?$|konto(nummer)?$|invoice|rechnungsnummer|metadata/;
 /** A long number, or one word with letters and digits. A shorter number may be cents. */
 const ID = /^(\d{12,}|(?=.*\d)(?=.*[a-z])[\w-]{6,})$/i;
 

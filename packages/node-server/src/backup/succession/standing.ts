@@ -2,7 +2,7 @@
 //
 // A node has a lease on payouts for a minute from the start of its last read that found no mark. A successor offers none
 // until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
-// Released successors wait no longer, so the lease cannot grow. An idle book lets it lapse, and renews it for a payout.
+// Released successors wait just that minute, so the lease cannot grow. An idle book lets it lapse, and renews it for a payout.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isAnother, isMade } from "../../../src/replication/log/nats/stream-identity.ts";
+import { hasSettled, isAnother, isMade } from "../../../src/replication/log/nats/stream-identity.ts";
 
 const first = { created: "2026-12-18T22:39:15.772369626Z" };
 const second = { created: "2026-12-18T22:39:15.772369627Z" };
@@ -11,4 +11,13 @@ it("distinguishes streams of one name by their creation time, once they have one
   expect(isAnother(first, { ...first })).toBe(false);
   expect(isAnother(first, inTheMaking)).toBe(false);
   expect(isAnother(inTheMaking, first)).toBe(false);
+});
+
+it("trusts an empty stream only after two equal looks, since a rival's request may still replace it", () => {
+  const empty = { ...first, config: { description: "history a" }, state: { last_seq: 0 } };
+  expect(hasSettled(empty, undefined)).toBe(false);
+  expect(hasSettled({ ...empty, ...second }, empty)).toBe(false);
+  expect(hasSettled({ ...empty, config: { description: "history b" } }, empty)).toBe(false);
+  expect(hasSettled({ ...empty }, empty)).toBe(true);
+  expect(hasSettled({ ...empty, state: { last_seq: 1 } }, undefined)).toBe(true);
 });

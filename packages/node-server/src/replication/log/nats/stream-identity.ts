@@ -21,6 +21,23 @@ export function isAnother(
   return isMade(one) && isMade(other) && one.created !== other.created;
 }
 
+/** What the servers say about a stream, as far as its identity depends on it. */
+export interface Sighting {
+  readonly created: string;
+  readonly config: { readonly description?: string | undefined };
+  readonly state: { readonly last_seq: number };
+}
+
+/**
+ * Says whether a node may tie its data to the stream that it sees now. When several nodes create a stream at the same
+ * moment, the servers accept each request, and the later one may replace the time and description of the earlier. So an
+ * empty stream has to look the same twice. One with a message has passed this test at the node that wrote it.
+ */
+export function hasSettled(now: Sighting, before: Sighting | undefined): boolean {
+  if (now.state.last_seq > 0) return true;
+  return now.created === before?.created && now.config.description === before.config.description;
+}
+
 /** A stream's description says where its book came from. Servers before 2.10 have no other place for that. */
 export interface Origin {
   readonly history: string;

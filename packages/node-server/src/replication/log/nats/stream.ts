@@ -28,7 +28,7 @@ import { aboutOfflineServers } from "./offline-servers.ts";
 import type { Sent } from "./outbox.ts";
 import { publishOutcome } from "./publish-outcome.ts";
 import type { StreamMessage } from "./replica.ts";
-import { describe, isAnother, isMade, originOf, type StreamIdentity } from "./stream-identity.ts";
+import { describe, hasSettled, isAnother, isMade, originOf, type StreamIdentity } from "./stream-identity.ts";
 import { StreamUnusable } from "./stream-unusable.ts";
 import { randomBytes } from "node:crypto";
 import { BookObjects } from "./object-store.ts";
@@ -43,6 +43,8 @@ const CONNECT_MS = 2_000;
 const RECONNECT_WAIT_MS = 100;
 /** The pause between two tries to find the stream, or to continue reading it. */
 const TRY_EVERY_MS = 250;
+/** The pause between two looks at a stream that has just been created. */
+const SETTLE_MS = 1_000;
 /** The interval of the delivering server's heartbeats. */
 const DELIVERY_HEARTBEAT_MS = 1_000;
 /** A reader that is silent for this long is replaced. */
@@ -390,6 +392,7 @@ async function find(
   signal: AbortSignal,
 ): Promise<StreamInfo> {
   let told: string | undefined;
+  let seen: StreamInfo | undefined;
   let triedSince = performance.now();
   for (;;) {
     signal.throwIfAborted();
@@ -400,8 +403,11 @@ async function find(
     try {
       const info = await manager.streams.info(name);
       if (!isMade(info)) throw new Error("the servers are still creating it");
-      if (expected === undefined || !isAnother(expected, info)) return info;
-      throw wrongStreamError(name, expected.created, info.created);
+      if (expected !== undefined && isAnother(expected, info))
+        throw wrongStreamError(name, expected.created, info.created);
+      if (expected !== undefined || hasSettled(info, seen)) return info;
+      seen = info;
+      await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
     } catch (error) {
       if (error instanceof StreamUnusable) throw error;
       const isMissing = error instanceof JetStreamApiError && error.code === JetStreamApiCodes.StreamNotFound;

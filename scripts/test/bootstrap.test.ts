@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
   cpSync,
@@ -33,7 +33,7 @@ const NPM = `
     rmSync("node_modules", { recursive: true, force: true });
     mkdirSync("node_modules/.bin", { recursive: true });
     if (leftOut !== "vite") mkdirSync("node_modules/vite");
-    if (leftOut !== "node") writeFileSync("node_modules/.bin/node", "#!/bin/sh\\necho v24.1.0\\n", { mode: 0o755 });
+    if (leftOut !== "node") writeFileSync("node_modules/.bin/node", readFileSync("pinned-node"), { mode: 0o755 });
   } else {
     mkdirSync("packages/web/dist", { recursive: true });
     writeFileSync("packages/web/dist/index.html", "");
@@ -42,11 +42,15 @@ const NPM = `
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "quorumbook-set-up-"));
-  for (const file of ["scripts/bootstrap.mjs", "packages/raft-store/src/platform"]) {
+  for (const file of ["scripts/bootstrap.mjs", "scripts/run.mjs", "packages/raft-store/src/platform"]) {
     cpSync(join(projectRoot, file), join(root, file), { recursive: true });
   }
   write("package-lock.json", "{}");
   write("npm-cli.mjs", NPM);
+  write(
+    "pinned-node",
+    '#!/bin/sh\ncase $1 in --version) echo v24.1.0 ;; -p) echo "$0" ;; *) echo "pinned: $*"; exit 7 ;; esac\n',
+  );
   // The Node that a user has installed.
   write("bin/node", "#!/bin/sh\necho v20.11.0\n", 0o755);
 });
@@ -153,3 +157,25 @@ function packagesOf(name: string, found = new Set<string>()): Set<string> {
 }
 
 const sources = readProject(projectRoot);
+
+it.each([
+  ["start", "packages/system/src/main.ts start"],
+  ["demo", "packages/system/src/main.ts demo"],
+  ["test", "scripts/run-tests.ts"],
+  ["mutants", "scripts/mutants.ts"],
+])("runs the first `npm run %s` on the Node that it has just installed", (name, words) => {
+  const { scripts } = JSON.parse(readFileSync(join(projectRoot, "package.json"), "utf8"));
+  write("bin/node", `#!/bin/sh\nexec "${process.execPath}" "$@"\n`, 0o755);
+  const { status, stdout } = spawnSync("sh", ["-c", `${scripts[name]} --check 'two words'`], {
+    cwd: root,
+    env: {
+      PATH: `${root}/node_modules/.bin:${root}/bin:/usr/bin:/bin`,
+      npm_execpath: join(root, "npm-cli.mjs"),
+    },
+    encoding: "utf8",
+  });
+  expect([status, stdout]).toEqual([
+    7,
+    `pinned: --conditions=@quorumbook/source ${words} --check two words\n`,
+  ]);
+});

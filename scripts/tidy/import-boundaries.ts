@@ -212,7 +212,12 @@ export const importBoundaries: Rule = {
 };
 
 /** These run on Node 20, which cannot load the TypeScript behind a package's name. */
-const SETUP = new Set(["scripts/bootstrap.mjs", "scripts/build-package.mjs", "scripts/bundle-libraries.mjs"]);
+const SETUP = new Set([
+  "scripts/bootstrap.mjs",
+  "scripts/run.mjs",
+  "scripts/build-package.mjs",
+  "scripts/bundle-libraries.mjs",
+]);
 
 function faultsOf(file: ProjectFile): Fault[] {
   const imports = importsOf(file);

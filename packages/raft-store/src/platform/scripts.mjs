@@ -36,3 +36,19 @@ export function provideExec(modules) {
 export function installWords(modules, node = process.execPath) {
   return isWindows && node.startsWith(modules) ? ["install", "--no-save"] : ["ci"];
 }
+
+/**
+ * Replaces this process with a program. Windows and Node 20 cannot do that, so there it waits for the program and ends
+ * in the same way.
+ *
+ * @param {string} program its full path
+ * @param {readonly string[]} args
+ * @returns {never}
+ */
+export function execProgram(program, args) {
+  if (!isWindows) process.execve?.(program, [program, ...args], process.env);
+  const { error, signal, status } = spawnSync(program, args, { stdio: "inherit" });
+  if (error) throw error;
+  if (signal) process.kill(process.pid, signal);
+  process.exit(status ?? 1);
+}

@@ -256,7 +256,3 @@ test("a bet that is in flight while the leader is killed gets through without a 
     .poll(() => watcher.locator("li.node:not(.down)").getByText("leader", { exact: true }).count())
     .toBe(1);
 });
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
-});

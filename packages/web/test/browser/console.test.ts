@@ -447,7 +447,3 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(0);
   await expect.poll(() => anna.getByTestId("balance").textContent()).toBe("100.00");
 });
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
-});

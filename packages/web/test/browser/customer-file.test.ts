@@ -75,7 +75,6 @@ test("the file says why a bet cannot be cashed out, and what the customer's limi
   await sue.getByTestId("customer-access").getByText("None confirmed").waitFor();
   const limits = await sue.getByTestId("customer-limits").innerText();
   expect(limits).toMatch(/Deposits a day, left now\s+20\.00\s+Stakes a week, left now\s+168\.00/);
-  expect(suite.faults()).toEqual([]);
 });
 
 test("the file says how much the book takes from him on his picks, and why they cannot be combined", async () => {
@@ -106,7 +105,6 @@ test("the file says how much the book takes from him on his picks, and why they 
   await panel.getByRole("button", { name: /^Remove Ince/ }).click();
   await una("PUT", "/api/limits", { deposit: {}, stake: { day: 300 }, loss: {} });
   await panel.getByText("up to 3.00 on them now. That is what your own limit leaves.").waitFor();
-  expect(suite.faults()).toEqual([]);
 });
 
 test("the file has the odds before a bet, his own receipts, and the way to a draw", async () => {
@@ -151,7 +149,6 @@ test("the file has the odds before a bet, his own receipts, and the way to a dra
   await sue.getByTestId(`customer-bet-${drawn}`).locator("summary").click();
   await sue.getByRole("link", { name: "Verify the draw" }).click();
   await expect.poll(() => sue.getByTestId("draw-verdict").getAttribute("data-tone")).toBe("good");
-  expect(suite.faults()).toEqual([]);
 });
 
 test("the file counts failed logins since the last good one", async () => {

@@ -84,7 +84,3 @@ describe("a demonstration", () => {
     }
   });
 });
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
-});

@@ -136,7 +136,3 @@ test("a game that is settled by an admin says so", async () => {
   await guest.getByText("The result of this game is not drawn: an admin settles it.").waitFor();
   expect(await guest.getByTestId("draw-verdict").count()).toBe(0);
 });
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
-});

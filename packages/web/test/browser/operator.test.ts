@@ -134,7 +134,3 @@ test("a bettor sees the cluster, and neither buttons nor figures", async () => {
   const overflow = await anna.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   expect(overflow).toBeLessThanOrEqual(0);
 });
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
-});

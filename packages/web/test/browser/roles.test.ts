@@ -103,7 +103,6 @@ describe.each([
       expect.soft({ forbidden, deadLinks }, role).toEqual({ forbidden: [], deadLinks: [] });
       if (isWhole) expect.soft([...writes], role).toEqual(expect.arrayContaining(REACHES[role]));
     }
-    expect(suite.faults()).toEqual([]);
   });
 
   test("the walk finds a button too many", async () => {

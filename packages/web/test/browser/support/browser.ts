@@ -74,7 +74,8 @@ export async function openPage(
   });
   page.on("request", (request) => {
     const { protocol, origin } = new URL(request.url());
-    if (protocol.startsWith("http") && origin !== system.origin) faults.push(`asked ${request.url()}`);
+    if (protocol.startsWith("http") && origin !== (options.baseURL ?? system.origin))
+      faults.push(`asked ${request.url()}`);
   });
   await page.goto(path);
   return { page, faults };

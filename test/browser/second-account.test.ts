@@ -118,12 +118,25 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await phone.page.getByText("present worth of the bet less 4%").waitFor();
   expect(await onPhone(phone.page)).toEqual([]);
 
+  // His slip knows the limit of a person, which only the book can tell it.
+  await admin("PUT", "/api/admin/rules", { risk: { personMax: 950 }, reason });
+  await phone.page.goto("/matches/1");
+  await phone.page.getByRole("button", { name: /1\.95/ }).first().click();
+  await expect.poll(() => phone.page.getByTestId("stake-note").textContent()).toContain("10.01");
+
   // He asks for a break by telephone.
   await desk.page.goto("/login");
   await desk.page.getByLabel("User name").fill(system.admin.username);
   await desk.page.getByLabel("Password", { exact: true }).fill(system.admin.password);
   await press(desk.page, "Sign in");
   await desk.page.waitForURL((url) => url.pathname !== "/login");
+  await desk.page.goto("/admin/house");
+  await desk.page.getByTestId("risk-rules").getByText("9.50").waitFor();
+  await press(desk.page, "Change the limits of risk");
+  await desk.page.locator("dialog [name=personMax]").fill("");
+  await desk.page.locator("dialog [name=reason]").fill("The default");
+  await press(desk.page, "Save");
+  await desk.page.getByTestId("risk-rules").getByText("2,000.00").waitFor();
   await desk.page.goto(`/admin/customers/${carl.id}`);
   await press(desk.page, "Set the reference");
   await desk.page.locator("dialog [name=reference]").fill("AB 123-456");

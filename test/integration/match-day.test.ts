@@ -93,6 +93,16 @@ it("takes bets unless everything is suspended", async () => {
   expect(await run("game bets 2")).toMatch(/Over 2.75 +1.00 +1.9 +open/);
 });
 
+it("shows the limits of risk, and the matches that have filled some of theirs", async () => {
+  expect(await run("risk")).toContain("is off");
+  await run('rules set {"risk":{"personMax":90000}} --reason Winners');
+  const shown = await run("risk");
+  expect(shown).toMatch(/a person wins on a match +900.00/);
+  expect(shown).toMatch(/Köln 1 – South 1 +\d+\.\d\d +6.?000.00/);
+  expect(shown).not.toContain("Köln 40");
+  await run('rules set {"risk":null} --reason Over');
+});
+
 it("moves prices with a key, which may do nothing else", async () => {
   const { id, key } = await run("keys create feed --scope prices --json");
   const feed = { ...env, QUORUMBOOK_TOKEN: key };

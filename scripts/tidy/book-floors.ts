@@ -36,7 +36,6 @@ const FLOORS = [
   "features/payments",
   "features/club",
   "features/games",
-  "features/risk",
   "features/bets",
   "features/draws",
   "features/teams",

@@ -3,8 +3,7 @@ import type { AddressInfo } from "node:net";
 import PostalMime, { type Email } from "postal-mime";
 import { SMTPServer } from "smtp-server";
 import { buffer } from "node:stream/consumers";
-import { waitFor } from "@quorumbook/test-support";
-import { onTestFinished } from "vitest";
+import { onTestFinished, vi } from "vitest";
 
 export async function mailServer() {
   const passwords: unknown[] = [];
@@ -29,7 +28,7 @@ export async function mailServer() {
   const { port } = server.server.address() as AddressInfo;
   let read = 0;
   async function nextMail(): Promise<Email> {
-    const mail = await waitFor(() => mails[read]);
+    const mail = await vi.waitUntil(() => mails[read], { timeout: 30_000, interval: 10 });
     read += 1;
     return mail;
   }

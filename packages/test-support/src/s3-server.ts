@@ -1,9 +1,10 @@
 // MinIO on loopback, with one empty bucket.
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { freeAddress } from "./kit/ports.ts";
-import { Program } from "./kit/program.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { freePorts } from "./free-port.ts";
 
 export interface S3Server {
   /** The settings of a client. */
@@ -15,7 +16,7 @@ export interface S3Server {
 /** Undefined if `minio` is not installed. */
 export async function startS3(folder: string, bucket: string): Promise<S3Server | undefined> {
   if (spawnSync("minio", ["--version"]).error !== undefined) return undefined;
-  const address = await freeAddress();
+  const address = `127.0.0.1:${(await freePorts(1))[0]}`;
   const [user, password] = ["quorumbook-test", "a-secret-of-the-test"];
   await mkdir(join(folder, "data", bucket), { recursive: true });
   const settings = {
@@ -24,14 +25,21 @@ export async function startS3(folder: string, bucket: string): Promise<S3Server 
     MINIO_UPDATE: "off",
     MINIO_BROWSER: "off",
   };
-  const server = new Program(["minio", "server", "--quiet", "--address", address, join(folder, "data")], {
-    env: { HOME: folder, ...settings },
-    isShared: true,
+  const server = spawn("minio", ["server", "--quiet", "--address", address, join(folder, "data")], {
+    env: { PATH: process.env["PATH"], HOME: folder, ...settings },
+    stdio: "ignore",
   });
-  await server.waitFor("is healthy", async () => (await fetch(`http://${address}/minio/health/cluster`)).ok);
+  const ended = once(server, "exit");
+  while ((await fetch(`http://${address}/minio/health/cluster`).catch(() => undefined))?.ok !== true) {
+    if (server.exitCode !== null) throw new Error(`minio ended with ${server.exitCode}`);
+    await sleep(100);
+  }
   return {
     env: { AWS_ENDPOINT_URL: `http://${address}`, AWS_ACCESS_KEY_ID: user, AWS_SECRET_ACCESS_KEY: password },
     pid: server.pid,
-    stop: async () => void (await server.stop("SIGKILL")),
+    async stop() {
+      server.kill("SIGKILL");
+      await ended;
+    },
   };
 }

@@ -37,7 +37,6 @@ export const OIDC_ROUTES = {
     refusals: ["overloaded"],
     access: "anyone",
     secondPerson: "own",
-    evenIfEnded: true,
   },
   "GET /api/auth/oidc/callback": {
     summary: "The redirect URI that the provider must know",
@@ -64,7 +63,6 @@ export const OIDC_ROUTES = {
     ],
     access: "anyone",
     secondPerson: "own",
-    evenIfEnded: true,
   },
   "POST /api/auth/oidc/link": {
     ...ofOwner,

@@ -3,8 +3,6 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { makeFolder } from "@quorumbook/raft-store/platform";
 import type { AuthConfig } from "../config.ts";
-import { hasEnded } from "../ended/ended-file.ts";
-import { onlyLoginsOnce } from "../ended/only-logins.ts";
 import { messageOf, StoreError } from "../errors.ts";
 import { migrate } from "./migrate.ts";
 import type { SqlDatabase } from "./schema.ts";
@@ -27,7 +25,7 @@ export async function openDatabase(
   const database = await connectTo({ dataDir, databaseUrl });
   try {
     await migrateWhenUp(database, onWait);
-    return { ...database, queries: database.queries.withPlugin(onlyLoginsOnce(() => hasEnded(dataDir))) };
+    return database;
   } catch (error) {
     await database.close();
     throw error;

@@ -15,7 +15,6 @@ export const TERMINAL_ROUTES = {
     refusals: CONFIRMATION_REFUSALS,
     access: "user",
     secondPerson: "own",
-    evenIfEnded: true,
   },
   "POST /api/auth/terminal/claim": {
     summary: "Take the login whose code was confirmed",
@@ -25,6 +24,5 @@ export const TERMINAL_ROUTES = {
     refusals: ["not_found", "rate_limited"],
     access: "anyone",
     secondPerson: "own",
-    evenIfEnded: true,
   },
 } as const satisfies Routes;

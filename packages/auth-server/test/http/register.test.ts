@@ -1,6 +1,5 @@
 import { decodeJwt, decodeProtectedHeader } from "jose";
-import { waitFor } from "@quorumbook/test-support";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { FIRST_ID, PASSWORD, refusalOf, refused, START, testServer } from "../fixtures.ts";
 
 const REGISTER = "/api/auth/register";
@@ -155,7 +154,7 @@ describe("registering", () => {
     const newcomers = Array.from({ length: 30 }, (_, i) =>
       server.post(REGISTER, { username: `user${i}`, password: PASSWORD }),
     );
-    await waitFor(() => hashing.running === 1);
+    await vi.waitUntil(() => hashing.running === 1);
     expect((await server.post("/api/auth/login", { username: "alice", password: PASSWORD })).statusCode).toBe(
       200,
     );

@@ -5,8 +5,7 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Bulletin, BulletinMember } from "@quorumbook/server-kit";
 import { jwtVerify } from "jose";
-import { waitFor } from "@quorumbook/test-support";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { BookUnread } from "../../src/news/book-reader.ts";
 import { sendNews } from "../../src/news/send-news.ts";
 import { PASSWORD, refusalOf, refused, type Session, START, testServer } from "../fixtures.ts";
@@ -256,7 +255,7 @@ it("a receiver that does not answer delays no other, and no request", async () =
   for (const name of ["slow", "ann", "bob", "cem", "dora", "eve"]) members.push(await withDevice(name));
   say({ coming: [round(1)] });
   const passing = pass();
-  await waitFor("all are sent before the stalled one times out", () => outside.received.length === 6, 9_000);
+  await vi.waitUntil(() => outside.received.length === 6, { timeout: 9_000 });
   await server.join("newcomer");
   (await stalled.promise).end();
   await passing;

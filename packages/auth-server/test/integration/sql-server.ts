@@ -1,10 +1,16 @@
 // A MariaDB or MySQL server of the test's own: an empty folder, a free port, gone afterwards.
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
-import { userInfo } from "node:os";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir, userInfo } from "node:os";
 import { delimiter, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
 import { type Connection, createConnection } from "mysql2/promise";
-import { Folder, freePort, outputOf, Program } from "@quorumbook/test-support";
+import { freePort } from "@quorumbook/test-support";
+
+const run = promisify(execFile);
 
 function find(program: string): string | undefined {
   const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/sbin"];
@@ -42,21 +48,32 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
   const isMysql = product === "MySQL";
   const [program, installer] = isMysql ? [MYSQLD, MYSQLD] : [SERVER, INSTALLER];
   if (program === undefined || installer === undefined) throw new Error(HOW_TO_INSTALL);
-  const own = new Folder("sql");
-  const folder = own.path;
+  const folder = await mkdtemp(join(tmpdir(), "quorumbook-sql-"));
   const data = join(folder, "data");
   // Both run as root only if they are told to.
   const user = `--user=${userInfo().username}`;
   const noPassword = isMysql ? "--initialize-insecure" : "--auth-root-authentication-method=normal";
-  await outputOf([installer, "--no-defaults", `--datadir=${data}`, noPassword, user]);
+  await run(installer, ["--no-defaults", `--datadir=${data}`, noPassword, user]);
   const tls = { key: join(folder, "key.pem"), cert: join(folder, "cert.pem"), ca: join(folder, "ca.pem") };
   const port = await freePort();
   const root = `mysql://root@127.0.0.1:${port}`;
-  let server: Program | undefined;
+  let child: ChildProcess | undefined;
   let databases = 0;
 
+  async function isUp(): Promise<boolean> {
+    try {
+      await (await createConnection(`${root}/mysql`)).end();
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
   async function stop(signal: "SIGTERM" | "SIGKILL"): Promise<void> {
-    await server?.stop(signal);
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    const exited = once(child, "exit");
+    child.kill(signal);
+    await exited;
   }
 
   async function start(...options: string[]): Promise<void> {
@@ -73,11 +90,12 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
       user,
       ...options,
     ];
-    server = new Program([program as string, ...args], { name: product, isShared: true });
-    await server.waitFor("takes connections", async () => {
-      await (await createConnection(`${root}/mysql`)).end();
-      return true;
-    });
+    child = spawn(program as string, args, { stdio: "ignore" });
+    const deadline = performance.now() + 60_000;
+    while (!(await isUp())) {
+      if (performance.now() > deadline) throw new Error(`${product} did not start within a minute`);
+      await sleep(100);
+    }
   }
 
   return {
@@ -97,8 +115,8 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
       return `${isMysql ? root.replace("root", "book:a-password") : root}/${name}`;
     },
     connect: (uri) => createConnection({ uri, allowPublicKeyRetrieval: true }),
-    pause: () => void server?.child.kill("SIGSTOP"),
-    resume: () => void server?.child.kill("SIGCONT"),
+    pause: () => void child?.kill("SIGSTOP"),
+    resume: () => void child?.kill("SIGCONT"),
     authorityFile: tls.ca,
     serverKeyFile: join(data, "public_key.pem"),
     async useCertificate(credentials) {
@@ -107,8 +125,9 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
       await start();
     },
     async remove() {
+      child?.kill("SIGCONT");
       await stop("SIGKILL");
-      own.remove();
+      await rm(folder, { recursive: true, force: true });
     },
   };
 }

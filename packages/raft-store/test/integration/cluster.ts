@@ -1,9 +1,11 @@
-import { type ChildProcess } from "node:child_process";
+import { type ChildProcess, fork } from "node:child_process";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { RaftTuning, StoreStatus } from "../../src/index.ts";
 import type { Reply, Request } from "./ledger-process.ts";
-import { Folder, freeAddress, fromSource, Program, waitFor } from "@quorumbook/test-support";
+import { freeAddress } from "@quorumbook/test-support";
 
 const PROGRAM = fileURLToPath(new URL("ledger-process.ts", import.meta.url));
 
@@ -31,11 +33,11 @@ export class NodeProcess {
   #call = 0;
   alive = true;
 
-  constructor(options: { readonly nodeId: string } & Record<string, unknown>) {
-    const { child } = new Program(fromSource(PROGRAM, JSON.stringify(options)), {
-      name: options.nodeId,
-      hasChannel: true,
-      isShared: true,
+  constructor(options: object) {
+    const execArgv = ["--conditions=@quorumbook/source"];
+    const child = fork(PROGRAM, [JSON.stringify(options)], {
+      execArgv,
+      stdio: ["ignore", "inherit", "inherit", "ipc"],
     });
     this.#child = child;
     let onOpen: () => void = () => {};
@@ -88,13 +90,13 @@ export class NodeProcess {
 
 /** Three nodes in three processes, on loopback, with their data in a temporary directory. */
 export class Cluster {
-  readonly #folder: Folder;
+  readonly #directory: string;
   readonly #members: Readonly<Record<string, string>>;
   readonly #tuning: RaftTuning;
   readonly nodes = new Map<string, NodeProcess>();
 
-  private constructor(folder: Folder, members: Readonly<Record<string, string>>, tuning: RaftTuning) {
-    this.#folder = folder;
+  private constructor(directory: string, members: Readonly<Record<string, string>>, tuning: RaftTuning) {
+    this.#directory = directory;
     this.#members = members;
     this.#tuning = tuning;
   }
@@ -104,11 +106,12 @@ export class Cluster {
     tuning: RaftTuning = {},
     prepare: (dataDir: string, id: string) => Promise<void> = async () => {},
   ): Promise<Cluster> {
+    const directory = await mkdtemp(join(tmpdir(), "raft-store-"));
     const ids = ["n1", "n2", "n3"];
     const members = Object.fromEntries(
       await Promise.all(ids.map(async (id) => [id, await freeAddress()] as const)),
     );
-    const cluster = new Cluster(new Folder("raft-store"), members, tuning);
+    const cluster = new Cluster(directory, members, tuning);
     await Promise.all(ids.map((id) => prepare(cluster.dataDir(id), id)));
     await Promise.all(ids.map((id) => cluster.startNode(id)));
     return cluster;
@@ -121,7 +124,7 @@ export class Cluster {
   }
 
   dataDir(id: string): string {
-    return join(this.#folder.path, id);
+    return join(this.#directory, id);
   }
 
   async startNode(id: string): Promise<NodeProcess> {
@@ -151,7 +154,7 @@ export class Cluster {
   /** The node that leads in the highest term, once the live ones named agree on one. */
   async leader(among: Iterable<string> = this.nodes.keys()): Promise<string> {
     const ids = [...among];
-    return await waitFor(async () => {
+    return await until(async () => {
       const nodes = ids.flatMap((id) => this.nodes.get(id) ?? []).filter((node) => node.alive);
       const statuses = await Promise.all(nodes.map((node) => node.status()));
       const leaders = new Set(statuses.map(({ leader, term }) => `${leader} ${term}`));
@@ -165,6 +168,15 @@ export class Cluster {
   async stop(): Promise<void> {
     for (const node of this.nodes.values()) node.signal("SIGKILL");
     await Promise.all([...this.nodes.values()].map((node) => node.exited));
-    this.#folder.remove();
+    await rm(this.#directory, { recursive: true, force: true });
+  }
+}
+
+/** Polls until there is a result. The test's time-out bounds the wait. */
+export async function until<T>(look: () => Promise<T | undefined>): Promise<T> {
+  for (;;) {
+    const seen = await look();
+    if (seen !== undefined) return seen;
+    await new Promise((resolve) => setTimeout(resolve, 5));
   }
 }

@@ -1,8 +1,9 @@
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
 import { recoverLostMajority } from "../../src/index.ts";
+import { until } from "./cluster.ts";
 import { StoreCluster } from "./store-cluster.ts";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { freeAddress } from "@quorumbook/test-support";
 
 const open: StoreCluster[] = [];
 afterEach(async () => {
@@ -41,7 +42,9 @@ describe("the survivor of a lost majority", () => {
     // A lost member returns. It belongs to another history, even if it is added again.
     const lost = await cluster.start("b");
     await survivor.addLearner("b", cluster.members["b"] as string);
-    await waitFor(() => cluster.warnings.some((text) => text.includes("another history")));
+    await until(async () =>
+      cluster.warnings.some((text) => text.includes("another history")) ? true : undefined,
+    );
     await cluster.write(36, 40);
     expect(lost.status().leader).toBeNull();
     expect(cluster.ledgers.get("b")?.ids.length).toBeLessThanOrEqual(30);
@@ -49,12 +52,15 @@ describe("the survivor of a lost majority", () => {
 
     // With an empty directory it may join under its old name.
     const again = await cluster.start("b", { dataDir: join(cluster.directory, "b-again"), join: true });
-    await waitFor(() => again.status().ready);
+    await until(async () => (again.status().ready ? true : undefined));
     // The leader learns a round trip later that the learner has what it needs for a vote.
-    await waitFor(() =>
+    await until(() =>
       survivor.promote("b").then(
         () => true,
-        (error: unknown) => expect(error).toMatchObject({ code: "RAFT_NOT_CAUGHT_UP" }),
+        (error: { code?: string }) => {
+          if (error.code !== "RAFT_NOT_CAUGHT_UP") throw error;
+          return undefined;
+        },
       ),
     );
     await cluster.write(41, 45);

@@ -7,7 +7,8 @@ import { parseAddress } from "../../src/transport/tcp-options.ts";
 import { TcpTransport } from "../../src/transport/tcp-transport.ts";
 import type { TransportHandler } from "../../src/transport/transport.ts";
 import { type NodeId, nodeId } from "../../src/units.ts";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { until } from "./cluster.ts";
+import { freeAddress } from "@quorumbook/test-support";
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -71,7 +72,7 @@ const addressesOf = (addresses: ReadonlyMap<NodeId, string>): Map<NodeId, string
   new Map([...addresses].map(([id, address]) => [id, [address]]));
 
 const connected = (...ends: readonly End[]): Promise<true> =>
-  waitFor(() => ends.every((each) => each.connected.size > 0));
+  until(async () => (ends.every((each) => each.connected.size > 0) ? true : undefined));
 
 const text = (value: string): Uint8Array[] => [Buffer.from(value)];
 
@@ -96,7 +97,7 @@ describe("the TCP transport", () => {
     await connected(one, other);
     for (let i = 0; i < 500; i++) one.transport.send(b, [Buffer.from(`${i}`), Buffer.alloc(i * 20, " ")]);
     other.transport.send(a, text("back"));
-    await waitFor(() => other.frames.length === 500 && one.frames.length === 1);
+    await until(async () => (other.frames.length === 500 && one.frames.length === 1 ? true : undefined));
     expect(other.frames.map((frame) => Number(frame.slice(3)))).toEqual(
       Array.from({ length: 500 }, (_, i) => i),
     );
@@ -112,13 +113,13 @@ describe("the TCP transport", () => {
     const { one, other, addresses } = await pair();
     await connected(one, other);
     await other.transport.close();
-    await waitFor(() => one.connected.size === 0);
+    await until(async () => (one.connected.size === 0 ? true : undefined));
     expect(one.transport.send(b, text("lost"))).toBe(false);
     const again = await end(b, addresses.get(b) as string);
     again.transport.setPeers(addressesOf(addresses));
     await connected(one, again);
     one.transport.send(b, text("hello again"));
-    await waitFor(() => again.frames.length > 0);
+    await until(async () => (again.frames.length > 0 ? true : undefined));
     expect(again.frames).toEqual(["a: hello again"]);
   });
 
@@ -128,10 +129,10 @@ describe("the TCP transport", () => {
     one.transport.setPeers(new Map([[b, [other.transport.address()]]]));
     await connected(one, other);
     other.transport.send(a, text("back"));
-    await waitFor(() => one.frames.length > 0);
+    await until(async () => (one.frames.length > 0 ? true : undefined));
     expect(other.transport.addressOf(a)).toBe(one.transport.address());
     await one.transport.close();
-    await waitFor(() => other.gone.length > 0);
+    await until(async () => (other.gone.length > 0 ? true : undefined));
     expect(other.transport.send(a, text("x"))).toBe(false);
   });
 
@@ -151,7 +152,7 @@ describe("the TCP transport", () => {
     await connected(one, other);
     const copy = await end(b, await freeAddress());
     copy.transport.setPeers(addressesOf(addresses));
-    await waitFor(() => copy.warnings.length > 0 && one.warnings.length > 0);
+    await until(async () => (copy.warnings.length > 0 && one.warnings.length > 0 ? true : undefined));
     expect(copy.warnings[0]).toContain("two processes run as node b");
     expect(one.warnings[0]).toContain(copy.transport.address());
     expect(one.connected).toContain(b);
@@ -163,10 +164,10 @@ describe("the TCP transport", () => {
     const { one, other } = await pair();
     await connected(one, other);
     for (let i = 0; i < 100; i++) other.transport.send(a, text(`${i}`));
-    await waitFor(() => one.frames.length === 100);
+    await until(async () => (one.frames.length === 100 ? true : undefined));
     expect(one.gone).toEqual([]);
     await other.transport.close();
-    await waitFor(() => one.gone.length > 0);
+    await until(async () => (one.gone.length > 0 ? true : undefined));
     expect(one.gone).toEqual([b]);
     expect(one.connected.size).toBe(0);
   });
@@ -180,7 +181,7 @@ describe("the TCP transport", () => {
     const other = await end(b, addresses.get(b) as string, { secret: "wrong" });
     one.transport.setPeers(addressesOf(addresses));
     other.transport.setPeers(addressesOf(addresses));
-    await waitFor(() => one.warnings.length > 0 && other.warnings.length > 0);
+    await until(async () => (one.warnings.length > 0 && other.warnings.length > 0 ? true : undefined));
     expect(one.warnings.join("\n")).toContain("does not know the cluster's secret");
     expect(one.connected.size + other.connected.size).toBe(0);
   });
@@ -194,7 +195,7 @@ describe("the TCP transport", () => {
     await stranger(address, (socket) => socket.write(Buffer.alloc(64, 0)));
     expect(one.warnings.length).toBeGreaterThanOrEqual(3);
     other.transport.send(a, text("still here"));
-    await waitFor(() => one.frames.length > 0);
+    await until(async () => (one.frames.length > 0 ? true : undefined));
     expect(one.frames).toEqual(["b: still here"]);
   });
 
@@ -216,9 +217,9 @@ describe("the TCP transport", () => {
     const { one, other } = await pair();
     await connected(one, other);
     one.transport.send(b, text("nonsense"));
-    await waitFor(() => other.warnings.length > 0);
+    await until(async () => (other.warnings.length > 0 ? true : undefined));
     expect(other.warnings[0]).toContain("no message");
-    await waitFor(async () => {
+    await until(async () => {
       one.transport.send(b, text("sense"));
       return other.frames.includes("a: sense") ? true : undefined;
     });
@@ -237,7 +238,7 @@ describe("the TCP transport", () => {
     });
     const one = await end(a, await freeAddress(), { silenceMsMax: 100 });
     one.transport.setPeers(new Map([[b, [`127.0.0.1:${address.port}`]]]));
-    await waitFor(() => dialled >= 2);
+    await until(async () => (dialled >= 2 ? true : undefined));
     expect(one.connected.size).toBe(0);
     await stranger(one.transport.address(), () => {
       // The connection is closed anyway.
@@ -277,7 +278,7 @@ describe("the TCP transport", () => {
     await connected(one, other);
     damage = true;
     one.transport.send(b, text("swallowed"));
-    await waitFor(async () => {
+    await until(async () => {
       one.transport.send(b, text("heard"));
       return other.frames.length > 0 ? true : undefined;
     });
@@ -296,6 +297,6 @@ describe("the TCP transport", () => {
     expect(sent).toBeGreaterThanOrEqual(60);
     expect(sent).toBeLessThanOrEqual(70);
     expect(one.warnings.join()).toContain("frames to it are dropped");
-    await waitFor(() => other.frames.length === sent);
+    await until(async () => (other.frames.length === sent ? true : undefined));
   });
 });

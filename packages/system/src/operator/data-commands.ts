@@ -16,7 +16,6 @@ import { commandReader } from "./offline/command-reader.ts";
 import { replayFolder } from "./offline/load-book.ts";
 import { isContinuous, type SourceOptions, useSource, withSource } from "./backup/open-source.ts";
 import { restoreCommand } from "./backup/restore-command.ts";
-import { carryOverCommand } from "./carry-over/carry-over-command.ts";
 import { successionCommands } from "./backup/succession-commands.ts";
 import { AGE_MINUTES_MAX, verifyBackup } from "./backup/verify-backup.ts";
 import { refuseNatsFolder } from "./offline/refuse-nats-folder.ts";
@@ -64,7 +63,6 @@ export function dataCommands(program: Command, shell: Shell): void {
 
   restoreCommand(program, shell);
   successionCommands(program, shell);
-  carryOverCommand(program, shell);
 
   shell
     .local(

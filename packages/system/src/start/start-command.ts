@@ -165,8 +165,7 @@ async function runSystem(
     );
     await supervisor.start(stop);
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
-    // An ended book takes nothing from feeds, and could not give them a new key.
-    if (!stop.aborted && !hasEndedBook(folder.path))
+    if (!stop.aborted)
       await feeds?.start(`http://${HOST}:${ports.entry}`, folder.path, plan.authCommand, print);
     if (!stop.aborted) {
       if (hasEndedBook(folder.path))

@@ -1,14 +1,15 @@
 // A book of one machine grows into a cluster without a database. Each machine has a folder and ports of its own.
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { connect, createServer } from "node:tls";
 import { QuorumbookClient } from "@quorumbook/client";
-import { freeEntryPort, newFolder, waitFor } from "@quorumbook/test-support";
-import { newSystem, System } from "@quorumbook/test-support/system";
-import { setTimeout as sleep } from "node:timers/promises";
-import { beforeAll, describe, expect, it } from "vitest";
+import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { builtProgram } from "@quorumbook/test-support/programs";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { certify, createAuthority } from "../../src/join/certificates.ts";
 import { IssuedTokens } from "../../src/join/issued-tokens.ts";
 import { readKeyPair, readMachine } from "../../src/join/machine.ts";
@@ -16,31 +17,55 @@ import { ACCOUNTS_PROTOCOL, JOIN_PROTOCOL } from "../../src/join/messages.ts";
 import { type Token, tokenIn, tokenText } from "../../src/join/token.ts";
 import { markJoining } from "../../src/launcher/data-folder.ts";
 import { httpJson } from "../../src/lib/http-json.ts";
+import { until } from "../../src/lib/until.ts";
 
 const PASSWORD = "a quiet harbour at dawn";
-const backup = join(newFolder(), "backup");
+const WAIT_MS = 90_000;
+const root = mkdtempSync(join(tmpdir(), "quorumbook-machines-"));
+const backup = join(root, "backup");
+const running = new Set<ChildProcess>();
 
 class Machine {
-  readonly folder: string;
-  readonly data: string;
+  readonly folder = mkdtempSync(join(root, "machine-"));
+  readonly data = join(this.folder, "data");
   readonly port: number;
-  readonly #system: System;
+  #system: ChildProcess | undefined;
 
-  constructor(system: System) {
-    ({ folder: this.folder, dataDir: this.data, port: this.port } = system);
-    this.#system = system;
+  constructor(port: number) {
+    this.port = port;
   }
 
-  run(words: string, input = "") {
-    return this.#system.run(words.split(" "), { input });
+  #spawn(words: string, env = {}) {
+    return spawn(process.execPath, [builtProgram("main"), ...words.split(" ")], {
+      cwd: this.folder,
+      env: { PATH: process.env["PATH"], PORT: String(this.port), ...env },
+    });
   }
 
-  start(env = {}) {
-    return this.#system.start([], env);
+  async run(words: string, input = "") {
+    const child = this.#spawn(words);
+    child.stdin.on("error", () => undefined).end(input);
+    const [out, err, [code]] = await Promise.all([
+      text(child.stdout),
+      text(child.stderr),
+      once(child, "close"),
+    ]);
+    return { code, out, err };
   }
 
-  stop() {
-    return this.#system.stop();
+  async start(env = {}): Promise<void> {
+    const child = (this.#system = this.#spawn("start", env));
+    running.add(child);
+    child.once("exit", () => running.delete(child));
+    let said = "";
+    for (const stream of [child.stdout, child.stderr])
+      stream.on("data", (chunk: Buffer) => (said += String(chunk)));
+    await until(() => said.includes("Quorumbook is ready") || child.exitCode !== null, WAIT_MS);
+    expect(said).toContain("Quorumbook is ready");
+  }
+
+  stop(): Promise<void> {
+    return stop(this.#system);
   }
 
   async token(): Promise<Token> {
@@ -54,22 +79,28 @@ class Machine {
 
   async login(): Promise<QuorumbookClient> {
     const client = new QuorumbookClient({ url: `http://127.0.0.1:${this.port}` });
-    // The pause keeps the tries below the limit on logins.
-    await waitFor(
-      "the chief is signed in",
-      async () => (await client.login("chief", PASSWORD)) === null || sleep(500, false),
-    );
+    await vi.waitFor(async () => expect(await client.login("chief", PASSWORD)).toBeNull(), {
+      timeout: WAIT_MS,
+      interval: 500,
+    });
     return client;
   }
 }
 
-const newMachine = async () => new Machine(await newSystem({ isShared: true }));
-const expectRoles = (machine: Machine, roles: string) => expect.poll(() => machine.roles()).toBe(roles);
+async function stop(child: ChildProcess | undefined): Promise<void> {
+  if (child === undefined || !running.has(child)) return;
+  child.kill("SIGTERM");
+  await once(child, "exit");
+}
+
+const newMachine = async () => new Machine(await findFreeEntryPort(1));
+const expectRoles = (machine: Machine, roles: string) =>
+  expect.poll(() => machine.roles(), { timeout: WAIT_MS }).toBe(roles);
 
 async function expectOneBet(machine: Machine): Promise<void> {
   const { commands } = await machine.login();
   await expect
-    .poll(() => commands.bets({}), { interval: 500 })
+    .poll(() => commands.bets({}), { timeout: WAIT_MS, interval: 500 })
     .toMatchObject({ value: { items: [{ stake: 100 }] } });
 }
 
@@ -89,6 +120,11 @@ beforeAll(async () => {
   );
   if (!game.ok) throw new Error(game.problem.detail);
   gameId = game.value.id;
+}, 200_000);
+
+afterAll(async () => {
+  await Promise.all([...running].map(stop));
+  rmSync(root, { recursive: true, force: true });
 });
 
 describe("a book of one machine", () => {
@@ -144,7 +180,7 @@ describe("a machine gets nothing", () => {
       const server = createServer({ cert: chain, key, ALPNProtocols: [JOIN_PROTOCOL] }, (socket) =>
         socket.on("error", () => undefined).on("data", (chunk) => (heard += String(chunk))),
       );
-      const port = (await freeEntryPort()) + 20;
+      const port = (await findFreeEntryPort(1)) + 20;
       await once(server.listen(port, "127.0.0.1"), "listening");
       await expectNothing(
         { ...(await first.token()), address: { host: "127.0.0.1", port } },
@@ -220,7 +256,7 @@ describe("machines that join", () => {
     for (const words of ["start", "start --fresh", "init --cluster 127.0.0.3"])
       expect(await third.run(words)).toMatchObject({ code: 65, err: expect.stringContaining("no new book") });
     expect(readdirSync(third.data)).toEqual([]);
-    const again = new Machine(new System(third.port, { isShared: true }));
+    const again = new Machine(third.port);
     const token = tokenText(await first.token());
     expect((await again.run("join --address 127.0.0.3", token)).err).toContain(`--replace ${nodeId}`);
     expect((await again.run(`join --address 127.0.0.3 --replace ${nodeId}`, token)).code).toBe(0);

@@ -70,7 +70,6 @@ describe("quorumbook init", () => {
         refuseGuessedPrices: true,
         refuseImplausibleOdds: true,
         pendingMoney: true,
-        risk: {},
         payoutsByClaim: true,
         confirmResults: "twoSources",
         verifiedOnly: true,

@@ -3,7 +3,7 @@ import type { Game } from "@quorumbook/client";
 import type { Page, Route } from "playwright-core";
 import { expect, test } from "vitest";
 import { depositThousand, bet, createGame, openTicker, register, signIn } from "./support/browser.ts";
-import { startSuite } from "./support/suite.ts";
+import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { open, newGame } = suite;
@@ -50,12 +50,12 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await ticker.getByText("There is no account named nobody-at-all.").waitFor();
   await ticker.getByLabel("By").fill(bertName.toUpperCase());
   await ticker.getByLabel("By").press("Enter");
-  await expect.poll(() => ticker.getByText("There is no account").count()).toBe(0);
+  await eventually(() => ticker.getByText("There is no account").count()).toBe(0);
   await place(anna, gameId, "opt1", "7");
   await place(bert, gameId, "opt2", "8");
   await ticker.getByText("8.00").waitFor();
   // The customer's earlier bet is listed too.
-  await expect.poll(() => lines.locator(".number b").allTextContents()).toEqual(["8.00", "3.00"]);
+  await eventually(() => lines.locator(".number b").allTextContents()).toEqual(["8.00", "3.00"]);
 
   // The list does not move while the pointer is on it.
   await ticker
@@ -71,17 +71,17 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
     .click();
   const dialog = admin.getByRole("dialog");
   for (const fact of ["Stake8.00", "OutcomeNo", "GameMatch 1", bertName]) {
-    await expect.poll(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
+    await eventually(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
   }
   await dialog.getByLabel("Reason").fill("a typing error of ours");
   await dialog.getByRole("button", { name: "Void this bet" }).click();
-  await expect.poll(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
+  await eventually(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
   await bert.getByText(/Void: .* 8\.00 returned/).waitFor();
-  await expect.poll(() => bert.getByTestId("balance").textContent()).toBe("88.00");
+  await eventually(() => bert.getByTestId("balance").textContent()).toBe("88.00");
   await admin.getByRole("heading", { name: "Trading desk" }).click();
-  await expect.poll(() => lines.count()).toBe(3);
+  await eventually(() => lines.count()).toBe(3);
   await admin.goto("/admin/audit");
-  await expect.poll(() => admin.getByTestId("audit").textContent()).toContain("a typing error of ours");
+  await eventually(() => admin.getByTestId("audit").textContent()).toContain("a typing error of ours");
 });
 
 test("a single bet is found on its game's page or by its number, and voided", async () => {
@@ -139,20 +139,18 @@ test("a bet that covers another is voided only once the admin says that the marg
   await confirm.click();
   await dialog.waitFor({ state: "detached" });
   await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
-  await expect.poll(() => admin.getByTestId(`ticker-${id}`).getAttribute("class")).toBe("void");
+  await eventually(() => admin.getByTestId(`ticker-${id}`).getAttribute("class")).toBe("void");
   await admin.goto(`/admin/games/${gameId}`);
   // What was forced is on the page: the worst case is beyond the margin of 500.
-  await expect
-    .poll(async () =>
-      Number(
-        (
-          await admin.locator(".figures", { hasText: "Worst case" }).locator("dd").nth(1).textContent()
-        )?.replaceAll(",", ""),
-      ),
-    )
-    .toBeGreaterThan(500);
+  await eventually(async () =>
+    Number(
+      (
+        await admin.locator(".figures", { hasText: "Worst case" }).locator("dd").nth(1).textContent()
+      )?.replaceAll(",", ""),
+    ),
+  ).toBeGreaterThan(500);
   await admin.goto("/admin/audit");
-  await expect.poll(() => admin.getByTestId("audit").textContent()).toContain("placed after the start");
+  await eventually(() => admin.getByTestId("audit").textContent()).toContain("placed after the start");
 });
 
 test("the ticker offers no void for withdrawn, sold or settled bets", async () => {
@@ -178,7 +176,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
       .getByTestId("ticker")
       .getByRole("button", { name: new RegExp(`^Void: Bet (${ids.join("|")})$`) })
       .count();
-  await expect.poll(offers).toBe(3);
+  await eventually(offers).toBe(3);
 
   await anna.goto("/bets");
   await anna
@@ -186,7 +184,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
     .getByRole("button", { name: "Cash out" })
     .click();
   await anna.getByRole("button", { name: /^Confirm/ }).click();
-  await expect.poll(() => sold?.textContent()).toContain("Cashed out");
+  await eventually(() => sold?.textContent()).toContain("Cashed out");
   expect(await offers()).toBe(2);
 
   const dialog = deputy.getByRole("dialog");
@@ -196,7 +194,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   await dialog.getByLabel("Reason").fill("lame");
   await dialog.getByRole("button", { name: "Withdraw this outcome" }).click();
   await dialog.waitFor({ state: "detached" });
-  await expect.poll(() => withdrawn?.getAttribute("class")).toBe("void");
+  await eventually(() => withdrawn?.getAttribute("class")).toBe("void");
   expect(await offers()).toBe(1);
   // The bettor reads why.
   await anna
@@ -214,7 +212,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   await deputy.getByRole("button", { name: "Settle", exact: true }).click();
   await dialog.getByLabel("Thunder").check();
   await dialog.getByRole("button", { name: "Settle now" }).click();
-  await expect.poll(() => left?.textContent()).toContain("Settled");
+  await eventually(() => left?.textContent()).toContain("Settled");
   expect(await offers()).toBe(0);
   await anna
     .getByTestId(`bet-${ids[2] ?? 0}`)
@@ -231,17 +229,17 @@ test("after a dialog the focus returns to its button, or to the one that replace
   await admin.getByRole("button", { name: "Void", exact: true }).first().focus();
   await admin.keyboard.press("Enter");
   await dialog.getByRole("button", { name: "Cancel" }).press("Enter");
-  await expect.poll(focused).toBe("Void");
+  await eventually(focused).toBe("Void");
   await admin.keyboard.press("Enter");
   await dialog.waitFor();
   await admin.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
-  await expect.poll(focused).toBe("Void");
+  await eventually(focused).toBe("Void");
   // Resume replaces Suspend, and gets its focus.
   await admin.getByRole("button", { name: "Suspend" }).press("Enter");
   await dialog.getByRole("button", { name: "Suspend" }).press("Enter");
   await dialog.waitFor({ state: "detached" });
-  await expect.poll(focused).toBe("Resume");
+  await eventually(focused).toBe("Resume");
   // A busy button keeps the focus, and sends once.
   await admin.getByRole("button", { name: "Close betting" }).click();
   await dialog.getByRole("button", { name: "Close betting" }).click();
@@ -265,11 +263,11 @@ test("after a dialog the focus returns to its button, or to the one that replace
     return settled.promise.then(() => route.fallback());
   });
   await confirm.press("Enter");
-  await expect.poll(() => confirm.getAttribute("aria-disabled")).toBe("true");
+  await eventually(() => confirm.getAttribute("aria-disabled")).toBe("true");
   await admin.keyboard.press("Enter");
   expect(await focused()).toBe("Settle now");
   settled.resolve();
-  await expect.poll(focused).toBe("Correct the result");
+  await eventually(focused).toBe("Correct the result");
   expect(keys.size).toBe(1);
 });
 
@@ -290,15 +288,15 @@ test("a failed request keeps the old figures and is repeated", async () => {
   expect(await table.isVisible()).toBe(true);
   await admin.unroute("**/api/admin/**", fail);
   // Nothing else moves the game meanwhile.
-  await expect.poll(() => admin.getByText("The disk is full.").count()).toBe(0);
-  await expect.poll(() => table.textContent()).toContain("4.00");
+  await eventually(() => admin.getByText("The disk is full.").count()).toBe(0);
+  await eventually(() => table.textContent()).toContain("4.00");
 
   await admin.route("**/api/admin/book", fail);
   await admin.goto("/admin/house");
   const house = admin.getByTestId("book").locator("dd").first();
-  await expect.poll(() => house.textContent()).toBe("…");
+  await eventually(() => house.textContent()).toBe("…");
   await place(anna, gameId, "opt2", "5");
-  await expect.poll(() => house.textContent()).toMatch(/\d/);
+  await eventually(() => house.textContent()).toMatch(/\d/);
   await admin.unroute("**/api/admin/book", fail);
 });
 
@@ -325,7 +323,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   await whatIf.getByLabel("Change").selectOption("voidBet");
   await whatIf.getByLabel("Stake").fill("20");
   await whatIf.getByLabel("Taken at odds of").fill(String(taken));
-  await expect.poll(async () => (await rows()).map((row) => row.includes("0.00"))).toEqual([true, true]);
+  await eventually(async () => (await rows()).map((row) => row.includes("0.00"))).toEqual([true, true]);
   await whatIf.getByText("The worst case would be 0.00").waitFor();
 
   await whatIf.getByLabel("Change").selectOption("margin");
@@ -336,7 +334,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
     .waitFor();
   await whatIf.getByLabel("Change").selectOption("commission");
   await whatIf.getByRole("textbox", { name: "Commission %" }).fill("50");
-  await expect.poll(async () => (await rows()).length).toBe(2);
+  await eventually(async () => (await rows()).length).toBe(2);
   await whatIf.getByLabel("Change").selectOption("voidGame");
   await whatIf.getByText("The worst case would be 0.00").waitFor();
 
@@ -378,7 +376,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
 
   for (const page of [anna, guest]) {
     const outcome = page.getByTestId(`outcome-${gameId}-opt1`);
-    await expect.poll(() => outcome.locator(".odds").textContent()).toBe("Withdrawn");
+    await eventually(() => outcome.locator(".odds").textContent()).toBe("Withdrawn");
     expect(await outcome.isDisabled()).toBe(true);
   }
   await guest.getByTestId(`outcome-${gameId}-opt3`).click();
@@ -386,8 +384,8 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await guest.getByTestId(`outcome-${gameId}-opt1`).getByText("Withdrawn").waitFor();
   await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
   // The last two outcomes cannot be withdrawn.
-  await expect.poll(() => withdraw.count()).toBe(0);
-  await expect.poll(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");
+  await eventually(() => withdraw.count()).toBe(0);
+  await eventually(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");
 
   await admin.getByRole("button", { name: "Close betting" }).click();
   await dialog.getByRole("button", { name: "Close betting" }).click();
@@ -397,7 +395,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   expect(await dialog.getByLabel("Swift").count()).toBe(0);
   await dialog.getByRole("button", { name: "Cancel" }).click();
   await admin.goto("/admin/audit");
-  await expect.poll(() => admin.getByTestId("audit").textContent()).toContain("Withdrew an outcome");
+  await eventually(() => admin.getByTestId("audit").textContent()).toContain("Withdrew an outcome");
 });
 
 test("everybody sees the reason of a suspension, the winners of a dead heat, and a push", async () => {
@@ -423,7 +421,7 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   });
   await guest.getByText("Suspended: <b>goal</b> under review").waitFor();
   await act("Close betting", () => dialog.getByRole("button", { name: "Close betting" }).click());
-  await expect.poll(() => guest.getByText("Suspended").count()).toBe(0);
+  await eventually(() => guest.getByText("Suspended").count()).toBe(0);
 
   await act("Settle", async () => {
     await dialog.getByRole("button", { name: "Dead heat" }).click();
@@ -433,9 +431,9 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
     await dialog.getByTestId("settle-preview").waitFor();
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
-  await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(2);
+  await eventually(() => guest.getByText("✓ Dead heat").count()).toBe(2);
   const half = (90 + Math.floor((returns * 100) / 2) / 100).toFixed(2);
-  await expect.poll(() => anna.getByTestId("balance").textContent()).toBe(half);
+  await eventually(() => anna.getByTestId("balance").textContent()).toBe(half);
 
   await act("Correct the result", async () => {
     await dialog.getByRole("button", { name: "Nothing decided" }).click();
@@ -444,6 +442,10 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
   await guest.getByText("Nothing was decided: all stakes went back.").waitFor();
-  await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(0);
-  await expect.poll(() => anna.getByTestId("balance").textContent()).toBe("100.00");
+  await eventually(() => guest.getByText("✓ Dead heat").count()).toBe(0);
+  await eventually(() => anna.getByTestId("balance").textContent()).toBe("100.00");
+});
+
+test("no page threw, broke its content policy or contacted another origin", () => {
+  expect(suite.faults()).toEqual([]);
 });

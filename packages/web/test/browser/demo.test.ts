@@ -1,7 +1,7 @@
 // A system started as a demonstration: an operator breaks and mends nodes from the page, and watches that no bet is lost.
 import { describe, expect, test } from "vitest";
 import { register, signIn } from "./support/browser.ts";
-import { startSuite } from "./support/suite.ts";
+import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ demo: true });
 
@@ -13,7 +13,7 @@ describe("a demonstration", () => {
     const figure = async (name: string) =>
       Number((await operator.getByTestId(`demo-${name}`).textContent())?.replaceAll(",", ""));
     await operator.getByRole("button", { name: "Start the bettors" }).click();
-    await expect.poll(() => figure("accepted")).toBeGreaterThan(30);
+    await eventually(() => figure("accepted")).toBeGreaterThan(30);
     await operator.locator(".demo .chart canvas").waitFor();
 
     const leader = await operator
@@ -22,27 +22,25 @@ describe("a demonstration", () => {
       .textContent();
     const node = operator.getByTestId(`demo-${leader}`);
     await node.getByRole("button", { name: "Kill" }).click();
-    await expect.poll(() => node.getAttribute("data-state")).toBe("down");
+    await eventually(() => node.getAttribute("data-state")).toBe("down");
     const before = await figure("accepted");
-    await expect.poll(() => figure("accepted")).toBeGreaterThan(before + 30);
+    await eventually(() => figure("accepted")).toBeGreaterThan(before + 30);
     await node.getByRole("button", { name: "Restart" }).click();
-    await expect.poll(() => node.getAttribute("data-state")).toBe("up");
+    await eventually(() => node.getAttribute("data-state")).toBe("up");
 
     await node.getByRole("button", { name: "Pause" }).click();
-    await expect.poll(() => node.getAttribute("data-state")).toBe("paused");
+    await eventually(() => node.getAttribute("data-state")).toBe("paused");
     await node.getByRole("button", { name: "Resume" }).click();
-    await expect.poll(() => node.getAttribute("data-state")).toBe("up");
+    await eventually(() => node.getAttribute("data-state")).toBe("up");
 
-    await expect.poll(() => figure("checked")).toBeGreaterThan(before);
+    await eventually(() => figure("checked")).toBeGreaterThan(before);
     expect([await figure("lost"), await figure("doubled")]).toEqual([0, 0]);
     // Every bet that had no answer while a node was down has one now.
-    await expect
-      .poll(async () => {
-        const text = (await operator.getByTestId("demo-unknown").textContent()) ?? "";
-        const [unknown, resolved] = text.split(" → ");
-        return unknown === resolved;
-      })
-      .toBe(true);
+    await eventually(async () => {
+      const text = (await operator.getByTestId("demo-unknown").textContent()) ?? "";
+      const [unknown, resolved] = text.split(" → ");
+      return unknown === resolved;
+    }).toBe(true);
     await operator.getByRole("button", { name: "Stop the bettors" }).click();
     await operator.getByRole("button", { name: "Start the bettors" }).waitFor();
 
@@ -83,4 +81,8 @@ describe("a demonstration", () => {
       }
     }
   });
+});
+
+test("no page threw, broke its content policy or contacted another origin", () => {
+  expect(suite.faults()).toEqual([]);
 });

@@ -78,6 +78,5 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("promptLimits", rules.promptLimits?.toString()),
     ...present("showNotices", rules.showNotices?.toString()),
     ...present("pendingMoney", rules.pendingMoney?.toString()),
-    ...present("risk", rules.risk && JSON.stringify(rules.risk)),
   };
 }

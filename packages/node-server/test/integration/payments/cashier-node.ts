@@ -1,8 +1,7 @@
 // A node with a cashier's key. With a past, its book is one that was restored.
 import { hash } from "node:crypto";
 import { minorUnits } from "@quorumbook/betting-core";
-import { waitFor } from "@quorumbook/test-support";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished, vi } from "vitest";
 import { type MemoryNodeOptions, startMemoryNode } from "../../support/memory-node.ts";
 
 export const OLD = "0123456789abcdef";
@@ -63,7 +62,10 @@ export async function cashierNode({
   onTestFinished(() => node.close());
   const { services } = node.node;
   if (services.machine.version >= 4)
-    await waitFor("the book has its name", () => services.machine.book.name?.bookId === services.bookId);
+    await vi.waitFor(() => expect(services.machine.book.name?.bookId).toBe(services.bookId), {
+      interval: 1,
+      timeout: 30_000,
+    });
   const as = (call: object) => (path: string, body?: object) =>
     node.call(body === undefined ? "GET" : "POST", `/api/admin/${path}`, { ...call, body });
   const balanceOf = (user: string) => services.machine.book.account(user as never)?.balance;

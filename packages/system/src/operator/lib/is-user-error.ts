@@ -2,7 +2,6 @@ import {
   CommandError as AccountError,
   ConfigError,
   KeyStoreError,
-  SiteEndedError,
   StoreError,
 } from "@quorumbook/auth-server";
 import { ArchiveError, CodecError, InvariantError } from "@quorumbook/betting-core";
@@ -15,7 +14,6 @@ const KINDS = [
   AccountError,
   ConfigError,
   KeyStoreError,
-  SiteEndedError,
   StoreError,
   ArchiveError,
   CodecError,

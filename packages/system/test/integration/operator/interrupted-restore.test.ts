@@ -1,13 +1,21 @@
-import { mkdir, readdir } from "node:fs/promises";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fromSource, newFolder, Program } from "@quorumbook/test-support";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { readSettings } from "../../../src/launcher/settings.ts";
 import { DataFolder } from "../../../src/launcher/data-folder.ts";
 import { restoreSystem } from "../../../src/operator/backup/restore-system.ts";
 
+async function newFolder() {
+  const folder = await mkdtemp(join(tmpdir(), "quorumbook-interrupted-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  return folder;
+}
+
 test("Ctrl-C leaves the folder empty, so the same restore can be repeated", async () => {
-  const folder = newFolder();
+  const folder = await newFolder();
   const script = `
     import { restoreNode } from "${new URL("../../../src/operator/backup/restore-node.ts", import.meta.url).href}";
     async function* bytes() {
@@ -16,15 +24,17 @@ test("Ctrl-C leaves the folder empty, so the same restore can be repeated", asyn
     }
     const log = { clusterId: "c", nodeId: "a", members: { a: "127.0.0.1:1" } };
     await restoreNode({ bytes }, { dataDir: process.argv[1], log }, () => undefined);`;
-  const restore = new Program(fromSource("-e", script, folder), { name: "the restore" });
-  await restore.says("reading");
+  const child = spawn(process.execPath, ["--conditions=@quorumbook/source", "-e", script, folder]);
+  onTestFinished(() => void child.kill("SIGKILL"));
+  await once(child.stdout, "data");
   expect(await readdir(folder)).toContain("snapshots");
-  const code = await restore.stop("SIGINT");
+  child.kill("SIGINT");
+  const [code] = await once(child, "exit");
   expect([await readdir(folder), code]).toEqual([[], 130]);
 });
 
 test("a system that was made in the folder while the backup was read is left alone", async () => {
-  const folder = newFolder();
+  const folder = await newFolder();
   const other = DataFolder.open(folder, { nodes: 1, nodesDefault: 1, log: "raft-store", fresh: false });
   other.begin();
   other.release();

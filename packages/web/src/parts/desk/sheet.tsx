@@ -125,23 +125,22 @@ function Market({ gameId, match }: { gameId: number; match: ExposedFixture }) {
 
 function Worst({
   match: {
-    exposure: { worst, singles, risk },
+    exposure: { worst, singles },
     margin = 0,
   },
 }: {
   match: ExposedFixture;
 }) {
   // The margins cover only singles. Multiples are paid from their fund.
-  const [loss, bound] = risk ? [risk.counted, risk.limitNow] : [-(singles?.worst ?? worst.result), margin];
-  const percent = bound > 0 ? Math.round((Math.max(0, loss) * 100) / bound) : 0;
-  const level = !risk ? words.ofMargin : risk.limitNow < risk.limit ? words.ofOldPrices : words.ofLimit;
+  const percent =
+    margin > 0 ? Math.round((Math.max(0, -(singles?.worst ?? worst.result)) * 100) / margin) : 0;
   return (
     <>
       <strong>{worst.result !== 0 && worst.score?.join("–")}</strong> <Signed amount={worst.result} />
       <svg aria-hidden="true">
         <rect width={`${percent}%`} height="100%" />
       </svg>
-      <small class="level">{level(percent)}</small>
+      <small class="level">{words.ofMargin(percent)}</small>
     </>
   );
 }

@@ -41,6 +41,7 @@ const unit = {
   // None of them leaves anything behind in a module, so that each is read once.
   isolate: false,
   testTimeout: PATIENCE_MS,
+  hookTimeout: PATIENCE_MS,
   expect: PATIENT,
 };
 

@@ -18,7 +18,7 @@ import {
 } from "@quorumbook/auth-server";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { until } from "@quorumbook/system/command";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import { type Row, rowOf } from "./lib/report.ts";
 
@@ -35,7 +35,7 @@ type Get = (path: string, token: string) => Promise<void>;
 
 export async function benchIdleBackup(): Promise<Row[]> {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-bench-idle-"));
-  const [place, port] = [join(folder, "backups"), await findFreeEntryPort(1)];
+  const [place, port] = [join(folder, "backups"), await freeEntryPort()];
   const env = {
     PORT: String(port),
     QUORUMBOOK_NODES: "1",

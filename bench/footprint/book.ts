@@ -8,7 +8,7 @@ import { Agent } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { httpJson, until } from "@quorumbook/system/command";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { cpuUsOf } from "../lib/cpu-time.ts";
 
 export const PASSWORD = "a password of the bench";
@@ -29,7 +29,7 @@ export async function withBook<Result>(
   use: (book: Book) => Promise<Result>,
 ): Promise<Result> {
   const cwd = await mkdtemp(join(tmpdir(), "quorumbook-bench-footprint-"));
-  const port = await findFreeEntryPort(nodes);
+  const port = await freeEntryPort();
   const env = {
     PORT: String(port),
     QUORUMBOOK_NODES: String(nodes),

@@ -1,7 +1,7 @@
 // An entry point runs while no server behind it does. A visitor on a phone waits on its page, and touches nothing.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { onPhone } from "../../packages/web/test/browser/support/axe.ts";
@@ -12,7 +12,7 @@ test("the page of an outage fits a phone, and gives way to the page that was ask
   const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ ...PHONE, locale: "en-GB" });
-  const port = await findFreeEntryPort(1);
+  const port = await freeEntryPort();
   const url = `http://127.0.0.1:${port}/login?from=mail`;
 
   const system = await startSystem({

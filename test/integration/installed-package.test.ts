@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { QuorumbookClient } from "@quorumbook/client";
 import { portsFrom } from "@quorumbook/system";
 import { projectRoot, until } from "@quorumbook/system/command";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
 import { manualExamples, QUICKSTART } from "./support/manual-examples.ts";
@@ -93,7 +93,7 @@ describe.each([
 ])("installed from %s", (_name, source) => {
   test("keeps a bettor's bet over a SIGTERM to npx and a new start", async () => {
     const home = await install(source());
-    const system = { home, port: await findFreeEntryPort(3) };
+    const system = { home, port: await freeEntryPort() };
     const url = `http://127.0.0.1:${system.port}`;
     const admin = new QuorumbookClient({ url });
     const bettor = new QuorumbookClient({ url });
@@ -126,7 +126,7 @@ describe.each([
 
 test("runs the examples of the manual, and imports fixtures by its command", async () => {
   const home = await install(tarball);
-  const port = await findFreeEntryPort(3);
+  const port = await freeEntryPort();
   const system = await start({ home, port });
   const options = asAdmin(home, port);
   try {
@@ -170,7 +170,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
 
 test("the manual's first bot outlives the leader, and its second run places nothing", async () => {
   const home = await install(tarball);
-  const port = await findFreeEntryPort(3);
+  const port = await freeEntryPort();
   const system = await start({ home, port });
   try {
     const scripts = manualExamples("sh", port);

@@ -1,22 +1,22 @@
-import { createServer } from "node:net";
+// Ports come in blocks. A process claims a block by listening on its last port, and keeps it until it ends. So no other
+// test can take a port between its choice and its use, or while a killed server is down.
+import { createServer, type Server } from "node:net";
 
-// Below the ephemeral ports, which outgoing connections can take at any time.
-const FIRST = 20_000;
-const LAST = 32_000;
+/** Below Linux's ephemeral ports, which outgoing connections can take at any time. */
+const [FIRST, LAST] = [14_000, 32_000];
+const BLOCK = 32;
+const BLOCKS = Math.floor((LAST - FIRST) / BLOCK);
+/** A system uses the 30 ports from its entry point's on. */
+const PORTS_OF_A_SYSTEM = 30;
 
-/** Always advances, so that this process does not hand out a port twice. */
-let next = FIRST + Math.floor(Math.random() * (LAST - FIRST));
+/** What is left of the block that was claimed last. */
+let left: number[] = [];
 
-/** Consecutive free ports on loopback. */
+/** Consecutive ports on loopback, which nobody else gets while this process lives. */
 export async function freePorts(count: number): Promise<readonly number[]> {
-  for (let looked = 0; looked < LAST - FIRST; looked += count) {
-    if (next + count > LAST) next = FIRST;
-    const first = next;
-    next += count;
-    const ports = Array.from({ length: count }, (_, offset) => first + offset);
-    if ((await Promise.all(ports.map(isFree))).every(Boolean)) return ports;
-  }
-  throw new Error(`no ${count} free ports in a row were found`);
+  if (count >= BLOCK) throw new Error(`at most ${BLOCK - 1} ports in a row can be had, not ${count}`);
+  if (left.length < count) left = await claimBlock();
+  return left.splice(0, count);
 }
 
 export async function freePort(): Promise<number> {
@@ -28,10 +28,37 @@ export async function freeAddress(): Promise<string> {
   return `127.0.0.1:${await freePort()}`;
 }
 
-function isFree(port: number): Promise<boolean> {
+/** The value of `PORT` for a system, with all the ports that follow from it. */
+export async function freeEntryPort(): Promise<number> {
+  return (await freePorts(PORTS_OF_A_SYSTEM))[0] as number;
+}
+
+async function claimBlock(): Promise<number[]> {
+  const start = Math.floor(Math.random() * BLOCKS);
+  for (let tried = 0; tried < BLOCKS; tried += 1) {
+    const first = FIRST + ((start + tried) % BLOCKS) * BLOCK;
+    const claim = await listenOn(first + BLOCK - 1);
+    if (claim === undefined) continue;
+    const ports = Array.from({ length: BLOCK - 1 }, (_, offset) => first + offset);
+    // A program that is no test may listen there.
+    if ((await Promise.all(ports.map(isFree))).every(Boolean)) {
+      claim.unref();
+      return ports;
+    }
+    claim.close();
+  }
+  throw new Error(`no block of ports between ${FIRST} and ${LAST} is free`);
+}
+
+async function isFree(port: number): Promise<boolean> {
+  const probe = await listenOn(port);
+  return probe !== undefined && new Promise((settle) => probe.close(() => settle(true)));
+}
+
+function listenOn(port: number): Promise<Server | undefined> {
   return new Promise((settle) => {
-    const probe = createServer();
-    probe.once("error", () => settle(false));
-    probe.listen({ host: "127.0.0.1", port, exclusive: true }, () => probe.close(() => settle(true)));
+    const server = createServer((socket) => socket.destroy());
+    server.once("error", () => settle(undefined));
+    server.listen({ host: "127.0.0.1", port, exclusive: true }, () => settle(server));
   });
 }

@@ -7,14 +7,14 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type DemoState, QuorumbookClient } from "@quorumbook/client";
 import { listFixtures } from "@quorumbook/sources";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { localService } from "./local-service.ts";
 
 const PATIENT = { timeout: 120_000, interval: 250 };
 
 async function launch(command: string, env: Record<string, string> = {}) {
-  const port = await findFreeEntryPort(3);
+  const port = await freeEntryPort();
   const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-sources-"));
   const child = spawn(process.execPath, [builtProgram("main"), command], {
     env: { ...process.env, PORT: String(port), QUORUMBOOK_DATA: dataDir, ...env },

@@ -8,8 +8,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { verifyReceipt } from "@quorumbook/betting-core";
 import { projectRoot, until } from "@quorumbook/system/command";
-import { startS3 } from "@quorumbook/test-support";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { startS3, freeEntryPort } from "@quorumbook/test-support";
 import { expect, onTestFinished } from "vitest";
 
 const PASSWORD = "a password for tests";
@@ -28,7 +27,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
   const [makeKey = "", start = "", rehearse = "", restore = ""] = [
     ...page.matchAll(/^# run on one machine\n(.*?)^```/gms),
   ].map(([, code]) => code);
-  const port = await findFreeEntryPort(3);
+  const port = await freeEntryPort();
   const url = `http://127.0.0.1:${port}`;
   const env = {
     ...outer,

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type DemoState, QuorumbookClient } from "@quorumbook/client";
 import { HOST } from "@quorumbook/system";
 import { CommandError, exitCodes, readOptions, until, wholeNumber } from "@quorumbook/system/command";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import { checkBook, noFindings } from "../crowd/checks.ts";
 
@@ -18,7 +18,6 @@ const HELP = `Starts the demonstration, and kills its leader again and again whi
 Exits 1 if a bet is lost or doubled, the crowd or the league stops, money is missing, or the house has run dry.
 `;
 
-const NODES = 3;
 const PATIENCE_MS = 150_000;
 /** A house with less than this share of its bankroll has run dry. */
 const DRY_SHARE = 0.1;
@@ -38,7 +37,7 @@ export async function demoTrialCommand(
   // A season lasts longer than the longest run, so all figures are those of one book.
   const kills = Math.ceil((60_000 * wholeNumber(given, "minutes", 60, 1, 240)) / everyMs);
   const say = (line: string) => out(`demo:kills: ${line}\n`);
-  const port = env["PORT"] ?? String(await findFreeEntryPort(NODES));
+  const port = env["PORT"] ?? String(await freeEntryPort());
   const password = randomBytes(12).toString("base64url");
   const began = performance.now();
   const child = spawn(process.execPath, [exitWithParent(), builtProgram("main"), "demo"], {

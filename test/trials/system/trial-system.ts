@@ -12,7 +12,7 @@ import {
   streamLeader,
 } from "@quorumbook/system";
 import { CommandError, projectRoot, until } from "@quorumbook/system/command";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import type { AuditedNodes } from "../crowd/audit.ts";
 
@@ -95,7 +95,7 @@ export async function startSystem(
 ): Promise<TrialSystem & { readonly dataDir: string }> {
   const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-trial-"));
   const onNats = options.includes("--nats");
-  const port = await findFreeEntryPort(NODES, onNats ? NATS_SERVERS : 0);
+  const port = await freeEntryPort();
   say(`starting a system of its own on port ${port}, with its data in ${dataDir}`);
   const child = spawn(process.execPath, [exitWithParent(), program, "start", ...options], {
     cwd: projectRoot,

@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { chromium, type Page } from "playwright-core";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -49,7 +49,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   });
   const cwd = mkdtempSync(join(tmpdir(), "quorumbook-club-"));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-  const port = await findFreeEntryPort(5);
+  const port = await freeEntryPort();
   // The book has one node, so the port of a fifth is free for HTTPS.
   const origin = `https://localhost:${port + 15}`;
   const [smtp, provider] = [await mailServer(), await openIdProvider(origin)];

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { openAccountsTunnel } from "../../src/join/accounts-tunnel.ts";
 import { joinAddress, raftAddress } from "../../src/join/addresses.ts";
@@ -11,7 +11,7 @@ import { openJoinPort } from "../../src/join/join-port.ts";
 const HOST = "127.0.0.1";
 
 it("the way to the accounts says that nothing was done, unless the request may have reached them", async () => {
-  const port = await findFreeEntryPort(1);
+  const port = await freeEntryPort();
   const authority = await createAuthority();
   const tls = { own: await certify(authority, "node1"), ca: authority.cert };
   const machine = () => ({ peers: { node1: raftAddress(HOST, port) }, accountsAt: "node1" });

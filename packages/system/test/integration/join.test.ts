@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ControlClient } from "../../src/launcher/control-client.ts";
 import { readNodeStatuses } from "../../src/launcher/node-status.ts";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { until } from "../../src/lib/until.ts";
@@ -57,7 +57,7 @@ async function answersAtEntry(nodeId: string): Promise<boolean> {
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "quorumbook-join-"));
-  port = await findFreeEntryPort(5);
+  port = await freeEntryPort();
 });
 
 afterAll(async () => {

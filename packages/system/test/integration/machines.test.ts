@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { connect, createServer } from "node:tls";
 import { QuorumbookClient } from "@quorumbook/client";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { certify, createAuthority } from "../../src/join/certificates.ts";
@@ -93,7 +93,7 @@ async function stop(child: ChildProcess | undefined): Promise<void> {
   await once(child, "exit");
 }
 
-const newMachine = async () => new Machine(await findFreeEntryPort(1));
+const newMachine = async () => new Machine(await freeEntryPort());
 const expectRoles = (machine: Machine, roles: string) =>
   expect.poll(() => machine.roles(), { timeout: WAIT_MS }).toBe(roles);
 
@@ -180,7 +180,7 @@ describe("a machine gets nothing", () => {
       const server = createServer({ cert: chain, key, ALPNProtocols: [JOIN_PROTOCOL] }, (socket) =>
         socket.on("error", () => undefined).on("data", (chunk) => (heard += String(chunk))),
       );
-      const port = (await findFreeEntryPort(1)) + 20;
+      const port = (await freeEntryPort()) + 20;
       await once(server.listen(port, "127.0.0.1"), "listening");
       await expectNothing(
         { ...(await first.token()), address: { host: "127.0.0.1", port } },

@@ -15,7 +15,7 @@ import {
   signalIfAlive,
 } from "../../src/launcher/process-identity.ts";
 import { readRunningSystem } from "../../src/launcher/running-system.ts";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { sourceFlags } from "../../src/lib/program-files.ts";
@@ -42,7 +42,7 @@ const leftOvers: ProcessIdentity[] = [];
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "quorumbook-start-"));
   dataDir = join(folder, "data");
-  port = await findFreeEntryPort(3);
+  port = await freeEntryPort();
 });
 
 afterEach(async () => {
@@ -277,7 +277,7 @@ describe("npm start", () => {
 
   it("refuses a second system on the same data folder, and leaves the first alone", async () => {
     const first = await start();
-    port = await findFreeEntryPort(3);
+    port = await freeEntryPort();
     const second = run(startStandIns);
     expect(await second.exit).toEqual({ code: 1, signal: null });
     expect(second.output).toContain(`process ${first.child.pid}`);

@@ -87,7 +87,8 @@ export class NodeProcess {
       await eventually(`${this.nodeId} is ready`, isReady, 90_000);
     } catch (error) {
       const state = await this.ask("GET", "/statusz").catch(String);
-      throw new Error(`${JSON.stringify(state)}\n${this.output.slice(-2_000)}`, { cause: error });
+      const why = `${this.nodeId} is not ready, and last said ${this.output.trimEnd().split("\n").at(-1)}`;
+      throw new Error(`${why}\n${JSON.stringify(state)}\n${this.output.slice(-2_000)}`, { cause: error });
     }
   }
 

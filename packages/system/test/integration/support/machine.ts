@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { expect, onTestFinished } from "vitest";
 import { readRunningSystem } from "../../../src/launcher/running-system.ts";
@@ -18,7 +18,7 @@ const PASSWORD = "a long enough password";
 export async function newMachine(settings: Record<string, string> = {}) {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-machine-"));
   const data = join(folder, "data");
-  const port = await findFreeEntryPort(3);
+  const port = await freeEntryPort();
   const env = {
     PATH: process.env["PATH"],
     PORT: String(port),

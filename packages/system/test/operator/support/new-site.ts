@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
-import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import { onTestFinished } from "vitest";
 import { until } from "../../../src/lib/until.ts";
@@ -18,7 +18,7 @@ export async function newSite(
   settings: Record<string, string>,
   program = builtProgram("main"),
 ) {
-  const port = await findFreeEntryPort(Number(settings["QUORUMBOOK_NODES"] ?? 1));
+  const port = await freeEntryPort();
   const data = join(home, name);
   const env = {
     PATH: process.env["PATH"],

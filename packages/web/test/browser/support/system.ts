@@ -3,10 +3,10 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 
 export interface System {
@@ -23,9 +23,7 @@ export interface System {
 }
 
 const ROOT = resolve(import.meta.dirname, "../../../../..");
-/** The highest port that a system uses, counted from its entry point's. */
-const PORTS_USED = 29;
-/** The first node's port for Raft, counted in the same way. */
+/** The first node's port for Raft, counted from the entry point's. */
 const RAFT_PORT = 21;
 const START_WITHIN_MS = 90_000;
 const OUTPUT_KEPT = 4_000;
@@ -66,7 +64,7 @@ export async function startSystem({
       stop: async () => undefined,
     };
   }
-  const port = await freePorts();
+  const port = await freeEntryPort();
   const data = await mkdtemp(join(tmpdir(), "quorumbook-browser-"));
   const env = {
     ...process.env,
@@ -167,28 +165,6 @@ async function isReady(origin: string): Promise<boolean> {
     if (error instanceof TypeError) return false;
     throw error;
   }
-}
-
-/** An entry port with the ports above it that a system uses free as well. */
-async function freePorts(): Promise<number> {
-  for (let attempt = 0; attempt < 50; attempt += 1) {
-    // Below Linux's range of ephemeral ports, from which the browser's own connections take theirs, and below those that
-    // other tests take beside these.
-    const base = 14_000 + Math.floor(Math.random() * 5_900);
-    const free = await Promise.all(
-      Array.from({ length: PORTS_USED + 1 }, (_, offset) => isFree(base + offset)),
-    );
-    if (free.every(Boolean)) return base;
-  }
-  throw new Error("no range of free ports was found");
-}
-
-function isFree(port: number): Promise<boolean> {
-  return new Promise((settle) => {
-    const probe = createServer();
-    probe.once("error", () => settle(false));
-    probe.listen({ host: "127.0.0.1", port, exclusive: true }, () => probe.close(() => settle(true)));
-  });
 }
 
 /** Keeps the end of what the process says, for the message of a failure. */

@@ -134,7 +134,9 @@ export class ContinuousBackup {
   }
 
   #isDue(job: Job, now: number, triedAt: number): boolean {
-    if (!EVERY_ROUND.has(job)) return now >= (this.#retries.get(job)?.at ?? 0);
+    // These jobs read the book, which a halted node may be rebuilding.
+    if (!EVERY_ROUND.has(job))
+      return this.#options.log.status().ready && now >= (this.#retries.get(job)?.at ?? 0);
     const hurries = (job === "changes" || this.#urgent !== undefined) && !this.#failures.has(job);
     // A timer may fire a little early, which must not cost another step.
     return hurries || now >= triedAt + ROUND_MS - LOOK_MS / 2;
@@ -159,14 +161,22 @@ export class ContinuousBackup {
     }
   }
 
-  /** Returns undefined unless this node leads and has caught up. */
+  /**
+   * Whether this node leads and has caught up. An entry that fails can halt the leader until an operator decides. What
+   * was acknowledged before it, and the changes of the accounts, must not wait that long.
+   */
+  get #sends(): boolean {
+    const { role, ready, halt, leader, nodeId } = this.#options.log.status();
+    return halt === undefined ? role === "leader" && ready : leader === nodeId;
+  }
+
   #currentShipment(): Promise<Shipment> | undefined {
     const { log, place, bookId } = this.#options;
-    const { role, ready, term } = log.status();
+    const { role, term } = log.status();
     const id = bookId();
     // Another leader sends what this node applies.
     if (role !== "leader") this.#urgent = undefined;
-    if (role !== "leader" || !ready || id === undefined) return (this.#shipment = undefined);
+    if (!this.#sends || id === undefined) return (this.#shipment = undefined);
     if (this.#shipment?.term === term) return this.#shipment.begun;
     const begun = Shipment.beginQuickly(new BookCopy(place, id), this.#options);
     this.#shipment = { term, since: performance.now(), begun };
@@ -178,8 +188,8 @@ export class ContinuousBackup {
 
   /** Unlike a shipment, this needs nothing from the place. So it learns of changes also while that is out of reach. */
   #currentAccounts(): AccountsShipment | undefined {
-    const { role, ready, term } = this.#options.log.status();
-    if (role !== "leader" || !ready || this.#options.bookId() === undefined) return undefined;
+    const { term } = this.#options.log.status();
+    if (!this.#sends || this.#options.bookId() === undefined) return undefined;
     if (this.#accounts?.term !== term) {
       const completeAt = this.#accounts?.shipment.completeAt;
       if (completeAt !== undefined) this.#completeAt.accounts = completeAt;

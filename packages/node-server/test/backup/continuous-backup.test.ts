@@ -156,6 +156,26 @@ function run(copy: BookCopy, from: ReturnType<typeof source>["from"]) {
   return backup;
 }
 
+// On NATS, a halted leader has the role of a follower.
+test.each(["leader", "follower"])(
+  "a leader that is halted as %s still sends the entries before the failed one",
+  async (role) => {
+    const { copy } = await newCopy();
+    const { status, log, entry, from } = source();
+    Object.assign(status, {
+      commitIndex: 3,
+      role,
+      ready: false,
+      nodeId: "a",
+      leader: "a",
+      halt: { index: 3 },
+    });
+    log.committedAfter = async (index) => (index < 2 ? [entry(index + 1)] : []);
+    run(copy, from);
+    await expect.poll(() => copy.endAfter(NO_SNAPSHOT), { timeout: 20_000 }).toMatchObject({ index: 2 });
+  },
+);
+
 test("accounts that cannot be stored are not fetched again every second", async () => {
   const { copy } = await newCopy();
   const { from } = source();

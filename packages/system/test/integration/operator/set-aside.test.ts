@@ -50,11 +50,12 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
 
   const first = await site.run("start");
   const ann = await site.signIn("register");
-  const { json: before } = await site.ask("deposits", ann, { amount: 500 });
   expect((await run("set-aside")).out).toContain("No entry waits");
   await expect.poll(() => digestIn(address, "--key", key), PATIENTLY).toBeDefined();
   const absent = (await cluster()).leader === "node3" ? "node2" : "node3";
   await site.run("cluster", "pause", absent);
+  // The backup's next round comes after the failure.
+  const { json: before } = await site.ask("deposits", ann, { amount: 500 });
   const unluckyKey = randomUUID();
   // The entry point says in plain text that an outcome is unknown.
   const unlucky = () => site.ask("deposits", ann, { amount: 13 }, unluckyKey).catch(() => undefined);
@@ -70,14 +71,13 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   expect((await site.ask("balance", ann)).json["balance"]).toBe(before["balance"]);
 
   // The fire: the store and a node's folder, as they are between the entry and the decision.
-  await cp(address, join(burnt, "backups"), { recursive: true });
   await cp(join(site.data, "node1"), join(burnt, "node1"), {
     recursive: true,
     filter: (path) => !/lock/i.test(path),
   });
   const digestBefore = await digestIn(join(burnt, "node1"));
   expect((await run("verify", join(burnt, "node1"))).out).toContain(`entry ${index} waits for a decision`);
-  expect(await digestIn(join(burnt, "backups"), "--key", key)).toBe(digestBefore);
+  await expect.poll(() => digestIn(address, "--key", key), PATIENTLY).toBe(digestBefore);
 
   expect(String((await run("set-aside", `${index - 1}`, "--accept-risk")).error)).toContain(
     "has passed entry",

@@ -94,6 +94,13 @@ repeat_if_timed_out() {
   sed -i "s/^$name FAILED /$name UNSTEADY /" "$work/results"
 }
 
+# Names each failed or skipped test of a step, with the first line of its error and its place. Without one, the step's
+# last words have to do.
+say_why() {
+  grep -E -A1 -m10 --no-group-separator '^ FAIL |^ ❯ [^ ]+\.test\.ts:|^skipped: |Unhandled (Rejection|Error) ' "$work/$1.log" ||
+    tail -n 8 "$work/$1.log"
+}
+
 # Prints the table of steps and the count of tests, and exits. A step's CPU time lacks the processes whose parents were
 # killed, so the machine's total stands below.
 finish() {
@@ -110,8 +117,7 @@ finish() {
     }'
   while read -r name result _; do
     [[ $name == *-again ]] && continue
-    # The end of the output names each failed test, with the first line of its error.
-    if [[ $result == FAILED ]]; then grep -A1 -m10 --no-group-separator '^ FAIL ' "$work/$name.log" | cut -c1-200 || true; fi
+    if [[ $result == FAILED ]]; then say_why "$name" | cut -c1-200 || true; fi
     read -r passed_here failed_here < <(
       sed -nE 's/^([0-9]+) passed, ([0-9]+) failed$/\1 \2/p' "$work/$name.log" 2>/dev/null | tail -n 1 | grep . || echo 0 0
     )

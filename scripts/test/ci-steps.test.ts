@@ -38,9 +38,10 @@ test("only the named steps run, and an unknown name is refused", () => {
   expect(run(STEPS, ["c"])).toMatchObject({ status: 2, stderr: expect.stringContaining("broken a b") });
 });
 
-test("a skipped test fails the run", () => {
+test("a skipped test fails the run, and is named at its end", () => {
   const steps = [String.raw`a  printf 'skipped: x\n1 passed, 0 failed\n'`];
-  expect(run(steps)).toMatchObject({ status: 1, last: "1 passed, 1 failed" });
+  const stdout = expect.stringMatching(/The run took .*\nskipped: x/);
+  expect(run(steps)).toMatchObject({ status: 1, stdout, last: "1 passed, 1 failed" });
 });
 
 test.each([

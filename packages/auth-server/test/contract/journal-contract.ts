@@ -154,18 +154,6 @@ export function journalContract(open: () => Promise<SqlDatabase>): void {
     await expectSame();
   });
 
-  it("finds a write that commits after a later one", async ({ skip }) => {
-    const database = await open();
-    skip(database.kind === "sqlite", "SQLite has one writer at a time");
-    const { create, expectSame } = await followed(database);
-    const slow = await database.queries.startTransaction().execute();
-    await slow.insertInto("site").values({ field: "slow", content: "1" }).execute();
-    await create("ben");
-    await expectSame();
-    await slow.commit().execute();
-    await expectSame();
-  });
-
   it("forgets old entries, and tells a backup that has missed them", async () => {
     const database = await open();
     const { create, follow, look } = await followed(database);
@@ -179,5 +167,19 @@ export function journalContract(open: () => Promise<SqlDatabase>): void {
     expect(await database.queries.selectFrom("journal_entries").selectAll().execute()).toEqual([]);
     // An idle backup that has everything can go on, and so can a new leader.
     for (const after of [START + 1, undefined]) expect(await lookForChanges(database, after)).toBe("none");
+  });
+}
+
+/** For a database with several writers at a time, which SQLite is not. */
+export function overtakingWritesContract(open: () => Promise<SqlDatabase>): void {
+  it("finds a write that commits after a later one", async () => {
+    const database = await open();
+    const { create, expectSame } = await followed(database);
+    const slow = await database.queries.startTransaction().execute();
+    await slow.insertInto("site").values({ field: "slow", content: "1" }).execute();
+    await create("ben");
+    await expectSame();
+    await slow.commit().execute();
+    await expectSame();
   });
 }

@@ -15,7 +15,7 @@ import { sqlSecondFactorRepository } from "../../src/storage/sql-second-factor-r
 import { sqlSessionRepository } from "../../src/storage/sql-session-repository.ts";
 import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
 import { auditLogContract } from "../contract/audit-log-contract.ts";
-import { journalContract } from "../contract/journal-contract.ts";
+import { journalContract, overtakingWritesContract } from "../contract/journal-contract.ts";
 import { keyRepositoryContract } from "../contract/key-repository-contract.ts";
 import { migrationContract } from "../contract/migration-contract.ts";
 import { newsContract } from "../contract/news-contract.ts";
@@ -79,6 +79,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
   describe("sessions", () => sessionRepositoryContract(openRepositories));
   migrationContract(openWithoutTables);
   journalContract(openWithoutTables);
+  overtakingWritesContract(openWithoutTables);
   keyRepositoryContract(openWithoutTables);
   shownNamesContract(openWithoutTables);
   marksContract(openWithoutTables);

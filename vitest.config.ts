@@ -3,6 +3,7 @@
 // bet on a whole system), integration (real sockets, disks and processes), uws (what carries a node, once more on
 // uWebSockets.js) and browser.
 import { defineConfig } from "vitest/config";
+import { WAIT_MS } from "@quorumbook/test-support";
 import { PATIENCE_MS } from "@quorumbook/test-support/budget";
 import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
@@ -14,7 +15,17 @@ const shared = {
   ssr: { resolve: { conditions: [...source, "node", "default"], externalConditions: [...source, "node"] } },
 };
 /** A condition that is waited for may take as long as a busy machine makes it. */
-const PATIENT = { poll: { timeout: 20_000 } };
+const PATIENT = { poll: { timeout: WAIT_MS } };
+const KIT = "packages/test-support/src/kit/in-vitest.ts";
+
+/** For tests that start processes. A wait runs out before its test does, because it can say what was missing. */
+const WITH_PROCESSES = {
+  setupFiles: [KIT],
+  execArgv: ["--conditions=@quorumbook/source"],
+  testTimeout: 3 * WAIT_MS,
+  hookTimeout: 3 * WAIT_MS,
+  expect: PATIENT,
+};
 
 /** Node loads the modules itself, as it does for the programs. That is faster, and rules out `vi.mock` and imports of JSX. */
 const LOADED_BY_NODE = { viteModuleRunner: false, nodeLoader: false };
@@ -26,7 +37,7 @@ const unit = {
   name: "unit",
   // The project `archived` is their second pass.
   env: { QUORUMBOOK_ARCHIVE_TEST_ROWS: "" },
-  setupFiles: ["packages/test-support/src/seeded-properties.ts"],
+  setupFiles: [KIT, "packages/test-support/src/seeded-properties.ts"],
   include: ["packages/*/test/**/*.test.ts", "scripts/test/**/*.test.ts", "test/trials/test/**/*.test.ts"],
   exclude: [
     "**/integration/**",
@@ -92,8 +103,7 @@ export default defineConfig({
           name: "smoke",
           experimental: LOADED_BY_NODE,
           include: ["test/smoke/**/*.test.ts"],
-          execArgv: ["--conditions=@quorumbook/source"],
-          testTimeout: 240_000,
+          ...WITH_PROCESSES,
         },
       },
       {
@@ -102,10 +112,7 @@ export default defineConfig({
           name: "integration",
           experimental: LOADED_BY_NODE,
           include: ["packages/*/test/integration/**/*.test.ts", "test/integration/**/*.test.ts"],
-          execArgv: ["--conditions=@quorumbook/source"],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          expect: PATIENT,
+          ...WITH_PROCESSES,
           // These start real processes on two cores: one file at a time keeps their clocks honest.
           fileParallelism: false,
         },
@@ -116,10 +123,7 @@ export default defineConfig({
           name: "uws",
           include: noUws === undefined ? ["packages/*/test/uws/**/*.test.ts"] : [],
           pool: poolWithUws,
-          execArgv: ["--conditions=@quorumbook/source"],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          expect: PATIENT,
+          ...WITH_PROCESSES,
           fileParallelism: false,
         },
       },
@@ -129,10 +133,7 @@ export default defineConfig({
           name: "browser",
           experimental: LOADED_BY_NODE,
           include: ["packages/*/test/browser/**/*.test.ts", "test/browser/**/*.test.ts"],
-          execArgv: ["--conditions=@quorumbook/source"],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          expect: PATIENT,
+          ...WITH_PROCESSES,
           fileParallelism: false,
         },
       },

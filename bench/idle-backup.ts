@@ -18,8 +18,8 @@ import {
 } from "@quorumbook/auth-server";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { until } from "@quorumbook/system/command";
-import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { type Row, rowOf } from "./lib/report.ts";
 
 const CUSTOMERS = 10_000;

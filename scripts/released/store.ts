@@ -1,4 +1,5 @@
 // Stores a release, so that tests hold every later one to it. Usage: npm run release:store [-- INSTALLED-CHECKOUT]
+// With --outcomes it only runs the stored releases through the uses again, after one was added.
 
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -14,7 +15,13 @@ import { bundleLibrary, bundlePrograms } from "./bundles.ts";
 import { commandFields } from "../../packages/betting-core/test/support/command-fields.ts";
 import { goldenFiles } from "./golden-files.ts";
 import { type OpenApi, openApiShapes } from "./open-api-shapes.ts";
-import { LIBRARIES } from "./releases.ts";
+import { recordOutcomes } from "./outcomes.ts";
+import { LIBRARIES, releasesWith } from "./releases.ts";
+
+if (process.argv[2] === "--outcomes") {
+  for (const release of releasesWith("programs.json.br")) await recordOutcomes(release);
+  process.exit(0);
+}
 
 const checkout = resolve(process.argv[2] ?? ".");
 if (!existsSync(join(checkout, "node_modules/vitest")))
@@ -46,6 +53,7 @@ for (const [name, text] of Object.entries(files)) {
   const pack = name.endsWith(".br") ? brotliCompressSync : name.endsWith(".gz") ? gzipSync : String;
   writeFileSync(join(folder, name), pack(text));
 }
+await recordOutcomes(version);
 process.stdout.write(`Stored release ${version} in ${folder}. Commit that folder.\n`);
 
 function recordBooks(): RecordedBook[] {

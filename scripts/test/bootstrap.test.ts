@@ -13,9 +13,10 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { waitFor } from "@quorumbook/test-support";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { startTimeOf } from "@quorumbook/raft-store/platform";
-import { projectRoot, until } from "@quorumbook/system/command";
+import { projectRoot } from "@quorumbook/system/command";
 import { importsOf } from "../tidy/imports-of.ts";
 import { readProject } from "../tidy/project-file.ts";
 
@@ -124,7 +125,7 @@ describe("the set-up before a start", () => {
     const other = `${process.pid} ${startTimeOf(process.pid)}`;
     write(".bootstrap-lock", other);
     const run = begin();
-    expect(await until(() => run.said.includes(`waiting for process ${process.pid},`), 10_000)).toBe(true);
+    await waitFor(() => run.said.includes(`waiting for process ${process.pid},`));
     expect(existsSync(join(root, "asked"))).toBe(false);
     rmSync(join(root, ".bootstrap-lock"));
     expect(await run.exit).toBe(0);

@@ -36,6 +36,7 @@ const FLOORS = [
   "features/payments",
   "features/club",
   "features/games",
+  "features/risk",
   "features/bets",
   "features/draws",
   "features/teams",

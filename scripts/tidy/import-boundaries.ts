@@ -128,7 +128,7 @@ const boundaries: readonly Boundary[] = [
       exactly("@quorumbook/system", "@quorumbook/system/command")(one) ||
       builtIn(one) ||
       library(one),
-    says: "test-support serves the tests of every package, and knows only the ports of a system",
+    says: "test-support serves the tests of every package, and knows a system only from outside",
   },
   {
     folder: "packages/client/src",

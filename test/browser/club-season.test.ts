@@ -1,11 +1,11 @@
 // A club's season on phones: three rounds and a new season, with stand-ins on loopback for feed, push, mail and chat.
 // With QUORUMBOOK_PICTURES=FOLDER it also writes the pictures of the club's guide.
-import { execFile } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseEnv, promisify } from "node:util";
+import { parseEnv } from "node:util";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import type { Page } from "playwright-core";
+import { outputOf } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { mailServer } from "../../packages/auth-server/test/mail-server.ts";
 import { newsReceivers } from "../../packages/auth-server/test/news-receivers.ts";
@@ -25,7 +25,6 @@ import { startSystem } from "../../packages/web/test/browser/support/system.ts";
 import { shrinkPng } from "../../packages/web/test/screenshots/shrink-png.ts";
 import { followLeague } from "./league-source.ts";
 
-const PATIENCE = { timeout: 90_000, interval: 100 };
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
 
 /** The browser has no push service here. So its subscription is one whose keys the stand-in has. */
@@ -73,7 +72,7 @@ test("four members play three rounds and begin a new season, and each message ar
         "--yes",
         "--recommended",
       ];
-      await promisify(execFile)(process.execPath, [builtProgram("main"), ...init], { cwd: folder });
+      await outputOf([process.execPath, builtProgram("main"), ...init], { cwd: folder });
       const file = join(folder, "quorumbook.env");
       const written = parseEnv(readFileSync(file, "utf8"));
       rmSync(file);
@@ -92,7 +91,6 @@ test("four members play three rounds and begin a new season, and each message ar
       };
     },
   });
-  onTestFinished(() => system.stop());
   const call = callAs(system.origin, system.admin);
   const { key } = await call<{ key: string }>("POST", "/api/auth/keys", { name: "feed", scope: "feed" });
   const league = await followLeague(system.origin, key);
@@ -103,7 +101,6 @@ test("four members play three rounds and begin a new season, and each message ar
     const device = outside.device(name);
     const watched = await openPage(browser, system, BLANK, { ...PHONE, locale, reducedMotion: "reduce" });
     faults.push(watched.faults);
-    watched.page.setDefaultTimeout(PATIENCE.timeout);
     await watched.page.addInitScript(standInForPush, device.subscription);
     return { page: watched.page, pushes: () => device.messages().map(({ body }) => body) };
   }
@@ -203,9 +200,8 @@ test("four members play three rounds and begin a new season, and each message ar
       chat,
     };
     await expect
-      .poll(
-        () => Object.fromEntries(Object.entries(received).map(([name, read]) => [name, read().map(gist)])),
-        PATIENCE,
+      .poll(() =>
+        Object.fromEntries(Object.entries(received).map(([name, read]) => [name, read().map(gist)])),
       )
       .toEqual(told);
   }
@@ -240,7 +236,7 @@ test("four members play three rounds and begin a new season, and each message ar
   };
   process.kill(processes.find(({ name }) => name === "auth")!.identity.pid, "SIGKILL");
   await system.cluster("kill", "leader");
-  await expect.poll(() => call("GET", "/api/auth/news/club"), PATIENCE).toMatchObject({ sending: "on" });
+  await expect.poll(() => call("GET", "/api/auth/news/club")).toMatchObject({ sending: "on" });
   await bet(ann, 2, 1, "30");
   await bet(juergen, 2, 0, "10");
   await league.play(2, [0, 0], [0, 3]);
@@ -290,7 +286,7 @@ test("four members play three rounds and begin a new season, and each message ar
       .waitFor();
   await cleo.page.goto("/honours");
   await expect
-    .poll(() => cleo.page.getByTestId("honours").innerText(), PATIENCE)
+    .poll(() => cleo.page.getByTestId("honours").innerText())
     .toMatch(/^(?=.*Jürgen)(?=.*Ann)(?=.*Cléo)/s);
 
   // Jürgen ends his news with a press for each topic. By then the new season has sent nothing again.

@@ -1,8 +1,6 @@
 // An entry point runs while no server behind it does. A visitor on a phone waits on its page, and touches nothing.
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
+import { freePort, Program } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { onPhone } from "../../packages/web/test/browser/support/axe.ts";
 import { launchChromium, PHONE } from "../../packages/web/test/browser/support/browser.ts";
@@ -12,34 +10,29 @@ test("the page of an outage fits a phone, and gives way to the page that was ask
   const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ ...PHONE, locale: "en-GB" });
-  const port = await freeEntryPort();
+  const port = await freePort();
   const url = `http://127.0.0.1:${port}/login?from=mail`;
 
-  const system = await startSystem({
+  await startSystem({
     nodes: 1,
     // The system's ports are known here, and it has not started yet.
     async settings(origin) {
       const behind = (offset: number) => `127.0.0.1:${Number(new URL(origin).port) + offset}`;
-      const gateway = spawn(process.execPath, [builtProgram("gateway")], {
+      const gateway = new Program([process.execPath, builtProgram("gateway")], {
         env: {
           QUORUMBOOK_GATEWAY_PORT: String(port),
           QUORUMBOOK_GATEWAY_AUTH: behind(1),
           QUORUMBOOK_GATEWAY_NODES: behind(11),
         },
-        stdio: ["pipe", "ignore", "inherit"],
       });
-      const exited = once(gateway, "exit");
-      onTestFinished(async () => void (gateway.kill(), await exited));
-      await expect.poll(async () => (await page.goto(url))?.status(), { timeout: 20_000 }).toBe(503);
+      await gateway.waitFor("listens", async () => (await fetch(url)).status === 503);
+      await expect.poll(async () => (await page.goto(url))?.status()).toBe(503);
       expect(await page.getByRole("heading").textContent()).toBe("Back soon");
       // The page may load again in the middle of a look. axe objects to that, which is its purpose.
-      await expect
-        .poll(() => onPhone(page, 320), { timeout: 20_000 })
-        .toEqual([expect.stringContaining("meta-refresh")]);
+      await expect.poll(() => onPhone(page, 320)).toEqual([expect.stringContaining("meta-refresh")]);
       return {};
     },
   });
-  onTestFinished(() => system.stop());
 
   await page.getByLabel("User name").waitFor();
   expect(page.url()).toBe(url);

@@ -1,10 +1,10 @@
 // An operator's book as `init --recommended` makes it: a customer on a break tries to come back under other names.
-import { execFile } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { parseEnv, promisify } from "node:util";
+import { parseEnv } from "node:util";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import type { Page } from "playwright-core";
+import { outputOf } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { mailServer } from "../../packages/auth-server/test/mail-server.ts";
 import { onPhone } from "../../packages/web/test/browser/support/axe.ts";
@@ -32,7 +32,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
   const system = await startSystem({
     nodes: 1,
     async settings(origin, folder) {
-      await promisify(execFile)(process.execPath, [builtProgram("main"), ...INIT.split(" ")], {
+      await outputOf([process.execPath, builtProgram("main"), ...INIT.split(" ")], {
         cwd: folder,
       });
       const file = join(folder, "quorumbook.env");
@@ -48,7 +48,6 @@ test("a break reaches every account with the same mailbox or reference, also aft
       };
     },
   });
-  onTestFinished(() => system.stop());
   const admin = callAs(system.origin, system.admin);
   const post = (path: string, body: object) =>
     fetch(system.origin + path, {
@@ -70,7 +69,6 @@ test("a break reaches every account with the same mailbox or reference, also aft
             (token = /token=([\w-]+)/.exec(
               smtp.mails.find(({ to }) => to?.[0]?.address === email)?.text ?? "",
             )?.[1]),
-          { timeout: 60_000 },
         )
         .toBeDefined();
       expect((await post("/api/auth/email/confirm", { token })).status).toBe(204);
@@ -120,12 +118,25 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await phone.page.getByText("present worth of the bet less 4%").waitFor();
   expect(await onPhone(phone.page)).toEqual([]);
 
+  // His slip knows the limit of a person, which only the book can tell it.
+  await admin("PUT", "/api/admin/rules", { risk: { personMax: 950 }, reason });
+  await phone.page.goto("/matches/1");
+  await phone.page.getByRole("button", { name: /1\.95/ }).first().click();
+  await expect.poll(() => phone.page.getByTestId("stake-note").textContent()).toContain("10.01");
+
   // He asks for a break by telephone.
   await desk.page.goto("/login");
   await desk.page.getByLabel("User name").fill(system.admin.username);
   await desk.page.getByLabel("Password", { exact: true }).fill(system.admin.password);
   await press(desk.page, "Sign in");
   await desk.page.waitForURL((url) => url.pathname !== "/login");
+  await desk.page.goto("/admin/house");
+  await desk.page.getByTestId("risk-rules").getByText("9.50").waitFor();
+  await press(desk.page, "Change the limits of risk");
+  await desk.page.locator("dialog [name=personMax]").fill("");
+  await desk.page.locator("dialog [name=reason]").fill("The default");
+  await press(desk.page, "Save");
+  await desk.page.getByTestId("risk-rules").getByText("2,000.00").waitFor();
   await desk.page.goto(`/admin/customers/${carl.id}`);
   await press(desk.page, "Set the reference");
   await desk.page.locator("dialog [name=reference]").fill("AB 123-456");

@@ -2,15 +2,15 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { startSystem, type System } from "@quorumbook/test-support/system";
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Answer, QuorumbookClient } from "@quorumbook/client";
-import { until } from "@quorumbook/system/command";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
-import { startSystem } from "../trials/system/trial-system.ts";
 
 const BETS = 40;
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-archive-"));
-let system: Awaited<ReturnType<typeof startSystem>>;
+let system: System;
 let env: Record<string, string>;
 let admin: QuorumbookClient;
 let bettor: QuorumbookClient;
@@ -32,12 +32,12 @@ beforeAll(async () => {
     QUORUMBOOK_ARCHIVE_TEST_ROWS: "16",
     QUORUMBOOK_SECOND_PERSON: "void",
   };
-  system = await startSystem({ ...process.env, ...settings }, [], () => undefined);
+  system = await startSystem(settings);
   const { username, password } = await system.createAdmin("keeper");
-  admin = new QuorumbookClient({ url: system.entry });
+  admin = new QuorumbookClient({ url: system.origin });
   await admin.login(username, password);
-  env = { QUORUMBOOK_URL: system.entry, QUORUMBOOK_TOKEN: (await admin.session.token()) ?? "" };
-  bettor = new QuorumbookClient({ url: system.entry });
+  env = { QUORUMBOOK_URL: system.origin, QUORUMBOOK_TOKEN: (await admin.session.token()) ?? "" };
+  bettor = new QuorumbookClient({ url: system.origin });
   await bettor.register("bettor-1", "a long phrase for old bets");
   valueOf(
     await admin.commands.createGame(
@@ -53,11 +53,10 @@ beforeAll(async () => {
       odds: 1.01,
       accept: "any",
     });
-  await until(async () => valueOf(await admin.commands.archive()).segments.length >= 2, 30_000);
+  await waitFor(async () => valueOf(await admin.commands.archive()).segments.length >= 2);
 });
 
 afterAll(async () => {
-  await system?.close(false);
   rmSync(folder, { recursive: true });
 });
 
@@ -88,7 +87,7 @@ it("jumps to a time in bets and statements", async () => {
 
 it("forgets only with a second admin, and no recent records", async () => {
   const { username, password } = await system.createAdmin("second");
-  const second = new QuorumbookClient({ url: system.entry });
+  const second = new QuorumbookClient({ url: system.origin });
   await second.login(username, password);
   const words = "archive forget --before 2999-01-01 --reason Typo --yes".split(" ");
   const approval = /--approval (\S+)/.exec(String((await runProgram(words, env)).error))?.[1] ?? "";

@@ -1,37 +1,34 @@
 // Breaks each subject of `quorumbook check` in a running system, and sees the finding, the exit code and the mail.
-import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { renameSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { createServer } from "node:tls";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { newSystem } from "@quorumbook/test-support/system";
+import { newFolder, runToEnd, waitFor } from "@quorumbook/test-support";
+import { expect, it, onTestFinished } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
 import { createBackupKey } from "@quorumbook/server-kit";
-import { builtProgram } from "@quorumbook/test-support/programs";
 import { mailServer } from "../../packages/auth-server/test/mail-server.ts";
 import { Authority } from "../../packages/raft-store/test/integration/certificates.ts";
-import { startSystem } from "../trials/system/trial-system.ts";
 
-const PATIENCE = { timeout: 90_000, interval: 200 };
+const SLOWLY = { interval: 200 };
 const HOUR_MS = 3_600_000;
 
-/** Lets the test move the nodes' clock and fill their disk, by a file. */
+/** Lets the test fill the nodes' disk, by a file. */
 const FALSE_MACHINE = `
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 let machine = {};
 const read = () => (machine = JSON.parse(fs.readFileSync(process.env.FALSE_MACHINE, "utf8")));
 if (process.env.QUORUMBOOK_NODE_ID) setInterval(read, 100).unref();
-const [now, statfs] = [Date.now, fs.promises.statfs];
-Date.now = () => now() + (machine.aheadMs ?? 0);
+const { statfs } = fs.promises;
 fs.promises.statfs = async (path) => ({ ...(await statfs(path)), frsize: 2 ** 20, bavail: machine.freeMiB ?? 9000 });
 syncBuiltinESMExports();`;
 
 it("check tells of each fault by its finding, its exit code and a mail", { timeout: 400_000 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorumbook-check-"));
+  const folder = newFolder();
   const [machineFile, store] = [join(folder, "machine.json"), join(folder, "store")];
   const setMachine = (machine: object) => {
     writeFileSync(`${machineFile}.new`, JSON.stringify(machine));
@@ -43,9 +40,8 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   const page = createServer(authority.issue("localhost")).listen(0, "127.0.0.1");
   await once(page, "listening");
   const smtp = await mailServer();
-  const system = await startSystem(
-    {
-      ...process.env,
+  const system = await newSystem({
+    settings: {
       // A time service of this machine would confirm the false clock.
       PATH: folder,
       NODE_OPTIONS: `--import ${join(folder, "machine.mjs")}`,
@@ -58,14 +54,10 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
       QUORUMBOOK_BACKUP_URL: store,
       QUORUMBOOK_BACKUP_KEY: (await createBackupKey()).publicKey,
     },
-    [],
-    () => undefined,
-  );
-  onTestFinished(async () => {
-    page.close();
-    await system.close(false);
-    rmSync(folder, { recursive: true, force: true });
   });
+  const clock = system.falseClock(true);
+  await system.start();
+  onTestFinished(() => void page.close());
   const { username, password } = await system.createAdmin("chief");
   const accounts = new DatabaseSync(join(system.dataDir, "auth", "accounts.sqlite"), { timeout: 10_000 });
   onTestFinished(() => accounts.close());
@@ -74,7 +66,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   let adminToken = "";
   const call = async (method: string, path: string, body?: object, token = adminToken) => {
     const headers = { ...(body && { "content-type": "application/json" }), authorization: `Bearer ${token}` };
-    const answer = await fetch(system.entry + path, {
+    const answer = await fetch(system.origin + path, {
       method,
       headers,
       body: body ? JSON.stringify(body) : null,
@@ -84,31 +76,25 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
     return JSON.parse(text || "{}");
   };
   adminToken = (await call("POST", "/api/auth/login", { username, password }, "")).accessToken;
-  const run = (words: string[], env = {}) =>
-    new Promise<{ code: number; out: string }>((resolve) => {
-      const own = {
-        NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
-        QUORUMBOOK_TOKEN: adminToken,
-        ...env,
-      };
-      execFile(
-        process.execPath,
-        [builtProgram("main"), ...words, "--url", system.entry],
-        { env: own, cwd: folder },
-        (error, out, err) => resolve({ code: Number(error?.code ?? 0), out: out + err }),
-      );
+  const run = async (words: string[], env = {}) => {
+    const command = [...system.quorumbook, ...words, "--url", system.origin];
+    const { code, output } = await runToEnd(command, {
+      env: { QUORUMBOOK_TOKEN: adminToken, ...env },
+      cwd: folder,
     });
+    return { code, out: output };
+  };
   const isTold = async (code: number, ...texts: RegExp[]) => {
-    await vi.waitFor(() => {
-      for (const text of texts) expect(smtp.mails.at(-1)?.text).toMatch(text);
-    }, PATIENCE);
+    await waitFor(`a mail says ${texts.join(" and ")}`, () =>
+      texts.every((text) => text.test(smtp.mails.at(-1)?.text ?? "")),
+    );
     const check = await run(["check"]);
     for (const text of texts) expect(check.out).toMatch(text);
     expect(check.code, check.out).toBe(code);
   };
 
   expect(await run(["check"])).toEqual({ code: 0, out: expect.stringMatching(/^All is well/) });
-  const ann = new QuorumbookClient({ url: system.entry });
+  const ann = new QuorumbookClient({ url: system.origin });
   await ann.register("ann", "a long phrase for a check");
   const closesAt = new Date(Date.now() + HOUR_MS).toISOString();
   const game = await call("POST", "/api/games", {
@@ -125,7 +111,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   );
   let bets = 0;
   const bet = async () => {
-    const answer = await fetch(`${system.entry}/api/bets`, {
+    const answer = await fetch(`${system.origin}/api/bets`, {
       method: "POST",
       headers: {
         "content-type": "application/json",
@@ -172,13 +158,14 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   await isTold(1, /accounts: auth-server does not know 1 of/);
   renumber(9_999, annsRow);
 
-  setMachine({ aheadMs: 9_000 * HOUR_MS });
+  setMachine({});
+  clock.set(9_000 * HOUR_MS);
   await isTold(1, /clock: The clock of node1 has jumped 375 days ahead/);
   expect(await bet()).toMatchObject({ code: "overloaded", detail: expect.stringContaining("clock") });
   // The operator's own clock shows another time, so his word does not reach these nodes.
   expect((await run(["confirm-clock", "--yes"])).out).toMatch(/has jumped/);
 
-  setMachine({});
+  clock.set(0);
   await call("DELETE", "/api/feeds/league");
   await call("DELETE", `/api/auth/keys/${key.id}`);
   page.setSecureContext(authority.issue("localhost"));
@@ -187,9 +174,9 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   await isTold(0, /All is well/);
   expect(await bet()).not.toHaveProperty("code");
 
-  setMachine({ aheadMs: 40_000 });
-  await vi.waitFor(async () => expect(await bet()).toHaveProperty("code", "overloaded"), PATIENCE);
-  await vi.waitFor(async () => expect((await run(["confirm-clock", "--yes"])).code).toBe(0), PATIENCE);
+  clock.set(40_000);
+  await expect.poll(bet, SLOWLY).toHaveProperty("code", "overloaded");
+  await expect.poll(async () => (await run(["confirm-clock", "--yes"])).code, SLOWLY).toBe(0);
   await bet();
   const { items } = await call("GET", "/api/bets?limit=1", undefined, annsToken);
   expect(Date.parse(items[0].placedAt) - Date.now()).toBeGreaterThan(20_000);

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { type AuthServer, createAuthServer, readConfig, replaceKeysNow } from "@quorumbook/auth-server";
 import { type KeyScope, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { createGameNode, type GameNode, type GameNodeOptions, MemoryLog } from "@quorumbook/node-server";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { waitFor } from "@quorumbook/test-support";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Socket } from "./acceptance/support/socket.ts";
 
 const ADMIN = { username: "boss", password: "a-long-enough-secret" };
@@ -156,7 +157,7 @@ async function untilAnswered(token: string, status: 200 | 401): Promise<void> {
     const headers = { authorization: `Bearer ${token}` };
     return (await fetch(`http://127.0.0.1:${nodePort}/api/balance`, { headers })).status;
   };
-  await vi.waitUntil(async () => (await balance()) === status, { timeout: 20_000, interval: 50 });
+  await waitFor(async () => (await balance()) === status);
   expect(performance.now() - from).toBeLessThan(TIMEOUT_MS);
 }
 

@@ -1,6 +1,5 @@
 // The package as a user has it: packed or taken from a git address, installed in an empty folder, and run from there.
-import { execFile, spawn, type ChildProcess } from "node:child_process";
-import { once } from "node:events";
+import { execFile } from "node:child_process";
 import { globSync } from "node:fs";
 import { cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -8,8 +7,8 @@ import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { QuorumbookClient } from "@quorumbook/client";
 import { portsFrom } from "@quorumbook/system";
-import { projectRoot, until } from "@quorumbook/system/command";
-import { freeEntryPort } from "@quorumbook/test-support";
+import { projectRoot } from "@quorumbook/system/command";
+import { freeEntryPort, Program } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
 import { manualExamples, QUICKSTART } from "./support/manual-examples.ts";
@@ -114,13 +113,13 @@ describe.each([
       accept: "any",
     });
     expect(bet.type).toBe("accepted");
-    await stop(first);
+    await first.stop();
 
     const second = await start(system);
     expect(await bettor.login("ann", "another password for tests")).toBeNull();
     const bets = await bettor.commands.bets({});
     expect(bets.ok && bets.value.items.map(({ stake }) => stake)).toEqual([500]);
-    await stop(second);
+    await second.stop();
   }, 600_000);
 });
 
@@ -164,7 +163,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
     expect(notices).toMatch(/^The source code of each library/);
     expect(notices).not.toMatch(/^## .*\n+(## |$(?![^]))/m);
   } finally {
-    await stop(system);
+    await system.stop();
   }
 }, 600_000);
 
@@ -206,7 +205,7 @@ test("the manual's first bot outlives the leader, and its second run places noth
     expect(stdout).toContain("odds 1.92");
     expect(stdout).toContain("[1000,2000,2000]");
   } finally {
-    await stop(system);
+    await system.stop();
   }
 }, 600_000);
 
@@ -257,26 +256,12 @@ test("follows the recovery page: a burnt system comes back from its continuous b
   await followRecovery(home, { ...env, PATH: join(home, "node_modules/.bin") + delimiter + PATH });
 }, 600_000);
 
-async function start({ home, port }: { home: string; port: number }): Promise<ChildProcess> {
+/** Its `stop` signals only npx, and waits until the system has noticed that and ended. */
+async function start({ home, port }: { home: string; port: number }): Promise<Program> {
   const settings = { PORT: String(port), QUORUMBOOK_ADMIN: "admin:a password for tests" };
-  const npx = spawn("npx", ["quorumbook", "start"], {
-    cwd: home,
-    env: { ...env, ...settings },
-    stdio: ["ignore", "pipe", "pipe"],
-  });
-  let output = "";
-  for (const stream of [npx.stdout, npx.stderr]) stream.on("data", (text) => (output += String(text)));
-  await until(() => output.includes("is ready:") || npx.exitCode !== null, START_MS);
-  expect(output).toContain(`http://127.0.0.1:${port}/`);
+  const npx = new Program(["npx", "quorumbook", "start"], { cwd: home, env: { ...env, ...settings } });
+  await npx.says(`http://127.0.0.1:${port}/`);
   return npx;
-}
-
-/** Stops only npx; its children must notice. */
-async function stop(npx: ChildProcess): Promise<void> {
-  const closed = once(npx, "close");
-  npx.kill("SIGTERM");
-  // The system holds the other end of both pipes until it has ended.
-  await closed;
 }
 
 test("its types compile in a strict project, and reject misuse", async () => {

@@ -2,16 +2,16 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
 import { findLeader } from "@quorumbook/system";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
-import { startSystem } from "../trials/system/trial-system.ts";
 
 const MATCHES = Array.from({ length: 40 }, (_, at) => at + 1);
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-match-day-"));
 const kickOff = new Date(Date.now() - 3_600_000).toISOString();
-let system: Awaited<ReturnType<typeof startSystem>>;
+let system: System;
 let env: Record<string, string>;
 let bettor: QuorumbookClient;
 
@@ -29,17 +29,16 @@ const bet = (gameId: number, odds: number) => bettor.placeBet({ gameId, outcome:
 const balance = async () => (await run("customer show bettor-1 --json")).balance;
 
 beforeAll(async () => {
-  system = await startSystem({ ...process.env, QUORUMBOOK_RATE_LIMIT: "1" }, [], () => undefined);
+  system = await startSystem({ QUORUMBOOK_RATE_LIMIT: "1" });
   const { username, password } = await system.createAdmin("trader");
-  const admin = new QuorumbookClient({ url: system.entry });
+  const admin = new QuorumbookClient({ url: system.origin });
   await admin.login(username, password);
-  env = { QUORUMBOOK_URL: system.entry, QUORUMBOOK_TOKEN: (await admin.session.token()) ?? "" };
-  bettor = new QuorumbookClient({ url: system.entry });
+  env = { QUORUMBOOK_URL: system.origin, QUORUMBOOK_TOKEN: (await admin.session.token()) ?? "" };
+  bettor = new QuorumbookClient({ url: system.origin });
   await bettor.register("bettor-1", "a long phrase for match days");
 });
 
 afterAll(async () => {
-  await system?.close(false);
   rmSync(folder, { recursive: true });
 });
 
@@ -56,7 +55,7 @@ it("imports 40 matches from a spreadsheet's file, once", async () => {
   expect(await run("fixtures")).toContain("No fixtures");
   expect(await run(`import ${file}`)).toContain("40 created");
   expect(await run(`import ${file}`)).toContain("40 same");
-  expect(await run("fixtures koln 37", { QUORUMBOOK_URL: system.entry })).toContain("Köln 37 – South 37");
+  expect(await run("fixtures koln 37", { QUORUMBOOK_URL: system.origin })).toContain("Köln 37 – South 37");
   expect(await run("markets m-1")).toMatch(/Over 2.75 +1.9/);
 });
 
@@ -92,6 +91,16 @@ it("takes bets unless everything is suspended", async () => {
   await run("resume --all");
   for (let game = 1; game <= 80; game++) expect((await bet(game, game % 2 ? 2 : 1.9)).type).toBe("accepted");
   expect(await run("game bets 2")).toMatch(/Over 2.75 +1.00 +1.9 +open/);
+});
+
+it("shows the limits of risk, and the matches that have filled some of theirs", async () => {
+  expect(await run("risk")).toContain("is off");
+  await run('rules set {"risk":{"personMax":90000}} --reason Winners');
+  const shown = await run("risk");
+  expect(shown).toMatch(/a person wins on a match +900.00/);
+  expect(shown).toMatch(/Köln 1 – South 1 +\d+\.\d\d +6.?000.00/);
+  expect(shown).not.toContain("Köln 40");
+  await run('rules set {"risk":null} --reason Over');
 });
 
 it("moves prices with a key, which may do nothing else", async () => {
@@ -187,9 +196,7 @@ it("runs a match live by its model, and a race with gaps in its card numbers", a
   await run("live l --phase halfTime");
   await run("live l --phase secondHalf");
   expect(await run("control l hand")).toContain("secondHalf 45' 1-0, model, by hand");
-  await expect
-    .poll(() => run("markets l"), { timeout: 20_000 })
-    .toMatch(/Result +open +price version \d+, by model/);
+  await expect.poll(() => run("markets l")).toMatch(/Result +open +price version \d+, by model/);
   expect(await run("rename l Northend South --reason Spelling")).toContain("Northend – South");
   await run("score l 2-0");
   expect((await run("markets l --json")).facts).toEqual({ state: "final", score: [2, 0], halfTime: [1, 0] });
@@ -216,7 +223,7 @@ it("finds a customer, and sets terms and rules", async () => {
 it("sets and lifts a break, and links two customers by a reference", async () => {
   await run('rules set {"linkAccounts":true} --reason Care');
   for (const name of ["twin-1", "twin-2"]) {
-    await new QuorumbookClient({ url: system.entry }).register(name, "a-long-enough-secret");
+    await new QuorumbookClient({ url: system.origin }).register(name, "a-long-enough-secret");
     await run(`customer reference ${name} AB-123456`);
   }
   await run("customer break twin-1 --until 2099-01-01 --reason Rang");
@@ -225,7 +232,7 @@ it("sets and lifts a break, and links two customers by a reference", async () =>
 });
 
 it("erases a customer after a preview", async () => {
-  await new QuorumbookClient({ url: system.entry }).register("leaver", "a-long-enough-secret");
+  await new QuorumbookClient({ url: system.origin }).register("leaver", "a-long-enough-secret");
   expect(await run("customer erase leaver --dry-run")).toContain("a balance of 0.00");
   expect(await run("customer erase leaver --yes")).toContain("is erased");
   expect(await run("customer find leaver")).toContain("No users found");

@@ -7,11 +7,10 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createAuthServer, makeKey, readConfig, replaceKeysNow } from "@quorumbook/auth-server";
 import { createGameNode, type GameNodeOptions, MemoryLog } from "@quorumbook/node-server";
-import { freePort } from "@quorumbook/test-support";
+import { freePort, waitFor } from "@quorumbook/test-support";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
 
 const PASSWORD = "a fine long password";
-const SOON = { timeout: 20_000, interval: 50 };
 const fail = (error: unknown): never => {
   throw error;
 };
@@ -89,7 +88,7 @@ async function site() {
     });
     const url = `http://127.0.0.1:${await node.listen("127.0.0.1", 0)}`;
     const stop = stopperOf(() => node.close());
-    await vi.waitUntil(() => node.services.machine.opened && node.services.isNamed(), SOON);
+    await waitFor(() => node.services.machine.opened && node.services.isNamed());
     return {
       url,
       stop,
@@ -109,12 +108,12 @@ test("a node that restarts without auth-server judges tokens and keys as before"
   const before = await startNode();
   expect(await before.statusFor(key)).toBe(200);
   await call(`${auth.url}/api/auth/logout-all`, bob, undefined, "POST");
-  await vi.waitUntil(async () => (await before.statusFor(bob)) === 401, SOON);
+  await waitFor(async () => (await before.statusFor(bob)) === 401);
   await auth.stop();
   await before.stop();
 
   const after = await startNode();
-  await vi.waitUntil(after.isReady, SOON);
+  await waitFor(after.isReady);
   expect(await Promise.all([ann, bob, key].map(after.statusFor))).toEqual([200, 401, 200]);
 });
 
@@ -140,7 +139,7 @@ test("a node is not ready without keys, and trusts no changed file", async () =>
   const file = join(dataDir, "credentials.json");
   await copyFile(new URL("../../packages/node-server/test/golden/credentials-1.txt", import.meta.url), file);
   const golden = await startNode();
-  await vi.waitUntil(golden.isReady, SOON);
+  await waitFor(golden.isReady);
   await golden.stop();
 
   await writeFile(file, (await readFile(file, "utf8")).replace("bettor", "admin"));
@@ -148,7 +147,7 @@ test("a node is not ready without keys, and trusts no changed file", async () =>
   expect(warnings).toContainEqual(expect.stringContaining("credentials.json cannot be read"));
   expect((await call(`${node.url}/readyz`)).json).toEqual({ status: "starting" });
   await startAuth(1);
-  await vi.waitUntil(node.isReady, SOON);
+  await waitFor(node.isReady);
 });
 
 test("each auth-server is compared with the book, and the second takes over", async () => {
@@ -156,14 +155,14 @@ test("each auth-server is compared with the book, and the second takes over", as
   const [first, second] = [await startAuth(0, true), await startAuth(1, true)];
   const node = await startNode();
   for (const { url } of [first, second])
-    await vi.waitUntil(async () => (await call(`${url}/readyz`)).status === 200, SOON);
+    await waitFor(async () => (await call(`${url}/readyz`)).status === 200);
   await first.stop();
   const ann = await second.signIn("ann");
   const { key } = await makeKey(config, { name: "reader", scope: "read", admin: "chief" });
-  await vi.waitUntil(async () => (await node.statusFor(ann)) === 200, SOON);
+  await waitFor(async () => (await node.statusFor(ann)) === 200);
   expect(await node.statusFor(key)).toBe(200);
   await call(`${second.url}/api/auth/logout-all`, ann, undefined, "POST");
-  await vi.waitUntil(async () => (await node.statusFor(ann)) === 401, SOON);
+  await waitFor(async () => (await node.statusFor(ann)) === 401);
 });
 
 test("status says where the accounts are, and a member that leaves rotates the keys", async () => {
@@ -176,13 +175,12 @@ test("status says where the accounts are, and a member that leaves rotates the k
   node.log.status = () => ({ ...status(), members });
   const reports = vi.spyOn(globalThis, "fetch");
   onTestFinished(() => reports.mockRestore());
-  await vi.waitUntil(() => reports.mock.calls.some(([, init]) => /"other"/.test(init?.body as string)), SOON);
+  await waitFor(() => reports.mock.calls.some(([, init]) => /"other"/.test(init?.body as string)));
   expect(await said()).toContain("the accounts live on one machine");
   members = members.slice(0, 1);
   expect(await said()).not.toContain("accounts");
-  await vi.waitUntil(
+  await waitFor(
     async () => (await call(`${auth.url}/api/auth/.well-known/jwks.json`)).json.keys.length === 2,
-    SOON,
   );
 });
 

@@ -10,9 +10,10 @@ import { QuorumbookClient } from "@quorumbook/client";
 import { projectRoot } from "@quorumbook/system/command";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { startSystem } from "@quorumbook/test-support/system";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
-import { ADMIN, System } from "./acceptance/support/system.ts";
+import { ADMIN, WITH_ADMIN } from "./acceptance/support/system.ts";
 
 const run = promisify(execFile);
 // Under vitest's condition "development", the package's name leads to TypeScript, which Node does not load from there.
@@ -110,11 +111,10 @@ test("betting-core runs its README, whose first program has one import and at mo
 });
 
 test("the client runs its README against a book", async () => {
-  const system = await System.startFresh({
-    QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`,
+  const system = await startSystem({
+    ...WITH_ADMIN,
     QUORUMBOOK_NODES: "1",
   });
-  onTestFinished(() => system.dispose());
   const admin = new QuorumbookClient({ url: system.origin });
   await admin.login(ADMIN.username, ADMIN.password);
   // This is the game of the quick start.

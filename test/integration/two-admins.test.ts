@@ -1,30 +1,26 @@
 // A match day by the command line, with the safe settings: staff need a passkey, and money needs two admins.
 // Each test goes on from the one before.
-import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
-import { builtProgram } from "@quorumbook/test-support/programs";
 import { VirtualDevice } from "../../packages/auth-server/test/virtual-device.ts";
 import { Collected, runProgram } from "../../packages/system/test/operator/support/run-program.ts";
-import { startSystem } from "../trials/system/trial-system.ts";
 
 const PASSWORD = "a long phrase for match days";
 const PAGE = "http://localhost";
 const MATCHES = Array.from({ length: 40 }, (_, at) => at + 1);
-const PATIENT = { timeout: 60_000 };
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-two-admins-"));
-let system: Awaited<ReturnType<typeof startSystem>>;
+let system: System;
 let carol: QuorumbookClient;
 
 type Admin = "ann" | "bob" | "server";
 const envOf = (who: Admin): Record<string, string> =>
   who === "server"
     ? { QUORUMBOOK_DATA: system.dataDir, QUORUMBOOK_PASSWORD: PASSWORD }
-    : { QUORUMBOOK_URL: system.entry, XDG_CONFIG_HOME: join(folder, who) };
+    : { QUORUMBOOK_URL: system.origin, XDG_CONFIG_HOME: join(folder, who) };
 const attempt = (who: Admin, line: string) => runProgram(line.split(" "), envOf(who));
 async function run(who: Admin, line: string) {
   const { error, out } = await attempt(who, line);
@@ -49,7 +45,7 @@ function saved(name: string, lines: string[]) {
 /** Does what the page does. */
 async function post(path: string, body: object, token?: string) {
   const headers = { "content-type": "application/json", ...(token && { authorization: `Bearer ${token}` }) };
-  const answer = await fetch(`${system.entry}/api/auth/${path}`, {
+  const answer = await fetch(`${system.origin}/api/auth/${path}`, {
     method: "POST",
     headers,
     body: JSON.stringify(body),
@@ -64,13 +60,12 @@ beforeAll(async () => {
     QUORUMBOOK_ORIGIN: PAGE,
     QUORUMBOOK_RULES: '{"payments": "cashier", "welcome": {"amount": 0}}',
   };
-  system = await startSystem({ ...process.env, ...settings }, [], () => undefined);
-  carol = new QuorumbookClient({ url: system.entry });
+  system = await startSystem(settings);
+  carol = new QuorumbookClient({ url: system.origin });
   await carol.register("carol", PASSWORD);
 });
 
 afterAll(async () => {
-  await system?.close(false);
   rmSync(folder, { recursive: true });
 });
 
@@ -97,7 +92,7 @@ it.each(["ann", "bob"] as const)("%s adds a passkey, and confirms a terminal wit
 
   const terminal = new Collected();
   const loggedIn = runProgram(["login"], envOf(username), terminal);
-  await expect.poll(() => terminal.text, PATIENT).toContain("the code ");
+  await expect.poll(() => terminal.text).toContain("the code ");
   await post(
     "terminal/confirm",
     { code: /the code (\S+)/.exec(terminal.text)![1], ...confirmed },
@@ -127,7 +122,7 @@ it("two admins take a deposit, and the customer's bot bets with a key that its b
     { name: "Bot", scope: "bets", currentPassword: PASSWORD },
     (await carol.session.token())!,
   );
-  const bot = new QuorumbookClient({ url: system.entry, key: made.key });
+  const bot = new QuorumbookClient({ url: system.origin, key: made.key });
   for (const gameId of [1, 2, 40])
     expect((await bot.placeBet({ gameId, outcome: "opt1", stake: 1_000, odds: 2 })).type).toBe("accepted");
   expect((await run("bob", "bet show 1 --json")).keyId).toBe(made.id);
@@ -163,14 +158,13 @@ it("one approval settles the whole day, and no other file", async () => {
 });
 
 it("a node joins, and only the server takes an admin out", async () => {
-  const env = { ...process.env, ...envOf("server") };
-  const { stderr } = await promisify(execFile)(process.execPath, [builtProgram("main"), "cluster", "join"], {
-    env,
+  expect(await system.run(["cluster", "join"])).toMatchObject({
+    code: 0,
+    err: expect.stringContaining("node4"),
   });
-  expect(stderr).toContain("node4");
   expect(String((await attempt("ann", "customer erase bob --yes")).error)).toContain("forbidden");
   await run("server", "disable bob");
-  await expect.poll(async () => (await attempt("bob", "customer show carol")).error, PATIENT).toBeDefined();
+  await expect.poll(async () => (await attempt("bob", "customer show carol")).error).toBeDefined();
   await run("server", "enable bob");
   await run("server", "reset-passkeys bob");
   expect((await post("login", { username: "bob", password: PASSWORD })).user.role).toBe("bettor");

@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { unpackRelease } from "@quorumbook/test-support/released";
+import { newSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { expectStatus } from "./acceptance/support/http.ts";
 import {
@@ -19,7 +20,7 @@ import {
   tryBet,
   World,
 } from "./acceptance/support/people.ts";
-import { ADMIN, System } from "./acceptance/support/system.ts";
+import { WITH_ADMIN } from "./acceptance/support/system.ts";
 
 const RELEASED_VERSION = 3;
 const STAKE = 100;
@@ -51,15 +52,19 @@ describe.each([
   const bets: { readonly key: string; readonly body: object; readonly id: number }[] = [];
 
   beforeAll(async () => {
-    const settings = { QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`, QUORUMBOOK_RATE_LIMIT: "0" };
-    system = await System.startFresh(settings, "quorumbook start", programs.released);
+    const settings = { ...WITH_ADMIN, QUORUMBOOK_RATE_LIMIT: "0" };
+    system = await newSystem({ settings, quorumbook: [process.execPath, programs.released] });
+    await system.start();
     world = await World.of(system);
     game = await world.game({ pricing: { margin: 5_000_000 } });
     ann = await world.richBettor(FUNDS);
     customers.push(ann);
   });
 
-  afterAll(() => system.dispose());
+  afterAll(() => system.close());
+
+  const asAdmin = (words: readonly string[]) =>
+    system.command(words, { env: { QUORUMBOOK_URL: system.origin, QUORUMBOOK_TOKEN: world.admin.token } });
 
   /** Repeats a request until the system answers it, or the test has failed. @returns the id of the bet */
   async function insist(key: string, body: object, failed: AbortSignal): Promise<number> {
@@ -101,16 +106,14 @@ describe.each([
   }
 
   async function changeTo(program: string): Promise<void> {
-    if (hasSnapshot) await system.command(["snapshot"], world.admin.token);
-    expect(await system.stop({ signal: "SIGTERM", toGroup: false })).toEqual({ exitCode: 0, leftBehind: [] });
-    system.program = program;
+    if (hasSnapshot) await asAdmin(["snapshot"]);
+    expect(await system.stop()).toEqual({ exitCode: 0, leftBehind: [] });
+    system.quorumbook = [process.execPath, program];
     await system.start();
   }
 
   async function bookVersion(): Promise<number> {
-    return Number(
-      /the book is at version (\d+)/.exec(await system.command(["status"], world.admin.token))?.[1],
-    );
+    return Number(/the book is at version (\d+)/.exec(await asAdmin(["status"]))?.[1]);
   }
 
   test("starts with the new release, and its book keeps its version", async () => {
@@ -131,7 +134,7 @@ describe.each([
     await underBets(async () => {
       await changeTo(programs.present);
       expect(await bookVersion()).toBe(RELEASED_VERSION);
-      await system.command(["raise-version"], world.admin.token);
+      await asAdmin(["raise-version"]);
     });
     expect(await bookVersion()).toBe(BOOK_VERSION);
   });
@@ -140,7 +143,7 @@ describe.each([
     test("then refuses the old release, which does it no harm", () =>
       underBets(async () => {
         await expect(changeTo(programs.released)).rejects.toThrow(`the log is at version ${BOOK_VERSION}`);
-        system.program = programs.present;
+        system.quorumbook = [process.execPath, programs.present];
         await system.start();
       }));
 

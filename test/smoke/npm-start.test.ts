@@ -1,12 +1,13 @@
 // The other tests start the bundled programs. This one starts the servers from source, as a fresh clone does.
-import { expect, it, onTestFinished } from "vitest";
+import { newSystem } from "@quorumbook/test-support/system";
+import { expect, it } from "vitest";
 import { betOn, place, World } from "../integration/acceptance/support/people.ts";
-import { ADMIN, System } from "../integration/acceptance/support/system.ts";
+import { WITH_ADMIN } from "../integration/acceptance/support/system.ts";
 
 it("npm start serves the page, takes a bet, and ends all its processes on SIGTERM", async () => {
-  const settings = { QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`, QUORUMBOOK_NODES: "1" };
-  const system = await System.startFresh(settings, "npm start");
-  onTestFinished(() => system.dispose());
+  const settings = { ...WITH_ADMIN, QUORUMBOOK_NODES: "1" };
+  const system = await newSystem({ settings });
+  await system.startByNpm(["--fresh"]);
 
   expect(await (await fetch(system.origin)).text()).toContain('<script type="module"');
   const world = await World.of(system);
@@ -14,6 +15,6 @@ it("npm start serves the page, takes a bet, and ends all its processes on SIGTER
   expect(bet).toMatchObject({ bet: { stake: 100 } });
 
   // These are npm, and the one process of a book with one node.
-  expect(system.processes().length).toBeGreaterThanOrEqual(2);
-  expect(await system.stop({ signal: "SIGTERM", toGroup: false })).toEqual({ exitCode: 0, leftBehind: [] });
+  expect(system.program.processes().length).toBeGreaterThanOrEqual(2);
+  expect(await system.stop()).toEqual({ exitCode: 0, leftBehind: [] });
 });

@@ -112,7 +112,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   findingsRoute(app, services, config.dataDir, config.misspelt);
   if (database !== undefined) backupRoutes(app, config, database, guard);
   membersRoute(app, keyRing);
-  await app.register(async (api) => addApi(api as Server, config, services), { prefix: PREFIX });
+  await app.register(async (api) => addApi(api as Server, config, services, guard), { prefix: PREFIX });
   if (webRoot !== undefined) await serveWebApp(app, webRoot, services.site);
   app.addHook("onClose", async () => services.outbox?.close());
   await app.ready();
@@ -123,6 +123,7 @@ async function addApi(
   api: Server,
   { rateLimit: factor, registrations }: AppOptions["config"],
   services: Services,
+  guard: BookGuard | undefined,
 ): Promise<void> {
   await api.register(swagger, {
     openapi: {
@@ -143,6 +144,7 @@ async function addApi(
     // Browsers must download an answer, never render it as a page of this origin.
     reply.header("content-disposition", 'attachment; filename="api.json"');
   });
+  if (guard !== undefined) api.addHook("onRequest", (request) => guard.standing.admit(request));
   authenticateCallers(api, services);
   registerRoute(api, services, registrations);
   loginRoute(api, services);

@@ -24,3 +24,6 @@ export { unixMillis, type UserId, wallClock } from "./units.ts";
 export type { Route } from "./contract/route.ts";
 export { ROUTE_LIST } from "./contract/route-list.ts";
 export { rolesOf } from "./rights/rights.ts";
+export { lackingAccounts, revoke } from "./ended/carry-over.ts";
+export type { AccountChange, AccountsDifference, Revocation } from "./ended/compare-accounts.ts";
+export { SiteEndedError } from "./ended/site-ended-error.ts";

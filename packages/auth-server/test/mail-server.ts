@@ -3,7 +3,8 @@ import type { AddressInfo } from "node:net";
 import PostalMime, { type Email } from "postal-mime";
 import { SMTPServer } from "smtp-server";
 import { buffer } from "node:stream/consumers";
-import { onTestFinished, vi } from "vitest";
+import { waitFor } from "@quorumbook/test-support";
+import { onTestFinished } from "vitest";
 
 export async function mailServer() {
   const passwords: unknown[] = [];
@@ -28,7 +29,7 @@ export async function mailServer() {
   const { port } = server.server.address() as AddressInfo;
   let read = 0;
   async function nextMail(): Promise<Email> {
-    const mail = await vi.waitUntil(() => mails[read], { timeout: 30_000, interval: 10 });
+    const mail = await waitFor(() => mails[read]);
     read += 1;
     return mail;
   }

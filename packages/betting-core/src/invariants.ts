@@ -8,6 +8,7 @@ import type { GameId } from "./base/units.ts";
 import type { Book } from "./book.ts";
 import type { MarketRecord } from "./features/fixtures/markets-of.ts";
 import { checkMultiples } from "./features/multiples/check-multiples.ts";
+import { checkRisk } from "./features/risk/check-risk.ts";
 import { openingHouseMoney } from "./queries/house-statement.ts";
 import { partsHex, rehash } from "./snapshot/book-digest.ts";
 import type { BookState } from "./state/book-state.ts";
@@ -118,6 +119,7 @@ export function checkBook(book: Book): void {
   checkHistory(state);
   checkFixtures(state);
   checkMultiples(state);
+  checkRisk(state);
   const { counters } = state;
   if (state.archive.segments.length === 0)
     same(openingHouseMoney(state), 0, "the house's money before its first movement");

@@ -220,6 +220,10 @@ export async function createGameNode<Log extends ReplicatedLog>(
     new AccountsWatch({
       post,
       book: () => (log.status().ready ? machine.book : undefined),
+      standing() {
+        const id = bookId();
+        return id !== undefined && standing.hasLooked ? { bookId: id, hasEnded: hasEnded() } : undefined;
+      },
       members() {
         const { role, members } = log.status();
         // On NATS, nodes come and go without being added or removed.

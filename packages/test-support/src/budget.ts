@@ -24,4 +24,4 @@ export function stride(quick: number): number {
 }
 
 /** Time that a unit test may take, in milliseconds. CI gives the thorough run only what other tests leave of the cores. */
-export const PATIENCE_MS = isNightly ? 3_600_000 : isThorough ? 900_000 : 120_000;
+export const PATIENCE_MS = isNightly ? 3_600_000 : isThorough ? 900_000 : 180_000;

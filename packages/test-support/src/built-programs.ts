@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, ut
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { projectRoot } from "@quorumbook/system/command";
+import { outputOf } from "./kit/program.ts";
 
 /** `main` is the command `quorumbook`. */
 export type ProgramName = "main" | "node" | "auth" | "gateway" | "nginx";
@@ -38,6 +39,13 @@ let present: string | undefined;
 export function builtProgram(name: ProgramName): string {
   present ??= builtPackage();
   return join(present, "dist", `${name}.js`);
+}
+
+/** Builds the page if its sources have changed. */
+export async function buildPage(): Promise<void> {
+  // Under the NODE_ENV of tests, that would be a development build.
+  const env = { ...process.env, NODE_ENV: "production" };
+  await outputOf([process.execPath, "scripts/bootstrap.mjs"], { cwd: projectRoot, env });
 }
 
 /** The flag with which Node ends a program when its standard input closes, as it does when the parent dies. */

@@ -1,10 +1,9 @@
 // MinIO on loopback, with one empty bucket.
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+import { spawnSync } from "node:child_process";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import { freePorts } from "./free-port.ts";
+import { freeAddress } from "./kit/ports.ts";
+import { Program } from "./kit/program.ts";
 
 export interface S3Server {
   /** The settings of a client. */
@@ -16,7 +15,7 @@ export interface S3Server {
 /** Undefined if `minio` is not installed. */
 export async function startS3(folder: string, bucket: string): Promise<S3Server | undefined> {
   if (spawnSync("minio", ["--version"]).error !== undefined) return undefined;
-  const address = `127.0.0.1:${(await freePorts(1))[0]}`;
+  const address = await freeAddress();
   const [user, password] = ["quorumbook-test", "a-secret-of-the-test"];
   await mkdir(join(folder, "data", bucket), { recursive: true });
   const settings = {
@@ -25,21 +24,14 @@ export async function startS3(folder: string, bucket: string): Promise<S3Server 
     MINIO_UPDATE: "off",
     MINIO_BROWSER: "off",
   };
-  const server = spawn("minio", ["server", "--quiet", "--address", address, join(folder, "data")], {
-    env: { PATH: process.env["PATH"], HOME: folder, ...settings },
-    stdio: "ignore",
+  const server = new Program(["minio", "server", "--quiet", "--address", address, join(folder, "data")], {
+    env: { HOME: folder, ...settings },
+    isShared: true,
   });
-  const ended = once(server, "exit");
-  while ((await fetch(`http://${address}/minio/health/cluster`).catch(() => undefined))?.ok !== true) {
-    if (server.exitCode !== null) throw new Error(`minio ended with ${server.exitCode}`);
-    await sleep(100);
-  }
+  await server.waitFor("is healthy", async () => (await fetch(`http://${address}/minio/health/cluster`)).ok);
   return {
     env: { AWS_ENDPOINT_URL: `http://${address}`, AWS_ACCESS_KEY_ID: user, AWS_SECRET_ACCESS_KEY: password },
     pid: server.pid,
-    async stop() {
-      server.kill("SIGKILL");
-      await ended;
-    },
+    stop: async () => void (await server.stop("SIGKILL")),
   };
 }

@@ -1,5 +1,7 @@
 // Settings from the environment (token lifetime, rate limits, bankroll, node count, first admin), and what survives a
 // restart.
+import { waitFor } from "@quorumbook/test-support";
+import { newSystem, startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { bookIndex, expectRefusal, expectStatus, Http, type Problem } from "./support/http.ts";
 import {
@@ -14,8 +16,7 @@ import {
   World,
 } from "./support/people.ts";
 import { Socket } from "./support/socket.ts";
-import { ADMIN, System } from "./support/system.ts";
-import { waitFor } from "./support/wait-for.ts";
+import { WITH_ADMIN } from "./support/system.ts";
 import { without } from "./support/without.ts";
 
 const TTL_S = 3;
@@ -25,8 +26,8 @@ describe("a system with other settings", () => {
   let world: World;
 
   beforeAll(async () => {
-    system = await System.startFresh({
-      QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`,
+    system = await startSystem({
+      ...WITH_ADMIN,
       QUORUMBOOK_ACCESS_TTL: String(TTL_S),
       QUORUMBOOK_BANKROLL: "50000",
       QUORUMBOOK_NODES: "1",
@@ -34,7 +35,7 @@ describe("a system with other settings", () => {
     world = await World.of(system);
   });
 
-  afterAll(() => system?.dispose());
+  afterAll(() => system?.close());
 
   const expired = (person: Person): Promise<unknown> =>
     waitFor("the token is no longer taken", async () => {
@@ -106,15 +107,14 @@ describe("a system without a configured admin", () => {
   let before: Balance;
 
   const printedAdmin = (): { username: string; password: string } | undefined => {
-    const found = /admin: (\S+), password: (\S+)/.exec(system.output);
+    const found = /admin: (\S+), password: (\S+)/.exec(system.program.output);
     return found === null ? undefined : { username: found[1]!, password: found[2]! };
   };
 
   beforeAll(async () => {
-    system = await System.startFresh({ QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_NODES: "1" }, "npm start");
+    system = await newSystem({ settings: { QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_NODES: "1" } });
+    await system.startByNpm(["--fresh"]);
   });
-
-  afterAll(() => system?.dispose());
 
   it("makes one with a random password and prints it", async () => {
     first = printedAdmin()!;
@@ -132,13 +132,13 @@ describe("a system without a configured admin", () => {
   });
 
   it("ends cleanly when Ctrl-C is pressed twice", async () => {
-    const twice = { signal: "SIGINT", toGroup: true } as const;
+    const twice = { toGroup: "SIGINT" } as const;
     const { exitCode, leftBehind } = await system.stop(twice, twice);
     expect({ exitCode, leftBehind }).toEqual({ exitCode: 0, leftBehind: [] });
   });
 
   it("keeps its data over a restart, and prints the password only once", async () => {
-    await system.start();
+    await system.startByNpm();
     expect(printedAdmin()).toBeUndefined();
     const http = new Http(system.port);
     expectStatus(await http.post("/api/auth/login", first), 200);
@@ -151,12 +151,12 @@ describe("a system without a configured admin", () => {
     const balance = await http.get<Balance>("/api/balance?consistency=linearizable", { token });
     expect(balance.body).toEqual(before);
     expect(bookIndex(balance)).toBeGreaterThan(0);
-    const { exitCode, leftBehind } = await system.stop({ signal: "SIGINT", toGroup: false });
+    const { exitCode, leftBehind } = await system.stop("SIGINT");
     expect({ exitCode, leftBehind }).toEqual({ exitCode: 0, leftBehind: [] });
   });
 
   it("starts empty with --fresh", async () => {
-    await system.start("--fresh");
+    await system.startByNpm(["--fresh"]);
     const http = new Http(system.port);
     const old = { username: bettor.username, password: PASSWORD };
     expectRefusal(await http.post("/api/auth/login", old), 401, "invalid_credentials");

@@ -1,6 +1,7 @@
 // Tests the public API of the whole system, started as a user would, through its entry point. The suites share one
 // system; each creates its own users and games.
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { type System } from "@quorumbook/test-support/system";
+import { beforeAll, expect, it } from "vitest";
 import { accountsSuite } from "./suites/accounts.ts";
 import { badRequestsSuite } from "./suites/bad-requests.ts";
 import { betsSuite } from "./suites/bets.ts";
@@ -15,15 +16,15 @@ import { multiplesSuite } from "./suites/multiples.ts";
 import { socketsSuite } from "./suites/sockets.ts";
 import { tourSuite } from "./tour/tour.ts";
 import { World } from "./support/people.ts";
-import { ADMIN, ON_NATS, System } from "./support/system.ts";
+import { ON_NATS, startVariant, WITH_ADMIN } from "./support/system.ts";
 
 let system: System;
 let theWorld: World;
 const world = (): World => theWorld;
 
 beforeAll(async () => {
-  system = await System.startFresh({
-    QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`,
+  system = await startVariant({
+    ...WITH_ADMIN,
     QUORUMBOOK_RATE_LIMIT: "0",
     // These tests count log entries, so a busy machine must not make the entry point repeat a write.
     QUORUMBOOK_GATEWAY_SILENT_MS: "1000",
@@ -32,8 +33,6 @@ beforeAll(async () => {
   });
   theWorld = await World.of(system);
 });
-
-afterAll(() => system?.dispose());
 
 entryPointSuite(world);
 accountsSuite(world);
@@ -52,7 +51,7 @@ faultsSuite(world);
 balancedBookSuite(world);
 
 it("stops on SIGTERM with exit code 0 and no process left", async () => {
-  expect(system.processes().length).toBeGreaterThan(5);
-  const { exitCode, leftBehind } = await system.stop({ signal: "SIGTERM", toGroup: false });
+  expect(system.program.processes().length).toBeGreaterThan(5);
+  const { exitCode, leftBehind } = await system.stop();
   expect({ exitCode, leftBehind }).toEqual({ exitCode: 0, leftBehind: [] });
 });

@@ -1,16 +1,13 @@
 // examples/cashier between a whole system and a bad provider, and the commands about payments. Each test goes on from
 // the one before.
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
-import { join } from "node:path";
+import { startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Payment, QuorumbookClient } from "@quorumbook/client";
 import { leaderOf } from "@quorumbook/system";
-import { projectRoot, until } from "@quorumbook/system/command";
-import { freePort } from "@quorumbook/test-support";
+import { freePort, type Program, waitFor } from "@quorumbook/test-support";
 import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
-import { startSystem } from "../../trials/system/trial-system.ts";
 import { BadProvider, SECRET } from "./bad-provider.ts";
+import { startCashier } from "./start-cashier.ts";
 
 const IS_NIGHTLY = Number(process.env["QUORUMBOOK_NIGHTLY"] ?? 0) > 0;
 const PAYMENTS = IS_NIGHTLY ? 10_000 : 300;
@@ -22,78 +19,56 @@ const PAYMENTS_EACH = 25;
 const AT_ONCE = 12;
 const OPENING = 100_000;
 
-let system: Awaited<ReturnType<typeof startSystem>>;
+let system: System;
 let provider: BadProvider;
-let cashier: ChildProcess | undefined;
+let cashier: Program;
 let cashierUrl: string;
 let cashierEnv: Record<string, string>;
-let complaints = "";
 let requests = 0;
 const admin = () => staff.commands;
 let staff: QuorumbookClient;
 
 async function run(line: string) {
-  const env = { QUORUMBOOK_URL: system.entry, QUORUMBOOK_TOKEN: (await staff.session.token()) ?? "" };
+  const env = { QUORUMBOOK_URL: system.origin, QUORUMBOOK_TOKEN: (await staff.session.token()) ?? "" };
   const { error, out } = await runProgram(line.split(" "), env);
   if (error !== undefined) throw error as Error;
   return line.endsWith("--json") ? JSON.parse(out) : out;
 }
 
-async function startCashier(): Promise<void> {
-  const program = ["--conditions=@quorumbook/source", join(projectRoot, "examples/cashier/main.ts")];
-  const child = spawn(process.execPath, program, { env: cashierEnv, stdio: ["ignore", "pipe", "pipe"] });
-  cashier = child;
-  child.stderr.on("data", (text: Buffer) => (complaints = (complaints + text.toString()).slice(-2_000)));
-  await Promise.race([once(child.stdout, "data"), once(child, "exit")]);
-  expect(child.exitCode, complaints).toBeNull();
-}
-
-async function killCashier(): Promise<void> {
-  const child = cashier;
-  cashier = undefined;
-  if (child?.kill("SIGKILL")) await once(child, "exit");
-}
-
 async function newCustomer(name: string) {
-  const client = new QuorumbookClient({ url: system.entry });
-  await eventually(
+  const client = new QuorumbookClient({ url: system.origin });
+  await waitFor(
     `${name} registers`,
     async () => (await client.register(name, "a long phrase to pay by")) === null,
   );
-  await eventually("his account opens", async () => (await client.commands.balance()).ok);
+  await waitFor("his account opens", async () => (await client.commands.balance()).ok);
   return { client, userId: client.user?.id as string };
-}
-
-async function eventually<Value>(
-  what: string,
-  read: () => Promise<Value | false | undefined>,
-): Promise<Value> {
-  const value = await until(read, WAIT_MS / 4);
-  if (value === undefined)
-    throw new Error(`It did not happen that ${what}. The cashier said:\n${complaints}`);
-  return value;
 }
 
 /** Two of three payments are deposits, which he pays at once. His first money came without the cashier. */
 async function liveAsCustomer(number: number): Promise<void> {
   const { client, userId } = await newCustomer(`customer-${number}`);
   const opening = { userId, kind: "deposit", amount: OPENING, reference: `opening-${number}` } as const;
-  await eventually(
+  await waitFor(
     "he has money",
     async () => (await admin().call("POST /api/admin/payments", { body: opening })).ok,
   );
   provider.statement.push(opening);
   for (let turn = 0; turn < PAYMENTS_EACH; turn++) {
     const amount = 101 + ((number * 31 + turn * 97) % 2_000);
-    const { id, kind } = await eventually("a payment is requested", async () => {
-      const decision = await (turn % 3 === 2 ? client.withdraw(amount) : client.deposit(amount));
-      if (decision.type === "accepted") return decision.value.payment;
-      expect(decision).toMatchObject({ problem: { code: "too_many_payments" } });
-      return undefined;
-    });
+    const { id, kind } = await waitFor(
+      "a payment is requested",
+      async () => {
+        const decision = await (turn % 3 === 2 ? client.withdraw(amount) : client.deposit(amount));
+        if (decision.type === "accepted") return decision.value.payment;
+        expect(decision).toMatchObject({ problem: { code: "too_many_payments" } });
+        return undefined;
+      },
+      WAIT_MS,
+    );
     requests++;
     if (kind === "withdrawal") continue;
-    const page = await eventually("the cashier leads to the provider's page", async () => {
+    const page = await waitFor("the cashier leads to the provider's page", async () => {
       const answer = await fetch(`${cashierUrl}/pay?payment=${id}`, { redirect: "manual" }).catch(
         () => undefined,
       );
@@ -105,13 +80,13 @@ async function liveAsCustomer(number: number): Promise<void> {
 
 async function killInTurns(): Promise<void> {
   for (let kill = 1; kill <= 2 * KILLS; kill++) {
-    await eventually("payments go on", async () => requests >= (PAYMENTS * kill) / (2 * KILLS + 1));
+    await waitFor("payments go on", async () => requests >= (PAYMENTS * kill) / (2 * KILLS + 1), WAIT_MS);
     if (kill % 2 === 1) {
-      await killCashier();
-      await startCashier();
+      await cashier.stop("SIGKILL");
+      cashier = await startCashier(cashierEnv, true);
       continue;
     }
-    const { nodeId } = await eventually("all nodes run", async () => {
+    const { nodeId } = await waitFor("all nodes run", async () => {
       const nodes = await system.nodes();
       return nodes.every(({ role }) => role !== "unknown") && leaderOf(nodes);
     });
@@ -122,30 +97,26 @@ async function killInTurns(): Promise<void> {
 
 beforeAll(async () => {
   const rules = { payments: "cashier", payoutsByClaim: true, welcome: { amount: 0 } };
-  const settings = { ...process.env, QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_RULES: JSON.stringify(rules) };
-  system = await startSystem(settings, [], () => undefined);
+  const settings = { QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_RULES: JSON.stringify(rules) };
+  system = await startSystem(settings);
   const { username, password } = await system.createAdmin("treasurer");
-  staff = new QuorumbookClient({ url: system.entry });
+  staff = new QuorumbookClient({ url: system.origin });
   await staff.login(username, password);
   const port = await freePort();
   cashierUrl = `http://127.0.0.1:${port}`;
   provider = new BadProvider(`${cashierUrl}/webhook`);
   await provider.listen(await freePort());
   cashierEnv = {
-    QUORUMBOOK_URL: system.entry,
+    QUORUMBOOK_URL: system.origin,
     QUORUMBOOK_KEY: (await run("keys create Cashier --scope cashier --json")).key,
     PROVIDER_URL: provider.url,
     WEBHOOK_SECRET: SECRET,
     CASHIER_PORT: String(port),
   };
-  await startCashier();
-}, 240_000);
-
-afterAll(async () => {
-  provider?.close();
-  await killCashier();
-  await system?.close(false);
+  cashier = await startCashier(cashierEnv, true);
 });
+
+afterAll(() => provider?.close());
 
 it(`after ${PAYMENTS} payments with lost messages and killed programs, both sides agree to the cent`, {
   timeout: WAIT_MS,
@@ -156,11 +127,15 @@ it(`after ${PAYMENTS} payments with lost messages and killed programs, both side
       await liveAsCustomer(number);
   };
   await Promise.all([killInTurns(), ...Array.from({ length: AT_ONCE }, serveCustomers)]);
-  await eventually("every payment is decided, and every webhook answered", async () => {
-    const query = { state: "requested", consistency: "linearizable" } as const;
-    const list = await admin().call("GET /api/admin/payments", { query });
-    return list.ok && list.value.items.length === 0 && provider.open.size === 0;
-  });
+  await waitFor(
+    "every payment is decided, and every webhook answered",
+    async () => {
+      const query = { state: "requested", consistency: "linearizable" } as const;
+      const list = await admin().call("GET /api/admin/payments", { query });
+      return list.ok && list.value.items.length === 0 && provider.open.size === 0;
+    },
+    WAIT_MS,
+  );
   expect(Object.keys(provider.seen)).toHaveLength(4 + 6 + 3);
 
   const byReference = (one: { reference: string }, other: { reference: string }) =>
@@ -198,27 +173,27 @@ it("the cashier takes no webhook with a wrong signature, or about another book",
   const event = { type: "deposit.arrived", data } as const;
   expect(await provider.post(event, "whsec_b3RoZXI=")).toBe(401);
   expect(await provider.post(event)).toBe(503);
-  await expect.poll(() => complaints).toContain("although it was never restored");
+  await expect.poll(() => cashier.err).toContain("although it was never restored");
 });
 
 it("a withdrawal waits while a chargeback has left its owner in debt", async () => {
-  await killCashier();
+  await cashier.stop("SIGKILL");
   const { client, userId } = await newCustomer("debtor");
   await run("payment enter deposit debtor 50 --reference card-1");
   expect(await client.withdraw(4_000)).toMatchObject({ type: "accepted" });
   expect(await run("payment enter chargeback debtor 50 --reference card-2")).toContain("Balance: -40.00");
-  await startCashier();
-  await expect.poll(() => complaints).toContain(`of customer ${userId} waits: customer_in_debt`);
+  cashier = await startCashier(cashierEnv, true);
+  await expect.poll(() => cashier.err).toContain(`of customer ${userId} waits: customer_in_debt`);
   const payouts = () => provider.payouts.filter((payout) => payout.userId === userId);
   expect(payouts()).toEqual([]);
 
   await run("payment enter deposit debtor 40 --reference card-3");
-  await eventually("it is decided", async () => (await run("payment list --json")).items.length === 0);
+  await waitFor("it is decided", async () => (await run("payment list --json")).items.length === 0);
   expect(payouts()).toMatchObject([{ amount: 4_000 }]);
 });
 
 it("a person does the cashier's work on the command line", async () => {
-  await killCashier();
+  await cashier.stop("SIGKILL");
   const { client } = await newCustomer("ann");
   const idOf = async (asked: ReturnType<typeof client.deposit>) => {
     const decision = await asked;

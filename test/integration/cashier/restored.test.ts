@@ -1,7 +1,4 @@
 // examples/cashier beside a restored book.
-import { spawn } from "node:child_process";
-import { join } from "node:path";
-import { projectRoot } from "@quorumbook/system/command";
 import { freePort } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import {
@@ -10,10 +7,9 @@ import {
   OLD,
 } from "../../../packages/node-server/test/integration/payments/cashier-node.ts";
 import { Provider, SECRET } from "../../trials/burn/payments/provider.ts";
+import { startCashier } from "./start-cashier.ts";
 
-it("a customer cannot withdraw again what a lost payout is still bringing him", {
-  timeout: 120_000,
-}, async () => {
+it("a customer cannot withdraw again what a lost payout is still bringing him", async () => {
   const { node, admin, balanceOf } = await cashierNode({ isRestored: true });
   const port = await freePort();
   const provider = new Provider(`http://127.0.0.1:${port}/webhook`, () => 0.9);
@@ -35,18 +31,12 @@ it("a customer cannot withdraw again what a lost payout is still bringing him", 
     WEBHOOK_SECRET: SECRET,
     CASHIER_PORT: String(port),
   };
-  const program = ["--conditions=@quorumbook/source", join(projectRoot, "examples/cashier/main.ts")];
-  const cashier = spawn(process.execPath, program, { env, stdio: ["ignore", "ignore", "pipe"] });
-  onTestFinished(() => void cashier.kill("SIGKILL"));
-  let complaints = "";
-  cashier.stderr.on("data", (text: Buffer) => (complaints += text.toString()));
+  const cashier = await startCashier(env);
   const sentTo = () =>
     provider.ledger.filter(({ orderedBy }) => orderedBy === "new").map(({ userId }) => userId);
 
-  await expect
-    .poll(() => complaints, { timeout: 60_000 })
-    .toContain("of customer bob waits: customer_in_debt");
-  await expect.poll(sentTo, { timeout: 30_000 }).toEqual(["ann"]);
-  expect(complaints).toContain("Payout po-5 needs a person");
+  await cashier.says("of customer bob waits: customer_in_debt");
+  await expect.poll(sentTo).toEqual(["ann"]);
+  expect(cashier.err).toContain("Payout po-5 needs a person");
   expect(balanceOf("bob")).toBe(-5_000);
 });

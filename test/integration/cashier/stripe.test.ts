@@ -1,22 +1,17 @@
 // examples/cashier with Stripe's library, between a restored book and a mock of Stripe.
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { projectRoot } from "@quorumbook/system/command";
-import { freePort } from "@quorumbook/test-support";
+import { freePort, newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { KEY } from "../../../packages/node-server/test/integration/payments/cashier-node.ts";
 import { restored } from "../../../packages/node-server/test/reconciliation/restored.ts";
 import { STRIPE_KEY, StripeMock, WEBHOOK_SECRET } from "./stripe-mock.ts";
+import { startCashier } from "./start-cashier.ts";
 
 /** Ann has 70.00 and Bob 50.00. Her withdrawal 3 of 30.00 and his deposit 4 of 20.00 wait. */
 async function start() {
   const book = await restored({ version: 5 });
-  const home = await mkdtemp(join(tmpdir(), "quorumbook-stripe-"));
-  onTestFinished(() => rm(home, { recursive: true }));
-  const accountsFile = join(home, "accounts.json");
+  const accountsFile = join(newFolder(), "accounts.json");
   await writeFile(accountsFile, "{}");
   const port = await freePort();
   const stripe = new StripeMock(`http://127.0.0.1:${port}/webhook`);
@@ -33,18 +28,12 @@ async function start() {
     STRIPE_ACCOUNTS: accountsFile,
     RETURN_URL: "http://127.0.0.1/account",
   };
-  const program = ["--conditions=@quorumbook/source", join(projectRoot, "examples/cashier/main.ts")];
-  const cashier = spawn(process.execPath, program, { env, stdio: ["ignore", "pipe", "pipe"] });
-  onTestFinished(() => void cashier.kill("SIGKILL"));
-  let complaints = "";
-  cashier.stderr.on("data", (text: Buffer) => (complaints += text.toString()));
-  await Promise.race([once(cashier.stdout, "data"), once(cashier, "exit")]);
-  expect(cashier.exitCode, complaints).toBeNull();
+  const cashier = await startCashier(env);
   const pageOf = async (id: number) =>
     (await fetch(`http://127.0.0.1:${port}/pay?payment=${id}`, { redirect: "manual" })).headers.get(
       "location",
     )!;
-  return { ...book, stripe, accountsFile, pageOf, complaints: () => complaints };
+  return { ...book, stripe, accountsFile, pageOf, complaints: () => cashier.err };
 }
 
 it("deposits, refunds and disputes move once in any order, and Stripe's statement agrees with them", async () => {
@@ -99,11 +88,11 @@ it("deposits, refunds and disputes move once in any order, and Stripe's statemen
 it("a withdrawal waits for the customer's account, is sent once although its answer is lost, and can come back", async () => {
   const { stripe, accountsFile, complaints, admin, balanceOf } = await start();
   await admin("payments/reconcile", { accept: "Nothing is lost" });
-  await expect.poll(complaints, { timeout: 60_000 }).toContain("has no connected account for this customer");
+  await expect.poll(complaints).toContain("has no connected account for this customer");
   stripe.losesAnswer = true;
   await writeFile(accountsFile, '{ "ann": "acct_ann" }');
   const state = async () => (await admin("payments/3")).body["state"];
-  await expect.poll(state, { timeout: 60_000 }).toBe("confirmed");
+  await expect.poll(state).toBe("confirmed");
   expect(stripe.transfers).toMatchObject([{ amount: 3_000, currency: "eur", destination: "acct_ann" }]);
 
   const [sent] = stripe.transfers;

@@ -1,8 +1,8 @@
 // The whole system under the simulated rules of macOS and Windows.
-import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { promisify } from "node:util";
+import { startSystem, type System } from "@quorumbook/test-support/system";
+import { freePorts, runToEnd } from "@quorumbook/test-support";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { projectRoot } from "@quorumbook/system/command";
 import { builtProgram } from "@quorumbook/test-support/programs";
@@ -11,7 +11,6 @@ import { House } from "../../trials/crowd/house.ts";
 import { registerPeople } from "../../trials/crowd/register-people.ts";
 import { Session } from "../../trials/crowd/session.ts";
 import { Tally } from "../../trials/crowd/tally.ts";
-import { startSystem } from "../../trials/system/trial-system.ts";
 import { waitUntilBack } from "../../trials/system/wait-until-back.ts";
 
 let folder: string;
@@ -23,7 +22,6 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 function simulating(system: string, more: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
   return {
-    PATH: process.env["PATH"],
     NODE_OPTIONS: `--conditions=@quorumbook/source --import=${new URL("simulated-system.ts", import.meta.url).href}`,
     NODE_COMPILE_CACHE:
       process.env["NODE_COMPILE_CACHE"] ?? join(projectRoot, "node_modules/.cache/compiled"),
@@ -34,27 +32,20 @@ function simulating(system: string, more: NodeJS.ProcessEnv = {}): NodeJS.Proces
   };
 }
 
-function node(
-  env: NodeJS.ProcessEnv,
-  ...args: string[]
-): Promise<{ code?: number; stdout: string; stderr: string }> {
-  return promisify(execFile)(process.execPath, args, { env }).catch(
-    (failure: { code: number; stdout: string; stderr: string }) => failure,
-  );
-}
+const node = (env: NodeJS.ProcessEnv, ...args: string[]) => runToEnd([process.execPath, ...args], { env });
 
 function traced(): string[] {
   return [...new Set(readFileSync(join(folder, "trace"), "utf8").trim().split("\n"))].toSorted();
 }
 
-async function betAcrossRestart(system: Awaited<ReturnType<typeof startSystem>>) {
+async function betAcrossRestart(system: System) {
   const tally = new Tally();
   const credentials = await system.createAdmin("boss");
   const game = { question: "Does it run?", category: "virtual", outcomes: ["yes", "no"] } as const;
-  const { id: gameId } = await new House(await Session.logIn(system.entry, credentials), tally).openGame(
+  const { id: gameId } = await new House(await Session.logIn(system.origin, credentials), tally).openGame(
     game,
   );
-  const [person] = await registerPeople(system.entry, "guest", 1);
+  const [person] = await registerPeople(system.origin, "guest", 1);
   const bettor = new Bettor(person!, tally);
   await bettor.open();
   const request = { gameId, outcome: "opt1", stake: 100, odds: 1.5, accept: "any" } as const;
@@ -67,45 +58,37 @@ async function betAcrossRestart(system: Awaited<ReturnType<typeof startSystem>>)
 }
 
 it("on an Intel Mac, the system takes bets, and syncs each write of the log", async () => {
-  const system = await startSystem(simulating("darwin"), [], () => undefined);
-  try {
-    await betAcrossRestart(system);
-  } finally {
-    await system.close(false);
-  }
+  const system = await startSystem(simulating("darwin"));
+  await betAcrossRestart(system);
   expect(traced()).toEqual(["Node's argon2", "log synced"]);
 });
 
 it("on Windows, the system takes bets, backs up, grows and stops in order", async () => {
-  const system = await startSystem(simulating("win32"), [], () => undefined);
+  const system = await startSystem(simulating("win32"));
   const logOf = (name: string) => readFileSync(join(system.dataDir, "logs", `${name}.log`), "utf8");
-  try {
-    const { username, password } = await betAcrossRestart(system);
-    await expect(system.control.act("pause", "node2")).rejects.toThrow("Windows cannot pause a process");
+  const { username, password } = await betAcrossRestart(system);
+  await expect(system.control.act("pause", "node2")).rejects.toThrow("Windows cannot pause a process");
 
-    const env = simulating("win32", {
-      QUORUMBOOK_URL: system.entry,
-      QUORUMBOOK_USER: username,
-      QUORUMBOOK_PASSWORD: password,
-    });
-    const file = join(folder, "new", "book.backup");
-    const backup = await node(
-      env,
-      builtProgram("main"),
-      "backup",
-      file,
-      "--url",
-      (await system.origins()).get("node2")!,
-    );
-    expect(existsSync(file), backup.stderr).toBe(true);
+  const env = simulating("win32", {
+    QUORUMBOOK_URL: system.origin,
+    QUORUMBOOK_USER: username,
+    QUORUMBOOK_PASSWORD: password,
+  });
+  const file = join(folder, "new", "book.backup");
+  const backup = await node(
+    env,
+    builtProgram("main"),
+    "backup",
+    file,
+    "--url",
+    (await system.origins()).get("node2")!,
+  );
+  expect(existsSync(file), backup.err).toBe(true);
 
-    await system.control.join(false);
-    await expect.poll(() => logOf("gateway")).toMatch(/nodes: (?:[\d.:]+, ){3}/);
-  } finally {
-    await system.close(true);
-  }
+  await system.control.join(false);
+  await expect.poll(() => logOf("gateway")).toMatch(/nodes: (?:[\d.:]+, ){3}/);
+  await system.stop();
   const logs = [logOf("gateway"), logOf("node3")];
-  rmSync(system.dataDir, { recursive: true });
   expect(logs).toEqual([
     expect.stringContaining("SIGTERM: stopping"),
     expect.stringContaining("the node has stopped"),
@@ -120,6 +103,7 @@ it.each([
   // The simulation lets this one refuse to sync a folder.
   ["win32", "ReFS", "game-node", 70, /cannot be synced \(EISDIR\), so a power cut could lose data/],
 ])("on %s and %s, %s refuses to start", async (system, disk, program, code, reason) => {
+  const [raftPort, httpPort, authPort] = await freePorts(3);
   const env = simulating(system, {
     SIMULATED_DISK: disk,
     QUORUMBOOK_NODE_DATA: join(folder, "node"),
@@ -127,22 +111,22 @@ it.each([
     QUORUMBOOK_NODE_ID: "a",
     QUORUMBOOK_CLUSTER_ID: "book",
     QUORUMBOOK_CLUSTER_SECRET: "s".repeat(43),
-    QUORUMBOOK_PEERS: "a=127.0.0.1:23901",
-    QUORUMBOOK_RAFT_PORT: "23901",
-    QUORUMBOOK_HTTP_PORT: "23902",
-    QUORUMBOOK_AUTH_PORT: "23903",
-    QUORUMBOOK_JWKS_URL: "http://127.0.0.1:23903/jwks.json",
+    QUORUMBOOK_PEERS: `a=127.0.0.1:${raftPort}`,
+    QUORUMBOOK_RAFT_PORT: `${raftPort}`,
+    QUORUMBOOK_HTTP_PORT: `${httpPort}`,
+    QUORUMBOOK_AUTH_PORT: `${authPort}`,
+    QUORUMBOOK_JWKS_URL: `http://127.0.0.1:${authPort}/jwks.json`,
     QUORUMBOOK_CLOCK_WAIT: "0",
   });
   const ended = await node(env, builtProgram("main"), program);
-  expect([ended.code, ended.stdout + ended.stderr]).toEqual([code, expect.stringMatching(reason)]);
+  expect([ended.code, ended.out + ended.err]).toEqual([code, expect.stringMatching(reason)]);
 });
 
 it.each([
   [["start", "--nginx"], "--nginx needs signals"],
   [["service"], "only Linux has"],
 ])("on Windows, %j is refused with the reason", async (words, reason) => {
-  expect((await node(simulating("win32"), builtProgram("main"), ...words)).stderr).toContain(reason);
+  expect((await node(simulating("win32"), builtProgram("main"), ...words)).err).toContain(reason);
 });
 
 it("on Windows, a backup goes to a network drive, whose folders cannot be flushed", async () => {
@@ -151,7 +135,7 @@ it("on Windows, a backup goes to a network drive, whose folders cannot be flushe
     import { FolderPlace } from "${place.href}";
     await new FolderPlace(process.argv[1]).put("books/one", [Buffer.from("bets")]);`;
   const env = simulating("win32", { SIMULATED_DISK: "share" });
-  expect((await node(env, "--input-type=module", "-e", script, folder)).stderr).toBe("");
+  expect((await node(env, "--input-type=module", "-e", script, folder)).err).toBe("");
   expect(readFileSync(join(folder, "books/one"), "utf8")).toBe("bets");
 });
 
@@ -160,7 +144,7 @@ it("on Windows, a child that stops after Ctrl-C is not ended by the SIGTERM that
     import { passSignalsOn, raise } from "@quorumbook/raft-store/platform";
     passSignalsOn({ kill: console.log });
     for (const signal of ["SIGTERM", "SIGINT", "SIGTERM"]) raise(signal);`;
-  expect((await node(simulating("win32"), "--input-type=module", "-e", script)).stdout).toBe("SIGTERM\n");
+  expect((await node(simulating("win32"), "--input-type=module", "-e", script)).out).toBe("SIGTERM\n");
 });
 
 it("on Windows, programs end in .exe, npm runs through a shell, and its scripts get an exec", async () => {
@@ -182,8 +166,8 @@ it("on Windows, programs end in .exe, npm runs through a shell, and its scripts 
       [installWords(folder, folder + "/node.exe"), installWords(folder)],
       [isParentGone(process.pid), isParentGone(shell.pid)],
     ]));`;
-  const { stdout, stderr } = await node(simulating("win32"), "--input-type=module", "-e", script, folder);
-  expect(JSON.parse(stdout || "null"), stderr).toEqual([
+  const { out, err } = await node(simulating("win32"), "--input-type=module", "-e", script, folder);
+  expect(JSON.parse(out || "null"), err).toEqual([
     join(folder, "caddy.exe"),
     "a/b",
     7,

@@ -1,18 +1,14 @@
 // Follows docs/operate/recovery.md on one machine: the system burns while bets arrive, and is restored from its continuous backup.
-import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { verifyReceipt } from "@quorumbook/betting-core";
-import { projectRoot, until } from "@quorumbook/system/command";
-import { startS3, freeEntryPort } from "@quorumbook/test-support";
+import { projectRoot } from "@quorumbook/system/command";
+import { freeEntryPort, outputOf, Program, startS3 } from "@quorumbook/test-support";
 import { expect, onTestFinished } from "vitest";
 
 const PASSWORD = "a password for tests";
-const PATIENCE_MS = 100_000;
 const ADDRESS = "s3://example-backups/book";
 
 /** @param outer its PATH has the command `quorumbook` */
@@ -36,28 +32,12 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
     QUORUMBOOK_URL: url,
     QUORUMBOOK_RATE_LIMIT: "0",
   };
-  const shell = async (script: string) =>
-    (await promisify(execFile)("bash", ["-euc", script], { cwd: home, env })).stdout;
+  const shell = (script: string) => outputOf(["bash", "-euc", script], { cwd: home, env });
 
-  async function serve(
-    script: string,
-    more: object = {},
-  ): Promise<{ readonly child: ChildProcess; readonly output: string }> {
-    const child = spawn("bash", ["-c", `exec ${script}`], {
-      cwd: home,
-      env: { ...env, ...more },
-      stdio: ["ignore", "pipe", "pipe"],
-    });
-    const ended = once(child, "close");
-    onTestFinished(async () => {
-      child.kill();
-      await ended;
-    });
-    let output = "";
-    for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += String(text)));
-    await until(() => output.includes("is ready:") || child.exitCode !== null, PATIENCE_MS);
-    expect(output).toContain("is ready:");
-    return { child, output };
+  async function serve(script: string, more: object = {}): Promise<Program> {
+    const system = new Program(["bash", "-c", `exec ${script}`], { cwd: home, env: { ...env, ...more } });
+    await system.ready();
+    return system;
   }
 
   async function call(path: string, token?: string, body?: object) {
@@ -88,7 +68,6 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
   await expect
     .poll(
       async () => JSON.parse(await shell(`quorumbook verify ${address} --key backup.key --json`)) as object,
-      { timeout: PATIENCE_MS },
     )
     .toHaveProperty("accounts");
   const beforeAnn = new Date().toISOString();
@@ -121,7 +100,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
     };
     return view.nodes.find(({ nodeId }) => nodeId === view.nodeId)?.digest;
   };
-  await expect.poll(async () => (await ownDigest())?.index, { timeout: PATIENCE_MS }).toBeGreaterThan(0);
+  await expect.poll(async () => (await ownDigest())?.index).toBeGreaterThan(0);
   const point = { ...(await ownDigest()), time: new Date().toISOString() };
   await shell(snapshot);
   await bet();
@@ -131,7 +110,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
       unknown
     >;
   await expect
-    .poll(() => verified(), { timeout: PATIENCE_MS })
+    .poll(() => verified())
     .toMatchObject({
       accounts: { users: 3 },
       index: expect.toSatisfy((index: number) => index > (point.index ?? 0)) as number,
@@ -168,8 +147,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
     expect(await verifyReceipt(signed as never, Object.values(publishedKey)[0] as string)).toMatchObject({
       valid: true,
     });
-  second.child.kill();
-  await once(second.child, "close");
+  await second.stop();
 
   // With accounts from before their registration, the book has customers without a user.
   await rm(join(home, "data"), { recursive: true });

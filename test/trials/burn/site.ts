@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
 import { CommandError, until } from "@quorumbook/system/command";
-import { startS3, freeEntryPort } from "@quorumbook/test-support";
+import { startS3 } from "@quorumbook/test-support";
+import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 
 export const PASSWORD = "a password for the trial";
@@ -46,7 +47,7 @@ export class Site {
   static async create(): Promise<Site> {
     const home = await mkdtemp(join(tmpdir(), "quorumbook-burn-"));
     const s3 = await startS3(join(home, "s3"), "backups");
-    return new Site(home, await freeEntryPort(), s3);
+    return new Site(home, await findFreeEntryPort(3), s3);
   }
 
   async start(): Promise<void> {

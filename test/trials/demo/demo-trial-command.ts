@@ -5,8 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type DemoState, QuorumbookClient } from "@quorumbook/client";
 import { HOST } from "@quorumbook/system";
 import { CommandError, exitCodes, readOptions, until, wholeNumber } from "@quorumbook/system/command";
-import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
+import { freeEntryPort } from "@quorumbook/test-support";
 import { checkBook, noFindings } from "../crowd/checks.ts";
 
 const HELP = `Starts the demonstration, and kills its leader again and again while the crowd bets.

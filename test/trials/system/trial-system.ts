@@ -1,8 +1,3 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import {
   type AdminCredentials,
   ControlClient,
@@ -11,13 +6,11 @@ import {
   readDataDir,
   streamLeader,
 } from "@quorumbook/system";
-import { CommandError, projectRoot, until } from "@quorumbook/system/command";
-import { freeEntryPort } from "@quorumbook/test-support";
+import { CommandError, projectRoot } from "@quorumbook/system/command";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
+import { newSystem } from "@quorumbook/test-support/system";
 import type { AuditedNodes } from "../crowd/audit.ts";
 
-/** The longest wait for a temporary system to start. */
-const START_MS = 150_000;
 const NODES = 3;
 const NATS_SERVERS = 3;
 
@@ -93,38 +86,23 @@ export async function startSystem(
   say: (line: string) => void,
   program = builtProgram("main"),
 ): Promise<TrialSystem & { readonly dataDir: string }> {
-  const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-trial-"));
-  const onNats = options.includes("--nats");
-  const port = await freeEntryPort();
-  say(`starting a system of its own on port ${port}, with its data in ${dataDir}`);
-  const child = spawn(process.execPath, [exitWithParent(), program, "start", ...options], {
+  const system = await newSystem({
+    settings: { ...env, QUORUMBOOK_NODES: String(NODES) },
+    quorumbook: [process.execPath, exitWithParent(), program],
     cwd: projectRoot,
-    env: {
-      ...env,
-      PORT: String(port),
-      QUORUMBOOK_DATA: dataDir,
-      QUORUMBOOK_NODES: String(NODES),
-    },
-    // The system exits when this pipe closes.
-    stdio: ["pipe", "pipe", "inherit"],
-    detached: true,
   });
-  let output = "";
-  child.stdout.on("data", (chunk: Buffer) => (output += chunk.toString()));
-  const exited = once(child, "exit");
+  const { port, dataDir } = system;
+  say(`starting a system of its own on port ${port}, with its data in ${dataDir}`);
   const close = async (keepData: boolean) => {
-    child.kill("SIGTERM");
-    await exited;
+    if (keepData) system.keepFolder();
+    await system.close();
     if (keepData) say(`the data and logs are kept in ${dataDir}`);
-    else rmSync(dataDir, { recursive: true, force: true });
   };
-  const control = await until(() => {
-    if (child.exitCode !== null) throw new CommandError(`the system did not start:\n${output}`);
-    return output.includes("Quorumbook is ready") && ControlClient.find(dataDir);
-  }, START_MS);
-  if (control === undefined) {
+  const running = system.launch(["start", ...options]);
+  running.child.stderr?.pipe(process.stderr);
+  await running.ready().catch(async (cause: unknown) => {
     await close(true);
-    throw new CommandError(`the system was not ready within ${START_MS / 1000} s:\n${output}`);
-  }
-  return { ...connected(control, port, true, onNats, close), dataDir };
+    throw new CommandError(`the system did not start:\n${running.out}`, undefined, { cause });
+  });
+  return { ...connected(system.control, port, true, options.includes("--nats"), close), dataDir };
 }

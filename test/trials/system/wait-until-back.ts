@@ -5,7 +5,7 @@ import type { TrialSystem } from "./trial-system.ts";
 const CATCH_UP_MS = 90_000;
 
 /** Waits until a node that was killed or paused answers again. @throws Error where it does not */
-export async function waitUntilBack(system: TrialSystem, nodeId: string): Promise<void> {
+export async function waitUntilBack(system: Pick<TrialSystem, "nodes">, nodeId: string): Promise<void> {
   const back = await until(async () => {
     const nodes = await system.nodes();
     return nodes.find((one) => one.nodeId === nodeId)?.role !== "unknown";

@@ -1,4 +1,5 @@
 // Checks a name and password. Every kind of failure takes the same work and gets the same answer.
+import { SiteEndedError } from "../ended/site-ended-error.ts";
 import type { UserId } from "../units.ts";
 import { usernameKey } from "../users/user.ts";
 import type { Accounts, VerifiedUser } from "./accounts.ts";
@@ -122,11 +123,18 @@ async function checkPassword(
   let { passwordHash } = credentials;
   if (hasher.isOutdated(passwordHash)) {
     const upgraded = await hasher.hash(password);
-    const isUpgraded = await users.upgradePasswordHash(credentials.id, passwordHash, upgraded);
+    const isUpgraded = await users
+      .upgradePasswordHash(credentials.id, passwordHash, upgraded)
+      .catch(unlessEnded);
     // Another login upgraded the hash meanwhile, or the password changed. Check against the current hash.
-    if (!isUpgraded) return await checkPassword(accounts, username, password);
-    passwordHash = upgraded;
+    if (isUpgraded === false) return await checkPassword(accounts, username, password);
+    if (isUpgraded === true) passwordHash = upgraded;
   }
   const device = devices.issue({ name: usernameKey(credentials.username), passwordHash });
   return { user: { ...credentials, passwordHash }, device };
+}
+
+/** An ended site keeps the outdated hash, and lets the user in. */
+function unlessEnded(error: unknown): undefined {
+  if (!(error instanceof SiteEndedError)) throw error;
 }

@@ -1,20 +1,27 @@
-// Compares the accounts with the book. Game nodes report its first customers at a path that the entry point hides.
+// Compares the accounts with the book. Game nodes report its first customers, and whether it has ended, at a path
+// that the entry point hides.
 import { ConfigError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
+import { SiteStanding } from "../ended/site-standing.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { guarded } from "../storage/guard.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { beginningOf, haveLost } from "./lost-accounts.ts";
 
-const Report = Type.Object({ customers: Type.Array(Type.String({ maxLength: 64 }), { maxItems: 100 }) });
+/** A node that has not caught up with the book names no customers. */
+const Report = Type.Object({
+  customers: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: 100 })),
+  bookId: Type.Optional(Type.String({ pattern: "^[0-9a-f]{16}$" })),
+  hasEnded: Type.Optional(Type.Boolean()),
+});
 
 /** Nodes and probes need these while the server waits for the book. */
 const ALWAYS_SERVED = new Set(["/internal/book", "/healthz", "/metrics"]);
 
 export interface BookGuardOptions {
-  readonly config: Pick<AuthConfig, "databaseUrl" | "awaitsBook">;
+  readonly config: Pick<AuthConfig, "dataDir" | "databaseUrl" | "awaitsBook">;
   readonly database: SqlDatabase;
   /** It is called once, before the server takes requests. Until then, an empty database stays fit for a restore. */
   readonly beforeServing: () => Promise<void>;
@@ -23,6 +30,7 @@ export interface BookGuardOptions {
 
 export class BookGuard {
   readonly #options: BookGuardOptions;
+  readonly standing: SiteStanding;
   #isWaiting = true;
   #opening: Promise<void> | undefined;
   /** Once book and accounts have agreed, no report can stop this process. */
@@ -30,6 +38,7 @@ export class BookGuard {
 
   constructor(options: BookGuardOptions) {
     this.#options = options;
+    this.standing = new SiteStanding(options.config.dataDir, options.config.awaitsBook === true);
   }
 
   /** Only accounts without a customer wait for the book. So logins do not depend on the nodes. */
@@ -50,20 +59,26 @@ export class BookGuard {
       const detail = "The accounts have not yet been compared with the book. Try again.";
       throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 });
     });
-    app.post("/internal/book", { schema: { hide: true, body: Report } }, async ({ body: { customers } }) => {
-      const { onFatal } = this.#options;
-      const withoutUser = customers.length - (await this.#countUsers(customers));
-      if (!this.#hasAgreed && (await this.hasLost(customers[0]))) {
-        this.#isWaiting = true;
-        onFatal(this.#loss());
-      } else {
-        if (!this.#hasAgreed && withoutUser > 0)
-          app.log.warn({ withoutUser }, "customers of the book have no user here; see quorumbook check");
-        this.#hasAgreed ||= customers.length > 0;
-        await this.#open().catch(onFatal);
-      }
-      return { withoutUser, isEmbedded: this.#options.database.kind === "sqlite" };
-    });
+    app.post(
+      "/internal/book",
+      { schema: { hide: true, body: Report } },
+      async ({ body: { customers, ...standing } }) => {
+        await this.standing.note(standing);
+        if (customers === undefined) return {};
+        const { onFatal } = this.#options;
+        const withoutUser = customers.length - (await this.#countUsers(customers));
+        if (!this.#hasAgreed && (await this.hasLost(customers[0]))) {
+          this.#isWaiting = true;
+          onFatal(this.#loss());
+        } else {
+          if (!this.#hasAgreed && withoutUser > 0)
+            app.log.warn({ withoutUser }, "customers of the book have no user here; see quorumbook check");
+          this.#hasAgreed ||= customers.length > 0;
+          await this.#open().catch(onFatal);
+        }
+        return { withoutUser, isEmbedded: this.#options.database.kind === "sqlite" };
+      },
+    );
   }
 
   async #open(): Promise<void> {

@@ -35,6 +35,14 @@ export function checkAccounts(copy: AsyncIterable<Uint8Array>): Promise<CopiedAc
   return read(copy, { file: () => undefined, rows: () => Promise.resolve() });
 }
 
+/** Gives the rows of a copy to `take`, a few at a time. */
+export function readRows(
+  copy: AsyncIterable<Uint8Array>,
+  take: (...batch: Parameters<Receiver["rows"]>) => void,
+): Promise<CopiedAccounts> {
+  return read(copy, { file: () => undefined, rows: (...batch) => Promise.resolve(take(...batch)) });
+}
+
 /**
  * Fills an empty database, of either kind, from a copy. All rows arrive or none. A new key then replaces the signing
  * keys, because tokens from before the restore could otherwise outlive their logins.

@@ -48,6 +48,8 @@ interface Shape {
   readonly refusals?: readonly ProblemCode[];
   /** Requests of one address a minute, in place of the server's general limit. */
   readonly perMinute?: number;
+  /** An ended site refuses every write without this. It is for the ways of signing in and out. */
+  readonly evenIfEnded?: true;
 }
 
 interface Write {

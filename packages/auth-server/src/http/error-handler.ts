@@ -1,5 +1,6 @@
 // Turns every error into problem+json. It names the client's mistakes and hides internal failures.
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
+import { SiteEndedError } from "../ended/site-ended-error.ts";
 import { StoreError } from "../errors.ts";
 import { ProblemError, type Refusal, sendProblem } from "./problem.ts";
 
@@ -59,6 +60,7 @@ export function notFound(reply: FastifyReply): FastifyReply {
 
 function refusalOf(error: FastifyError | Error): Refusal {
   if (error instanceof ProblemError) return error.refusal;
+  if (error instanceof SiteEndedError) return { code: "book_ended", detail: error.message, retryAfter: 10 };
   if (error instanceof StoreError) {
     return { code: "overloaded", detail: "The account database is unavailable. Try again.", retryAfter: 2 };
   }

@@ -107,6 +107,13 @@ export const PROBLEMS = {
     cause: "Too many passwords are waiting to be hashed, or the database or the OpenID provider is away.",
     advice: "Retry.",
   },
+  book_ended: {
+    status: 503,
+    title: "Another book has replaced this one",
+    cause:
+      "A restored book has [replaced this site](docs/operate/recovery.md#an-ended-site), so its accounts take no change.",
+    advice: "Use the new site.",
+  },
 } satisfies kit.ProblemTable<string>;
 
 export type ProblemCode = keyof typeof PROBLEMS;

@@ -55,6 +55,7 @@ export const INVITATION_ROUTES = {
     access: "anyone",
     perMinute: 60,
     secondPerson: "own",
+    evenIfEnded: true,
   },
   "DELETE /api/auth/invitations/:id": {
     summary: "End an invitation",

@@ -37,6 +37,7 @@ export const OIDC_ROUTES = {
     refusals: ["overloaded"],
     access: "anyone",
     secondPerson: "own",
+    evenIfEnded: true,
   },
   "GET /api/auth/oidc/callback": {
     summary: "The redirect URI that the provider must know",
@@ -63,6 +64,7 @@ export const OIDC_ROUTES = {
     ],
     access: "anyone",
     secondPerson: "own",
+    evenIfEnded: true,
   },
   "POST /api/auth/oidc/link": {
     ...ofOwner,

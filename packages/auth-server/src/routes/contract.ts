@@ -64,6 +64,7 @@ export const LOGIN_ROUTES = {
     refusals: ["invalid_credentials", "second_factor_required", "rate_limited", "overloaded"],
     access: "anyone",
     secondPerson: "own",
+    evenIfEnded: true,
   },
 } as const satisfies Routes;
 
@@ -81,6 +82,7 @@ export const REFRESH_ROUTES = {
     access: "anyone",
     byCookie: true,
     secondPerson: "own",
+    evenIfEnded: true,
   },
 } as const satisfies Routes;
 
@@ -92,6 +94,7 @@ export const LOGOUT_ROUTES = {
     answer: null,
     access: "anyone",
     secondPerson: "own",
+    evenIfEnded: true,
   },
   "POST /api/auth/logout-all": {
     summary: "End every login of this user",

@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { makeFolder } from "@quorumbook/raft-store/platform";
 import type { AuthConfig } from "../config.ts";
+import { hasEnded } from "../ended/ended-file.ts";
+import { onlyLoginsOnce } from "../ended/only-logins.ts";
 import { messageOf, StoreError } from "../errors.ts";
 import { migrate } from "./migrate.ts";
 import type { SqlDatabase } from "./schema.ts";
@@ -25,7 +27,7 @@ export async function openDatabase(
   const database = await connectTo({ dataDir, databaseUrl });
   try {
     await migrateWhenUp(database, onWait);
-    return database;
+    return { ...database, queries: database.queries.withPlugin(onlyLoginsOnce(() => hasEnded(dataDir))) };
   } catch (error) {
     await database.close();
     throw error;

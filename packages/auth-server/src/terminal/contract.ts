@@ -15,6 +15,7 @@ export const TERMINAL_ROUTES = {
     refusals: CONFIRMATION_REFUSALS,
     access: "user",
     secondPerson: "own",
+    evenIfEnded: true,
   },
   "POST /api/auth/terminal/claim": {
     summary: "Take the login whose code was confirmed",
@@ -24,5 +25,6 @@ export const TERMINAL_ROUTES = {
     refusals: ["not_found", "rate_limited"],
     access: "anyone",
     secondPerson: "own",
+    evenIfEnded: true,
   },
 } as const satisfies Routes;

@@ -1,26 +1,21 @@
 // A club's book from nothing, as its owner and his members meet it: `init`, `start` behind Caddy, and every way in.
-import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { get, request } from "node:https";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { promisify } from "node:util";
-import { freeEntryPort } from "@quorumbook/test-support";
-import { builtProgram } from "@quorumbook/test-support/programs";
+import { buildPage } from "@quorumbook/test-support/programs";
 import { chromium, type Page } from "playwright-core";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { WAIT_MS, waitFor } from "@quorumbook/test-support";
+import { newSystem } from "@quorumbook/test-support/system";
+import { expect, onTestFinished, test } from "vitest";
 import { mailServer } from "../mail-server.ts";
 import { openIdProvider } from "../open-id-provider.ts";
 
-const ROOT = resolve(import.meta.dirname, "../../../..");
 const PROGRAMS = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/google-chrome"];
 const PASSWORD = "a fine long password";
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const DESKTOP = { viewport: { width: 1440, height: 900 } };
-const PATIENCE = { timeout: 120_000, interval: 100 };
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
 
@@ -43,24 +38,17 @@ async function openfootball(): Promise<string> {
 test("a club opens with init and start, and its members get in by invitation, mail and OpenID Connect", {
   timeout: 420_000,
 }, async () => {
-  await promisify(execFile)(process.execPath, ["scripts/bootstrap.mjs"], {
-    cwd: ROOT,
-    env: { ...process.env, NODE_ENV: "production" },
-  });
-  const cwd = mkdtempSync(join(tmpdir(), "quorumbook-club-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-  const port = await freeEntryPort();
+  await buildPage();
+  const system = await newSystem();
+  const { port } = system;
   // The book has one node, so the port of a fifth is free for HTTPS.
   const origin = `https://localhost:${port + 15}`;
   const [smtp, provider] = [await mailServer(), await openIdProvider(origin)];
   onTestFinished(() => provider.close());
   const source = await openfootball();
-  const env = {
-    PATH: process.env["PATH"],
-    NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
-    HOME: cwd,
-    PORT: String(port),
-    QUORUMBOOK_URL: `http://127.0.0.1:${port}`,
+  system.env = {
+    ...system.env,
+    QUORUMBOOK_URL: system.origin,
     QUORUMBOOK_NODES: "1",
     QUORUMBOOK_OPENFOOTBALL_URL: source,
     QUORUMBOOK_SMTP_URL: smtp.settings.url.href,
@@ -71,27 +59,13 @@ test("a club opens with init and start, and its members get in by invitation, ma
     QUORUMBOOK_OIDC_LABEL: "Office",
   };
   const quorumbook = (...words: string[]) => {
-    const child = spawn(process.execPath, [builtProgram("main"), ...words], { cwd, env });
-    let output = "";
-    for (const stream of [child.stdout, child.stderr])
-      stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
-    const closed = once(child, "close");
-    onTestFinished(async () => {
-      child.kill();
-      await closed;
-    });
-    return async (pattern: RegExp): Promise<string> => {
-      const hasClosed = closed.then(() => true);
-      await vi.waitUntil(
-        async () => pattern.test(output) || (await Promise.race([hasClosed, Promise.resolve(false)])),
-        PATIENCE,
-      );
-      expect(output).toMatch(pattern);
-      return pattern.exec(output)?.[1] ?? "";
-    };
+    const program = system.launch(words);
+    return (pattern: RegExp) => program.says(pattern);
   };
 
-  await quorumbook("init", "--name", "Friday <Kickers>", "--domain", origin, "--yes")(/Wrote/);
+  expect(await system.run(["init", "--name", "Friday <Kickers>", "--domain", origin, "--yes"])).toMatchObject(
+    { output: expect.stringContaining("Wrote") },
+  );
   const printed = quorumbook("start", "--host", "127.0.0.1");
   const authority = await printed(/Browsers must trust (\S+)/);
   const adminPassword = await printed(/password: (\S+)/);
@@ -101,7 +75,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
         done(answer.resume().statusCode),
       ).on("error", fail),
     );
-  expect(await vi.waitFor(status, PATIENCE)).toBe(200);
+  expect(await waitFor(status)).toBe(200);
 
   const browser = await chromium.launch({
     executablePath:
@@ -121,7 +95,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
       (url) => !["localhost", "127.0.0.1"].includes(url.hostname),
       (route) => route.abort(),
     );
-    context.setDefaultTimeout(60_000);
+    context.setDefaultTimeout(WAIT_MS);
     const page = await context.newPage();
     await page.goto(address);
     return page;
@@ -150,7 +124,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
 
   const post = async (path: string, data: object, token = "") =>
     (await (
-      await fetch(env.QUORUMBOOK_URL + path, {
+      await fetch(system.origin + path, {
         method: "POST",
         body: JSON.stringify(data),
         headers: { "content-type": "application/json", authorization: `Bearer ${token}` },
@@ -165,7 +139,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await post("/api/games/1/close", {}, accessToken);
   await post("/api/games/1/settle", { winner: "opt2" }, accessToken);
   await ann.getByRole("link", { name: "Table", exact: true }).click();
-  await expect.poll(() => ann.locator(".league .own").innerText(), PATIENCE).toMatch(/^1\s.*ann.*-€5\.00$/s);
+  await expect.poll(() => ann.locator(".league .own").innerText()).toMatch(/^1\s.*ann.*-€5\.00$/s);
 
   await ann.goto("/account");
   await ann.getByText("Mail and other ways in").click();
@@ -207,8 +181,6 @@ test("a club opens with init and start, and its members get in by invitation, ma
         .end(JSON.stringify({ username: "eve", password: PASSWORD }));
     });
   let tries = 0;
-  await expect
-    .poll(() => registerFrom("127.0.0.2", `192.0.2.${++tries % 250}`), { timeout: 50_000, interval: 1 })
-    .toBe(429);
+  await expect.poll(() => registerFrom("127.0.0.2", `192.0.2.${++tries % 250}`), { interval: 1 }).toBe(429);
   expect([tries < 100, await registerFrom("127.0.0.3", "127.0.0.2")]).toEqual([true, 403]);
 });

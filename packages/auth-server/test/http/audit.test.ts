@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { PASSWORD, refusalOf, refused, type Session, type TestServer, testServer } from "../fixtures.ts";
 
 const AUDIT = "/api/auth/audit";
@@ -32,10 +32,10 @@ describe("the audit log", () => {
     const alice = await server.join("alice");
     await server.post("/api/auth/login", { username: "alice", password: "not-the-password" });
     await server.post("/api/auth/login", { username: "nobody", password: "not-the-password" });
-    await vi.waitFor(async () => expect(await entries(server, boss)).toHaveLength(7));
+    await expect.poll(async () => await entries(server, boss)).toHaveLength(7);
     await server.get("/api/auth/users", { headers: alice.bearer });
     await server.get("/api/auth/users", { headers: alice.bearer });
-    await vi.waitFor(async () => expect(await entries(server, boss)).toHaveLength(8));
+    await expect.poll(async () => await entries(server, boss)).toHaveLength(8);
     const patch = { method: "PATCH", url: `/api/auth/users/${alice.id}`, headers: boss.bearer } as const;
     await server.app.inject({ ...patch, payload: { role: "admin" } });
     expect((await entries(server, boss)).map(inWords)).toEqual([

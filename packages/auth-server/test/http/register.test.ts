@@ -1,5 +1,6 @@
 import { decodeJwt, decodeProtectedHeader } from "jose";
-import { describe, expect, it, vi } from "vitest";
+import { waitFor } from "@quorumbook/test-support";
+import { describe, expect, it } from "vitest";
 import { FIRST_ID, PASSWORD, refusalOf, refused, START, testServer } from "../fixtures.ts";
 
 const REGISTER = "/api/auth/register";
@@ -154,7 +155,7 @@ describe("registering", () => {
     const newcomers = Array.from({ length: 30 }, (_, i) =>
       server.post(REGISTER, { username: `user${i}`, password: PASSWORD }),
     );
-    await vi.waitUntil(() => hashing.running === 1);
+    await waitFor(() => hashing.running === 1);
     expect((await server.post("/api/auth/login", { username: "alice", password: PASSWORD })).statusCode).toBe(
       200,
     );

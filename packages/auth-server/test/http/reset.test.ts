@@ -1,5 +1,6 @@
 import { createServer, type AddressInfo, type Socket } from "node:net";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { waitFor } from "@quorumbook/test-support";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { PASSWORD, refusalOf, refused, type Session, type TestServer, testServer } from "../fixtures.ts";
 import { mailServer } from "../mail-server.ts";
 
@@ -156,7 +157,7 @@ describe("a forgotten password", () => {
     );
     const server = await testServer({ mail: { url, from: "book@bets.example" }, pageOrigin: ORIGIN });
     expect((await setEmail(server, await server.join("ann"), "ann@example.org")).statusCode).toBe(202);
-    await vi.waitUntil(() => sockets.length > 0, { timeout: 30_000 });
+    await waitFor(() => sockets.length > 0);
   });
 
   it("is not offered without the origin that links start with", async () => {

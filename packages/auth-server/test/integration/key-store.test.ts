@@ -1,5 +1,6 @@
 import { chmod, readdir, readFile, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { newFolder } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { readConfig } from "../../src/config.ts";
 import { createAuthServer } from "../../src/serve.ts";
@@ -7,13 +8,12 @@ import { readOrCreateSecret } from "../../src/tokens/secret-file.ts";
 import { addKey, deleteKeys, readKeys } from "../../src/tokens/key-store.ts";
 import { unixMillis, wallClock } from "../../src/units.ts";
 import { START } from "../fixtures.ts";
-import { dataFolder } from "./process.ts";
 
 const HOUR = 3_600_000;
 
 describe("the keys on disk", () => {
   it("are read back unchanged", async () => {
-    const folder = join(await dataFolder(), "keys");
+    const folder = join(newFolder(), "keys");
     expect(await readKeys(folder)).toEqual([]);
     const made = [await addKey(folder, START), await addKey(folder, unixMillis(START + 1))];
     const found = [...(await readKeys(folder))].sort((a, b) => a.signsFrom - b.signsFrom);
@@ -24,7 +24,7 @@ describe("the keys on disk", () => {
   });
 
   it("ignore hidden files from a Mac, and name a key that cannot be read", async () => {
-    const folder = join(await dataFolder(), "keys");
+    const folder = join(newFolder(), "keys");
     await readKeys(folder);
     const key = await addKey(folder, START);
     await writeFile(join(folder, `._${key.kid}.key.json`), "\0\x05", { mode: 0o600 });
@@ -34,7 +34,7 @@ describe("the keys on disk", () => {
   });
 
   it("ignore the leftovers of a killed process, which are deleted later", async () => {
-    const folder = join(await dataFolder(), "keys");
+    const folder = join(newFolder(), "keys");
     await readKeys(folder);
     const key = await addKey(folder, START);
     const [old, fresh] = [".old.tmp", ".fresh.tmp"];
@@ -48,7 +48,7 @@ describe("the keys on disk", () => {
   });
 
   it("are deleted by the server once their last token has expired, and no sooner", async () => {
-    const dataDir = await dataFolder();
+    const dataDir = newFolder();
     const folder = join(dataDir, "keys");
     await readKeys(folder);
     const now = wallClock();
@@ -74,7 +74,7 @@ describe("the keys on disk", () => {
 
 describe("a secret on disk", () => {
   it("is created once under concurrent use, and only its owner can read it", async () => {
-    const path = join(await dataFolder(), "keys", "some.secret");
+    const path = join(newFolder(), "keys", "some.secret");
     const made = await Promise.all(Array.from({ length: 8 }, () => readOrCreateSecret(path)));
     const [first] = made;
     expect(first).toHaveLength(32);
@@ -84,7 +84,7 @@ describe("a secret on disk", () => {
   });
 
   it("is refused if it is damaged or readable by others, and never quoted", async () => {
-    const path = join(await dataFolder(), "keys", "some.secret");
+    const path = join(newFolder(), "keys", "some.secret");
     await readOrCreateSecret(path);
     const text = await readFile(path, "utf8");
     await chmod(path, 0o640);

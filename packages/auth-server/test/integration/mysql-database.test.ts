@@ -2,7 +2,8 @@ import { generateKeyPairSync } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { sql } from "kysely";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { newFolder, waitFor } from "@quorumbook/test-support";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { Authority } from "../../../raft-store/test/integration/certificates.ts";
 import { StoreError } from "../../src/errors.ts";
 import { guarded, inTransaction } from "../../src/storage/guard.ts";
@@ -26,7 +27,7 @@ import { marksContract } from "../contract/marks-contract.ts";
 import { shownNamesContract } from "../contract/shown-names-contract.ts";
 import { userRepositoryContract } from "../contract/user-repository-contract.ts";
 import { HOW_TO_INSTALL, installSqlServer, isInstalled, PRODUCTS, type SqlServer } from "./sql-server.ts";
-import { dataFolder, serve } from "./process.ts";
+import { serve } from "./auth-program.ts";
 
 const PASSWORD = "a-long-enough-secret";
 
@@ -95,7 +96,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
       expect(await signIn("")).toEqual([{ one: 1 }]);
       expect(await signIn("?tls=off")).toEqual([{ one: 1 }]);
       expect(await signIn(`?server-key=${sqlServer.serverKeyFile}`)).toEqual([{ one: 1 }]);
-      const otherKey = join(await dataFolder(), "other.pem");
+      const otherKey = join(newFolder(), "other.pem");
       const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
       await writeFile(otherKey, publicKey.export({ type: "spki", format: "pem" }));
       await expect(signIn(`?server-key=${otherKey}`)).rejects.toThrow("Access denied");
@@ -119,7 +120,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
 
     const count = () =>
       inTransaction(living, (trx) => sql`update counter set n = 1 where n = 0`.execute(trx));
-    await vi.waitFor(count, { timeout: 120_000 });
+    await waitFor(count);
     powerIsBack.resolve();
     await expect(abandoned).rejects.toMatchObject({ code: "STORE_UNAVAILABLE" });
     const after = sql`select n, @@session.wait_timeout = @@global.wait_timeout as patient from counter`;
@@ -185,12 +186,12 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
     expect(await ask(at("localhost", trusting))).toMatch(/^TLSv1\.[23]$/);
     expect(await ask(at("127.0.0.1", trusting))).toMatch(/^TLSv1\.[23]$/);
     // MySQL ends its ca.pem with a zero byte. Naming an authority asks for TLS on this machine too.
-    const ofMysql = join(await dataFolder(), "mysql-ca.pem");
+    const ofMysql = join(newFolder(), "mysql-ca.pem");
     await writeFile(ofMysql, `${authority.certificate}\0`);
     expect(await ask(at("127.0.0.1", `tls-ca=${ofMysql}`))).toMatch(/^TLSv1\.[23]$/);
     // Neither the system's authorities nor an unrelated one signed this certificate.
     expect(await ask(at("localhost", "tls=required"))).toBe("STORE_UNAVAILABLE");
-    const strangerFile = join(await dataFolder(), "ca.pem");
+    const strangerFile = join(newFolder(), "ca.pem");
     await writeFile(strangerFile, stranger.certificate);
     expect(await ask(at("localhost", `tls=required&tls-ca=${strangerFile}`))).toBe("STORE_UNAVAILABLE");
     // The right authority, and another name.
@@ -205,7 +206,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
     await sqlServer.useCertificate(authority.issue("localhost"));
     const url = new URL(`${await sqlServer.newDatabase()}?tls=required&tls-ca=${sqlServer.authorityFile}`);
     url.hostname = "localhost";
-    const server = await serve({ QUORUMBOOK_AUTH_DATA: await dataFolder(), DATABASE_URL: url.href });
+    const server = await serve({ QUORUMBOOK_AUTH_DATA: newFolder(), DATABASE_URL: url.href });
     const credentials = { username: "alice", password: PASSWORD };
     expect((await server.post("/api/auth/register", credentials)).status).toBe(201);
     expect((await server.post("/api/auth/login", credentials)).status).toBe(200);
@@ -216,7 +217,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
     "answers 503 and is not ready while the database is down after %s, then recovers",
     async (signal) => {
       const server = await serve({
-        QUORUMBOOK_AUTH_DATA: await dataFolder(),
+        QUORUMBOOK_AUTH_DATA: newFolder(),
         DATABASE_URL: await sqlServer.newDatabase(),
         QUORUMBOOK_RATE_LIMIT: "0",
       });
@@ -235,15 +236,15 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
           if (status === 201) acknowledged.push(username);
         }
       });
-      await vi.waitUntil(() => acknowledged.length > 20, { timeout: 60_000 });
+      await waitFor(() => acknowledged.length > 20);
       await sqlServer.stop(signal);
-      await vi.waitUntil(() => statuses.filter((status) => status === 503).length > 20, { timeout: 60_000 });
+      await waitFor(() => statuses.filter((status) => status === 503).length > 20);
       const away = await server.get("/readyz");
       expect([away.status, ((await away.json()) as { code: string }).code]).toEqual([503, "overloaded"]);
       expect((await server.get("/healthz")).status).toBe(200);
       await sqlServer.start();
       const marker = statuses.length;
-      await vi.waitUntil(() => statuses.slice(marker).includes(201), { timeout: 60_000 });
+      await waitFor(() => statuses.slice(marker).includes(201));
       over.abort();
       await Promise.all(load);
       expect([...new Set(statuses)].filter((status) => ![201, 503, 409].includes(status))).toEqual([]);
@@ -258,17 +259,14 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
 
   it("times out on a hung database, and recovers when it resumes", async () => {
     const server = await serve({
-      QUORUMBOOK_AUTH_DATA: await dataFolder(),
+      QUORUMBOOK_AUTH_DATA: newFolder(),
       DATABASE_URL: await sqlServer.newDatabase(),
     });
     expect((await server.get("/readyz")).status).toBe(200);
     sqlServer.pause();
     expect((await server.get("/readyz")).status).toBe(503);
     sqlServer.resume();
-    await vi.waitUntil(async () => (await server.get("/readyz")).status === 200, {
-      timeout: 30_000,
-      interval: 50,
-    });
+    await waitFor(async () => (await server.get("/readyz")).status === 200);
   });
 
   it("refuses a query while the pool is exhausted, and leaks no connection", async () => {
@@ -292,7 +290,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
   });
 
   it("refuses to start on a database that would refuse every write", async () => {
-    const config = { dataDir: await dataFolder(), databaseUrl: new URL(await sqlServer.newDatabase()) };
+    const config = { dataDir: newFolder(), databaseUrl: new URL(await sqlServer.newDatabase()) };
     await sqlServer.stop("SIGTERM");
     await sqlServer.start("--log-bin", "--binlog-format=STATEMENT");
     await expect(openDatabase(config)).rejects.toThrow(/binlog_format=STATEMENT. Set it to ROW/);
@@ -301,7 +299,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
   it("waits at start for a database that is still starting", async () => {
     const url = await sqlServer.newDatabase();
     await sqlServer.stop("SIGTERM");
-    const starting = serve({ QUORUMBOOK_AUTH_DATA: await dataFolder(), DATABASE_URL: url });
+    const starting = serve({ QUORUMBOOK_AUTH_DATA: newFolder(), DATABASE_URL: url });
     await sqlServer.start();
     expect((await (await starting).get("/readyz")).status).toBe(200);
   });

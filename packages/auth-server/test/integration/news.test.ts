@@ -5,7 +5,8 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Bulletin, BulletinMember } from "@quorumbook/server-kit";
 import { jwtVerify } from "jose";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { waitFor } from "@quorumbook/test-support";
+import { expect, it, onTestFinished } from "vitest";
 import { BookUnread } from "../../src/news/book-reader.ts";
 import { sendNews } from "../../src/news/send-news.ts";
 import { PASSWORD, refusalOf, refused, type Session, START, testServer } from "../fixtures.ts";
@@ -255,7 +256,7 @@ it("a receiver that does not answer delays no other, and no request", async () =
   for (const name of ["slow", "ann", "bob", "cem", "dora", "eve"]) members.push(await withDevice(name));
   say({ coming: [round(1)] });
   const passing = pass();
-  await vi.waitUntil(() => outside.received.length === 6, { timeout: 9_000 });
+  await waitFor("all are sent before the stalled one times out", () => outside.received.length === 6, 9_000);
   await server.join("newcomer");
   (await stalled.promise).end();
   await passing;

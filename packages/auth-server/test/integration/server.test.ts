@@ -1,8 +1,10 @@
 import { chmod, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { describe, expect, it, vi } from "vitest";
+import { newFolder, Program, waitFor } from "@quorumbook/test-support";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
 import { readKeys } from "../../src/tokens/key-store.ts";
-import { dataFolder, type RunningServer, run, runFor, serve } from "./process.ts";
+import { AUTH, run, type RunningServer, serve } from "./auth-program.ts";
 
 const PASSWORD = "a-long-enough-secret";
 
@@ -26,14 +28,14 @@ const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 describe("the server as a process", () => {
   it("stops cleanly on SIGTERM and on SIGINT", async () => {
     for (const signal of ["SIGTERM", "SIGINT"] as const) {
-      const server = await serve({ QUORUMBOOK_AUTH_DATA: await dataFolder() });
+      const server = await serve({ QUORUMBOOK_AUTH_DATA: newFolder() });
       expect((await server.get("/readyz")).status).toBe(200);
       expect(await server.end(signal)).toBe(0);
     }
   });
 
   it("makes accounts, passwords and keys readable only by their owner", async () => {
-    const folder = await dataFolder();
+    const folder = newFolder();
     const server = await serve({ QUORUMBOOK_AUTH_DATA: folder });
     await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
     const mode = async (path: string) => ((await stat(join(folder, path))).mode & 0o777).toString(8);
@@ -47,7 +49,7 @@ describe("the server as a process", () => {
   });
 
   it("keeps every acknowledged account, and no partial one, when it is killed", async () => {
-    const folder = await dataFolder();
+    const folder = newFolder();
     const env = { QUORUMBOOK_AUTH_DATA: folder, QUORUMBOOK_RATE_LIMIT: "0" };
     const first = await serve(env);
     const acknowledged: string[] = [];
@@ -57,7 +59,7 @@ describe("the server as a process", () => {
       if (response.status === 201) acknowledged.push(username);
     });
     const settled = Promise.allSettled(attempts);
-    await vi.waitUntil(() => acknowledged.length >= 10, { timeout: 60_000, interval: 5 });
+    await waitFor(() => acknowledged.length >= 10);
     expect(await first.end("SIGKILL")).toBeNull();
     await settled;
 
@@ -77,7 +79,7 @@ describe("the server as a process", () => {
   });
 
   it("keeps every acknowledged refresh token valid for one use when it is killed", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder(), QUORUMBOOK_RATE_LIMIT: "0" };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder(), QUORUMBOOK_RATE_LIMIT: "0" };
     const first = await serve(env);
     await first.post("/api/auth/register", { username: "alice", password: PASSWORD });
     // Each client logs in, renews in a loop, and keeps the last cookie that it received.
@@ -96,7 +98,7 @@ describe("the server as a process", () => {
       }
     });
     const settled = Promise.allSettled(busy);
-    await vi.waitUntil(() => renewals >= 60, { timeout: 60_000, interval: 5 });
+    await waitFor(() => renewals >= 60);
     expect(await first.end("SIGKILL")).toBeNull();
     // Each client stopped because of its connection, not a refusal.
     for (const end of await settled) expect(end).toMatchObject({ reason: expect.any(TypeError) });
@@ -117,7 +119,7 @@ describe("the server as a process", () => {
   });
 
   it("accepts earlier tokens after a restart", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     const first = await serve(env);
     const registered = await first.post("/api/auth/register", { username: "alice", password: PASSWORD });
     const { accessToken } = (await registered.json()) as { accessToken: string };
@@ -127,7 +129,7 @@ describe("the server as a process", () => {
   });
 
   it("creates the configured first admin once", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder(), QUORUMBOOK_ADMIN: "boss:first-secret-1" };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder(), QUORUMBOOK_ADMIN: "boss:first-secret-1" };
     await (await serve(env)).end("SIGTERM");
     const server = await serve({ ...env, QUORUMBOOK_ADMIN: "boss:other-secret-2" });
     const login = (password: string) => server.post("/api/auth/login", { username: "boss", password });
@@ -137,18 +139,18 @@ describe("the server as a process", () => {
   });
 
   it("refuses to start if a bettor has the admin's name", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     const server = await serve(env);
     await server.post("/api/auth/register", { username: "Boss", password: PASSWORD });
     await server.end("SIGTERM");
-    const { code, stderr } = await run([], {
+    const { code, err } = await run([], {
       ...env,
       QUORUMBOOK_AUTH_PORT: "0",
       QUORUMBOOK_ADMIN: `boss:${PASSWORD}`,
     });
     expect(code).toBe(78);
-    expect(stderr).toMatch(/^auth-server: QUORUMBOOK_ADMIN: .*boss/);
-    expect(stderr).not.toContain(PASSWORD);
+    expect(err).toMatch(/^auth-server: QUORUMBOOK_ADMIN: .*boss/);
+    expect(err).not.toContain(PASSWORD);
   });
 
   it.each([
@@ -159,13 +161,13 @@ describe("the server as a process", () => {
       { QUORUMBOOK_AUTH_PORT: "0", QUORUMBOOK_AUTH_DATA: "/tmp", QUORUMBOOK_ACCESS_TTL: "x" },
     ],
   ])("ends with 78 naming %s when that is missing or wrong", async (variable, env) => {
-    const { code, stderr } = await run([], env);
+    const { code, err } = await run([], env);
     expect(code).toBe(78);
-    expect(stderr).toMatch(new RegExp(`^auth-server: ${variable}: [^\n]+\n$`));
+    expect(err).toMatch(new RegExp(`^auth-server: ${variable}: [^\n]+\n$`));
   });
 
   it("does not start on a damaged key, a key that others can read, or a damaged store", async () => {
-    const folder = await dataFolder();
+    const folder = newFolder();
     const env = { QUORUMBOOK_AUTH_DATA: folder, QUORUMBOOK_AUTH_PORT: "0" };
     await (await serve(env)).end("SIGTERM");
     const name = (await readdir(join(folder, "keys"))).find((file) => file.endsWith(".key.json")) ?? "";
@@ -174,7 +176,7 @@ describe("the server as a process", () => {
 
     await chmod(path, 0o644);
     const readable = await run([], env);
-    expect([readable.code, readable.stderr]).toEqual([
+    expect([readable.code, readable.err]).toEqual([
       70,
       expect.stringMatching(/KEY_STORE_FAILED: .*mode must be 0600/),
     ]);
@@ -182,22 +184,22 @@ describe("the server as a process", () => {
 
     for (const damaged of [key.slice(0, 40), key.replace(/"x":"./, '"x":"!'), "{}"]) {
       await writeFile(path, damaged);
-      const { code, stderr } = await run([], env);
-      expect([code, stderr]).toEqual([70, expect.stringContaining("KEY_STORE_FAILED")]);
+      const { code, err } = await run([], env);
+      expect([code, err]).toEqual([70, expect.stringContaining("KEY_STORE_FAILED")]);
       const { d } = (JSON.parse(key) as { jwk: { d: string } }).jwk;
-      expect(stderr).not.toContain(d.slice(0, 10));
+      expect(err).not.toContain(d.slice(0, 10));
     }
     await writeFile(path, key);
 
     await writeFile(join(folder, "accounts.sqlite"), "not a database, and rather long for none".repeat(100));
-    const { code, stderr } = await run([], env);
-    expect([code, stderr]).toEqual([70, expect.stringContaining("STORE_FAILED")]);
+    const { code, err } = await run([], env);
+    expect([code, err]).toEqual([70, expect.stringContaining("STORE_FAILED")]);
   });
 });
 
 describe("the commands", () => {
   it("--help lists the commands and every variable", async () => {
-    const { code, stdout } = await run(["--help"], {});
+    const { code, out } = await run(["--help"], {});
     expect(code).toBe(0);
     for (const word of [
       "serve",
@@ -206,32 +208,32 @@ describe("the commands", () => {
       "QUORUMBOOK_AUTH_PORT (required)?",
       "DATABASE_URL",
     ]) {
-      expect(stdout).toMatch(new RegExp(word));
+      expect(out).toMatch(new RegExp(word));
     }
   });
 
   it("create-admin works while the server runs", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     const server = await serve(env);
-    const { code, stdout } = await run(["create-admin", "--username", "boss", "--json"], env);
+    const { code, out } = await run(["create-admin", "--username", "boss", "--json"], env);
     expect(code).toBe(0);
-    const { username, password } = JSON.parse(stdout) as { username: string; password: string };
+    const { username, password } = JSON.parse(out) as { username: string; password: string };
     expect([username, password.length]).toEqual(["boss", 24]);
     const list = await server.get("/api/auth/users", bearer(await tokenFor(server, "boss", password)));
     expect(list.status).toBe(200);
   });
 
   it("create-admin takes a password from standard input and does not show it", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     const made = await run(
       ["create-admin", "--username", "boss", "--password-stdin"],
       env,
       `${PASSWORD}\r\n \r\n`,
     );
-    expect(made).toEqual({
+    expect(made).toMatchObject({
       code: 0,
-      stdout: "made boss\n",
-      stderr: expect.stringContaining(`new account store in ${env.QUORUMBOOK_AUTH_DATA}`),
+      out: "made boss\n",
+      err: expect.stringContaining(`new account store in ${env.QUORUMBOOK_AUTH_DATA}`),
     });
     const server = await serve(env);
     expect(await tokenFor(server, "boss")).toBeTypeOf("string");
@@ -243,27 +245,27 @@ describe("the commands", () => {
     ["a short password", "boss", "short ", /outer blanks.*at least 10/s],
     ["no possible name", "b", PASSWORD, /name must be/],
   ])("create-admin refuses %s", async (_what, username, password, reason) => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     await run(["create-admin", "--username", "alice"], env);
-    const { code, stderr } = await run(
+    const { code, err } = await run(
       ["create-admin", "--username", username, "--password-stdin"],
       env,
       password,
     );
     expect(code).toBe(1);
-    expect(stderr).toMatch(reason);
+    expect(err).toMatch(reason);
   });
 
   it("rotate-keys gives the running server a new key, and old tokens stay valid", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     const server = await serve(env);
     const registered = await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
     const { accessToken } = (await registered.json()) as { accessToken: string };
     const [old = ""] = await kidsOf(server);
-    const { code, stdout } = await run(["rotate-keys", "--lead", "0", "--json"], env);
+    const { code, out } = await run(["rotate-keys", "--lead", "0", "--json"], env);
     expect(code).toBe(0);
-    const { kid } = JSON.parse(stdout) as { kid: string };
-    await vi.waitUntil(async () => (await kidsOf(server)).length === 2, { timeout: 30_000, interval: 100 });
+    const { kid } = JSON.parse(out) as { kid: string };
+    await waitFor(async () => (await kidsOf(server)).length === 2);
     expect(await kidsOf(server)).toEqual([old, kid]);
     const next = await tokenFor(server, "alice");
     expect(JSON.parse(Buffer.from(next.split(".")[0] ?? "", "base64url").toString())).toMatchObject({ kid });
@@ -272,17 +274,17 @@ describe("the commands", () => {
   });
 
   it("rotate-keys --now revokes old tokens, and keeps users logged in", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     const server = await serve(env);
     const registered = await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
     const { accessToken } = (await registered.json()) as { accessToken: string };
     const [leaked = ""] = await kidsOf(server);
-    const { code, stdout } = await run(["rotate-keys", "--now", "--json"], env);
+    const { code, out } = await run(["rotate-keys", "--now", "--json"], env);
     expect(code).toBe(0);
-    const { kid, withdrawn } = JSON.parse(stdout) as { kid: string; withdrawn: string[] };
+    const { kid, withdrawn } = JSON.parse(out) as { kid: string; withdrawn: string[] };
     expect(withdrawn).toEqual([leaked]);
     const me = async (token: string) => (await server.get("/api/auth/me", bearer(token))).status;
-    await vi.waitUntil(async () => (await me(accessToken)) === 401, { timeout: 30_000, interval: 50 });
+    await waitFor(async () => (await me(accessToken)) === 401);
     expect(await kidsOf(server)).toEqual([kid]);
     const renewed = await server.post("/api/auth/refresh", undefined, { cookie: cookieOf(registered) });
     expect(await me(((await renewed.json()) as { accessToken: string }).accessToken)).toBe(200);
@@ -291,7 +293,7 @@ describe("the commands", () => {
   });
 
   it("rotate-keys damages no key if it is killed at any moment", async () => {
-    const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
+    const env = { QUORUMBOOK_AUTH_DATA: newFolder() };
     const first = await serve(env);
     const registered = await first.post("/api/auth/register", { username: "alice", password: PASSWORD });
     const { accessToken } = (await registered.json()) as { accessToken: string };
@@ -300,7 +302,9 @@ describe("the commands", () => {
     let known = (await readKeys(folder)).map(({ kid }) => kid);
     // The last third of its time is where it writes; before that it only starts.
     for (let i = 0; i < 6; i += 1) {
-      await runFor(complete * (0.6 + 0.07 * i), ["rotate-keys", "--lead", "0"], env);
+      const rotation = new Program([...AUTH, "rotate-keys", "--lead", "0"], { env });
+      await Promise.race([rotation.ended, sleep(complete * (0.6 + 0.07 * i))]);
+      await rotation.stop("SIGKILL");
       const now = (await readKeys(folder)).map(({ kid }) => kid);
       expect(now).toEqual(expect.arrayContaining(known));
       known = now;

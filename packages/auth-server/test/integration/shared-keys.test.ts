@@ -3,6 +3,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { newFolder } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { copyAccounts, tagOfAccounts } from "../../src/backup/copy-accounts.ts";
 import { restoreAccounts } from "../../src/backup/restore-accounts.ts";
@@ -10,7 +11,6 @@ import { readConfig } from "../../src/config.ts";
 import { describeRotation, replaceKeysNow, rotateKeys } from "../../src/rotate-keys.ts";
 import { createAuthServer } from "../../src/serve.ts";
 import { readKeys } from "../../src/tokens/key-store.ts";
-import { dataFolder } from "./process.ts";
 import { installSqlServer, type SqlServer } from "./sql-server.ts";
 
 const SECRET = "the-secret-that-every-machine-has";
@@ -27,7 +27,7 @@ afterAll(() => sql.remove());
 async function configOf(url: string, secret: string, folder?: string) {
   return readConfig({
     QUORUMBOOK_AUTH_PORT: "0",
-    QUORUMBOOK_AUTH_DATA: folder ?? (await dataFolder()),
+    QUORUMBOOK_AUTH_DATA: folder ?? newFolder(),
     QUORUMBOOK_KEYS_SECRET: secret,
     DATABASE_URL: url,
   });

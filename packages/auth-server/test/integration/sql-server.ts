@@ -1,16 +1,10 @@
 // A MariaDB or MySQL server of the test's own: an empty folder, a free port, gone afterwards.
-import { type ChildProcess, execFile, spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir, userInfo } from "node:os";
+import { writeFile } from "node:fs/promises";
+import { userInfo } from "node:os";
 import { delimiter, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import { promisify } from "node:util";
 import { type Connection, createConnection } from "mysql2/promise";
-import { freePort } from "@quorumbook/test-support";
-
-const run = promisify(execFile);
+import { Folder, freePort, outputOf, Program } from "@quorumbook/test-support";
 
 function find(program: string): string | undefined {
   const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/sbin"];
@@ -48,32 +42,21 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
   const isMysql = product === "MySQL";
   const [program, installer] = isMysql ? [MYSQLD, MYSQLD] : [SERVER, INSTALLER];
   if (program === undefined || installer === undefined) throw new Error(HOW_TO_INSTALL);
-  const folder = await mkdtemp(join(tmpdir(), "quorumbook-sql-"));
+  const own = new Folder("sql");
+  const folder = own.path;
   const data = join(folder, "data");
   // Both run as root only if they are told to.
   const user = `--user=${userInfo().username}`;
   const noPassword = isMysql ? "--initialize-insecure" : "--auth-root-authentication-method=normal";
-  await run(installer, ["--no-defaults", `--datadir=${data}`, noPassword, user]);
+  await outputOf([installer, "--no-defaults", `--datadir=${data}`, noPassword, user]);
   const tls = { key: join(folder, "key.pem"), cert: join(folder, "cert.pem"), ca: join(folder, "ca.pem") };
   const port = await freePort();
   const root = `mysql://root@127.0.0.1:${port}`;
-  let child: ChildProcess | undefined;
+  let server: Program | undefined;
   let databases = 0;
 
-  async function isUp(): Promise<boolean> {
-    try {
-      await (await createConnection(`${root}/mysql`)).end();
-      return true;
-    } catch {
-      return false;
-    }
-  }
-
   async function stop(signal: "SIGTERM" | "SIGKILL"): Promise<void> {
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    const exited = once(child, "exit");
-    child.kill(signal);
-    await exited;
+    await server?.stop(signal);
   }
 
   async function start(...options: string[]): Promise<void> {
@@ -90,12 +73,11 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
       user,
       ...options,
     ];
-    child = spawn(program as string, args, { stdio: "ignore" });
-    const deadline = performance.now() + 60_000;
-    while (!(await isUp())) {
-      if (performance.now() > deadline) throw new Error(`${product} did not start within a minute`);
-      await sleep(100);
-    }
+    server = new Program([program as string, ...args], { name: product, isShared: true });
+    await server.waitFor("takes connections", async () => {
+      await (await createConnection(`${root}/mysql`)).end();
+      return true;
+    });
   }
 
   return {
@@ -115,8 +97,8 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
       return `${isMysql ? root.replace("root", "book:a-password") : root}/${name}`;
     },
     connect: (uri) => createConnection({ uri, allowPublicKeyRetrieval: true }),
-    pause: () => void child?.kill("SIGSTOP"),
-    resume: () => void child?.kill("SIGCONT"),
+    pause: () => void server?.child.kill("SIGSTOP"),
+    resume: () => void server?.child.kill("SIGCONT"),
     authorityFile: tls.ca,
     serverKeyFile: join(data, "public_key.pem"),
     async useCertificate(credentials) {
@@ -125,9 +107,8 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
       await start();
     },
     async remove() {
-      child?.kill("SIGCONT");
       await stop("SIGKILL");
-      await rm(folder, { recursive: true, force: true });
+      own.remove();
     },
   };
 }

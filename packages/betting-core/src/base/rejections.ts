@@ -111,7 +111,7 @@ type Reason =
   | { readonly code: "payment_claimed" }
   /** The book was restored, and has not been compared with the provider yet. */
   | { readonly code: "payouts_held" }
-  /** The balance of the withdrawal's owner is below 0. */
+  /** The balance of the withdrawal's owner is below 0, or under the rule `risk` that of all his accounts. */
   | { readonly code: "customer_in_debt" }
   /** The customer has 10 payments that wait, or has made 50 requests in 24 hours. */
   | { readonly code: "too_many_payments" }

@@ -109,6 +109,20 @@ export interface Rules {
   readonly promptLimits?: boolean;
   /** The page shows the betting rules, and says in play that broadcasts lag; from version 4 on. */
   readonly showNotices?: boolean;
+  /** Risk is counted by match and by person, and an old price takes less than a fresh one; from version 5 on. */
+  readonly risk?: RiskRules;
+}
+
+/** The limits of the rule `risk`, in minor units. They refuse new bets, and never cut a payout. */
+export interface RiskRules {
+  /** The most that the house may lose on all markets of one match. */
+  readonly matchMax: number;
+  /** The most that one person may win on one match. */
+  readonly personMax: number;
+  /** The most that the bets which a person places on one day in UTC may win together. */
+  readonly dayMax: number;
+  /** A person may put this much on a match, however old its prices are. */
+  readonly smallStake: number;
 }
 
 /** The limits and the margin of multiples. */
@@ -127,12 +141,14 @@ export interface Allowance {
   readonly everyDays: number;
 }
 
-/** Rules to replace, each as a whole. What `pricing` and `multiples` leave out is as in a new book. */
-export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples" | "allowance">> & {
+/** Rules to replace, each as a whole. What `pricing`, `multiples` and `risk` leave out has its default. */
+export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples" | "allowance" | "risk">> & {
   /** Null ends the allowance. */
   readonly allowance?: Allowance | null;
   readonly pricing?: Partial<Pricing>;
   readonly multiples?: Partial<MultipleRules>;
+  /** Null ends the rule. */
+  readonly risk?: Partial<RiskRules> | null;
 };
 
 /** The pricing strategies that a game can have. */

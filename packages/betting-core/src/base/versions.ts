@@ -149,6 +149,8 @@ export const SINCE = {
   sweeps: 5,
   /** No rule changes. Release 0.3.0 can neither run nor restore such a book, so its backup may be quiet while it is idle. */
   storeBudget: 5,
+  /** The rule `risk`. */
+  risk: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -172,6 +172,7 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
   state.requests.reindex(archive);
   state.multiplesIndex.fill();
   restoreArrivingGames(state);
+  state.risk.fill();
 }
 
 /** The rows themselves must add up to the digest that the snapshot claims. */

@@ -1,10 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { betId, checkArchive, minorUnits, unixMillis } from "../../src/index.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
+import { clubDesk } from "../club/club-desk.ts";
 import { type Desk, deskWith, market, match, NO_LIMITS, race, reason, TOTAL } from "../contract/desk.ts";
 import { ALICE, START } from "../fixtures.ts";
 import { finish, fundedDesk, multiple, payAll, place } from "../multiples/multiples-desk.ts";
 import { double, HOMES, restored } from "../positions/positions-desk.ts";
+import { refused } from "../rules/edges.ts";
 
 const ANY = { actor: "alice", price: 1, accept: "any" } as const;
 
@@ -198,6 +200,28 @@ describe("a part of a multiple", () => {
       status: "lost",
       payout: first!.price,
       cashOuts: [first, { price: 0 }],
+    });
+  });
+
+  test("adds up with the rest in the season's table, also once it is voided", () => {
+    const desk = clubDesk();
+    place(desk, 100, [...HOMES, [7, 1]], { folds: [2, 3] });
+    const result = () => desk.book.club.table(1)[0]?.result;
+    sellMultiple(desk, 25);
+    for (const fixture of [1, 2, 3]) finish(desk, fixture, 1, 0);
+    payAll(desk);
+    expect(result()).toBe(multiple(desk, 1).payout! - 4 * 100);
+    desk.accept("voidMultipleSale", { multipleId: 1, reason });
+    expect([multiple(desk, 1).cashOuts, result()]).toEqual([undefined, multiple(desk, 1).payout! - 4 * 100]);
+  });
+
+  test("is refused again in the same words if it is more than the rest", () => {
+    const desk = fundedDesk();
+    double(desk);
+    sellMultiple(desk, 250);
+    expect(refused(desk, "cashOutMultiple", { ...ANY, multipleId: 1, stake: 751 })).toEqual({
+      code: "part_not_offered",
+      stakeLeft: 750,
     });
   });
 

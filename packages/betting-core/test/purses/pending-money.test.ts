@@ -20,6 +20,49 @@ function afterCashOut(games?: number): Purse {
 const PRICE = 1_464;
 const moneyOf = ({ account }: Purse) => [account.withdrawable, account.pending?.amount ?? 0];
 
+describe("a request in the inbox, after the day of a cash-out,", () => {
+  const ofMatch = (...fixtureIds: number[]) => ({ fixtureIds, gameIds: [] });
+  const ofMarket = (...gameIds: number[]) => ({ fixtureIds: [], gameIds });
+
+  function asked(watched: ReturnType<typeof ofMatch | typeof ofMarket> | undefined, at = START + DAY - 1) {
+    const purse = afterCashOut();
+    purse.desk.now = at;
+    const request = { fingerprint: "a", request: "void", ...(watched && { watched }) };
+    const { id, askedIndex } = purse.desk.accept("askApproval", request);
+    purse.desk.now = START + DAY;
+    return { purse, entry: { id, askedIndex }, pending: () => purse.account.pending?.amount ?? 0 };
+  }
+
+  test.each([
+    [ofMatch(2, 1), PRICE],
+    [ofMarket(2, 1), PRICE],
+    [ofMatch(2), 0],
+    [ofMarket(2), 0],
+    [undefined, 0],
+  ])("that watches %j keeps %i pending", (watched, amount) => {
+    expect(asked(watched).pending()).toBe(amount);
+  });
+
+  test("keeps nothing if it came after that day", () => {
+    expect(asked(ofMatch(1), START + DAY).pending()).toBe(0);
+  });
+
+  test("keeps the price until it expires, to the millisecond", () => {
+    const { purse, pending } = asked(ofMatch(1));
+    const expiresAt = START + DAY - 1 + 15 * 60_000;
+    expect([expiresAt - 1, expiresAt].map((at) => ((purse.desk.now = at), pending()))).toEqual([PRICE, 0]);
+  });
+
+  test("keeps the price while it is carried out, and not once it is refused", () => {
+    const { purse, entry, pending } = asked(ofMatch(1));
+    const after = (["approve", "refuse"] as const).map((step) => {
+      purse.desk.accept("decideApproval", { step, ...entry });
+      return pending();
+    });
+    expect(after).toEqual([PRICE, 0]);
+  });
+});
+
 describe("the price of a cash-out", () => {
   test("is pending as a whole, and the account says why", async () => {
     const purse = afterCashOut();

@@ -133,6 +133,11 @@ describe("a cash-out whose gain a full list has joined with the next", () => {
     expect([purse.free, ...sumsOf(purse)]).toEqual([500, 0, 0]);
   });
 
+  test("still names who has priced it, so that somebody else can approve it", () => {
+    const { gains } = crowded().desk.book.gains.unapproved().customers[0]!;
+    expect(gains[0]).toMatchObject({ cashOuts: 2, stake: 2_000, gain: 2 * GAIN, pricedBy: ["admin"] });
+  });
+
   test("keeps its gain when an approved cash-out is voided", () => {
     const purse = watched(GAIN - 1);
     gain(purse);
@@ -141,6 +146,20 @@ describe("a cash-out whose gain a full list has joined with the next", () => {
     purse.desk.accept("voidSale", { betId: 1, reason });
     expect(sumsOf(purse)).toEqual([0, COUNT * GAIN]);
   });
+});
+
+test("the one gain that is allowed is never joined with one that waits", () => {
+  const purse = watched(GAIN);
+  for (let count = 0; count <= GAINS_MAX; count++) gain(purse);
+  expect(sumsOf(purse)).toEqual([GAIN, GAINS_MAX * GAIN]);
+});
+
+test("nothing is counted once the rule is off, although the customer has a hold", () => {
+  const purse = watched();
+  gain(purse);
+  purse.desk.accept("setRules", { pendingMoney: false, reason });
+  gain(purse, 2);
+  expect(sumsOf(purse)).toEqual([GAIN, 0]);
 });
 
 test("nothing is counted in a book with one admin", () => {

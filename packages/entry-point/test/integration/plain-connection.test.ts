@@ -89,7 +89,7 @@ it.each(["plain", "node"] as const)(
     await expect.poll(() => held).toHaveLength(2);
     const endless = new Readable({ read: () => void endless.push(Buffer.alloc(1 << 20)) });
     held[1]?.stream(200, [], endless);
-    await expect.poll(() => endless.destroyed, { timeout: 10_000 }).toBe(true);
+    await expect.poll(() => endless.destroyed).toBe(true);
     stalled.socket.destroy();
     held[0]?.send(answer("late"));
     await expect.poll(() => bodiesIn(waiting.received)).toEqual(["late"]);

@@ -18,6 +18,6 @@ it.each([
     client.write(`GET ${path} HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`);
     await expect.poll(() => received).toMatch(refusal);
     // Only a write shows that the other side has let go.
-    await expect.poll(() => client.destroyed || !client.write("."), { timeout: 10_000 }).toBe(true);
+    await expect.poll(() => client.destroyed || !client.write(".")).toBe(true);
   },
 );

@@ -29,6 +29,7 @@ import { CUSTOMER_REPORT_ROUTES } from "./reports/contract.ts";
 import { SEARCH_ROUTES } from "./search/contract.ts";
 import { RESULT_ROUTES } from "./results/contract.ts";
 import { RIGHTS_ROUTES } from "./rights/contract.ts";
+import { RISK_ROUTES } from "./risk/contract.ts";
 import { TEAM_ROUTES } from "./teams/contract.ts";
 import { FREEZE_ROUTES } from "./freezes/contract.ts";
 
@@ -63,6 +64,7 @@ export const ROUTE_LIST = [
   REPORT_ROUTES,
   RESULT_ROUTES,
   RIGHTS_ROUTES,
+  RISK_ROUTES,
   SEARCH_ROUTES,
   SEASON_ROUTES,
   STATEMENT_ROUTES,

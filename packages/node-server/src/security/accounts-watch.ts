@@ -1,4 +1,5 @@
 // The node tells auth-server who the book's first customers are. auth-server can then notice that it has lost them.
+// It says whether the book has ended, because the accounts then take no change either.
 // The leader also reports the members, so that the signing keys are rotated when one has left.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Book } from "@quorumbook/betting-core";
@@ -15,6 +16,8 @@ export interface AccountsWatchOptions {
   readonly book: () => Book | undefined;
   /** Returns the ids of the members, while this node leads. */
   readonly members?: () => readonly string[] | undefined;
+  /** Returns the book's standing, once this node has looked for a mark. */
+  readonly standing: () => { readonly bookId: string; readonly hasEnded: boolean } | undefined;
   readonly post: PostToAuth;
 }
 
@@ -42,10 +45,14 @@ export class AccountsWatch {
   async #watch(): Promise<void> {
     const { signal } = this.#stopping;
     for (let quickTries = QUICK_TRIES; !signal.aborted; ) {
-      const book = this.#options.book();
-      if (book !== undefined)
-        quickTries = (await this.#ask(firstCustomersOf(book, CUSTOMERS_MAX))) ? 0 : quickTries - 1;
-      if (book !== undefined) await this.#reportMembers();
+      const standing = this.#options.standing();
+      const book = standing && this.#options.book();
+      if (book !== undefined) {
+        quickTries = (await this.#ask({ customers: firstCustomersOf(book, CUSTOMERS_MAX), ...standing }))
+          ? 0
+          : quickTries - 1;
+        await this.#reportMembers();
+      } else if (standing?.hasEnded === true) await this.#ask(standing);
       const pauseMs = quickTries > 0 ? QUICK_MS : ASK_EVERY_MS;
       await sleep(pauseMs, undefined, { signal, ref: false }).catch(() => undefined);
     }
@@ -59,8 +66,8 @@ export class AccountsWatch {
   }
 
   /** Other requests report an auth-server that is down. One of release 0.2.0 has no such route. */
-  async #ask(customers: readonly string[]): Promise<boolean> {
-    const answer = await this.#options.post("book", { customers }).catch(() => undefined);
+  async #ask(report: object): Promise<boolean> {
+    const answer = await this.#options.post("book", report).catch(() => undefined);
     const { withoutUser, isEmbedded } = (answer ?? {}) as Readonly<Record<string, unknown>>;
     if (typeof isEmbedded === "boolean") this.isEmbedded = isEmbedded;
     if (typeof withoutUser === "number") this.withoutUser = withoutUser;

@@ -1,10 +1,11 @@
 // Three processes that archive all the time: one is away, files are damaged, and a new member takes over.
 import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ArchiveAnswer } from "../../src/features/archive/schemas.ts";
 import { freshKey } from "../support/memory-node.ts";
-import { eventually, insist, type NodeProcess, TestCluster } from "./support/cluster.ts";
+import { insist, type NodeProcess, TestCluster } from "./support/cluster.ts";
 
 const BETS = 40;
 let cluster: TestCluster;
@@ -46,14 +47,10 @@ async function filesOf(node: NodeProcess): Promise<string[]> {
 }
 
 async function expectEqualFiles(nodes: readonly NodeProcess[], least: number): Promise<void> {
-  await eventually(
-    "all have the same files",
-    async () => {
-      const [first = [], ...others] = await Promise.all(nodes.map(filesOf));
-      return first.length >= least && others.every((files) => files.join() === first.join());
-    },
-    40_000,
-  );
+  await waitFor("all have the same files", async () => {
+    const [first = [], ...others] = await Promise.all(nodes.map(filesOf));
+    return first.length >= least && others.every((files) => files.join() === first.join());
+  });
 }
 
 const statementAt = async (node: NodeProcess, minIndex = 0) =>
@@ -64,7 +61,7 @@ it("two nodes archive without the third, which fetches the same files when it is
   const away = followers[0]!;
   await away.end("SIGKILL");
   await playGame(leader);
-  await eventually("the game is archived", async () => (await segmentsOf(leader)).length >= 7);
+  await waitFor("the game is archived", async () => (await segmentsOf(leader)).length >= 7);
   away.start();
   await away.ready();
   await expectEqualFiles(cluster.nodes, 7);
@@ -104,7 +101,7 @@ it("a new member starts from a snapshot, corrects an archived game, and gets all
   const { leader } = await cluster.roles();
   for (const node of cluster.nodes) await write(node, "admin", "/api/cluster/snapshot", {});
   const { node: newcomer, address } = await cluster.startJoining("node4");
-  await eventually("it listens", async () => (await newcomer.ask("GET", "/healthz")).status === 200, 60_000);
+  await waitFor("it listens", async () => (await newcomer.ask("GET", "/healthz")).status === 200);
   await write(leader, "admin", "/api/cluster/learners", { nodeId: "node4", address });
   await newcomer.ready();
   const { bookIndex } = await write(newcomer, "admin", "/api/games/1/resettle", {

@@ -1,9 +1,10 @@
 // Three nodes as processes, on real disks, killed at the worst moment.
 import { type Receipt, verifyReceipt } from "@quorumbook/betting-core";
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { GameAnswer } from "../../src/features/games/schemas.ts";
 import { freshKey } from "../support/memory-node.ts";
-import { eventually, insist, type NodeProcess, TestCluster } from "./support/cluster.ts";
+import { insist, type NodeProcess, TestCluster } from "./support/cluster.ts";
 import { expectInOrder, SocketClient } from "./support/socket-client.ts";
 
 let cluster: TestCluster;
@@ -52,7 +53,7 @@ describe("three nodes", () => {
     const book = await first?.ask("GET", "/api/admin/book", { as: "admin" });
     expect(book?.body).toMatchObject({ openingBankroll: 100_000_000 });
     expect(await cluster.commonDigest()).toMatch(/^[0-9a-f]{16}$/);
-    await eventually("each node shows the digest of all", async () => {
+    await waitFor("each node shows the digest of all", async () => {
       const views = await Promise.all(cluster.nodes.map((node) => node.cluster()));
       const digests = views.flatMap((view) => view.nodes.map(({ digest }) => digest?.value));
       return digests.length === 9 && new Set(digests).size === 1 && digests[0] !== undefined;
@@ -93,7 +94,7 @@ describe("three nodes", () => {
     let killed: Promise<unknown> | undefined;
     const replies = await Promise.all(
       bets.map(async ({ user, key, body }, at) => {
-        await eventually("its turn", async () => at < acknowledged + 50, 60_000);
+        await waitFor("its turn", async () => at < acknowledged + 50);
         const node = cluster.nodes[at % 3] ?? leader;
         const reply = await node.ask("POST", "/api/bets", { as: user, key, body }).catch(() => undefined);
         acknowledged += 1;
@@ -158,7 +159,7 @@ describe("three nodes", () => {
     for (let at = 10; at < 30; at += 1) await bet(at);
     await insist(() => followers, `/api/games/${gameId}/close`, "admin", freshKey(), {});
     await witness.next("gameClosed", { gameId });
-    await eventually("the witness has heard all", async () => witness.of("betConfirmed").length === 30);
+    await waitFor("the witness has heard all", async () => witness.of("betConfirmed").length === 30);
 
     const personal = ["betConfirmed", "balanceChanged", "betSettled"];
     const last = traveller.of(...personal).at(-1)?.["index"] as number;
@@ -168,7 +169,7 @@ describe("three nodes", () => {
     await resumed.ask({ type: "authenticate", token, from: last }, "authenticated");
     await resumed.ask({ type: "subscribe", games: [gameId], from: lastPublic }, "subscribed");
     await resumed.next("gameClosed", { gameId });
-    await eventually("all is replayed", async () => {
+    await waitFor("all is replayed", async () => {
       const together = [...traveller.of(...personal), ...resumed.of(...personal)];
       return together.length >= witness.of(...personal).length;
     });

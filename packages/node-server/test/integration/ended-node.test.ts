@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { endBook, liftMark } from "../../src/backup/succession/rivals.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
@@ -60,7 +60,7 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
     await liftMark(own, { at: at + 1, replaced: [OLD], hasGap: true });
     await services.standing.look(own.notes);
     expect(services.isNamed()).toBe(false);
-    await vi.waitFor(() => expect(services.isNamed()).toBe(true), { timeout: 30_000 });
+    await expect.poll(() => services.isNamed()).toBe(true);
   }
 
   await endAndLift(NOW - 5_000);

@@ -1,7 +1,8 @@
 // A member is replaced while the book is written to: four processes, of which one joins and one, the leader, leaves.
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freshKey } from "../support/memory-node.ts";
-import { eventually, type NodeProcess, TestCluster } from "./support/cluster.ts";
+import { type NodeProcess, TestCluster } from "./support/cluster.ts";
 
 let cluster: TestCluster;
 
@@ -16,7 +17,7 @@ function depositing(node: NodeProcess) {
   let done = 0;
   const deposit = async (): Promise<void> => {
     const key = freshKey();
-    await eventually("a deposit is decided", async () => {
+    await waitFor("a deposit is decided", async () => {
       const { status } = await node.ask("POST", "/api/deposits", { as: "ann", key, body: { amount: 1 } });
       if (status !== 503) expect(status).toBe(201);
       return status === 201;
@@ -32,7 +33,7 @@ function depositing(node: NodeProcess) {
     },
     async progress(count: number): Promise<void> {
       const goal = done + count;
-      await eventually(`${count} more deposits`, async () => done >= goal);
+      await waitFor(`${count} more deposits`, async () => done >= goal);
     },
     async stop(): Promise<number> {
       end.abort();
@@ -57,14 +58,14 @@ describe("a cluster", () => {
     await deposits.progress(20);
 
     const { node: newcomer, address } = await cluster.startJoining("node4");
-    await eventually("the newcomer waits", async () => {
+    await waitFor("the newcomer waits", async () => {
       const { status } = await newcomer.ask("GET", "/readyz");
       return status === 503;
     });
     await asked(second, "POST", "/api/cluster/learners", { nodeId: "node4", address });
     await newcomer.ready();
     expect((await newcomer.cluster()).nodes.find(({ nodeId }) => nodeId === "node4")?.role).toBe("learner");
-    await eventually("the newcomer is promoted", async () => {
+    await waitFor("the newcomer is promoted", async () => {
       const reply = await second.ask("POST", "/api/cluster/members/node4/promote", { as: "admin" });
       if (reply.status === 409) expect(reply.body["code"]).toBe("not_caught_up");
       return reply.status === 200;
@@ -73,7 +74,7 @@ describe("a cluster", () => {
 
     await asked(second, "DELETE", `/api/cluster/members/${leader.nodeId}`);
     await deposits.progress(20);
-    await eventually("the removed node is not ready any more", async () => {
+    await waitFor("the removed node is not ready any more", async () => {
       const { status } = await leader.ask("GET", "/readyz");
       return status === 503;
     });
@@ -83,7 +84,7 @@ describe("a cluster", () => {
     await deposits.progress(20);
 
     await asked(first, "POST", "/api/cluster/leader", { nodeId: "node4" });
-    await eventually("the newcomer leads", async () => (await newcomer.cluster()).leader === "node4");
+    await waitFor("the newcomer leads", async () => (await newcomer.cluster()).leader === "node4");
     await deposits.progress(20);
     await second.end("SIGKILL");
     await deposits.progress(20);

@@ -1,7 +1,8 @@
 // More bets at once than three nodes can take: each is told at once whether it waits, and none is lost or doubled.
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freshKey } from "../support/memory-node.ts";
-import { eventually, TestCluster } from "./support/cluster.ts";
+import { TestCluster } from "./support/cluster.ts";
 import { SocketClient } from "./support/socket-client.ts";
 
 /** At each node; together more than may wait there initially. */
@@ -39,7 +40,7 @@ async function flood(
     }
     return waiting.size === 0;
   };
-  await eventually("each bet is answered", hasAll, 60_000);
+  await waitFor("each bet is answered", hasAll);
   return refused;
 }
 

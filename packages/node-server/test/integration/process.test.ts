@@ -1,11 +1,9 @@
 // What the process does if it cannot start.
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { newFolder, Program, runToEnd } from "@quorumbook/test-support";
+import { describe, expect, it } from "vitest";
 
 const SETTINGS = {
   QUORUMBOOK_NODE_ID: "node1",
@@ -16,31 +14,29 @@ const SETTINGS = {
   QUORUMBOOK_JWKS_URL: "http://127.0.0.1:1/jwks.json",
 };
 
+const NODE = [process.execPath, builtProgram("node")];
+
 function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
-  return spawnSync(process.execPath, [builtProgram("node"), ...args], {
-    env: { PATH: process.env["PATH"], ...env },
-    encoding: "utf8",
-    timeout: 30_000,
-  });
+  return runToEnd([...NODE, ...args], { env });
 }
 
 describe("the process", () => {
-  it("ends with 78 and names the variable that is missing", () => {
-    const { status, stderr } = run([]);
-    expect(status).toBe(78);
-    expect(stderr).toContain("QUORUMBOOK_");
+  it("ends with 78 and names the variable that is missing", async () => {
+    const { code, err } = await run([]);
+    expect(code).toBe(78);
+    expect(err).toContain("QUORUMBOOK_");
   });
 
-  it("lists its variables", () => {
-    const { status, stdout } = run(["--help"]);
-    expect(status).toBe(0);
+  it("lists its variables", async () => {
+    const { code, out } = await run(["--help"]);
+    expect(code).toBe(0);
     for (const name of ["QUORUMBOOK_NODE_ID", "QUORUMBOOK_JWKS_URL", "QUORUMBOOK_BANKROLL (", "100000000"]) {
-      expect(stdout).toContain(name.replace(" (", ""));
+      expect(out).toContain(name.replace(" (", ""));
     }
   });
 
   it("leaves its data alone while the clock is far from the last write", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorumbook-process-"));
+    const folder = newFolder();
     writeFileSync(join(folder, "old"), "");
     utimesSync(join(folder, "old"), 0, 0);
     // With this PATH there is no timedatectl that could confirm the clock.
@@ -50,18 +46,13 @@ describe("the process", () => {
       QUORUMBOOK_NODE_DATA: folder,
       QUORUMBOOK_CLOCK_WAIT: "999999999",
     };
-    const node = spawn(process.execPath, [builtProgram("node")], { env });
-    onTestFinished(() => {
-      node.kill("SIGKILL");
-      rmSync(folder, { recursive: true });
-    });
-    expect(String(await once(node.stdout, "data"))).toMatch(/last write was at 1970.* Waiting/);
+    await new Program(NODE, { env }).says(/last write was at 1970.* Waiting/);
     expect(readdirSync(folder)).toEqual(["old"]);
   });
 
-  it("ends with 70 where its data folder cannot be used", () => {
-    const { status, stdout } = run([], { ...SETTINGS, QUORUMBOOK_NODE_DATA: "/dev/null/data" });
-    expect(status).toBe(70);
-    expect(stdout).toContain('"level":60');
+  it("ends with 70 where its data folder cannot be used", async () => {
+    const { code, out } = await run([], { ...SETTINGS, QUORUMBOOK_NODE_DATA: "/dev/null/data" });
+    expect(code).toBe(70);
+    expect(out).toContain('"level":60');
   });
 });

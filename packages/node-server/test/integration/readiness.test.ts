@@ -1,6 +1,7 @@
 // What /readyz says of a node that is cut off or has slept, seen from outside.
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { eventually, TestCluster } from "./support/cluster.ts";
+import { TestCluster } from "./support/cluster.ts";
 
 let cluster: TestCluster;
 
@@ -16,7 +17,7 @@ it("a node without a majority says that it is cut off, and is ready once there i
   const others = cluster.nodes.filter((node) => node !== kept);
   for (const node of others) node.signal("SIGSTOP");
   try {
-    await eventually("it is cut off", async () => {
+    await waitFor("it is cut off", async () => {
       const { status, body } = await kept.ask("GET", "/readyz");
       return status === 503 && body["status"] === "cut-off";
     });
@@ -26,10 +27,7 @@ it("a node without a majority says that it is cut off, and is ready once there i
     for (const node of others) node.signal("SIGCONT");
   }
   for (const node of [kept, leader]) {
-    await eventually(
-      `${node.nodeId} is ready`,
-      async () => (await node.ask("GET", "/readyz")).status === 200,
-    );
+    await waitFor(`${node.nodeId} is ready`, async () => (await node.ask("GET", "/readyz")).status === 200);
   }
 });
 
@@ -53,7 +51,7 @@ it("a node that has slept is not ready before it has caught up", async () => {
   await new Promise((resolve) => setTimeout(resolve, 200));
   sleeper.signal("SIGCONT");
   expect((await first).status).toBe(503);
-  await eventually("it is ready", async () => (await sleeper.ask("GET", "/readyz")).status === 200);
+  await waitFor("it is ready", async () => (await sleeper.ask("GET", "/readyz")).status === 200);
   const { bookIndex } = await sleeper.ask("GET", "/api/games");
   expect(bookIndex).toBeGreaterThanOrEqual(index);
 });

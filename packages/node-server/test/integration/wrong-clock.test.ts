@@ -1,6 +1,7 @@
 // Log time stays right when the leader's clock is wrong.
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { eventually, type NodeProcess, TestCluster } from "./support/cluster.ts";
+import { type NodeProcess, TestCluster } from "./support/cluster.ts";
 
 const HOUR_MS = 3_600_000;
 /** The bound on log time, and what a busy machine adds to it. */
@@ -25,10 +26,9 @@ async function leadBy(offMs: number): Promise<NodeProcess> {
   if (node === undefined) throw new Error("no node");
   await node.end("SIGTERM");
   node.clockOffMs = offMs;
-  node.output = "";
   node.start();
   await node.ready();
-  await eventually("it leads", async () => {
+  await waitFor("it leads", async () => {
     await post(node, "/api/cluster/leader", { nodeId: node.nodeId });
     return (await node.cluster()).leader === node.nodeId;
   });
@@ -48,17 +48,17 @@ it.each([
   const closing = await post(leader, "/api/games", { ...game, closesAt: soon });
   expect(Math.abs(Date.parse(open.body["createdAt"] as string) - Date.now())).toBeLessThan(NEAR_MS);
 
-  await eventually("the one is closed at its time", async () => {
+  await waitFor("the one is closed at its time", async () => {
     const { body } = await leader.ask("GET", `/api/games/${String(closing.body["id"])}`);
     return body["status"] === "closed";
   });
   const { body } = await leader.ask("GET", `/api/games/${String(open.body["id"])}`);
   expect(body["status"]).toBe("open");
   // Nor does a clock that runs ahead fill the log with ticks that change nothing. The archive may add a few.
-  await eventually("the log stands still for a second", async () => {
+  await waitFor("the log stands still for a second", async () => {
     const before = (await leader.cluster()).nodes[0]?.lastIndex;
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     return (await leader.cluster()).nodes[0]?.lastIndex === before;
   });
-  expect(leader.output).toMatch(/this clock is \d+ ms (?:ahead of|behind)/);
+  expect(leader.outputSinceStart).toMatch(/this clock is \d+ ms (?:ahead of|behind)/);
 });

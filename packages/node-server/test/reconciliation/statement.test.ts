@@ -218,9 +218,7 @@ it.each(["no_leader", "outcome_unknown"] as const)(
     const statement = `${HEAD}po-5,payout,paid,80.00,ann,${OLD}-5`;
     // Neither the opening of the admin's account nor the leader's own entry may take the failure.
     await admin("restore");
-    await expect
-      .poll(() => node.node.services.machine.book.history.saltedFrom, { timeout: 30_000 })
-      .toBeDefined();
+    await expect.poll(() => node.node.services.machine.book.history.saltedFrom).toBeDefined();
     node.log.failNext({ code });
     expect(await reconcile(statement)).toMatchObject({ status: 503, code });
     expect((await admin("restore")).body["hold"]).not.toBeNull();

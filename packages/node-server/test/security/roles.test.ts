@@ -35,6 +35,7 @@ it("support writes only what protects a customer, and of the admins' routes read
     "POST /api/admin/users/{id}/break",
     "POST /api/admin/users/{id}/link",
     "POST /api/admin/users/{id}/multiples/preview",
+    "POST /api/admin/users/{id}/caps",
   ]);
 });
 

@@ -111,9 +111,7 @@ it("an approval names the key that asked, and ends with that key or with its aut
   node.revoked = [{ userId: "admin", notBefore: 9e9 }];
   // A node asks for revocations once it listens.
   await node.port();
-  await expect
-    .poll(async () => (await node.get("/api/balance", { as: "admin" })).status, { timeout: 30_000 })
-    .toBe(401);
+  await expect.poll(async () => (await node.get("/api/balance", { as: "admin" })).status).toBe(401);
   expectProblem(await approve(path(second), body, own), 403, "forbidden");
 });
 

@@ -62,6 +62,7 @@ export class MatchTable {
       ...(isRecommended ? RECOMMENDED_RULES : PLAIN_RULES),
       pricing: { marginMax: MUCH },
       multiples: { payoutMax: MUCH, loadFactor: 1_000 },
+      ...(isRecommended && { risk: { matchMax: MUCH, personMax: MUCH, dayMax: MUCH, smallStake: MUCH } }),
     };
     const desk = (this.desk = new Desk({ version, rules, openingBankroll: 5 * MUCH }));
     this.#scenario = scenario;

@@ -120,7 +120,7 @@ it("a customer with many long multiples gets them as he reads them", async () =>
     connection.bufferedBytes = 0;
     return connection.sent;
   };
-  await expect.poll(readAll, { timeout: 20_000 }).toContain("personalSnapshot");
+  await expect.poll(readAll).toContain("personalSnapshot");
   expect(read).toBeGreaterThan(1 << 20);
 });
 

@@ -68,7 +68,7 @@ describe("a large answer", () => {
           before = taken();
           return same;
         },
-        { interval: 200, timeout: 10_000 },
+        { interval: 200 },
       )
       .toBe(true);
     expect(taken()).toBeLessThan(CHUNKS);
@@ -79,7 +79,7 @@ describe("a large answer", () => {
       bytes += data.length;
     });
     socket.resume();
-    await expect.poll(() => bytes, { timeout: 20_000 }).toBeGreaterThanOrEqual(BYTES);
+    await expect.poll(() => bytes).toBeGreaterThanOrEqual(BYTES);
     socket.destroy();
     const answer = Buffer.concat(heard);
     const body = answer.subarray(answer.indexOf("\r\n\r\n") + 4);

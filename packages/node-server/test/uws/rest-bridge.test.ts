@@ -23,6 +23,6 @@ it("an aborted backup closes its file", async () => {
     answer.once("data", () => answer.destroy());
   });
   asked.on("error", () => undefined);
-  await expect.poll(() => isReleased, { timeout: 5_000 }).toBe(true);
+  await expect.poll(() => isReleased).toBe(true);
   await node.close();
 });

@@ -2,9 +2,9 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { join } from "node:path";
+import { waitFor } from "@quorumbook/test-support";
 import { afterEach, describe, expect, test } from "vitest";
 import { restoreBackup } from "../../src/index.ts";
-import { until } from "./cluster.ts";
 import { StoreCluster } from "./store-cluster.ts";
 
 const open: StoreCluster[] = [];
@@ -84,9 +84,7 @@ describe("a backup taken while writing continues", () => {
       code: "RAFT_CONFIG_INVALID",
     });
     await fresh.start("z", { dataDir: join(fresh.directory, "empty") });
-    await until(async () =>
-      fresh.warnings.some((text) => text.includes("another history")) ? true : undefined,
-    );
+    await waitFor(() => fresh.warnings.some((text) => text.includes("another history")));
     await fresh.write(2_000_001, 2_000_005);
     expect(fresh.ledgers.get("z")?.ids).toEqual([]);
   });

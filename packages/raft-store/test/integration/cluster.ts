@@ -1,11 +1,9 @@
-import { type ChildProcess, fork } from "node:child_process";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { RaftTuning, StoreStatus } from "../../src/index.ts";
 import type { Reply, Request } from "./ledger-process.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { Folder, freeAddress, fromSource, Program, waitFor } from "@quorumbook/test-support";
 
 const PROGRAM = fileURLToPath(new URL("ledger-process.ts", import.meta.url));
 
@@ -33,11 +31,11 @@ export class NodeProcess {
   #call = 0;
   alive = true;
 
-  constructor(options: object) {
-    const execArgv = ["--conditions=@quorumbook/source"];
-    const child = fork(PROGRAM, [JSON.stringify(options)], {
-      execArgv,
-      stdio: ["ignore", "inherit", "inherit", "ipc"],
+  constructor(options: { readonly nodeId: string } & Record<string, unknown>) {
+    const { child } = new Program(fromSource(PROGRAM, JSON.stringify(options)), {
+      name: options.nodeId,
+      hasChannel: true,
+      isShared: true,
     });
     this.#child = child;
     let onOpen: () => void = () => {};
@@ -90,13 +88,13 @@ export class NodeProcess {
 
 /** Three nodes in three processes, on loopback, with their data in a temporary directory. */
 export class Cluster {
-  readonly #directory: string;
+  readonly #folder: Folder;
   readonly #members: Readonly<Record<string, string>>;
   readonly #tuning: RaftTuning;
   readonly nodes = new Map<string, NodeProcess>();
 
-  private constructor(directory: string, members: Readonly<Record<string, string>>, tuning: RaftTuning) {
-    this.#directory = directory;
+  private constructor(folder: Folder, members: Readonly<Record<string, string>>, tuning: RaftTuning) {
+    this.#folder = folder;
     this.#members = members;
     this.#tuning = tuning;
   }
@@ -106,12 +104,11 @@ export class Cluster {
     tuning: RaftTuning = {},
     prepare: (dataDir: string, id: string) => Promise<void> = async () => {},
   ): Promise<Cluster> {
-    const directory = await mkdtemp(join(tmpdir(), "raft-store-"));
     const ids = ["n1", "n2", "n3"];
     const members = Object.fromEntries(
       await Promise.all(ids.map(async (id) => [id, await freeAddress()] as const)),
     );
-    const cluster = new Cluster(directory, members, tuning);
+    const cluster = new Cluster(new Folder("raft-store"), members, tuning);
     await Promise.all(ids.map((id) => prepare(cluster.dataDir(id), id)));
     await Promise.all(ids.map((id) => cluster.startNode(id)));
     return cluster;
@@ -124,7 +121,7 @@ export class Cluster {
   }
 
   dataDir(id: string): string {
-    return join(this.#directory, id);
+    return join(this.#folder.path, id);
   }
 
   async startNode(id: string): Promise<NodeProcess> {
@@ -154,7 +151,7 @@ export class Cluster {
   /** The node that leads in the highest term, once the live ones named agree on one. */
   async leader(among: Iterable<string> = this.nodes.keys()): Promise<string> {
     const ids = [...among];
-    return await until(async () => {
+    return await waitFor(async () => {
       const nodes = ids.flatMap((id) => this.nodes.get(id) ?? []).filter((node) => node.alive);
       const statuses = await Promise.all(nodes.map((node) => node.status()));
       const leaders = new Set(statuses.map(({ leader, term }) => `${leader} ${term}`));
@@ -168,15 +165,6 @@ export class Cluster {
   async stop(): Promise<void> {
     for (const node of this.nodes.values()) node.signal("SIGKILL");
     await Promise.all([...this.nodes.values()].map((node) => node.exited));
-    await rm(this.#directory, { recursive: true, force: true });
-  }
-}
-
-/** Polls until there is a result. The test's time-out bounds the wait. */
-export async function until<T>(look: () => Promise<T | undefined>): Promise<T> {
-  for (;;) {
-    const seen = await look();
-    if (seen !== undefined) return seen;
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    this.#folder.remove();
   }
 }

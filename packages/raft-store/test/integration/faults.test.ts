@@ -1,6 +1,7 @@
+import { waitFor } from "@quorumbook/test-support";
 import { afterEach, describe, expect, test } from "vitest";
 import { audit, CLEAN_AUDIT } from "./audit.ts";
-import { Cluster, until } from "./cluster.ts";
+import { Cluster } from "./cluster.ts";
 import { Writers } from "./writers.ts";
 
 let cluster: Cluster | undefined;
@@ -59,7 +60,7 @@ describe("three processes", () => {
     const writers = new Writers(cluster, 12, 500);
     await writers.progress(2000);
     const node = await cluster.startNode(follower);
-    await until(async () => (node.events.includes("snapshot-restored") ? true : undefined));
+    await waitFor(() => node.events.includes("snapshot-restored"));
     await writers.progress(200);
     await writers.stop();
     expect(await audit(cluster, writers)).toEqual(CLEAN_AUDIT);

@@ -1,9 +1,8 @@
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
 import { recoverLostMajority } from "../../src/index.ts";
-import { until } from "./cluster.ts";
 import { StoreCluster } from "./store-cluster.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 
 const open: StoreCluster[] = [];
 afterEach(async () => {
@@ -42,9 +41,7 @@ describe("the survivor of a lost majority", () => {
     // A lost member returns. It belongs to another history, even if it is added again.
     const lost = await cluster.start("b");
     await survivor.addLearner("b", cluster.members["b"] as string);
-    await until(async () =>
-      cluster.warnings.some((text) => text.includes("another history")) ? true : undefined,
-    );
+    await waitFor(() => cluster.warnings.some((text) => text.includes("another history")));
     await cluster.write(36, 40);
     expect(lost.status().leader).toBeNull();
     expect(cluster.ledgers.get("b")?.ids.length).toBeLessThanOrEqual(30);
@@ -52,15 +49,12 @@ describe("the survivor of a lost majority", () => {
 
     // With an empty directory it may join under its old name.
     const again = await cluster.start("b", { dataDir: join(cluster.directory, "b-again"), join: true });
-    await until(async () => (again.status().ready ? true : undefined));
+    await waitFor(() => again.status().ready);
     // The leader learns a round trip later that the learner has what it needs for a vote.
-    await until(() =>
+    await waitFor(() =>
       survivor.promote("b").then(
         () => true,
-        (error: { code?: string }) => {
-          if (error.code !== "RAFT_NOT_CAUGHT_UP") throw error;
-          return undefined;
-        },
+        (error: unknown) => expect(error).toMatchObject({ code: "RAFT_NOT_CAUGHT_UP" }),
       ),
     );
     await cluster.write(41, 45);

@@ -4,9 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { RaftStore, type RaftStoreOptions } from "../../src/index.ts";
 import { BackupDecoder } from "../../src/storage/backup-codec.ts";
-import { until } from "./cluster.ts";
 import { Ledger } from "./ledger.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 
 type Command = { id: number; pad: string };
 type Store = RaftStore<Command, number>;
@@ -48,7 +47,7 @@ async function start(id: string, options: Partial<RaftStoreOptions<Command, numb
 /** Three members that follow one leader. */
 async function startAll(): Promise<{ leader: Store; followers: Store[] }> {
   const stores = await Promise.all(["a", "b", "c"].map((id) => start(id)));
-  return await until(async () => {
+  return await waitFor(async () => {
     const leaders = new Set(stores.map((store) => store.status().leader));
     const leader = stores.find((store) => store.status().role === "leader");
     if (leader === undefined || leaders.size > 1) return undefined;
@@ -65,11 +64,11 @@ async function startJoining(): Promise<{ store: Store; address: string }> {
 const idOf = (store: Store | undefined): string => store?.status().nodeId ?? "";
 
 async function retryUntilDone<T>(act: () => Promise<T>, code: string): Promise<T> {
-  return await until(async () => {
+  return await waitFor(async () => {
     try {
       return await act();
     } catch (error) {
-      if ((error as { code?: string }).code !== code) throw error;
+      expect(error).toMatchObject({ code });
       return undefined;
     }
   });
@@ -95,18 +94,18 @@ describe("an operator", () => {
     expect(newcomer.status().members.find(({ nodeId }) => nodeId === "d")).toMatchObject({ voter: false });
     await retryUntilDone(() => second.promote("d"), "RAFT_NOT_CAUGHT_UP");
     const removed = await second.removeMember(idOf(leader));
-    await until(async () => (newcomer.status().members.length === 3 ? true : undefined));
+    await waitFor(() => newcomer.status().members.length === 3);
     expect(newcomer.status().members.every(({ nodeId, voter }) => voter && nodeId !== idOf(leader))).toBe(
       true,
     );
     const goal = id + 50;
-    await until(async () => (id >= goal ? true : undefined));
+    await waitFor(() => id >= goal);
     end.abort();
     await written;
     expect(removed).toBeGreaterThan(added);
     await newcomer.readBarrier();
     expect(ledgers.get("d")?.ids).toEqual(Array.from({ length: id }, (_, at) => at + 1));
-    await until(async () => (leader.status().ready ? undefined : true));
+    await waitFor(async () => (leader.status().ready ? undefined : true));
   });
 
   test("sees the callers of a removed node refused at once, not after their time-out", async () => {
@@ -166,7 +165,7 @@ describe("an operator", () => {
     const [first, second] = followers as [Store, Store];
     await second.transferLeadership(idOf(first));
     expect(leader.status().leader).toBe(idOf(first));
-    await until(async () => (second.status().leader === idOf(first) ? true : undefined));
+    await waitFor(() => second.status().leader === idOf(first));
     await second.transferLeadership(idOf(first));
     expect(first.status().role).toBe("leader");
     await first.transferLeadership();
@@ -196,7 +195,7 @@ describe("an operator", () => {
     await expect(leader.addLearner("e", "127.0.0.1:1", { timeoutMs: 100 })).rejects.toMatchObject({
       code: "RAFT_OUTCOME_UNKNOWN",
     });
-    await until(async () => (leader.status().leader === null ? true : undefined));
+    await waitFor(() => leader.status().leader === null);
     await expect(leader.promote("b", { timeoutMs: 50 })).rejects.toMatchObject({ code: "RAFT_NO_LEADER" });
     await leader.close();
     await expect(leader.promote("b")).rejects.toMatchObject({ code: "RAFT_SHUTDOWN" });

@@ -1,6 +1,5 @@
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 import { afterEach, expect, test } from "vitest";
-import { until } from "./cluster.ts";
 import { StoreCluster } from "./store-cluster.ts";
 
 let cluster: StoreCluster | undefined;
@@ -39,7 +38,7 @@ test("a cluster may be started at other addresses, which its log then names", as
   await Promise.all(ids.map((id) => nodes.start(id, { members })));
   await nodes.write(6, 10);
   for (const id of ids) {
-    await until(async () => JSON.stringify(written(nodes, id)) === JSON.stringify(members) || undefined);
+    await waitFor(() => JSON.stringify(written(nodes, id)) === JSON.stringify(members));
   }
 });
 
@@ -48,8 +47,8 @@ test("a member can restart at an address that is not in the others' options", as
   await nodes.stop("c");
   const moved = { ...nodes.members, c: await freeAddress() };
   const c = await nodes.start("c", { members: moved });
-  await until(async () => c.status().ready || undefined);
-  await until(async () => written(nodes, "a")["c"] === moved.c || undefined);
+  await waitFor(() => c.status().ready);
+  await waitFor(() => written(nodes, "a")["c"] === moved.c);
   await nodes.write(6, 10);
 });
 
@@ -59,10 +58,10 @@ test("a member that was down during replacements elects a leader with the new me
   const d = await freeAddress();
   const joined = await nodes.start("d", { join: true, members: { ...nodes.members, d } });
   const b = nodes.store("b");
-  await until(() => b.addLearner("d", d).catch(() => undefined));
-  await until(() => b.promote("d").catch(() => undefined));
-  await until(() => b.removeMember("c").catch(() => undefined));
-  await until(async () => (joined.status().members.length === 3 ? true : undefined));
+  await waitFor(() => b.addLearner("d", d).catch(() => undefined));
+  await waitFor(() => b.promote("d").catch(() => undefined));
+  await waitFor(() => b.removeMember("c").catch(() => undefined));
+  await waitFor(() => joined.status().members.length === 3);
   await nodes.stop("c");
   await nodes.stop("b");
   await nodes.start("a");

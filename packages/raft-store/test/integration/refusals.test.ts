@@ -2,9 +2,8 @@ import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 import { type RaftEvent, RaftStore, type RaftStoreOptions, type StateMachine } from "../../src/index.ts";
-import { until } from "./cluster.ts";
 import { nodeFileSystem } from "../../src/storage/node-file-system.ts";
 
 type Store = RaftStore<unknown, number>;
@@ -124,7 +123,7 @@ test("a startup warning reaches the first listener", async () => {
   await store?.close();
   members = { ...members, b: await freeAddress() };
   await open();
-  await until(async () => (events.some(({ type }) => type === "warning") ? true : undefined));
+  await waitFor(() => events.some(({ type }) => type === "warning"));
   const late: RaftEvent[] = [];
   store?.on((event) => late.push(event));
   await expect(store?.submit("two", { timeoutMs: 50 })).rejects.toMatchObject({ retry: "safe" });

@@ -4,8 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type AppliedEntry, type RaftEvent, RaftStore, type RaftStoreOptions } from "../../src/index.ts";
-import { until } from "./cluster.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 
 /** Sums; from version 2 on it counts double. */
 class Sum {
@@ -87,7 +86,7 @@ test("programs are replaced one by one, then the machine is raised; an older pro
   });
   await get("c").close();
   await start("c", both);
-  await until(async () => {
+  await waitFor(async () => {
     try {
       await get("b").raiseMachineVersion(2);
       return true;
@@ -115,8 +114,8 @@ test.each(["follower", "leader"])(
   async (role) => {
     await Promise.all(IDS.map((id) => start(id)));
     await get("a").submit(1);
-    const odd = await until(async () => IDS.find((id) => get(id).status().role === role));
-    await until(async () => machines.get(odd)?.value === 1 || undefined);
+    const odd = await waitFor(async () => IDS.find((id) => get(id).status().role === role));
+    await waitFor(() => machines.get(odd)?.value === 1);
     (machines.get(odd) as Sum).value = 100;
     const others = IDS.filter((id) => id !== odd);
     let sum = 1;

@@ -6,7 +6,7 @@ import { nodeFileSystem } from "../../src/storage/node-file-system.ts";
 import { StoreCluster } from "./store-cluster.ts";
 
 const SOUND = "Everything can be read as it was written.";
-const PATIENT = { timeout: 60_000, interval: 10 };
+const PATIENT = { interval: 10 };
 /** A segment holds a few commands. */
 const SMALL = { segmentBytes: 4096, timeoutMs: 60_000, tickMs: 5 };
 /** A snapshot deletes the segments before it. */

@@ -2,9 +2,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { RaftStore, type RaftStoreOptions } from "../../src/index.ts";
-import { until } from "./cluster.ts";
 import { Ledger } from "./ledger.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 
 export type LedgerCommand = { id: number; pad: string };
 export type LedgerStore = RaftStore<LedgerCommand, number>;
@@ -67,7 +66,7 @@ export class StoreCluster {
 
   /** The store that leads, once it has committed something in its term. */
   async leader(): Promise<LedgerStore> {
-    return await until(async () => {
+    return await waitFor(async () => {
       const store = [...this.stores.values()].find((each) => each.status().role === "leader");
       // A cluster that waits for its first members answers no read.
       if (store === undefined || store.status().waitsFor.length > 0) return store;

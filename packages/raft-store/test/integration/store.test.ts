@@ -3,9 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type RaftError, RaftStore, type RaftStoreOptions } from "../../src/index.ts";
-import { until } from "./cluster.ts";
 import { Ledger } from "./ledger.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 
 type Command = { id: number; pad: string };
 type Store = RaftStore<Command, number>;
@@ -72,10 +71,10 @@ describe("a store", () => {
 
   test("becomes ready, and reports its members and their progress", async () => {
     const stores = await startAll();
-    await until(async () => (stores.every((store) => store.status().ready) ? true : undefined));
+    await waitFor(() => stores.every((store) => store.status().ready));
     const leader = stores.find((store) => store.status().role === "leader") as Store;
     const { index } = await leader.submit({ id: 1, pad: "" });
-    await until(async () => {
+    await waitFor(async () => {
       const { members: seen } = leader.status();
       return seen.every((member) => member.reachable && member.matchIndex === index && member.lagMs === 0)
         ? true
@@ -93,7 +92,7 @@ describe("a store", () => {
       code: "RAFT_OUTCOME_UNKNOWN",
       retry: "same-key",
     });
-    await until(async () => (leader.status().leader === null ? true : undefined));
+    await waitFor(() => leader.status().leader === null);
     await expect(leader.submit({ id: 3, pad: "" }, { timeoutMs: 100 })).rejects.toMatchObject({
       code: "RAFT_NO_LEADER",
       retry: "safe",
@@ -124,7 +123,7 @@ describe("a store", () => {
       }
     };
     const clients = Array.from({ length: 8 }, client);
-    await until(async () => (outcomes.length > 20 ? true : undefined));
+    await waitFor(() => outcomes.length > 20);
     await store.close();
     await Promise.all(clients);
     expect(new Set(outcomes.filter((outcome) => typeof outcome === "string"))).toEqual(
@@ -173,9 +172,7 @@ describe("a store", () => {
   test("refuses a node that has lost its disk and reuses its id", async () => {
     await startAll();
     await (open.get("a") as Store).submit({ id: 1, pad: "" });
-    await until(async () =>
-      (open.get("a") as Store).status().members.every((member) => member.reachable) ? true : undefined,
-    );
+    await waitFor(() => (open.get("a") as Store).status().members.every((member) => member.reachable));
     await stop("c");
     await rm(join(directory, "c"), { recursive: true });
     const warnings: string[] = [];
@@ -183,7 +180,7 @@ describe("a store", () => {
       if (event.type === "warning") warnings.push(event.message);
     });
     const wiped = await start("c");
-    await until(async () => (warnings.some((each) => each.includes("must join again")) ? true : undefined));
+    await waitFor(() => warnings.some((each) => each.includes("must join again")));
     expect((await (open.get("b") as Store).submit({ id: 2, pad: "" })).result).toBe(2);
     expect(wiped.status()).toMatchObject({ ready: false, leader: null, lastIndex: 0 });
   });

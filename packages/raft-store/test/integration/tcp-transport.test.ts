@@ -7,8 +7,7 @@ import { parseAddress } from "../../src/transport/tcp-options.ts";
 import { TcpTransport } from "../../src/transport/tcp-transport.ts";
 import type { TransportHandler } from "../../src/transport/transport.ts";
 import { type NodeId, nodeId } from "../../src/units.ts";
-import { until } from "./cluster.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -72,7 +71,7 @@ const addressesOf = (addresses: ReadonlyMap<NodeId, string>): Map<NodeId, string
   new Map([...addresses].map(([id, address]) => [id, [address]]));
 
 const connected = (...ends: readonly End[]): Promise<true> =>
-  until(async () => (ends.every((each) => each.connected.size > 0) ? true : undefined));
+  waitFor(() => ends.every((each) => each.connected.size > 0));
 
 const text = (value: string): Uint8Array[] => [Buffer.from(value)];
 
@@ -97,7 +96,7 @@ describe("the TCP transport", () => {
     await connected(one, other);
     for (let i = 0; i < 500; i++) one.transport.send(b, [Buffer.from(`${i}`), Buffer.alloc(i * 20, " ")]);
     other.transport.send(a, text("back"));
-    await until(async () => (other.frames.length === 500 && one.frames.length === 1 ? true : undefined));
+    await waitFor(() => other.frames.length === 500 && one.frames.length === 1);
     expect(other.frames.map((frame) => Number(frame.slice(3)))).toEqual(
       Array.from({ length: 500 }, (_, i) => i),
     );
@@ -113,13 +112,13 @@ describe("the TCP transport", () => {
     const { one, other, addresses } = await pair();
     await connected(one, other);
     await other.transport.close();
-    await until(async () => (one.connected.size === 0 ? true : undefined));
+    await waitFor(() => one.connected.size === 0);
     expect(one.transport.send(b, text("lost"))).toBe(false);
     const again = await end(b, addresses.get(b) as string);
     again.transport.setPeers(addressesOf(addresses));
     await connected(one, again);
     one.transport.send(b, text("hello again"));
-    await until(async () => (again.frames.length > 0 ? true : undefined));
+    await waitFor(() => again.frames.length > 0);
     expect(again.frames).toEqual(["a: hello again"]);
   });
 
@@ -129,10 +128,10 @@ describe("the TCP transport", () => {
     one.transport.setPeers(new Map([[b, [other.transport.address()]]]));
     await connected(one, other);
     other.transport.send(a, text("back"));
-    await until(async () => (one.frames.length > 0 ? true : undefined));
+    await waitFor(() => one.frames.length > 0);
     expect(other.transport.addressOf(a)).toBe(one.transport.address());
     await one.transport.close();
-    await until(async () => (other.gone.length > 0 ? true : undefined));
+    await waitFor(() => other.gone.length > 0);
     expect(other.transport.send(a, text("x"))).toBe(false);
   });
 
@@ -152,7 +151,7 @@ describe("the TCP transport", () => {
     await connected(one, other);
     const copy = await end(b, await freeAddress());
     copy.transport.setPeers(addressesOf(addresses));
-    await until(async () => (copy.warnings.length > 0 && one.warnings.length > 0 ? true : undefined));
+    await waitFor(() => copy.warnings.length > 0 && one.warnings.length > 0);
     expect(copy.warnings[0]).toContain("two processes run as node b");
     expect(one.warnings[0]).toContain(copy.transport.address());
     expect(one.connected).toContain(b);
@@ -164,10 +163,10 @@ describe("the TCP transport", () => {
     const { one, other } = await pair();
     await connected(one, other);
     for (let i = 0; i < 100; i++) other.transport.send(a, text(`${i}`));
-    await until(async () => (one.frames.length === 100 ? true : undefined));
+    await waitFor(() => one.frames.length === 100);
     expect(one.gone).toEqual([]);
     await other.transport.close();
-    await until(async () => (one.gone.length > 0 ? true : undefined));
+    await waitFor(() => one.gone.length > 0);
     expect(one.gone).toEqual([b]);
     expect(one.connected.size).toBe(0);
   });
@@ -181,7 +180,7 @@ describe("the TCP transport", () => {
     const other = await end(b, addresses.get(b) as string, { secret: "wrong" });
     one.transport.setPeers(addressesOf(addresses));
     other.transport.setPeers(addressesOf(addresses));
-    await until(async () => (one.warnings.length > 0 && other.warnings.length > 0 ? true : undefined));
+    await waitFor(() => one.warnings.length > 0 && other.warnings.length > 0);
     expect(one.warnings.join("\n")).toContain("does not know the cluster's secret");
     expect(one.connected.size + other.connected.size).toBe(0);
   });
@@ -195,7 +194,7 @@ describe("the TCP transport", () => {
     await stranger(address, (socket) => socket.write(Buffer.alloc(64, 0)));
     expect(one.warnings.length).toBeGreaterThanOrEqual(3);
     other.transport.send(a, text("still here"));
-    await until(async () => (one.frames.length > 0 ? true : undefined));
+    await waitFor(() => one.frames.length > 0);
     expect(one.frames).toEqual(["b: still here"]);
   });
 
@@ -217,9 +216,9 @@ describe("the TCP transport", () => {
     const { one, other } = await pair();
     await connected(one, other);
     one.transport.send(b, text("nonsense"));
-    await until(async () => (other.warnings.length > 0 ? true : undefined));
+    await waitFor(() => other.warnings.length > 0);
     expect(other.warnings[0]).toContain("no message");
-    await until(async () => {
+    await waitFor(async () => {
       one.transport.send(b, text("sense"));
       return other.frames.includes("a: sense") ? true : undefined;
     });
@@ -238,7 +237,7 @@ describe("the TCP transport", () => {
     });
     const one = await end(a, await freeAddress(), { silenceMsMax: 100 });
     one.transport.setPeers(new Map([[b, [`127.0.0.1:${address.port}`]]]));
-    await until(async () => (dialled >= 2 ? true : undefined));
+    await waitFor(() => dialled >= 2);
     expect(one.connected.size).toBe(0);
     await stranger(one.transport.address(), () => {
       // The connection is closed anyway.
@@ -278,7 +277,7 @@ describe("the TCP transport", () => {
     await connected(one, other);
     damage = true;
     one.transport.send(b, text("swallowed"));
-    await until(async () => {
+    await waitFor(async () => {
       one.transport.send(b, text("heard"));
       return other.frames.length > 0 ? true : undefined;
     });
@@ -297,6 +296,6 @@ describe("the TCP transport", () => {
     expect(sent).toBeGreaterThanOrEqual(60);
     expect(sent).toBeLessThanOrEqual(70);
     expect(one.warnings.join()).toContain("frames to it are dropped");
-    await until(async () => (other.frames.length === sent ? true : undefined));
+    await waitFor(() => other.frames.length === sent);
   });
 });

@@ -10,9 +10,8 @@ import { parseAddress } from "../../src/transport/tcp-options.ts";
 import { TcpTransport } from "../../src/transport/tcp-transport.ts";
 import { type NodeId, nodeId } from "../../src/units.ts";
 import { Authority } from "./certificates.ts";
-import { until } from "./cluster.ts";
 import { StoreCluster } from "./store-cluster.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 import { HandshakeSlots } from "../../src/transport/handshake-slots.ts";
 
 const opened: { close(): Promise<void> }[] = [];
@@ -70,9 +69,9 @@ async function pair(
 }
 
 const warned = (end: End, text: string): Promise<true> =>
-  until(async () => (end.warnings.some((warning) => warning.includes(text)) ? true : undefined));
+  waitFor(() => end.warnings.some((warning) => warning.includes(text)));
 const connected = (...ends: readonly End[]): Promise<true> =>
-  until(async () => (ends.every((end) => end.connected === 1) ? true : undefined));
+  waitFor(() => ends.every((end) => end.connected === 1));
 
 describe("nodes with certificates", () => {
   test("connect, and refuse a caller without TLS", async () => {
@@ -80,7 +79,7 @@ describe("nodes with certificates", () => {
     const { one, other } = await pair([authority.issue("a"), authority.issue("b", "localhost")]);
     await connected(one, other);
     one.transport.send(b, [Buffer.from("hello")]);
-    await until(async () => (other.frames.length > 0 ? true : undefined));
+    await waitFor(() => other.frames.length > 0);
     expect(other.frames).toEqual(["a: hello"]);
     const socket = connect(parseAddress(one.transport.address()));
     socket.on("error", () => {
@@ -157,7 +156,7 @@ describe("nodes with certificates", () => {
     expect(() => one.transport.reloadTls({ key: "", cert: "", ca: "" })).toThrow("cannot be used");
     one.transport.reloadTls({ ...after.issue("a"), ca: after.certificate });
     one.transport.send(b, [Buffer.from("still here")]);
-    await until(async () => (other.frames.length > 0 ? true : undefined));
+    await waitFor(() => other.frames.length > 0);
     // From now on only those of the new authority are admitted.
     await other.transport.close();
     const old = new End(b, addresses.get(b) as string, { ...before.issue("b"), ca: both });

@@ -3,10 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, waitFor } from "@quorumbook/test-support";
 import { afterAll, expect, test } from "vitest";
 import { RaftStore, type StateMachine } from "../../src/index.ts";
-import { until } from "./cluster.ts";
 
 const directory = await mkdtemp(join(tmpdir(), "raft-store-"));
 afterAll(() => rm(directory, { recursive: true, force: true }));
@@ -69,7 +68,7 @@ test("a rolling upgrade from the previous release works under load, and can be r
   const replace = async (id: string, Store: typeof RaftStore): Promise<void> => {
     await stores.get(id)?.close({ transfer: true });
     await start(id, Store);
-    await until(async () => stores.get(id)?.status().ready || undefined);
+    await waitFor(() => stores.get(id)?.status().ready);
   };
   await Promise.all(ids.map((id) => start(id, Released)));
 
@@ -79,7 +78,7 @@ test("a rolling upgrade from the previous release works under load, and can be r
   const write = async (id: string): Promise<void> => {
     while (!over.signal.aborted) {
       const number = next++;
-      await until(
+      await waitFor(
         () =>
           stores
             .get(id)
@@ -99,7 +98,7 @@ test("a rolling upgrade from the previous release works under load, and can be r
   ] as const) {
     const before = acknowledged.length;
     await replace(id, Store);
-    await until(async () => acknowledged.length > before + 20 || undefined);
+    await waitFor(() => acknowledged.length > before + 20);
     if (id !== "b") continue;
     await expect(stores.get("b")?.ask("c", Buffer.of(1))).rejects.toThrow("too old");
     expect(stores.get("c")?.status().unknownMessages).toBe(0);

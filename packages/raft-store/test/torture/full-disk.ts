@@ -3,9 +3,10 @@ import { execFile } from "node:child_process";
 import { mkdir, statfs, unlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { waitFor } from "@quorumbook/test-support";
 import type { RaftTuning } from "../../src/index.ts";
 import { type Audit, audit } from "../integration/audit.ts";
-import { Cluster, until } from "../integration/cluster.ts";
+import { Cluster } from "../integration/cluster.ts";
 import { Writers } from "../integration/writers.ts";
 
 const run = promisify(execFile);
@@ -69,7 +70,7 @@ export async function runLow(): Promise<Omit<DiskFilled, "exit"> & { readonly to
   return await onSmallDisks({ lowSpaceBytes: RESERVE_BYTES }, async (cluster, writers) => {
     const before = await cluster.leader();
     const filler = await fill(cluster.dataDir(before), RESERVE_BYTES - (4 << 20));
-    await until(async () => ((await cluster.leader()) === before ? undefined : true));
+    await waitFor(async () => (await cluster.leader()) !== before);
     await writers.progress(100);
     const tookOver = (await cluster.leader()) !== before && cluster.node(before).alive;
     await unlink(filler);

@@ -46,6 +46,11 @@ export const RECOMMENDED: readonly Habit[] = [
   },
   {
     kinds: ["operator"],
+    rules: { risk: {} },
+    does: "A match has one limit and each person a part of it. An old price takes less than a fresh one.",
+  },
+  {
+    kinds: ["operator"],
     rules: { payoutsByClaim: true },
     does: "A cashier's program gets a withdrawal only by claiming it.",
   },

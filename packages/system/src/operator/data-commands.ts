@@ -16,6 +16,7 @@ import { commandReader } from "./offline/command-reader.ts";
 import { replayFolder } from "./offline/load-book.ts";
 import { isContinuous, type SourceOptions, useSource, withSource } from "./backup/open-source.ts";
 import { restoreCommand } from "./backup/restore-command.ts";
+import { carryOverCommand } from "./carry-over/carry-over-command.ts";
 import { successionCommands } from "./backup/succession-commands.ts";
 import { AGE_MINUTES_MAX, verifyBackup } from "./backup/verify-backup.ts";
 import { refuseNatsFolder } from "./offline/refuse-nats-folder.ts";
@@ -63,6 +64,7 @@ export function dataCommands(program: Command, shell: Shell): void {
 
   restoreCommand(program, shell);
   successionCommands(program, shell);
+  carryOverCommand(program, shell);
 
   shell
     .local(

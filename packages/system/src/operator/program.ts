@@ -14,6 +14,7 @@ import { multipleCommands } from "./desk/multiple-commands.ts";
 import { paymentCommands } from "./desk/payment-commands.ts";
 import { reconcileCommand } from "./desk/reconcile-command.ts";
 import { resultCommands } from "./desk/result-commands.ts";
+import { riskCommand } from "./desk/risk-command.ts";
 import { rulesCommands } from "./desk/rules-commands.ts";
 import { dataCommands } from "./data-commands.ts";
 import { receiptCommand } from "./offline/receipt-command.ts";
@@ -67,6 +68,7 @@ export function createProgram(
   reconcileCommand(program, onDesk, shell);
   resultCommands(program, onDesk);
   rulesCommands(program, onDesk);
+  riskCommand(program, onDesk);
   keyCommands(program, onDesk);
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);

@@ -165,7 +165,8 @@ async function runSystem(
     );
     await supervisor.start(stop);
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
-    if (!stop.aborted)
+    // An ended book takes nothing from feeds, and could not give them a new key.
+    if (!stop.aborted && !hasEndedBook(folder.path))
       await feeds?.start(`http://${HOST}:${ports.entry}`, folder.path, plan.authCommand, print);
     if (!stop.aborted) {
       if (hasEndedBook(folder.path))

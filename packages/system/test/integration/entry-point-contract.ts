@@ -15,7 +15,7 @@ import { WebSocket, WebSocketServer } from "ws";
 import type { GatewaySettings } from "@quorumbook/entry-point";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { until } from "../../src/lib/until.ts";
-import { freePort, statusesAfterBody } from "@quorumbook/test-support";
+import { freePort, statusesAfterBody, waitFor } from "@quorumbook/test-support";
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -160,11 +160,10 @@ export function describeEntryPoint(
       }
       await gateway.setNodes([b.address, c.address]);
       const names = new Set<string>();
-      const both = await until(async () => {
+      await waitFor(async () => {
         names.add(from(await httpJson(`${url}/api/games`)));
         return names.has("b") && names.has("c");
-      }, 5_000);
-      expect(both).toBe(true);
+      });
       const before = a.seen.length;
       for (let i = 0; i < 6; i += 1) await httpJson(`${url}/api/games`);
       expect(a.seen).toHaveLength(before);

@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import { Gateway } from "@quorumbook/entry-point";
 import { httpJson } from "../../src/lib/http-json.ts";
-import { until } from "../../src/lib/until.ts";
 import { describeEntryPoint, from, systemBehind } from "./entry-point-contract.ts";
 
 const open = Gateway.open.bind(Gateway);
@@ -18,13 +18,12 @@ describe("the gateway's choice of nodes", () => {
   it("keeps a node that is not ready out of the rotation, and takes it back", async () => {
     const { a, url } = await systemBehind(open);
     a.ready = false;
-    const onlyB = await until(async () => {
+    await waitFor(async () => {
       const answers = await Promise.all([1, 2, 3, 4].map(() => httpJson(`${url}/api/games`)));
       return answers.every((answer) => from(answer) === "b");
-    }, 5_000);
-    expect(onlyB).toBe(true);
+    });
     a.ready = true;
-    expect(await until(async () => from(await httpJson(`${url}/api/games`)) === "a", 5_000)).toBe(true);
+    await waitFor(async () => from(await httpJson(`${url}/api/games`)) === "a");
   });
 
   it("closes the WebSockets of a hung node, and no others", async () => {
@@ -90,12 +89,10 @@ describe("the gateway's choice of nodes", () => {
     const ask = async () => from(await httpJson(`${url}/api/games`));
     a.ready = false;
     a.status = "cut-off";
-    const onlyB = await until(async () => (await ask()) === "b" && (await ask()) === "b", 5_000);
-    expect(onlyB).toBe(true);
+    await waitFor(async () => (await ask()) === "b" && (await ask()) === "b");
     for (let asked = 0; asked < 6; asked += 1) expect(await ask()).toBe("b");
     b.ready = false;
-    const onlyA = await until(async () => (await ask()) === "a" && (await ask()) === "a", 5_000);
-    expect(onlyA).toBe(true);
+    await waitFor(async () => (await ask()) === "a" && (await ask()) === "a");
     for (let asked = 0; asked < 6; asked += 1) expect(await ask()).toBe("a");
   });
 });

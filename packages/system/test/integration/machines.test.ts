@@ -1,15 +1,14 @@
 // A book of one machine grows into a cluster without a database. Each machine has a folder and ports of its own.
-import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { connect, createServer } from "node:tls";
 import { QuorumbookClient } from "@quorumbook/client";
-import { freeEntryPort } from "@quorumbook/test-support";
-import { builtProgram } from "@quorumbook/test-support/programs";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { freeEntryPort, newFolder, waitFor } from "@quorumbook/test-support";
+import { newSystem, System } from "@quorumbook/test-support/system";
+import { setTimeout as sleep } from "node:timers/promises";
+import { beforeAll, describe, expect, it } from "vitest";
 import { certify, createAuthority } from "../../src/join/certificates.ts";
 import { IssuedTokens } from "../../src/join/issued-tokens.ts";
 import { readKeyPair, readMachine } from "../../src/join/machine.ts";
@@ -17,55 +16,31 @@ import { ACCOUNTS_PROTOCOL, JOIN_PROTOCOL } from "../../src/join/messages.ts";
 import { type Token, tokenIn, tokenText } from "../../src/join/token.ts";
 import { markJoining } from "../../src/launcher/data-folder.ts";
 import { httpJson } from "../../src/lib/http-json.ts";
-import { until } from "../../src/lib/until.ts";
 
 const PASSWORD = "a quiet harbour at dawn";
-const WAIT_MS = 90_000;
-const root = mkdtempSync(join(tmpdir(), "quorumbook-machines-"));
-const backup = join(root, "backup");
-const running = new Set<ChildProcess>();
+const backup = join(newFolder(), "backup");
 
 class Machine {
-  readonly folder = mkdtempSync(join(root, "machine-"));
-  readonly data = join(this.folder, "data");
+  readonly folder: string;
+  readonly data: string;
   readonly port: number;
-  #system: ChildProcess | undefined;
+  readonly #system: System;
 
-  constructor(port: number) {
-    this.port = port;
+  constructor(system: System) {
+    ({ folder: this.folder, dataDir: this.data, port: this.port } = system);
+    this.#system = system;
   }
 
-  #spawn(words: string, env = {}) {
-    return spawn(process.execPath, [builtProgram("main"), ...words.split(" ")], {
-      cwd: this.folder,
-      env: { PATH: process.env["PATH"], PORT: String(this.port), ...env },
-    });
+  run(words: string, input = "") {
+    return this.#system.run(words.split(" "), { input });
   }
 
-  async run(words: string, input = "") {
-    const child = this.#spawn(words);
-    child.stdin.on("error", () => undefined).end(input);
-    const [out, err, [code]] = await Promise.all([
-      text(child.stdout),
-      text(child.stderr),
-      once(child, "close"),
-    ]);
-    return { code, out, err };
+  start(env = {}) {
+    return this.#system.start([], env);
   }
 
-  async start(env = {}): Promise<void> {
-    const child = (this.#system = this.#spawn("start", env));
-    running.add(child);
-    child.once("exit", () => running.delete(child));
-    let said = "";
-    for (const stream of [child.stdout, child.stderr])
-      stream.on("data", (chunk: Buffer) => (said += String(chunk)));
-    await until(() => said.includes("Quorumbook is ready") || child.exitCode !== null, WAIT_MS);
-    expect(said).toContain("Quorumbook is ready");
-  }
-
-  stop(): Promise<void> {
-    return stop(this.#system);
+  stop() {
+    return this.#system.stop();
   }
 
   async token(): Promise<Token> {
@@ -79,28 +54,22 @@ class Machine {
 
   async login(): Promise<QuorumbookClient> {
     const client = new QuorumbookClient({ url: `http://127.0.0.1:${this.port}` });
-    await vi.waitFor(async () => expect(await client.login("chief", PASSWORD)).toBeNull(), {
-      timeout: WAIT_MS,
-      interval: 500,
-    });
+    // The pause keeps the tries below the limit on logins.
+    await waitFor(
+      "the chief is signed in",
+      async () => (await client.login("chief", PASSWORD)) === null || sleep(500, false),
+    );
     return client;
   }
 }
 
-async function stop(child: ChildProcess | undefined): Promise<void> {
-  if (child === undefined || !running.has(child)) return;
-  child.kill("SIGTERM");
-  await once(child, "exit");
-}
-
-const newMachine = async () => new Machine(await freeEntryPort());
-const expectRoles = (machine: Machine, roles: string) =>
-  expect.poll(() => machine.roles(), { timeout: WAIT_MS }).toBe(roles);
+const newMachine = async () => new Machine(await newSystem({ isShared: true }));
+const expectRoles = (machine: Machine, roles: string) => expect.poll(() => machine.roles()).toBe(roles);
 
 async function expectOneBet(machine: Machine): Promise<void> {
   const { commands } = await machine.login();
   await expect
-    .poll(() => commands.bets({}), { timeout: WAIT_MS, interval: 500 })
+    .poll(() => commands.bets({}), { interval: 500 })
     .toMatchObject({ value: { items: [{ stake: 100 }] } });
 }
 
@@ -120,11 +89,6 @@ beforeAll(async () => {
   );
   if (!game.ok) throw new Error(game.problem.detail);
   gameId = game.value.id;
-}, 200_000);
-
-afterAll(async () => {
-  await Promise.all([...running].map(stop));
-  rmSync(root, { recursive: true, force: true });
 });
 
 describe("a book of one machine", () => {
@@ -256,7 +220,7 @@ describe("machines that join", () => {
     for (const words of ["start", "start --fresh", "init --cluster 127.0.0.3"])
       expect(await third.run(words)).toMatchObject({ code: 65, err: expect.stringContaining("no new book") });
     expect(readdirSync(third.data)).toEqual([]);
-    const again = new Machine(third.port);
+    const again = new Machine(new System(third.port, { isShared: true }));
     const token = tokenText(await first.token());
     expect((await again.run("join --address 127.0.0.3", token)).err).toContain(`--replace ${nodeId}`);
     expect((await again.run(`join --address 127.0.0.3 --replace ${nodeId}`, token)).code).toBe(0);

@@ -29,7 +29,7 @@ describe("a book of one node", () => {
     expect(readFileSync(`/proc/${system.child.pid}/task/${system.child.pid}/children`, "utf8")).toBe("");
     expect(await machine.deposit()).toBe(1);
 
-    expect(system.output()).toMatch(
+    expect(system.output).toMatch(
       /line 2 of quorumbook.env, QUORUMBOOK_REGISTRATON .* QUORUMBOOK_REGISTRATION\?/,
     );
     const { findings } = (await machine.asAdmin("cluster/check")) as { findings: { subject: string }[] };
@@ -62,7 +62,7 @@ describe("a book of one node", () => {
     await last.ready();
     last.child.kill("SIGUSR2");
     expect(await last.ended).toBe(70);
-    expect(last.output()).toContain("is not started again");
+    expect(last.output).toContain("is not started again");
   });
 
   it("takes bets of customers with a token when it starts while the accounts' database is away", async () => {
@@ -76,7 +76,7 @@ describe("a book of one node", () => {
       DATABASE_URL: `mysql://book:book@127.0.0.1:${machine.port + 3}/book`,
     });
     await without.ready();
-    expect(without.output()).toContain("auth is not ready, and the others serve");
+    expect(without.output).toContain("auth is not ready, and the others serve");
     await without.says("auth crashed (STORE_UNAVAILABLE); restarting");
     expect(await machine.deposit()).toBe(2);
   });
@@ -89,11 +89,11 @@ describe("a book of one node", () => {
     await system.stop("SIGKILL");
     machine.damage("node1");
     const damaged = machine.start();
-    expect(await damaged.ended, damaged.output()).toBe(65);
-    expect(damaged.output()).toContain("restore a backup");
+    expect(await damaged.ended, damaged.output).toBe(65);
+    expect(damaged.output).toContain("restore a backup");
     rmSync(join(machine.data, "node1"), { recursive: true });
     const missing = machine.start();
     expect(await missing.ended).toBe(65);
-    expect(missing.output()).toContain("its files are missing");
+    expect(missing.output).toContain("its files are missing");
   });
 });

@@ -1,8 +1,8 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
-import { until } from "../../src/lib/until.ts";
 import { newMachine } from "./support/machine.ts";
 
 type Machine = Awaited<ReturnType<typeof newMachine>>;
@@ -40,8 +40,8 @@ describe("a book of three nodes", () => {
     const damaged = readFileSync(join(data, "node2", file));
     machine.damage("node3");
     const refused = machine.start();
-    expect(await refused.ended, refused.output()).toBe(65);
-    expect(refused.output()).toContain("no majority");
+    expect(await refused.ended, refused.output).toBe(65);
+    expect(refused.output).toContain("no majority");
     expect(machine.asideFolders()).toEqual([]);
 
     cpSync(join(folder, "sound"), join(data, "node3"), { recursive: true });
@@ -80,7 +80,7 @@ describe("a book of three nodes", () => {
     await last.stop();
     rmSync(join(data, "node1"), { recursive: true });
     const lone = machine.start();
-    expect(await lone.ended, lone.output()).toBe(65);
+    expect(await lone.ended, lone.output).toBe(65);
   });
 
   it("serves without a node whose files are of a newer format, and leaves those alone", async () => {
@@ -120,7 +120,7 @@ describe("a book of three nodes", () => {
     // Without the second node, a deposit needs the third, which must have come back by itself.
     await machine.command("cluster", "kill", "node2");
     expect(await machine.deposit()).toBe(3);
-    expect(system.output()).not.toMatch(/damaged|rebuilt/);
+    expect(system.output).not.toMatch(/damaged|rebuilt/);
 
     machine.damage("node2");
     faults.begin("no-room");
@@ -155,7 +155,7 @@ describe("a book of three nodes", () => {
     expect(await machine.deposit()).toBe(3);
     expect(await voters(machine)).toEqual(["node1"]);
     expect(await machine.bookId()).toBe(bookId);
-    expect(await until(() => existsSync(place) && readdirSync(place).length > 0, 60_000)).toBe(true);
+    await waitFor(() => existsSync(place) && readdirSync(place).length > 0);
 
     expect((await machine.command("cluster", "join", "--voter")).output).toContain(
       "node4 has joined with a vote",

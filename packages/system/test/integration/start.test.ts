@@ -1,11 +1,10 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { freeEntryPort, fromSource, newFolder, Program, waitFor } from "@quorumbook/test-support";
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { ControlClient } from "../../src/launcher/control-client.ts";
 import type { NodeStatus } from "../../src/launcher/node-status.ts";
 import {
@@ -15,73 +14,38 @@ import {
   signalIfAlive,
 } from "../../src/launcher/process-identity.ts";
 import { readRunningSystem } from "../../src/launcher/running-system.ts";
-import { freeEntryPort } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { httpJson } from "../../src/lib/http-json.ts";
-import { sourceFlags } from "../../src/lib/program-files.ts";
-import { until } from "../../src/lib/until.ts";
 import { findNginx } from "../../src/nginx/nginx.ts";
 
-const { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS } = process.env;
 // The supervisor, the gateway and the commands for real; the servers are small stand-ins.
 const here = join(import.meta.dirname, "..");
 const startStandIns = join(here, "stand-ins/start.ts");
 
-interface Run {
-  readonly child: ChildProcess;
-  output: string;
-  exit: Promise<{ code: number | null; signal: string | null }>;
-}
-
 let folder: string;
 let port: number;
 let dataDir: string;
-const started: ChildProcess[] = [];
 const leftOvers: ProcessIdentity[] = [];
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), "quorumbook-start-"));
+  folder = newFolder("start");
   dataDir = join(folder, "data");
   port = await freeEntryPort();
-});
-
-afterEach(async () => {
-  for (const child of started.splice(0)) {
-    if (child.exitCode !== null || child.signalCode !== null) continue;
-    child.kill("SIGTERM");
-    await once(child, "exit");
-  }
-  for (const identity of leftOvers.splice(0)) signalIfAlive(identity, "SIGKILL");
-  rmSync(folder, { recursive: true, force: true });
-});
-
-function run(script: string, args: readonly string[] = [], env: Record<string, string> = {}): Run {
-  const child = spawn(process.execPath, [...sourceFlags, script, ...args], {
-    env: { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS, PORT: String(port), QUORUMBOOK_DATA: dataDir, ...env },
-    stdio: ["ignore", "pipe", "pipe"],
-    detached: true,
+  // This runs when the test's programs have ended.
+  onTestFinished(() => {
+    for (const identity of leftOvers.splice(0)) signalIfAlive(identity, "SIGKILL");
   });
-  started.push(child);
-  const result: Run = {
-    child,
-    output: "",
-    exit: once(child, "close").then(([code, signal]) => ({
-      code: code as number | null,
-      signal: signal as string | null,
-    })),
-  };
-  child.stdout.on("data", (chunk: Buffer) => (result.output += chunk.toString()));
-  child.stderr.on("data", (chunk: Buffer) => (result.output += chunk.toString()));
-  return result;
+});
+
+function run(script: string, args: readonly string[] = [], env: Record<string, string> = {}): Program {
+  return new Program(fromSource(script, ...args), {
+    env: { PORT: String(port), QUORUMBOOK_DATA: dataDir, ...env },
+  });
 }
 
-async function start(args: readonly string[] = [], env: Record<string, string> = {}): Promise<Run> {
+async function start(args: readonly string[] = [], env: Record<string, string> = {}): Promise<Program> {
   const system = run(startStandIns, args, env);
-  const ready = await until(
-    () => system.output.includes("Quorumbook is ready") || system.child.exitCode !== null,
-    30_000,
-  );
-  expect(ready, system.output).toBe(true);
+  await system.ready();
   expect(system.output).toContain(`http://127.0.0.1:${port}/`);
   leftOvers.push(...children());
   return system;
@@ -91,17 +55,17 @@ function children(): ProcessIdentity[] {
   return (readRunningSystem(dataDir)?.processes ?? []).flatMap(({ identity }) => identity ?? []);
 }
 
-async function stop(system: Run, ...signals: NodeJS.Signals[]) {
+async function stop(system: Program, ...signals: NodeJS.Signals[]) {
   const family = children();
   for (const signal of signals) system.child.kill(signal);
-  const exit = await system.exit;
+  const exit = await system.ended;
   expect(family.filter(isAlive)).toEqual([]);
   return exit;
 }
 
 async function command(...args: string[]): Promise<{ code: number | null; output: string }> {
   const result = run(builtProgram("main"), ["cluster", ...args]);
-  const { code } = await result.exit;
+  const code = await result.ended;
   return { code, output: result.output };
 }
 
@@ -131,7 +95,7 @@ describe("npm start", () => {
     expect(system.output).toContain(dataDir);
     expect((await httpJson(`http://127.0.0.1:${port}/api/games`)).status).toBe(200);
     expect(statSync(join(dataDir, "control.token")).mode & 0o777).toBe(0o600);
-    expect(await stop(system, "SIGINT")).toEqual({ code: 0, signal: null });
+    expect(await stop(system, "SIGINT")).toBe(0);
     expect(readFileSync(join(dataDir, "logs/node2.log"), "utf8")).toContain("node2 stops gracefully");
   });
 
@@ -142,17 +106,14 @@ describe("npm start", () => {
     process.kill(group, "SIGINT");
     process.kill(group, "SIGTERM");
     process.kill(group, "SIGINT");
-    expect(await system.exit).toEqual({ code: 0, signal: null });
+    expect(await system.ended).toBe(0);
     expect(family.filter(isAlive)).toEqual([]);
   });
 
   it("ends cleanly while it is still starting", async () => {
     const system = run(startStandIns);
-    await until(
-      () => readRunningSystem(dataDir)?.processes.some(({ identity }) => identity !== null),
-      10_000,
-    );
-    expect(await stop(system, "SIGTERM")).toEqual({ code: 0, signal: null });
+    await waitFor(() => readRunningSystem(dataDir)?.processes.some(({ identity }) => identity !== null));
+    expect(await stop(system, "SIGTERM")).toBe(0);
   });
 
   it("is not held up by a node that is stopped", async () => {
@@ -161,7 +122,7 @@ describe("npm start", () => {
     await command("pause", "node1");
     // One stopped through us, one by somebody else.
     for (const one of [first, second]) signalIfAlive(one?.identity ?? identityOf(0), "SIGSTOP");
-    expect(await stop(system, "SIGTERM")).toEqual({ code: 0, signal: null });
+    expect(await stop(system, "SIGTERM")).toBe(0);
     expect(readFileSync(join(dataDir, "logs/node1.log"), "utf8")).toContain("node1 stops gracefully");
   });
 
@@ -170,8 +131,8 @@ describe("npm start", () => {
     const family = children();
     await command("pause", "node2");
     system.child.kill("SIGKILL");
-    await system.exit;
-    expect(await until(() => !family.some(isAlive), 15_000)).toBe(true);
+    await system.ended;
+    await waitFor(() => !family.some(isAlive));
   });
 
   describe.skipIf(findNginx(process.env["PATH"] ?? "") === undefined)("with nginx as the entry point", () => {
@@ -181,7 +142,7 @@ describe("npm start", () => {
       expect((await httpJson(`http://127.0.0.1:${port}/metrics`)).status).toBe(404);
       const nginx = nginxOf(dataDir);
       expect(isAlive(nginx)).toBe(true);
-      expect(await stop(system, "SIGINT")).toEqual({ code: 0, signal: null });
+      expect(await stop(system, "SIGINT")).toBe(0);
       expect(isAlive(nginx)).toBe(false);
     });
 
@@ -190,15 +151,15 @@ describe("npm start", () => {
       const [keeper] = readRunningSystem(dataDir)?.processes.filter(({ name }) => name === "gateway") ?? [];
       const orphan = nginxOf(dataDir);
       process.kill(keeper?.identity?.pid ?? 0, "SIGKILL");
-      const replaced = await until(async () => {
+      const replaced = await waitFor(async () => {
         const now = nginxOf(dataDir);
         const answer = await httpJson(`http://127.0.0.1:${port}/api/games`).catch(() => undefined);
         return now.pid !== orphan.pid && answer?.status === 200 && now;
-      }, 15_000);
+      });
       expect(isAlive(orphan)).toBe(false);
       leftOvers.push(...children());
       system.child.kill("SIGKILL");
-      expect(await until(() => !isAlive(replaced as ProcessIdentity), 15_000)).toBe(true);
+      await waitFor(() => !isAlive(replaced));
     });
   });
 
@@ -206,7 +167,7 @@ describe("npm start", () => {
     const first = await start();
     const marker = readFileSync(join(dataDir, "quorumbook.json"), "utf8");
     first.child.kill("SIGKILL");
-    await first.exit;
+    await first.ended;
     // Start at once, while the first run's processes may still be exiting.
     const second = await start();
     expect(readFileSync(join(dataDir, "quorumbook.json"), "utf8")).toBe(marker);
@@ -221,7 +182,7 @@ describe("npm start", () => {
 
   it("says why there can be no admin", async () => {
     const system = run(startStandIns, [], { STAND_IN_TAKEN: "." });
-    expect(await system.exit).toEqual({ code: 1, signal: null });
+    expect(await system.ended).toBe(1);
     expect(system.output).toMatch(/could not create the admin .* is taken/);
   });
 
@@ -231,12 +192,12 @@ describe("npm start", () => {
   ])("%s when Ctrl-C arrives during its creation", async (_, taken, said) => {
     const hold = join(folder, "create-admin-runs");
     const system = run(startStandIns, [], { STAND_IN_HOLD: hold, STAND_IN_TAKEN: taken });
-    expect(await until(() => existsSync(hold), 30_000)).toBe(true);
+    await waitFor(() => existsSync(hold));
     const family = children();
     process.kill(-(system.child.pid ?? 0), "SIGINT");
     // Held again for the second name, where the first is taken.
     const release = setInterval(() => rmSync(hold, { force: true }), 20);
-    expect(await system.exit).toEqual({ code: 0, signal: null });
+    expect(await system.ended).toBe(0);
     clearInterval(release);
     expect(system.output).toContain(said);
     expect(family.filter(isAlive)).toEqual([]);
@@ -260,7 +221,7 @@ describe("npm start", () => {
     const other = createServer().listen(port + 12, "127.0.0.1");
     await once(other, "listening");
     const system = run(startStandIns, ["--fresh"]);
-    expect(await system.exit).toEqual({ code: 1, signal: null });
+    expect(await system.ended).toBe(1);
     other.close();
     expect(existsSync(join(dataDir, "node1/old"))).toBe(true);
     expect(readFileSync(join(dataDir, "quorumbook.json"), "utf8")).toBe(marker);
@@ -270,7 +231,7 @@ describe("npm start", () => {
     mkdirSync(join(dataDir, "logs"), { recursive: true });
     writeFileSync(join(dataDir, "logs/precious"), "x");
     const system = run(startStandIns, ["--fresh"]);
-    expect(await system.exit).toEqual({ code: 78, signal: null });
+    expect(await system.ended).toBe(78);
     expect(system.output).toContain("not a data folder of Quorumbook");
     expect(existsSync(join(dataDir, "logs/precious"))).toBe(true);
   });
@@ -279,7 +240,7 @@ describe("npm start", () => {
     const first = await start();
     port = await freeEntryPort();
     const second = run(startStandIns);
-    expect(await second.exit).toEqual({ code: 1, signal: null });
+    expect(await second.ended).toBe(1);
     expect(second.output).toContain(`process ${first.child.pid}`);
     expect(second.output).toContain("QUORUMBOOK_DATA");
     expect(isAlive(identityOf(first.child.pid ?? 0))).toBe(true);
@@ -292,23 +253,20 @@ describe("npm start", () => {
     const second = run(startStandIns);
     await expect.poll(() => second.output).toContain(`(process ${first.child.pid}), which is stopping`);
     writeFileSync(join(folder, "may-stop"), "");
-    expect(await first.exit).toEqual({ code: 0, signal: null });
+    expect(await first.ended).toBe(0);
     await expect.poll(() => second.output).toContain("Quorumbook is ready");
   });
 
   it("calls the entry point ready only once it serves the page, and waits again for a node that crashes", async () => {
     const system = run(startStandIns, [], { STAND_IN_LISTEN: join(folder, "may-listen") });
     const said = (name: string) => system.output.split(`${name} is ready`).length - 1;
-    const patient = { timeout: 60_000 };
-    await expect.poll(() => said("node1"), patient).toBe(1);
-    await expect
-      .poll(async () => (await httpJson(`http://127.0.0.1:${port}/api/cluster`)).status, patient)
-      .toBe(200);
+    await expect.poll(() => said("node1")).toBe(1);
+    await expect.poll(async () => (await httpJson(`http://127.0.0.1:${port}/api/cluster`)).status).toBe(200);
     await expect(standIn("node1", "/api/crash")).rejects.toThrow("socket hang up");
-    await expect.poll(() => said("node1"), patient).toBe(2);
+    await expect.poll(() => said("node1")).toBe(2);
     expect(said("gateway")).toBe(0);
     writeFileSync(join(folder, "may-listen"), "");
-    await expect.poll(() => said("gateway"), patient).toBe(1);
+    await expect.poll(() => said("gateway")).toBe(1);
     expect((await httpJson(`http://127.0.0.1:${port}/licenses.txt`)).status).toBe(200);
   });
 
@@ -316,7 +274,7 @@ describe("npm start", () => {
     const other = createServer().listen(port + 12, "127.0.0.1");
     await once(other, "listening");
     const system = run(startStandIns);
-    expect(await system.exit).toEqual({ code: 1, signal: null });
+    expect(await system.ended).toBe(1);
     other.close();
     expect(system.output).toContain(`${port + 12} (for node2)`);
     expect(system.output).toContain("PORT=");
@@ -334,7 +292,7 @@ describe("npm start", () => {
     ["QUORUMBOOK_LOG", "kafka://x"],
   ])("refuses %s=%s with exit code 78 and the variable's name", async (name, value) => {
     const system = run(startStandIns, [], { [name]: value });
-    expect(await system.exit).toEqual({ code: 78, signal: null });
+    expect(await system.ended).toBe(78);
     expect(system.output).toContain(name);
     expect(existsSync(dataDir)).toBe(false);
   });
@@ -345,7 +303,7 @@ describe("npm start", () => {
     expect(await statuses()).toHaveLength(1);
     await stop(again, "SIGTERM");
     const other = run(startStandIns, [], { QUORUMBOOK_NODES: "3" });
-    expect(await other.exit).toEqual({ code: 78, signal: null });
+    expect(await other.ended).toBe(78);
     expect(other.output).toContain("--fresh");
   });
 
@@ -353,7 +311,7 @@ describe("npm start", () => {
     const picky = join(folder, "picky.ts");
     writeFileSync(picky, 'process.stderr.write("QUORUMBOOK_X: no\\n");\nprocess.exit(78);\n');
     const system = run(startStandIns, [], { STAND_IN_NODE: picky });
-    expect(await system.exit).toEqual({ code: 78, signal: null });
+    expect(await system.ended).toBe(78);
     expect(system.output).toContain("QUORUMBOOK_X: no");
   });
 
@@ -361,7 +319,7 @@ describe("npm start", () => {
     const broken = join(folder, "broken.ts");
     writeFileSync(broken, "process.exit(70);\n");
     const system = run(startStandIns, [], { STAND_IN_NODE: broken });
-    expect(await system.exit).toEqual({ code: 1, signal: null });
+    expect(await system.ended).toBe(1);
     expect(system.output).toContain(join(dataDir, "logs/node1.log"));
     expect(children()).toEqual([]);
   });
@@ -370,10 +328,10 @@ describe("npm start", () => {
     const system = await start();
     const [before] = await statuses();
     await expect(standIn("node1", "/api/crash")).rejects.toThrow();
-    const after = await until(async () => {
+    const after = await waitFor(async () => {
       const [now] = await statuses();
       return now?.pid !== null && now?.pid !== before?.pid && now?.role === "follower" ? now : undefined;
-    }, 15_000);
+    });
     expect(after?.httpPort).toBe(before?.httpPort);
     expect(system.output).toContain("node1 crashed (exit code 3)");
     leftOvers.push(...children());
@@ -381,10 +339,10 @@ describe("npm start", () => {
 
   it("explains itself with --help, and refuses options that it does not have", async () => {
     const help = run(startStandIns, ["--help"]);
-    expect(await help.exit).toEqual({ code: 0, signal: null });
+    expect(await help.ended).toBe(0);
     expect(help.output).toContain("QUORUMBOOK_DATA");
     const wrong = run(startStandIns, ["--frehs"]);
-    expect((await wrong.exit).code).toBe(1);
+    expect(await wrong.ended).toBe(1);
     expect(wrong.output).toContain("--frehs");
   });
 });

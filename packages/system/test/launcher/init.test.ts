@@ -70,6 +70,7 @@ describe("quorumbook init", () => {
         refuseGuessedPrices: true,
         refuseImplausibleOdds: true,
         pendingMoney: true,
+        risk: {},
         payoutsByClaim: true,
         confirmResults: "twoSources",
         verifiedOnly: true,

@@ -12,6 +12,8 @@ export interface Bettor {
   readonly limits: Limits | null;
   /** The book's default share of a cap, in basis points. */
   readonly shareBp: number | undefined;
+  /** What the book has said that it takes from this bettor, with his other bets. */
+  readonly ownCap?: number | undefined;
 }
 
 const WHOLE_BP = 10_000;
@@ -19,7 +21,7 @@ const WHOLE_BP = 10_000;
 /** @param lines so many bets get this stake each, and share the balance and the limits */
 export function stakeLimit(
   cap: number,
-  { balance, limits, shareBp = WHOLE_BP }: Bettor,
+  { balance, limits, shareBp = WHOLE_BP, ownCap }: Bettor,
   lines: number,
 ): StakeLimit {
   const { terms, remaining } = limits ?? {};
@@ -28,6 +30,7 @@ export function stakeLimit(
     { most: Math.floor((cap * share) / WHOLE_BP), setBy: share < shareBp ? "terms" : "price" },
   ];
   if (terms?.stakeMax !== undefined) all.push({ most: terms.stakeMax, setBy: "terms" });
+  if (ownCap !== undefined) all.push({ most: ownCap, setBy: "price" });
   if (remaining)
     all.push({ most: Math.floor(remaining.amount / lines), setBy: `${remaining.limit} ${remaining.window}` });
   if (balance !== undefined) all.push({ most: Math.floor(balance / lines), setBy: "balance" });

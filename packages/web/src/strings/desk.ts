@@ -38,6 +38,8 @@ export const desk = {
   nobody: "Nobody",
   worst: "Worst score",
   ofMargin: (percent: number) => `${percent}% of the margin`,
+  ofLimit: (percent: number) => `${percent}% of the limit`,
+  ofOldPrices: (percent: number) => `${percent}% for old prices`,
   betting: "Betting",
   states: {
     halfTime: "Half-time",

@@ -51,6 +51,19 @@ export const house = {
       person: "A person",
     },
   },
+  risk: {
+    title: "Risk by match and person",
+    change: "Change the limits of risk",
+    hint: "These limits refuse new bets, and never cut a payout. An empty field gets its default.",
+    isOn: "Count risk by match and by person",
+    off: "Off. Each market has only its own limit, and terms hold for each bet alone.",
+    names: {
+      matchMax: "The house loses on a match at most",
+      personMax: "A person wins on a match at most",
+      dayMax: "A person’s bets of one day win at most",
+      smallStake: "Stake that an old price still takes",
+    },
+  },
   keys: {
     title: "Keys for programs",
     intro:

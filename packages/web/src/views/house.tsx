@@ -6,6 +6,7 @@ import { Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { HouseRules } from "../parts/house/house-rules.tsx";
 import { LiabilityLadder } from "../parts/house/liability-ladder.tsx";
+import { RiskRules } from "../parts/house/risk-rules.tsx";
 import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
 import { Subject } from "../parts/staff/links.tsx";
@@ -48,6 +49,7 @@ export function HousePage() {
       </div>
       <Trouble of={problem} />
       <HouseRules />
+      <RiskRules />
       {read && <LiabilityLadder book={read} />}
       {read && <Statement house={read.house} />}
     </Screen>

@@ -1,4 +1,5 @@
-import { describe, expect, test, vi } from "vitest";
+import { waitFor } from "@quorumbook/test-support";
+import { describe, expect, test } from "vitest";
 import { Session, userOf } from "../../src/api/session.ts";
 
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString("base64url");
@@ -83,7 +84,7 @@ describe("a session", () => {
     );
     await session.restore();
     expect(session.state.value.type).toBe("guest");
-    await vi.waitUntil(() => session.user.value?.id === "7", { interval: 1 });
+    await waitFor(() => session.user.value?.id === "7");
   });
 
   test("waits only once for accounts that are down, as long as its token is good", async () => {

@@ -11,7 +11,7 @@ import {
   stakeField,
   untilConnection,
 } from "./support/browser.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
 const { open, newGame } = suite;
@@ -31,11 +31,11 @@ describe("two bettors and an admin", () => {
     const before = await oddsOf(bert, gameId, "opt1");
     await bet(anna, gameId, "opt1", "20");
     await anna.getByText(/Bet \d+ placed/).waitFor();
-    await eventually(() => balance(anna).textContent()).toBe("80.00");
-    await eventually(() => oddsOf(bert, gameId, "opt1")).toBeLessThan(before);
+    await expect.poll(() => balance(anna).textContent()).toBe("80.00");
+    await expect.poll(() => oddsOf(bert, gameId, "opt1")).toBeLessThan(before);
     // The movement is shown as text too, not only by colour.
-    await eventually(() => bert.getByTestId(`outcome-${gameId}-opt1`).textContent()).toContain("down");
-    await eventually(() => bert.getByTestId(`outcome-${gameId}-opt2`).textContent()).toContain("up");
+    await expect.poll(() => bert.getByTestId(`outcome-${gameId}-opt1`).textContent()).toContain("down");
+    await expect.poll(() => bert.getByTestId(`outcome-${gameId}-opt2`).textContent()).toContain("up");
 
     await bet(bert, gameId, "opt2", "10");
     await bert.getByText(/Bet \d+ placed/).waitFor();
@@ -47,16 +47,16 @@ describe("two bettors and an admin", () => {
     await suite.admin.getByRole("dialog").getByRole("button", { name: "Close betting" }).click();
     await suite.admin.getByRole("button", { name: "Settle" }).click();
     await suite.admin.getByRole("dialog").getByLabel("Draw").check();
-    await eventually(() => suite.admin.getByTestId("settle-preview").textContent()).toContain(promised);
+    await expect.poll(() => suite.admin.getByTestId("settle-preview").textContent()).toContain(promised);
     await suite.admin.getByRole("button", { name: "Settle now" }).click();
 
     const expected = (90 + Number(promised)).toFixed(2);
-    await eventually(() => balance(bert).textContent()).toBe(expected);
-    await eventually(() => balance(anna).textContent()).toBe("80.00");
+    await expect.poll(() => balance(bert).textContent()).toBe(expected);
+    await expect.poll(() => balance(anna).textContent()).toBe("80.00");
     await anna.getByText(/^Lost: .* \(Match \d+\)/).waitFor();
     await bert.getByText(/^Won: Draw \(Match \d+\)/).waitFor();
     await bert.getByRole("link", { name: "My bets" }).click();
-    await eventually(() => bert.getByTestId("bets").textContent()).toContain("Won");
+    await expect.poll(() => bert.getByTestId("bets").textContent()).toContain("Won");
   });
 
   test("a moved price needs explicit acceptance, and the bet gets the accepted odds", async () => {
@@ -93,7 +93,7 @@ describe("two bettors and an admin", () => {
     expect(await card.getByRole("button").count()).toBe(0);
     await suite.admin.getByRole("button", { name: "Resume" }).click();
     await suite.admin.getByRole("dialog").getByRole("button", { name: "Resume" }).click();
-    await eventually(() => guest.getByTestId(`outcome-${gameId}-opt1`).isEnabled()).toBe(true);
+    await expect.poll(() => guest.getByTestId(`outcome-${gameId}-opt1`).isEnabled()).toBe(true);
   });
 });
 
@@ -126,7 +126,7 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
   });
   await anna.getByText(/^We made a correction\. Won: Yes/).waitFor();
   const balanceAfter = (90 + Number(returns)).toFixed(2);
-  await eventually(() => balance(anna).textContent()).toBe(balanceAfter);
+  await expect.poll(() => balance(anna).textContent()).toBe(balanceAfter);
 
   const voided = await newGame(["Yes", "No"]);
   await bet(anna, voided, "opt2", "20");
@@ -140,9 +140,9 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
     await dialog.getByRole("button", { name: "Void" }).click();
   });
   await anna.getByText(/^Void: No \(Match \d+\)\. 20\.00 returned/).waitFor();
-  await eventually(() => balance(anna).textContent()).toBe(balanceAfter);
+  await expect.poll(() => balance(anna).textContent()).toBe(balanceAfter);
   await suite.admin.goto("/admin/audit");
-  await eventually(() => suite.admin.getByTestId("audit").textContent()).toContain("typing error");
+  await expect.poll(() => suite.admin.getByTestId("audit").textContent()).toContain("typing error");
 });
 
 test("a virtual game's result is animated for viewers, static for latecomers, and names the winner", async () => {
@@ -157,7 +157,7 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
   await suite.admin.getByRole("button", { name: "Settle" }).click();
   await suite.admin.getByRole("dialog").getByLabel("Bravo").check();
   await suite.admin.getByRole("button", { name: "Settle now" }).click();
-  await eventually(() => show.getAttribute("data-reveal")).toBe("running");
+  await expect.poll(() => show.getAttribute("data-reveal")).toBe("running");
   expect(await show.textContent()).not.toContain("Bravo wins.");
   await show.getByText("Bravo wins.").waitFor();
   const later = await open(`/games/${gameId}`);
@@ -174,7 +174,7 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
   };
   const dialog = suite.admin.getByRole("dialog");
   await show.getByRole("button", { name: "Show again" }).click();
-  await eventually(() => show.getAttribute("data-reveal")).toBe("running");
+  await expect.poll(() => show.getAttribute("data-reveal")).toBe("running");
   await resettle(async () => {
     await dialog.getByRole("button", { name: "Dead heat" }).click();
     await dialog.getByLabel("Alpha").check();
@@ -195,11 +195,11 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
   await bet(anna, gameId, "opt1", "20");
   await anna.getByText(/Bet \d+ placed/).waitFor();
   const ticker = suite.admin.getByTestId("ticker");
-  await eventually(() => ticker.textContent()).toMatch(/Yes20\.00 at [\d.]+Match/);
+  await expect.poll(() => ticker.textContent()).toMatch(/Yes20\.00 at [\d.]+Match/);
   await ticker.getByRole("textbox", { name: "From" }).fill("20.01");
   await bet(anna, gameId, "opt2", "25");
-  await eventually(() => ticker.textContent()).toMatch(/No25\.00 at/);
-  await eventually(() => ticker.textContent()).not.toContain("Yes20.00");
+  await expect.poll(() => ticker.textContent()).toMatch(/No25\.00 at/);
+  await expect.poll(() => ticker.textContent()).not.toContain("Yes20.00");
   await suite.admin.goto(`/admin/games/${gameId}`);
   const whatIf = suite.admin.getByTestId("what-if");
   await whatIf.getByLabel("Stake").fill("10");
@@ -207,9 +207,9 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
     (await whatIf.getByRole("status").textContent()) ?? "",
   )?.[1];
   await bet(anna, gameId, "opt1", "10");
-  await eventually(() => anna.getByTestId(`slip-${gameId}:opt1`).textContent()).toContain(
-    `returns ${promised}`,
-  );
+  await expect
+    .poll(() => anna.getByTestId(`slip-${gameId}:opt1`).textContent())
+    .toContain(`returns ${promised}`);
 });
 
 test("a guest sees games and odds live, and is asked to sign in to bet", async () => {
@@ -218,7 +218,7 @@ test("a guest sees games and odds live, and is asked to sign in to bet", async (
   const gameId = await newGame();
   const before = await oddsOf(guest, gameId, "opt2");
   await bet(anna, gameId, "opt2", "30");
-  await eventually(() => oddsOf(guest, gameId, "opt2")).toBeLessThan(before);
+  await expect.poll(() => oddsOf(guest, gameId, "opt2")).toBeLessThan(before);
   await guest.getByTestId(`outcome-${gameId}-opt2`).click();
   await guest.getByTestId("slip").getByRole("link", { name: "Sign in or join to bet" }).waitFor();
 });
@@ -227,7 +227,7 @@ test("labels are text, whatever they look like", async () => {
   const guest = await open();
   const gameId = await newGame(["<script>alert(2)</script>", "<b>bold</b>"], "<img src=x onerror=alert(1)>");
   const card = guest.getByTestId(`game-${gameId}`);
-  await eventually(() => card.textContent()).toContain("<img src=x onerror=alert(1)>");
+  await expect.poll(() => card.textContent()).toContain("<img src=x onerror=alert(1)>");
   expect(await card.locator("img, script, b").count()).toBe(0);
   await guest.goto(`/games/${gameId}`);
   await expect
@@ -244,19 +244,15 @@ test("a bet that is in flight while the leader is killed gets through without a 
   await stakeField(anna).fill("7");
   await watcher.getByTestId("node-node1").waitFor();
   await Promise.all([suite.system.cluster("kill", "leader"), placeButton(anna).click()]);
-  await entry.getByText(/placed/).waitFor({ timeout: 30_000 });
-  await eventually(() => balance(anna).textContent()).toBe("93.00");
+  await entry.getByText(/placed/).waitFor();
+  await expect.poll(() => balance(anna).textContent()).toBe("93.00");
   await untilConnection(anna, "live");
   await anna.goto("/bets");
-  await eventually(() => anna.getByTestId("bets").locator(".bet-card").count()).toBe(1);
+  await expect.poll(() => anna.getByTestId("bets").locator(".bet-card").count()).toBe(1);
 
   // The cluster page shows the lost node and the new leader without a reload.
-  await eventually(() => watcher.getByText("Unreachable").count()).toBe(1);
-  await eventually(() =>
-    watcher.locator("li.node:not(.down)").getByText("leader", { exact: true }).count(),
-  ).toBe(1);
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
+  await expect.poll(() => watcher.getByText("Unreachable").count()).toBe(1);
+  await expect
+    .poll(() => watcher.locator("li.node:not(.down)").getByText("leader", { exact: true }).count())
+    .toBe(1);
 });

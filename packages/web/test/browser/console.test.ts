@@ -3,7 +3,7 @@ import type { Game } from "@quorumbook/client";
 import type { Page, Route } from "playwright-core";
 import { expect, test } from "vitest";
 import { depositThousand, bet, createGame, openTicker, register, signIn } from "./support/browser.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { open, newGame } = suite;
@@ -50,12 +50,12 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await ticker.getByText("There is no account named nobody-at-all.").waitFor();
   await ticker.getByLabel("By").fill(bertName.toUpperCase());
   await ticker.getByLabel("By").press("Enter");
-  await eventually(() => ticker.getByText("There is no account").count()).toBe(0);
+  await expect.poll(() => ticker.getByText("There is no account").count()).toBe(0);
   await place(anna, gameId, "opt1", "7");
   await place(bert, gameId, "opt2", "8");
   await ticker.getByText("8.00").waitFor();
   // The customer's earlier bet is listed too.
-  await eventually(() => lines.locator(".number b").allTextContents()).toEqual(["8.00", "3.00"]);
+  await expect.poll(() => lines.locator(".number b").allTextContents()).toEqual(["8.00", "3.00"]);
 
   // The list does not move while the pointer is on it.
   await ticker
@@ -71,17 +71,17 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
     .click();
   const dialog = admin.getByRole("dialog");
   for (const fact of ["Stake8.00", "OutcomeNo", "GameMatch 1", bertName]) {
-    await eventually(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
+    await expect.poll(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
   }
   await dialog.getByLabel("Reason").fill("a typing error of ours");
   await dialog.getByRole("button", { name: "Void this bet" }).click();
-  await eventually(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
+  await expect.poll(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
   await bert.getByText(/Void: .* 8\.00 returned/).waitFor();
-  await eventually(() => bert.getByTestId("balance").textContent()).toBe("88.00");
+  await expect.poll(() => bert.getByTestId("balance").textContent()).toBe("88.00");
   await admin.getByRole("heading", { name: "Trading desk" }).click();
-  await eventually(() => lines.count()).toBe(3);
+  await expect.poll(() => lines.count()).toBe(3);
   await admin.goto("/admin/audit");
-  await eventually(() => admin.getByTestId("audit").textContent()).toContain("a typing error of ours");
+  await expect.poll(() => admin.getByTestId("audit").textContent()).toContain("a typing error of ours");
 });
 
 test("a single bet is found on its game's page or by its number, and voided", async () => {
@@ -139,18 +139,20 @@ test("a bet that covers another is voided only once the admin says that the marg
   await confirm.click();
   await dialog.waitFor({ state: "detached" });
   await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
-  await eventually(() => admin.getByTestId(`ticker-${id}`).getAttribute("class")).toBe("void");
+  await expect.poll(() => admin.getByTestId(`ticker-${id}`).getAttribute("class")).toBe("void");
   await admin.goto(`/admin/games/${gameId}`);
   // What was forced is on the page: the worst case is beyond the margin of 500.
-  await eventually(async () =>
-    Number(
-      (
-        await admin.locator(".figures", { hasText: "Worst case" }).locator("dd").nth(1).textContent()
-      )?.replaceAll(",", ""),
-    ),
-  ).toBeGreaterThan(500);
+  await expect
+    .poll(async () =>
+      Number(
+        (
+          await admin.locator(".figures", { hasText: "Worst case" }).locator("dd").nth(1).textContent()
+        )?.replaceAll(",", ""),
+      ),
+    )
+    .toBeGreaterThan(500);
   await admin.goto("/admin/audit");
-  await eventually(() => admin.getByTestId("audit").textContent()).toContain("placed after the start");
+  await expect.poll(() => admin.getByTestId("audit").textContent()).toContain("placed after the start");
 });
 
 test("the ticker offers no void for withdrawn, sold or settled bets", async () => {
@@ -176,7 +178,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
       .getByTestId("ticker")
       .getByRole("button", { name: new RegExp(`^Void: Bet (${ids.join("|")})$`) })
       .count();
-  await eventually(offers).toBe(3);
+  await expect.poll(offers).toBe(3);
 
   await anna.goto("/bets");
   await anna
@@ -184,7 +186,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
     .getByRole("button", { name: "Cash out" })
     .click();
   await anna.getByRole("button", { name: /^Confirm/ }).click();
-  await eventually(() => sold?.textContent()).toContain("Cashed out");
+  await expect.poll(() => sold?.textContent()).toContain("Cashed out");
   expect(await offers()).toBe(2);
 
   const dialog = deputy.getByRole("dialog");
@@ -194,7 +196,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   await dialog.getByLabel("Reason").fill("lame");
   await dialog.getByRole("button", { name: "Withdraw this outcome" }).click();
   await dialog.waitFor({ state: "detached" });
-  await eventually(() => withdrawn?.getAttribute("class")).toBe("void");
+  await expect.poll(() => withdrawn?.getAttribute("class")).toBe("void");
   expect(await offers()).toBe(1);
   // The bettor reads why.
   await anna
@@ -212,7 +214,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   await deputy.getByRole("button", { name: "Settle", exact: true }).click();
   await dialog.getByLabel("Thunder").check();
   await dialog.getByRole("button", { name: "Settle now" }).click();
-  await eventually(() => left?.textContent()).toContain("Settled");
+  await expect.poll(() => left?.textContent()).toContain("Settled");
   expect(await offers()).toBe(0);
   await anna
     .getByTestId(`bet-${ids[2] ?? 0}`)
@@ -229,17 +231,17 @@ test("after a dialog the focus returns to its button, or to the one that replace
   await admin.getByRole("button", { name: "Void", exact: true }).first().focus();
   await admin.keyboard.press("Enter");
   await dialog.getByRole("button", { name: "Cancel" }).press("Enter");
-  await eventually(focused).toBe("Void");
+  await expect.poll(focused).toBe("Void");
   await admin.keyboard.press("Enter");
   await dialog.waitFor();
   await admin.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
-  await eventually(focused).toBe("Void");
+  await expect.poll(focused).toBe("Void");
   // Resume replaces Suspend, and gets its focus.
   await admin.getByRole("button", { name: "Suspend" }).press("Enter");
   await dialog.getByRole("button", { name: "Suspend" }).press("Enter");
   await dialog.waitFor({ state: "detached" });
-  await eventually(focused).toBe("Resume");
+  await expect.poll(focused).toBe("Resume");
   // A busy button keeps the focus, and sends once.
   await admin.getByRole("button", { name: "Close betting" }).click();
   await dialog.getByRole("button", { name: "Close betting" }).click();
@@ -263,11 +265,11 @@ test("after a dialog the focus returns to its button, or to the one that replace
     return settled.promise.then(() => route.fallback());
   });
   await confirm.press("Enter");
-  await eventually(() => confirm.getAttribute("aria-disabled")).toBe("true");
+  await expect.poll(() => confirm.getAttribute("aria-disabled")).toBe("true");
   await admin.keyboard.press("Enter");
   expect(await focused()).toBe("Settle now");
   settled.resolve();
-  await eventually(focused).toBe("Correct the result");
+  await expect.poll(focused).toBe("Correct the result");
   expect(keys.size).toBe(1);
 });
 
@@ -288,15 +290,15 @@ test("a failed request keeps the old figures and is repeated", async () => {
   expect(await table.isVisible()).toBe(true);
   await admin.unroute("**/api/admin/**", fail);
   // Nothing else moves the game meanwhile.
-  await eventually(() => admin.getByText("The disk is full.").count()).toBe(0);
-  await eventually(() => table.textContent()).toContain("4.00");
+  await expect.poll(() => admin.getByText("The disk is full.").count()).toBe(0);
+  await expect.poll(() => table.textContent()).toContain("4.00");
 
   await admin.route("**/api/admin/book", fail);
   await admin.goto("/admin/house");
   const house = admin.getByTestId("book").locator("dd").first();
-  await eventually(() => house.textContent()).toBe("…");
+  await expect.poll(() => house.textContent()).toBe("…");
   await place(anna, gameId, "opt2", "5");
-  await eventually(() => house.textContent()).toMatch(/\d/);
+  await expect.poll(() => house.textContent()).toMatch(/\d/);
   await admin.unroute("**/api/admin/book", fail);
 });
 
@@ -323,7 +325,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   await whatIf.getByLabel("Change").selectOption("voidBet");
   await whatIf.getByLabel("Stake").fill("20");
   await whatIf.getByLabel("Taken at odds of").fill(String(taken));
-  await eventually(async () => (await rows()).map((row) => row.includes("0.00"))).toEqual([true, true]);
+  await expect.poll(async () => (await rows()).map((row) => row.includes("0.00"))).toEqual([true, true]);
   await whatIf.getByText("The worst case would be 0.00").waitFor();
 
   await whatIf.getByLabel("Change").selectOption("margin");
@@ -334,7 +336,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
     .waitFor();
   await whatIf.getByLabel("Change").selectOption("commission");
   await whatIf.getByRole("textbox", { name: "Commission %" }).fill("50");
-  await eventually(async () => (await rows()).length).toBe(2);
+  await expect.poll(async () => (await rows()).length).toBe(2);
   await whatIf.getByLabel("Change").selectOption("voidGame");
   await whatIf.getByText("The worst case would be 0.00").waitFor();
 
@@ -376,7 +378,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
 
   for (const page of [anna, guest]) {
     const outcome = page.getByTestId(`outcome-${gameId}-opt1`);
-    await eventually(() => outcome.locator(".odds").textContent()).toBe("Withdrawn");
+    await expect.poll(() => outcome.locator(".odds").textContent()).toBe("Withdrawn");
     expect(await outcome.isDisabled()).toBe(true);
   }
   await guest.getByTestId(`outcome-${gameId}-opt3`).click();
@@ -384,8 +386,8 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await guest.getByTestId(`outcome-${gameId}-opt1`).getByText("Withdrawn").waitFor();
   await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
   // The last two outcomes cannot be withdrawn.
-  await eventually(() => withdraw.count()).toBe(0);
-  await eventually(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");
+  await expect.poll(() => withdraw.count()).toBe(0);
+  await expect.poll(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");
 
   await admin.getByRole("button", { name: "Close betting" }).click();
   await dialog.getByRole("button", { name: "Close betting" }).click();
@@ -395,7 +397,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   expect(await dialog.getByLabel("Swift").count()).toBe(0);
   await dialog.getByRole("button", { name: "Cancel" }).click();
   await admin.goto("/admin/audit");
-  await eventually(() => admin.getByTestId("audit").textContent()).toContain("Withdrew an outcome");
+  await expect.poll(() => admin.getByTestId("audit").textContent()).toContain("Withdrew an outcome");
 });
 
 test("everybody sees the reason of a suspension, the winners of a dead heat, and a push", async () => {
@@ -421,7 +423,7 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   });
   await guest.getByText("Suspended: <b>goal</b> under review").waitFor();
   await act("Close betting", () => dialog.getByRole("button", { name: "Close betting" }).click());
-  await eventually(() => guest.getByText("Suspended").count()).toBe(0);
+  await expect.poll(() => guest.getByText("Suspended").count()).toBe(0);
 
   await act("Settle", async () => {
     await dialog.getByRole("button", { name: "Dead heat" }).click();
@@ -431,9 +433,9 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
     await dialog.getByTestId("settle-preview").waitFor();
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
-  await eventually(() => guest.getByText("✓ Dead heat").count()).toBe(2);
+  await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(2);
   const half = (90 + Math.floor((returns * 100) / 2) / 100).toFixed(2);
-  await eventually(() => anna.getByTestId("balance").textContent()).toBe(half);
+  await expect.poll(() => anna.getByTestId("balance").textContent()).toBe(half);
 
   await act("Correct the result", async () => {
     await dialog.getByRole("button", { name: "Nothing decided" }).click();
@@ -442,10 +444,6 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
   await guest.getByText("Nothing was decided: all stakes went back.").waitFor();
-  await eventually(() => guest.getByText("✓ Dead heat").count()).toBe(0);
-  await eventually(() => anna.getByTestId("balance").textContent()).toBe("100.00");
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
+  await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(0);
+  await expect.poll(() => anna.getByTestId("balance").textContent()).toBe("100.00");
 });

@@ -1,24 +1,22 @@
-// A match day from an empty book, as traders and support run it. The tests follow one another on the same matches.
+// A match day from an empty book, as traders and support run it.
 import { readFile } from "node:fs/promises";
 import type { BetPlaced, Fixture, FixtureDetail, Game, Page as Listed, User } from "@quorumbook/client";
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { PASSWORD, register, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
 import { type Call, callAs } from "./support/rest.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite, step } from "./support/suite.ts";
 
-vi.stubEnv("QUORUMBOOK_SECOND_PERSON", "bankroll");
-afterAll(() => vi.unstubAllEnvs());
-
-const suite = startSuite({ nodes: 1 });
+const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_SECOND_PERSON: "bankroll" }) });
 const { call } = suite;
 const CURRENT = "consistency=linearizable";
 const ZONE = noonZone();
+const RESULT = { type: "1x2", pricing: { odds: [1.8, 3.75, 4.5], margin: 20_000 } } as const;
 let page: Page;
 let dialog: Locator;
-let tom: Call;
+let deputyIsMade: Promise<void> | undefined;
 
 beforeAll(async () => {
   page = suite.admin;
@@ -26,7 +24,6 @@ beforeAll(async () => {
   await page.setViewportSize({ width: 1440, height: 900 });
   const browser = await page.context().newCDPSession(page);
   await browser.send("Emulation.setTimezoneOverride", { timezoneId: ZONE });
-  tom = (await newUser("tom")).call;
 });
 
 async function newUser(username: string): Promise<{ id: string; call: Call }> {
@@ -34,6 +31,8 @@ async function newUser(username: string): Promise<{ id: string; call: Call }> {
   const { user } = await call<{ user: User }>("POST", "/api/auth/register", credentials);
   return { id: user.id, call: callAs(suite.system.origin, credentials) };
 }
+
+const makeDeputy = () => (deputyIsMade ??= suite.system.createAdmin("deputy"));
 
 async function marketsOf(name: string): Promise<readonly [Game, Game, ...Game[]]> {
   const { items } = await call<Listed<Fixture>>("GET", `/api/fixtures?q=${name}&${CURRENT}`);
@@ -86,165 +85,178 @@ async function exported(): Promise<string> {
   return await readFile(await file.path(), "utf8");
 }
 
-test("pasted rows become matches after a preview that names what is wrong", async () => {
-  await page.goto("/admin");
-  await page.getByText("There are no matches yet.").waitFor();
-  await press("Import matches");
-  await press("Start from an example");
-  await dialog.getByText("✓ New").waitFor();
+test("a match day runs from the import of its matches to a corrected bet", { timeout: 900_000 }, async () => {
+  const { call: tom } = await newUser("tom");
 
-  const table = [
-    "ref;competition;home;away;startsAt;inPlay;type;line;odds",
-    `a;Bundesliga;Köln;Mainz;${inHours(-1)};true;1x2;;2,5 3,4 2,8`,
-    "a;;;;;;total;2,5;1,9 1,9",
-    `b;Bundesliga;Bremen;<b>Bochum</b>;${inHours(2)};;1x2;;1,8 3,75 4,5`,
-    `c;Bundesliga;Freiburg;Augsburg;${inHours(24)};;1x2;;1,5 4,5 7`,
-    `d;Bundesliga;Kiel;Hamburg;${inHours(2)};;1x2;;1,57 4,2`,
-  ].join("\n");
-  await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "maybe"));
-  await dialog.getByRole("row", { name: /Bremen.*row 4.*maybe/is }).waitFor();
-  await dialog.getByLabel("Paste rows").fill(table.replace("1,5 4,5 7", "1,67 4,5 9"));
-  await dialog.getByRole("row", { name: /Kiel.*Left out.*87.5 %/ }).waitFor();
-  await dialog.getByRole("row", { name: /Freiburg.*sure win/ }).waitFor();
-  await expectAccessible();
-  // A sure win would need a second admin.
-  await dialog.getByLabel("Paste rows").fill(table);
-  await dialog.getByRole("row", { name: /Freiburg.*1\.5.*4\.5.*7/ }).waitFor();
-  expect((await call<Listed<Fixture>>("GET", `/api/fixtures?${CURRENT}`)).items).toEqual([]);
-  await confirm("Import 3 matches, leave out 1");
-  await row("Bremen – <b>Bochum</b>").waitFor();
+  await step("pasted rows become matches after a preview that names what is wrong", async () => {
+    await page.goto("/admin");
+    await page.getByText("There are no matches yet.").waitFor();
+    await press("Import matches");
+    await press("Start from an example");
+    await dialog.getByText("✓ New").waitFor();
 
-  await press("Import matches");
-  await dialog
-    .getByLabel("choose a file")
-    .setInputFiles({ name: "day.csv", mimeType: "text/csv", buffer: Buffer.from(`\uFEFF${table}`) });
-  await dialog.getByRole("row", { name: /Köln.*Unchanged/ }).waitFor();
-  await confirm("Cancel");
-});
+    const table = [
+      "ref;competition;home;away;startsAt;inPlay;type;line;odds",
+      `a;Bundesliga;Köln;Mainz;${inHours(-1)};true;1x2;;2,5 3,4 2,8`,
+      "a;;;;;;total;2,5;1,9 1,9",
+      `b;Bundesliga;Bremen;<b>Bochum</b>;${inHours(2)};;1x2;;1,8 3,75 4,5`,
+      `c;Bundesliga;Freiburg;Augsburg;${inHours(24)};;1x2;;1,5 4,5 7`,
+      `d;Bundesliga;Kiel;Hamburg;${inHours(2)};;1x2;;1,57 4,2`,
+    ].join("\n");
+    await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "maybe"));
+    await dialog.getByRole("row", { name: /Bremen.*row 4.*maybe/is }).waitFor();
+    await dialog.getByLabel("Paste rows").fill(table.replace("1,5 4,5 7", "1,67 4,5 9"));
+    await dialog.getByRole("row", { name: /Kiel.*Left out.*87.5 %/ }).waitFor();
+    await dialog.getByRole("row", { name: /Freiburg.*sure win/ }).waitFor();
+    await expectAccessible();
+    // A sure win would need a second admin.
+    await dialog.getByLabel("Paste rows").fill(table);
+    await dialog.getByRole("row", { name: /Freiburg.*1\.5.*4\.5.*7/ }).waitFor();
+    expect((await call<Listed<Fixture>>("GET", `/api/fixtures?${CURRENT}`)).items).toEqual([]);
+    await confirm("Import 3 matches, leave out 1");
+    await row("Bremen – <b>Bochum</b>").waitFor();
 
-test("the sheet shows matches that others import, by day and by name", async () => {
-  await importMatches(call, [
-    matchOf("Arsenal", "Chelsea", { startsAt: inHours(-30), closesAt: inHours(2), inPlay: true }),
-  ]);
-  const sides = async () =>
-    (await page.getByTestId("sheet").locator("th a").allTextContents()).map((name) => name.split(" ")[0]);
-  await press("To settle 2");
-  await eventually(sides).toEqual(["Arsenal", "Köln"]);
-  await press("Today");
-  await eventually(sides).toEqual(["Arsenal", "Köln", "Bremen"]);
-  await page.getByLabel("Find any match").fill("augsburg frei");
-  await eventually(sides).toEqual(["Freiburg"]);
-  await page.getByLabel("Find any match").fill("");
-  await press("All days");
-  await eventually(sides).toHaveLength(4);
-});
+    await press("Import matches");
+    await dialog
+      .getByLabel("choose a file")
+      .setInputFiles({ name: "day.csv", mimeType: "text/csv", buffer: Buffer.from(`\uFEFF${table}`) });
+    await dialog.getByRole("row", { name: /Köln.*Unchanged/ }).waitFor();
+    await confirm("Cancel");
+  });
 
-test("prices change by keys alone, and a sure win or another trader's change needs a second Enter", async () => {
-  const [[arsenal], [koeln]] = [await marketsOf("arsenal"), await marketsOf("mainz")];
-  const prices = async () => (await marketsOf("mainz"))[0].outcomes.map(({ odds }) => odds);
-  const keys = async (...pressed: string[]): Promise<void> => {
-    for (const key of pressed) await page.keyboard.press(key);
-  };
-  await stake(tom, arsenal.id, "opt1", 1_000);
-  await row("Arsenal").locator(".worst").getByText("-9.50").waitFor();
+  await step("the sheet shows matches that others import, by day and by name", async () => {
+    await importMatches(call, [
+      matchOf("Arsenal", "Chelsea", { startsAt: inHours(-30), closesAt: inHours(2), inPlay: true }),
+    ]);
+    const sides = async () =>
+      (await page.getByTestId("sheet").locator("th a").allTextContents()).map((name) => name.split(" ")[0]);
+    await press("To settle 2");
+    await expect.poll(sides).toEqual(["Arsenal", "Köln"]);
+    await press("Today");
+    await expect.poll(sides).toEqual(["Arsenal", "Köln", "Bremen"]);
+    await page.getByLabel("Find any match").fill("augsburg frei");
+    await expect.poll(sides).toEqual(["Freiburg"]);
+    await page.getByLabel("Find any match").fill("");
+    await press("All days");
+    await expect.poll(sides).toHaveLength(4);
+  });
 
-  await page.getByTestId(`price-${arsenal.id}-opt1`).click();
-  await keys("ArrowDown", "2", ",", "2", "ArrowRight", "+", "Enter");
-  await eventually(prices).toEqual([2.2, 3.5, 2.8]);
-  await eventually(() => page.locator(".drafted").count()).toBe(0);
-  await keys("3", "5", "Enter");
-  await page.getByText("a bettor can win for sure").waitFor();
-  await keys("Escape", "-");
-  await call("PUT", `/api/games/${koeln.id}/prices`, { odds: [2.1, 3.3, 3] });
-  await keys("Enter");
-  await page.getByText("somebody else has changed").waitFor();
-  await page.getByText("3.30 → 3.40").waitFor();
-  expect(await prices()).toEqual([2.1, 3.3, 3]);
-  await keys("Enter");
-  await eventually(prices).toEqual([2.1, 3.4, 3]);
-});
+  await step(
+    "prices change by keys alone, and a sure win or another trader's change needs a second Enter",
+    async () => {
+      const [[arsenal], [koeln]] = [await marketsOf("arsenal"), await marketsOf("mainz")];
+      const prices = async () => (await marketsOf("mainz"))[0].outcomes.map(({ odds }) => odds);
+      const keys = async (...pressed: string[]): Promise<void> => {
+        for (const key of pressed) await page.keyboard.press(key);
+      };
+      await stake(tom, arsenal.id, "opt1", 1_000);
+      await row("Arsenal").locator(".worst").getByText("-9.50").waitFor();
 
-test("one, some or all matches stop, and one press resumes only what Suspend all stopped", async () => {
-  const stopped = () => page.locator(".all-stopped").allTextContents();
-  await page.getByLabel("Suspend for").selectOption("Goal");
-  for (const name of ["Bremen", "Köln"]) await row(name).getByRole("checkbox").check();
-  await press("Suspend 2 ticked");
-  await eventually(stopped).toEqual(["Suspended: Goal", "Suspended: Goal"]);
-  await press("Resume", row("Bremen"));
-  await eventually(stopped).toHaveLength(1);
-  await expectAccessible();
-
-  const gameId = await suite.newGame();
-  const status = async () => (await call<Game>("GET", `/api/games/${gameId}?${CURRENT}`)).status;
-  await page.reload();
-  await row("Bremen").getByRole("textbox").first().press("!");
-  await confirm("Suspend", "Feed down");
-  await eventually(stopped).toHaveLength(4);
-  expect(await status()).toBe("suspended");
-
-  // Another trader takes one match over.
-  const [{ fixtureId }] = await marketsOf("freiburg");
-  await call("POST", `/api/fixtures/${fixtureId}/resume`, {});
-  await call("POST", `/api/fixtures/${fixtureId}/suspend`, { reason: "Snow" });
-  await page.reload();
-  await page.getByText("Suspended: Snow").waitFor();
-  await press("Resume the 4 that you stopped");
-  await eventually(stopped).toEqual(["Suspended: Goal", "Suspended: Snow"]);
-  await eventually(status).toBe("open");
-});
-
-test("two presses and a score settle eleven markets, and a late bet renews the preview", async () => {
-  const markets = await marketsOf("arsenal");
-  await press("Result", row("Arsenal"));
-  await dialog.getByLabel("Full time").fill("2:0");
-  const waiting = dialog.getByRole("row", { name: /Waits for the half-time score/ });
-  await waiting.waitFor();
-  await dialog.getByRole("button", { name: "Settle 10 markets, pay 19.50" }).waitFor();
-  await dialog.getByLabel("Half-time").fill("1-0");
-  await waiting.waitFor({ state: "detached" });
-  await dialog.getByText("Over 2.25 (half lost), Under 2.25 (half won)").waitFor();
-  await stake(tom, markets[2]?.id ?? 0, "opt1", 1_000);
-  await press("Settle 11 markets, pay 19.50", dialog);
-  await dialog.getByRole("row", { name: "Total 2.25 Changed" }).waitFor();
-  await expectAccessible();
-  await confirm("Settle 11 markets, pay 24.50");
-  await eventually(() => balanceOf(tom)).toBe(10_450);
-});
-
-test("three presses lead from a name to a sentence for the caller, and two from a bet's number", async () => {
-  await page.getByRole("link", { name: "Customers", exact: true }).click();
-  await page.getByLabel("Name or number").fill("TO");
-  await page.getByTestId("hits").getByText("tom").click();
-  await page.getByTestId("customer-story").getByText("Over 2.25").click();
-  await page.getByText("Half of your bet on Over 2.25 lost. We returned the other half, 5.00.").waitFor();
-  await expectAccessible();
-  expect(await exported()).toMatch(/,stake,1,\d+,-10\.00,90\.00,,\r\n/);
-
-  await page.getByLabel("Story and statement before").fill("2020-01-01T00:00");
-  await page.getByTestId("customer-story").getByText("Nothing.").waitFor();
-  await page.getByTestId("customer-statement").waitFor({ state: "detached" });
-  await page.getByLabel("Story and statement before").clear();
-
-  await page.getByLabel("Name or number").fill("1");
-  await page.keyboard.press("Enter");
-  await page.getByText("Your bet on Arsenal won. We paid 19.50 into your account.").waitFor();
-});
-
-test("support corrects the odds of a bet, and sets a customer's terms", async () => {
-  await press("Void or correct");
-  await dialog.getByLabel("Correct odds").fill("2,5");
-  await expectAccessible();
-  await confirm("Take it again at 2.50", "agreed by phone");
-  await page.getByText("Your stake is now on bet 3.").waitFor();
-  expect(await balanceOf(tom)).toBe(11_000);
-
-  await press("Change terms");
-  await dialog.getByLabel("Largest stake").fill("15");
-  await confirm("Save", "wins too often");
-  await page.getByTestId("customer-terms").getByText("15.00").waitFor();
-  await expect(stake(tom, (await marketsOf("bremen"))[0].id, "opt1", 1_501)).rejects.toThrow(
-    "stake_above_cap",
+      await page.getByTestId(`price-${arsenal.id}-opt1`).click();
+      await keys("ArrowDown", "2", ",", "2", "ArrowRight", "+", "Enter");
+      await expect.poll(prices).toEqual([2.2, 3.5, 2.8]);
+      await expect.poll(() => page.locator(".drafted").count()).toBe(0);
+      await keys("3", "5", "Enter");
+      await page.getByText("a bettor can win for sure").waitFor();
+      await keys("Escape", "-");
+      await call("PUT", `/api/games/${koeln.id}/prices`, { odds: [2.1, 3.3, 3] });
+      await keys("Enter");
+      await page.getByText("somebody else has changed").waitFor();
+      await page.getByText("3.30 → 3.40").waitFor();
+      expect(await prices()).toEqual([2.1, 3.3, 3]);
+      await keys("Enter");
+      await expect.poll(prices).toEqual([2.1, 3.4, 3]);
+    },
   );
+
+  await step(
+    "one, some or all matches stop, and one press resumes only what Suspend all stopped",
+    async () => {
+      const stopped = () => page.locator(".all-stopped").allTextContents();
+      await page.getByLabel("Suspend for").selectOption("Goal");
+      for (const name of ["Bremen", "Köln"]) await row(name).getByRole("checkbox").check();
+      await press("Suspend 2 ticked");
+      await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Goal"]);
+      await press("Resume", row("Bremen"));
+      await expect.poll(stopped).toHaveLength(1);
+      await expectAccessible();
+
+      const gameId = await suite.newGame();
+      const status = async () => (await call<Game>("GET", `/api/games/${gameId}?${CURRENT}`)).status;
+      await page.reload();
+      await row("Bremen").getByRole("textbox").first().press("!");
+      await confirm("Suspend", "Feed down");
+      await expect.poll(stopped).toHaveLength(4);
+      expect(await status()).toBe("suspended");
+
+      // Another trader takes one match over.
+      const [{ fixtureId }] = await marketsOf("freiburg");
+      await call("POST", `/api/fixtures/${fixtureId}/resume`, {});
+      await call("POST", `/api/fixtures/${fixtureId}/suspend`, { reason: "Snow" });
+      await page.reload();
+      await page.getByText("Suspended: Snow").waitFor();
+      await press("Resume the 4 that you stopped");
+      await expect.poll(stopped).toEqual(["Suspended: Goal", "Suspended: Snow"]);
+      await expect.poll(status).toBe("open");
+    },
+  );
+
+  await step("two presses and a score settle eleven markets, and a late bet renews the preview", async () => {
+    const markets = await marketsOf("arsenal");
+    await press("Result", row("Arsenal"));
+    await dialog.getByLabel("Full time").fill("2:0");
+    const waiting = dialog.getByRole("row", { name: /Waits for the half-time score/ });
+    await waiting.waitFor();
+    await dialog.getByRole("button", { name: "Settle 10 markets, pay 19.50" }).waitFor();
+    await dialog.getByLabel("Half-time").fill("1-0");
+    await waiting.waitFor({ state: "detached" });
+    await dialog.getByText("Over 2.25 (half lost), Under 2.25 (half won)").waitFor();
+    await stake(tom, markets[2]?.id ?? 0, "opt1", 1_000);
+    await press("Settle 11 markets, pay 19.50", dialog);
+    await dialog.getByRole("row", { name: "Total 2.25 Changed" }).waitFor();
+    await expectAccessible();
+    await confirm("Settle 11 markets, pay 24.50");
+    await expect.poll(() => balanceOf(tom)).toBe(10_450);
+  });
+
+  await step(
+    "three presses lead from a name to a sentence for the caller, and two from a bet's number",
+    async () => {
+      await page.getByRole("link", { name: "Customers", exact: true }).click();
+      await page.getByLabel("Name or number").fill("TO");
+      await page.getByTestId("hits").getByText("tom").click();
+      await page.getByTestId("customer-story").getByText("Over 2.25").click();
+      await page.getByText("Half of your bet on Over 2.25 lost. We returned the other half, 5.00.").waitFor();
+      await expectAccessible();
+      expect(await exported()).toMatch(/,stake,1,\d+,-10\.00,90\.00,,\r\n/);
+
+      await page.getByLabel("Story and statement before").fill("2020-01-01T00:00");
+      await page.getByTestId("customer-story").getByText("Nothing.").waitFor();
+      await page.getByTestId("customer-statement").waitFor({ state: "detached" });
+      await page.getByLabel("Story and statement before").clear();
+
+      await page.getByLabel("Name or number").fill("1");
+      await page.keyboard.press("Enter");
+      await page.getByText("Your bet on Arsenal won. We paid 19.50 into your account.").waitFor();
+    },
+  );
+
+  await step("support corrects the odds of a bet, and sets a customer's terms", async () => {
+    await press("Void or correct");
+    await dialog.getByLabel("Correct odds").fill("2,5");
+    await expectAccessible();
+    await confirm("Take it again at 2.50", "agreed by phone");
+    await page.getByText("Your stake is now on bet 3.").waitFor();
+    expect(await balanceOf(tom)).toBe(11_000);
+
+    await press("Change terms");
+    await dialog.getByLabel("Largest stake").fill("15");
+    await confirm("Save", "wins too often");
+    await page.getByTestId("customer-terms").getByText("15.00").waitFor();
+    await expect(stake(tom, (await marketsOf("bremen"))[0].id, "opt1", 1_501)).rejects.toThrow(
+      "stake_above_cap",
+    );
+  });
 });
 
 test("a corrected result has a preview, and a second admin approves the write-off of its debt", async () => {
@@ -256,7 +268,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await call("POST", `/api/fixtures/${match.fixtureId}/facts`, {
     facts: { state: "final", score: [1, 0], halfTime: [0, 0] },
   });
-  await eventually(() => balanceOf(ida.call)).toBe(19_500);
+  await expect.poll(() => balanceOf(ida.call)).toBe(19_500);
   await ida.call("POST", "/api/withdrawals", { amount: 5_000 });
   await page.goto("/admin");
   await press("Correct", row("Leeds"));
@@ -264,18 +276,16 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await dialog.getByRole("row", { name: /^Result Leeds Hull 0.00 \+100.00/ }).waitFor();
   await confirm("Correct 6 markets, pay 0.00", "sides swapped");
   await page.getByRole("link", { name: "House" }).click();
-  await eventually(() => page.getByTestId("book").textContent()).toContain("debts50.00");
+  await expect.poll(() => page.getByTestId("book").textContent()).toContain("debts50.00");
 
   await page.goto(`/admin/customers/${second.id}`);
   await press("Change access");
-  await eventually(() => dialog.getByLabel("Role").locator("option").allTextContents()).toEqual([
-    "Bettor",
-    "Support",
-    "Operator",
-  ]);
+  await expect
+    .poll(() => dialog.getByLabel("Role").locator("option").allTextContents())
+    .toEqual(["Bettor", "Support", "Operator"]);
   await dialog.getByLabel("Role").selectOption("Operator");
   await confirm("Save");
-  await suite.system.createAdmin("deputy");
+  await makeDeputy();
   await page.goto(`/admin/customers/${ida.id}`);
   await press("Write off the debt");
   await dialog.getByLabel("Reason").fill("our mistake");
@@ -288,7 +298,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await deputy.getByRole("link", { name: "ida" }).waitFor();
   await expectAccessible(deputy);
   await press("Approve and carry out", deputy);
-  await eventually(() => balanceOf(ida.call)).toBe(0);
+  await expect.poll(() => balanceOf(ida.call)).toBe(0);
 });
 
 test("a race loses a runner with a deduction, and its places settle all markets", async () => {
@@ -312,7 +322,7 @@ test("a race loses a runner with a deduction, and its places settle all markets"
   await press("Withdraw an outcome");
   await dialog.locator("[name=outcome]").selectOption("Swift");
   await confirm("Withdraw this outcome", "lame");
-  await eventually(() => page.getByText("Withdrawn, 25% deduction").count()).toBe(2);
+  await expect.poll(() => page.getByText("Withdrawn, 25% deduction").count()).toBe(2);
   await expectAccessible();
 
   await press("Result");
@@ -321,12 +331,17 @@ test("a race loses a runner with a deduction, and its places settle all markets"
   await dialog.getByText("Thunder (1/2), Comet (1/2)").waitFor();
   // Half of 70.00 for the win, and 25.00 for the place.
   await confirm("Settle 2 markets, pay 60.00");
-  await eventually(() => balanceOf(eve)).toBe(14_000);
+  await expect.poll(() => balanceOf(eve)).toBe(14_000);
 });
 
 test("late bets are voided, and a postponed match opens with its new start", async () => {
-  const [{ id, fixtureId }] = await marketsOf("bremen");
-  await stake(tom, id, "opt1", 700);
+  const [
+    {
+      fixtureId,
+      gameIds: [id],
+    },
+  ] = await importMatches(call, [matchOf("Fürth", "Kassel", { markets: [RESULT] })]);
+  await stake((await newUser("lea")).call, id, "opt1", 700);
   const local = (hours: number) =>
     new Date(inHours(hours)).toLocaleString("sv", { timeZone: ZONE }).replace(" ", "T").slice(0, 16);
   await page.goto(`/admin/matches/${fixtureId}`);
@@ -346,12 +361,18 @@ test("late bets are voided, and a postponed match opens with its new start", asy
 });
 
 test("a closed market is reopened, and a mistaken void is undone with grades by hand", async () => {
-  const [{ id }] = await marketsOf("bremen");
+  await makeDeputy();
+  const { call: max } = await newUser("max");
+  const [
+    {
+      gameIds: [id],
+    },
+  ] = await importMatches(call, [matchOf("Aachen", "Bochum", { markets: [RESULT] })]);
   await call("POST", `/api/games/${id}/close`, {});
   await page.goto(`/admin/games/${id}`);
   await press("Reopen");
   await confirmWithDeputy("Reopen", "closed by mistake");
-  await stake(tom, id, "opt3", 1_000);
+  await stake(max, id, "opt3", 1_000);
   await page.getByTestId("what-if").getByLabel("Stake").fill("1");
   await page.getByText("It would pay 1.80.").waitFor();
   await expectAccessible();
@@ -362,7 +383,7 @@ test("a closed market is reopened, and a mistaken void is undone with grades by 
   await dialog.getByLabel("Bochum").selectOption("1/2");
   await dialog.getByTestId("settle-preview").getByText("22.50").waitFor();
   await confirm("Settle now", "the void was a mistake");
-  await eventually(() => balanceOf(tom)).toBe(12_250);
+  await expect.poll(() => balanceOf(max)).toBe(11_250);
 });
 
 test("a program's key is shown once, and ended", async () => {
@@ -373,7 +394,7 @@ test("a program's key is shown once, and ended", async () => {
   await confirm("Create a key");
   const headers = { authorization: `Bearer ${await page.getByLabel("Copy the key").inputValue()}` };
   const status = async () => (await fetch(`${suite.system.origin}/api/admin/book`, { headers })).status;
-  await eventually(status).toBe(200);
+  await expect.poll(status).toBe(200);
   await expectAccessible();
   await press("End");
   await confirm("End");
@@ -423,6 +444,8 @@ test("a passkey or a recovery code completes a sign-in, and a user ends another 
 });
 
 test("new rules apply to the next customer", async () => {
+  await makeDeputy();
+  await suite.newGame();
   await page.goto("/admin/house");
   await press("Change the rules");
   await dialog.getByLabel("Welcome gift").fill("25");
@@ -437,16 +460,23 @@ test("new rules apply to the next customer", async () => {
 });
 
 test("the exported audit log has every entry, and a mark for UTF-8", async () => {
+  const { id, call: uwe } = await newUser("uwe");
+  await balanceOf(uwe);
+  await call("PUT", `/api/admin/users/${id}/terms`, { stakeMax: 700, reason: "Köln spielt später" });
+  const entries = async () =>
+    (await call<Listed<unknown>>("GET", `/api/admin/audit?limit=200&${CURRENT}`)).items;
   await page.goto("/admin/audit");
   await page.getByTestId("audit").waitFor();
   await expectAccessible();
   await importMatches(
     call,
-    Array.from({ length: 80 }, (_, at) => matchOf(`Side ${at}`, "Guests", { markets: [] })),
+    Array.from({ length: Math.max(1, 101 - (await entries()).length) }, (_, at) =>
+      matchOf(`Side ${at}`, "Guests", { markets: [] }),
+    ),
   );
-  const { items } = await call<Listed<unknown>>("GET", "/api/admin/audit?limit=200");
+  const items = await entries();
   expect(items.length).toBeGreaterThan(100);
-  await eventually(async () => (await exported()).trimEnd().split("\r\n")).toHaveLength(items.length + 1);
+  await expect.poll(async () => (await exported()).trimEnd().split("\r\n")).toHaveLength(items.length + 1);
   expect(await exported()).toMatch(/^\uFEFFindex,at,.*Köln spielt später.*openBook/s);
 });
 
@@ -511,19 +541,14 @@ test("two teams are joined, and their matches then have the same team", async ()
   await page.goto("/admin/teams");
   await page.getByLabel("Search names").fill("Wolv");
   const teams = page.getByTestId("teams").locator("tbody tr");
-  await eventually(() => teams.count()).toBe(2);
+  await expect.poll(() => teams.count()).toBe(2);
   await expectAccessible();
   await press("Join", teams.filter({ hasText: "Wanderers" }));
   await dialog.getByLabel("Name", { exact: true }).fill("Wolves");
   await confirm("Join", "one club");
-  await eventually(() => teams.allTextContents()).toEqual([expect.stringMatching(/Wanderers.*Wolves/)]);
+  await expect.poll(() => teams.allTextContents()).toEqual([expect.stringMatching(/Wanderers.*Wolves/)]);
   const homeOf = async (guest: string) =>
     (await call<Listed<Fixture>>("GET", `/api/fixtures?q=${guest}&${CURRENT}`)).items[0]?.teams?.[0];
   expect(await homeOf("reading")).toMatchObject({ name: "Wolverhampton Wanderers", aliases: ["Wolves"] });
   expect(await homeOf("reading")).toEqual(await homeOf("barnsley"));
-});
-
-test("no page threw, broke its content policy or asked another origin", () => {
-  const byName = `asked ${suite.system.origin.replace("127.0.0.1", "localhost")}/`;
-  expect(suite.faults().filter((fault) => !fault.startsWith(byName))).toEqual([]);
 });

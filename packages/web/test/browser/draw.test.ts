@@ -3,7 +3,7 @@ import { createHash, randomBytes } from "node:crypto";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { BLANK, register } from "./support/browser.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { open } = suite;
@@ -51,7 +51,7 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   const [house = Buffer.of(), other = Buffer.of()] = seeds;
   const gameId = await openDrawnGame(suite.admin, "Red or black", seeds);
   const guest = await open(`/games/${gameId}/draw`);
-  await eventually(() => tone(guest)).toBe("open");
+  await expect.poll(() => tone(guest)).toBe("open");
   await guest.getByText("Betting has not ended.").waitFor();
   expect(await guest.getByTestId("reveal").count()).toBe(0);
 
@@ -64,9 +64,9 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   await suite.admin.keyboard.press("Escape");
   await suite.admin.getByRole("link", { name: "Verify the draw" }).waitFor();
 
-  await eventually(() => guest.getByTestId("draw-closing").getAttribute("data-verdict")).toBe("signed");
+  await expect.poll(() => guest.getByTestId("draw-closing").getAttribute("data-verdict")).toBe("signed");
   await reveal(suite.admin, gameId, house);
-  await eventually(() => tone(suite.admin)).toBe("open");
+  await expect.poll(() => tone(suite.admin)).toBe("open");
   expect(await suite.admin.getByTestId("party-1").textContent()).toContain("This is what was committed to.");
   expect(await suite.admin.getByTestId("party-2").textContent()).toContain("Still sealed");
 
@@ -80,13 +80,13 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   await reveal(anna, gameId, other);
 
   // The guest's page follows by itself: the settlement is pushed.
-  await eventually(() => tone(guest)).toBe("good");
+  await expect.poll(() => tone(guest)).toBe("good");
   const winner = await guest.getByTestId("draw-shares").locator("tr.won th").textContent();
   expect(await verdict(guest).textContent()).toContain(`The draw is right: ${winner}`);
   await guest.goto(`/games/${gameId}`);
   await guest.getByTestId("virtual-show").getByText(`${winner} wins.`).waitFor();
   await guest.getByRole("link", { name: "Verify the draw" }).click();
-  await eventually(() => tone(guest)).toBe("good");
+  await expect.poll(() => tone(guest)).toBe("good");
 });
 
 test("pasted values are recognised as right, forged or malformed", async () => {
@@ -95,11 +95,11 @@ test("pasted values are recognised as right, forged or malformed", async () => {
   await closeBetting(suite.admin, gameId);
   for (const seed of seeds) await reveal(suite.admin, gameId, seed);
   const guest = await open(`/games/${gameId}/draw`);
-  await eventually(() => tone(guest)).toBe("good");
+  await expect.poll(() => tone(guest)).toBe("good");
   await guest.getByText("Check other values").click();
   const field = guest.getByLabel("Values");
   // They are put there when the details have opened, a moment after the click.
-  await eventually(() => field.inputValue()).toContain('"winner"');
+  await expect.poll(() => field.inputValue()).toContain('"winner"');
   const values = await field.inputValue();
   const check = async (text: string): Promise<void> => {
     await field.fill(text);
@@ -107,18 +107,18 @@ test("pasted values are recognised as right, forged or malformed", async () => {
   };
 
   await check(values.replace(/"winner": "opt(\d)"/, (_, one) => `"winner": "opt${one === "1" ? 2 : 1}"`));
-  await eventually(() => verdict(guest).textContent()).toContain("The draw is wrong");
+  await expect.poll(() => verdict(guest).textContent()).toContain("The draw is wrong");
   await check(values.replace(seeds[1]?.toString("hex") ?? "", "11".repeat(32)));
-  await eventually(() => verdict(guest).textContent()).toContain("a seed is not the one");
+  await expect.poll(() => verdict(guest).textContent()).toContain("a seed is not the one");
   await check(
     values.replace(/"root": "../, (start) => start.slice(0, -2) + (start.endsWith("00") ? "01" : "00")),
   );
-  await eventually(() => guest.getByTestId("draw-closing").getAttribute("data-verdict")).toBe("unsigned");
+  await expect.poll(() => guest.getByTestId("draw-closing").getAttribute("data-verdict")).toBe("unsigned");
   expect(await tone(guest)).toBe("bad");
   await check("{}");
   await guest.getByText("These are not the values of a draw.").waitFor();
   await guest.getByRole("button", { name: "Check the game's own values again" }).click();
-  await eventually(() => tone(guest)).toBe("good");
+  await expect.poll(() => tone(guest)).toBe("good");
 
   // Without any game, by keyboard alone.
   await guest.goto("/draw");
@@ -126,7 +126,7 @@ test("pasted values are recognised as right, forged or malformed", async () => {
   await guest.keyboard.insertText(values);
   await guest.keyboard.press("Tab");
   await guest.keyboard.press("Enter");
-  await eventually(() => tone(guest)).toBe("good");
+  await expect.poll(() => tone(guest)).toBe("good");
   expect(await verdict(guest).textContent()).toContain("These values give Outcome ");
 });
 
@@ -135,8 +135,4 @@ test("a game that is settled by an admin says so", async () => {
   const guest = await open(`/games/${gameId}/draw`);
   await guest.getByText("The result of this game is not drawn: an admin settles it.").waitFor();
   expect(await guest.getByTestId("draw-verdict").count()).toBe(0);
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
 });

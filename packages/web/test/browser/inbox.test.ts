@@ -2,17 +2,14 @@
 import { type Fixture, type Page as Listed, QuorumbookClient } from "@quorumbook/client";
 import { Feed, type Match as Row, SERVICES } from "@quorumbook/sources";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { beforeAll, beforeEach, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { BLANK, PASSWORD, PHONE, signIn } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
 import { type Call, callAs } from "./support/rest.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite, step } from "./support/suite.ts";
 
-vi.stubEnv("QUORUMBOOK_SECOND_PERSON", "settle,void");
-afterAll(() => vi.unstubAllEnvs());
-
-const suite = startSuite({ nodes: 1 });
+const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_SECOND_PERSON: "settle,void" }) });
 const { call } = suite;
 const TOWNS =
   "Ayr Bath Cork Derby Elgin Fleet Goole Hull Ilford Jarrow Keswick Leeds Luton Neath Oban Perth Rhyl Stoke Truro York";
@@ -35,11 +32,14 @@ function inPlay(home: string, away: string) {
 
 beforeAll(async () => {
   await suite.system.createAdmin("bob");
-  [ann, bob] = [suite.admin, await suite.openForAll(BLANK, PHONE)];
-  await signIn(bob, "bob", suite.system.admin.password);
   const credentials = { username: "tom", password: PASSWORD };
   await call("POST", "/api/auth/register", credentials);
   tom = callAs(suite.system.origin, credentials);
+});
+
+beforeEach(async () => {
+  [ann, bob] = [suite.admin, await suite.open(BLANK, PHONE)];
+  await signIn(bob, "bob", suite.system.admin.password);
   await Promise.all([ann.goto("/admin/inbox"), bob.goto("/admin/inbox")]);
 });
 
@@ -75,49 +75,91 @@ async function feedSays(matches: Row[]): Promise<void> {
   for (ago of [600_000, 300_000, 0]) await feed.round();
 }
 
-test("ten results of a feed take one press of each admin, also with a double across them", async () => {
-  const towns = TOWNS.split(" ");
-  const sides = Array.from({ length: 10 }, (_, at) => [towns[2 * at]!, towns[2 * at + 1]!] as const);
-  const matches = await importMatches(
-    call,
-    sides.map(([home, away]) => inPlay(home, away)),
-  );
-  await call("POST", "/api/admin/multiples/fund", { amount: 100_000, reason: "A fund" });
-  // These five end without a goal, so no bet counts as late.
-  for (const match of matches.slice(0, 5)) await bet(match);
-  const legs = matches
-    .slice(0, 2)
-    .map(({ gameIds }) => ({ picks: [{ gameId: gameIds[0], outcome: "opt2" }], odds: 3.6 }));
-  await tom("POST", "/api/multiples", { stake: 200, legs });
-  const before = await balance();
-  await ann.getByText("Nothing waits for you.").waitFor();
+test("a feed's results are settled by two admins, and support finds what they paid", {
+  timeout: 900_000,
+}, async () => {
+  await step(
+    "ten results of a feed take one press of each admin, also with a double across them",
+    async () => {
+      const towns = TOWNS.split(" ");
+      const sides = Array.from({ length: 10 }, (_, at) => [towns[2 * at]!, towns[2 * at + 1]!] as const);
+      const matches = await importMatches(
+        call,
+        sides.map(([home, away]) => inPlay(home, away)),
+      );
+      await call("POST", "/api/admin/multiples/fund", { amount: 100_000, reason: "A fund" });
+      // These five end without a goal, so no bet counts as late.
+      for (const match of matches.slice(0, 5)) await bet(match);
+      const legs = matches
+        .slice(0, 2)
+        .map(({ gameIds }) => ({ picks: [{ gameId: gameIds[0], outcome: "opt2" }], odds: 3.6 }));
+      await tom("POST", "/api/multiples", { stake: 200, legs });
+      const before = await balance();
+      await ann.getByText("Nothing waits for you.").waitFor();
 
-  await feedSays(
-    sides.map((participants, at) => ({
-      place: `match ${at}`,
-      competition: "Premier League",
-      participants: [...participants],
-      start: { at: Date.parse(START), day: START.slice(0, 10), isExact: true, isWholeDay: false },
-      result: { state: "final", score: at < 5 ? [0, 0] : [2, 1], halfTime: [0, 0] },
-    })),
-  );
-  await entries(ann).first().getByText("Pays 36.00 in all.").waitFor();
-  expect(await inAllLooks(ann)).toEqual([]);
-  await press(ann, "Settle all 10");
-  await ann.getByText("It waits for another admin.").waitFor();
-  await bob.getByText("Asked by").waitFor();
-  await entries(bob).getByText("Truro – York: 2–1 (0–0)").waitFor();
-  await entries(bob).getByText("Pays 36.00 in all.").waitFor();
-  expect([await entries(bob).count(), await balance()]).toEqual([1, before]);
-  expect(await inAllLooks(bob)).toEqual([]);
-  await press(bob, "Approve and carry out");
+      await feedSays(
+        sides.map((participants, at) => ({
+          place: `match ${at}`,
+          competition: "Premier League",
+          participants: [...participants],
+          start: { at: Date.parse(START), day: START.slice(0, 10), isExact: true, isWholeDay: false },
+          result: { state: "final", score: at < 5 ? [0, 0] : [2, 1], halfTime: [0, 0] },
+        })),
+      );
+      await entries(ann).first().getByText("Pays 36.00 in all.").waitFor();
+      expect(await inAllLooks(ann)).toEqual([]);
+      await press(ann, "Settle all 10");
+      await ann.getByText("It waits for another admin.").waitFor();
+      await bob.getByText("Asked by").waitFor();
+      await entries(bob).getByText("Truro – York: 2–1 (0–0)").waitFor();
+      await entries(bob).getByText("Pays 36.00 in all.").waitFor();
+      expect([await entries(bob).count(), await balance()]).toEqual([1, before]);
+      expect(await inAllLooks(bob)).toEqual([]);
+      await press(bob, "Approve and carry out");
 
-  for (const page of [ann, bob]) await page.getByText("Nothing waits for you.").waitFor();
-  await eventually(balance).toBe(before + 3_600 + 2_592);
-  expect((await call<Listed<Fixture>>("GET", "/api/fixtures?state=final")).items).toHaveLength(10);
+      for (const page of [ann, bob]) await page.getByText("Nothing waits for you.").waitFor();
+      await expect.poll(balance).toBe(before + 3_600 + 2_592);
+      expect((await call<Listed<Fixture>>("GET", "/api/fixtures?state=final")).items).toHaveLength(10);
+    },
+  );
+
+  await step(
+    "a number that a single and a multiple share opens neither, and the file has both in one story with a note",
+    async () => {
+      const field = ann.getByLabel("Name or number");
+      await ann.goto("/admin/customers");
+      await field.fill("receipt 1");
+      await field.press("Enter");
+      await ann.getByText("This can mean several things.").waitFor();
+      await expect
+        .poll(() => ann.getByTestId("hits").locator("strong").allTextContents())
+        .toEqual(["Single 1 · tom", "Multiple M1 · tom"]);
+      expect(new URL(ann.url()).pathname).toBe("/admin/customers");
+      await field.fill("M1");
+      await field.press("Enter");
+      await ann.getByText("Your bet is decided. We paid 25.92 into your account.").waitFor();
+
+      await press(ann, "Add a note");
+      await ann.getByRole("textbox", { name: "Note" }).fill("He asked about his <b>double</b>.");
+      await press(ann, "Save");
+      await ann.getByTestId("customer-story").getByText("He asked about his <b>double</b>.").waitFor();
+      await ann.getByTestId("customer-statement").getByText("Payout, multiple M1").waitFor();
+      expect(await inAllLooks(ann)).toEqual([]);
+
+      await ann.getByRole("link", { name: "Reports" }).click();
+      await ann.getByText("Nobody is on a break.").waitFor();
+      await ann.getByLabel("Least gain").fill("5,20");
+      await ann.getByLabel("Least gain").blur();
+      await expect
+        .poll(() => ann.getByTestId("large-wins").getByRole("link", { name: "tom" }).count())
+        .toBe(5);
+      expect(await inAllLooks(ann)).toEqual([]);
+    },
+  );
 });
 
 test("a result whose bets have changed goes back to the first admin, and late bets are voided from the list", async () => {
+  await tom("GET", "/api/balance");
   const [match] = await importMatches(call, [inPlay("Wick", "Yeovil")]);
   const path = `/api/fixtures/${match.fixtureId}`;
   await expect(call("POST", `${path}/facts`, { facts: { state: "final", score: [1, 1] } })).rejects.toThrow(
@@ -144,36 +186,5 @@ test("a result whose bets have changed goes back to the first admin, and late be
   await ann.getByText("Bets between a goal of Wick and its report").waitFor();
   await press(ann, "Void them");
   await press(bob, "Approve and carry out");
-  await eventually(balance).toBe(before);
-  expect(suite.faults().filter((fault) => !fault.includes("403"))).toEqual([]);
-});
-
-test("a number that a single and a multiple share opens neither, and the file has both in one story with a note", async () => {
-  const field = ann.getByLabel("Name or number");
-  await ann.goto("/admin/customers");
-  await field.fill("receipt 1");
-  await field.press("Enter");
-  await ann.getByText("This can mean several things.").waitFor();
-  await eventually(() => ann.getByTestId("hits").locator("strong").allTextContents()).toEqual([
-    "Single 1 · tom",
-    "Multiple M1 · tom",
-  ]);
-  expect(new URL(ann.url()).pathname).toBe("/admin/customers");
-  await field.fill("M1");
-  await field.press("Enter");
-  await ann.getByText("Your bet is decided. We paid 25.92 into your account.").waitFor();
-
-  await press(ann, "Add a note");
-  await ann.getByRole("textbox", { name: "Note" }).fill("He asked about his <b>double</b>.");
-  await press(ann, "Save");
-  await ann.getByTestId("customer-story").getByText("He asked about his <b>double</b>.").waitFor();
-  await ann.getByTestId("customer-statement").getByText("Payout, multiple M1").waitFor();
-  expect(await inAllLooks(ann)).toEqual([]);
-
-  await ann.getByRole("link", { name: "Reports" }).click();
-  await ann.getByText("Nobody is on a break.").waitFor();
-  await ann.getByLabel("Least gain").fill("5,20");
-  await ann.getByLabel("Least gain").blur();
-  await eventually(() => ann.getByTestId("large-wins").getByRole("link", { name: "tom" }).count()).toBe(5);
-  expect(await inAllLooks(ann)).toEqual([]);
+  await expect.poll(balance).toBe(before);
 });

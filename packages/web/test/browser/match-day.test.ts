@@ -19,7 +19,7 @@ import {
 import { importLongDay, importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
 import { countBytes, untilFollowing } from "./support/network.ts";
 import { countInSight } from "./support/sight.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite, step } from "./support/suite.ts";
 
 const suite = startSuite();
 const { call } = suite;
@@ -63,36 +63,38 @@ test("a page that was opened before the first match shows matches as they come, 
   ]);
   await suite.newGame(["Yes", "No"], "Snow at Christmas?");
   const listed = () => guest.locator(".match-group h2, .match-line > a .cut").allTextContents();
-  await eventually(listed).toEqual([
-    "Football · Premier League",
-    "Everton",
-    "Luton",
-    "Arsenal",
-    "Fulham",
-    "Man City",
-    "Tottenham",
-    "Football · Bundesliga",
-    "1. FC Köln",
-    "Mainz",
-    "Tomorrow · Premier League",
-    "Burnley",
-    "Aston Villa",
-    "Any time · Specials",
-    "Snow at Christmas?",
-  ]);
+  await expect
+    .poll(listed)
+    .toEqual([
+      "Football · Premier League",
+      "Everton",
+      "Luton",
+      "Arsenal",
+      "Fulham",
+      "Man City",
+      "Tottenham",
+      "Football · Bundesliga",
+      "1. FC Köln",
+      "Mainz",
+      "Tomorrow · Premier League",
+      "Burnley",
+      "Aston Villa",
+      "Any time · Specials",
+      "Snow at Christmas?",
+    ]);
   // Nobody reports the score of the match in play, so the page shows none.
   expect(await lines(guest).first().textContent()).toMatch(/^In play Everton v Luton \+10 markets/);
   await expectAccessible(guest);
   await guest.getByRole("button", { name: "Today 4" }).click();
   await guest.getByRole("button", { name: "Premier League 4" }).click();
-  await eventually(() => lines(guest).count()).toBe(3);
+  await expect.poll(() => lines(guest).count()).toBe(3);
   await guest.getByLabel("Search matches").fill("koln");
-  await eventually(listed).toEqual(["Football · Bundesliga", "1. FC Köln", "Mainz"]);
+  await expect.poll(listed).toEqual(["Football · Bundesliga", "1. FC Köln", "Mainz"]);
   await guest.getByLabel("Search matches").fill("curling");
   await guest.getByText("No match fits.").waitFor();
   await expectAccessible(guest);
   await guest.getByRole("button", { name: "Show all matches" }).click();
-  await eventually(() => lines(guest).count()).toBe(6);
+  await expect.poll(() => lines(guest).count()).toBe(6);
 });
 
 test("a page whose lists are a moment old learns what has happened since", async () => {
@@ -106,7 +108,7 @@ test("a page whose lists are a moment old learns what has happened since", async
     await route.fulfill({ response });
   });
   await guest.goto("/");
-  await eventually(() => oddsOf(guest, result, "opt1")).toBe(1.95);
+  await expect.poll(() => oddsOf(guest, result, "opt1")).toBe(1.95);
   await guest.goto(BLANK);
 
   await call("PUT", `/api/games/${result}/prices`, { odds: [1.9, 3.6, 4.3] });
@@ -115,7 +117,7 @@ test("a page whose lists are a moment old learns what has happened since", async
   await guest.goto("/");
   await guest.getByText("Crewe").first().waitFor();
   await guest.getByText("Barrow").first().waitFor();
-  await eventually(() => oddsOf(guest, result, "opt1")).toBe(1.9);
+  await expect.poll(() => oddsOf(guest, result, "opt1")).toBe(1.9);
   expect(kept.size).toBe(2);
   await guest.goto(BLANK);
 });
@@ -138,7 +140,7 @@ test("on a phone the slip survives a reload and joining, and a bet or a cash-out
   await anna.getByTestId(`outcome-${result}-opt2`).tap();
   await slip.getByRole("button", { name: "25" }).tap();
   await placeButton(anna).tap();
-  await eventually(() => balance(anna)).toBe("65.00");
+  await expect.poll(() => balance(anna)).toBe("65.00");
   expect((await anna.getByTestId(`outcome-${result}-opt2`).boundingBox())?.height).toBe(44);
 
   // Three more taps cash it out.
@@ -177,15 +179,15 @@ test("one button places several picks, within the limits that the slip names", a
   await stakeField(anna).fill("12,75");
   // A higher price is taken, and a lower one must be accepted.
   await call("PUT", `/api/games/${total}/prices`, { odds: [1.85, 1.95] });
-  await eventually(() => slip.getByTestId("returns").textContent()).toBe("48.44");
+  await expect.poll(() => slip.getByTestId("returns").textContent()).toBe("48.44");
   await call("PUT", `/api/games/${result}/prices`, { odds: [1.9, 3.6, 4.3] });
   const accept = anna.getByRole("button", { name: "Accept 1.95 → 1.90" });
   await accept.waitFor();
   await expectAccessible(anna);
   await accept.click();
   await anna.getByRole("button", { name: "Place 2 bets for 25.50" }).click();
-  await eventually(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
-  await eventually(() => balance(anna)).toBe("74.50");
+  await expect.poll(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
+  await expect.poll(() => balance(anna)).toBe("74.50");
   await pick(result, "Up to 4.50, your weekly stake limit");
 });
 
@@ -239,117 +241,126 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
   await anna
     .getByText("Alpha was withdrawn. Earlier bets on the others lose 25% of their winnings.")
     .waitFor();
-  await eventually(() => anna.getByTestId("own-bets").textContent()).toMatch(/70\.00.*takes 25% off/);
+  await expect.poll(() => anna.getByTestId("own-bets").textContent()).toMatch(/70\.00.*takes 25% off/);
   await expectAccessible(anna);
 });
 
-test("300 matches load in 95 KB, fill the screen, and stay in place while prices move", async () => {
-  const parts = await importLongDay(call);
-  const guest = await open(BLANK, { ...PHONE, locale: "en-US" });
-  const bytes = await countBytes(await guest.context().newCDPSession(guest));
-  await Promise.all([untilFollowing(guest, 13), guest.goto("/")]);
-  await lines(guest).nth(39).waitFor({ state: "attached" });
-  await untilConnection(guest, "live");
-  expect(await layoutShift(guest)).toBe(0);
-  expect(bytes()).toBeGreaterThan(40_000);
-  expect(bytes()).toBeLessThanOrEqual(95_000);
-  expect(await lines(guest).count()).toBe(40);
-  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(13);
-  expect(await lines(guest).nth(10).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
+test("a long day fits the page and the desk", { timeout: 900_000 }, async () => {
+  await step("300 matches load in 95 KB, fill the screen, and stay in place while prices move", async () => {
+    const parts = await importLongDay(call);
+    const guest = await open(BLANK, { ...PHONE, locale: "en-US" });
+    const bytes = await countBytes(await guest.context().newCDPSession(guest));
+    await Promise.all([untilFollowing(guest, 13), guest.goto("/")]);
+    await lines(guest).nth(39).waitFor({ state: "attached" });
+    await untilConnection(guest, "live");
+    expect(await layoutShift(guest)).toBe(0);
+    expect(bytes()).toBeGreaterThan(40_000);
+    expect(bytes()).toBeLessThanOrEqual(95_000);
+    expect(await lines(guest).count()).toBe(40);
+    expect(await linesInSight(guest)).toBeGreaterThanOrEqual(13);
+    expect(await lines(guest).nth(10).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
 
-  // What is left under a browser's own bars.
-  await guest.setViewportSize({ width: 390, height: 664 });
-  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
-  await guest.setViewportSize(PHONE.viewport);
-  // The matches of the earlier tests are live, and stand first.
-  const shown = await lines(guest).nth(10).getAttribute("data-testid");
-  const match = parts.find(({ gameIds }) => shown === `game-${gameIds[0]}`);
-  const gameId = match?.gameIds[0] ?? 0;
-  const places = () =>
-    lines(guest).evaluateAll((all) =>
-      all.slice(0, 13).map((line) => JSON.stringify(line.lastElementChild?.getBoundingClientRect())),
-    );
-  const before = await places();
-  await call("PUT", `/api/games/${gameId}/prices`, { odds: [101, 13, 1.05] });
-  await eventually(() => oddsOf(guest, gameId, "opt1")).toBe(101);
-  expect(await places()).toEqual(before);
-  await call("POST", `/api/fixtures/${match?.fixtureId}/suspend`, { reason: "Team news" });
-  await guest.getByText("Suspended: Team news").waitFor();
-  expect(await places()).toEqual(before);
+    // What is left under a browser's own bars.
+    await guest.setViewportSize({ width: 390, height: 664 });
+    expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
+    await guest.setViewportSize(PHONE.viewport);
+    // Live matches of other tests may stand first.
+    const shown = await lines(guest).nth(10).getAttribute("data-testid");
+    const match = parts.find(({ gameIds }) => shown === `game-${gameIds[0]}`);
+    const gameId = match?.gameIds[0] ?? 0;
+    const places = () =>
+      lines(guest).evaluateAll((all) =>
+        all.slice(0, 13).map((line) => JSON.stringify(line.lastElementChild?.getBoundingClientRect())),
+      );
+    const before = await places();
+    await call("PUT", `/api/games/${gameId}/prices`, { odds: [101, 13, 1.05] });
+    await expect.poll(() => oddsOf(guest, gameId, "opt1")).toBe(101);
+    expect(await places()).toEqual(before);
+    await call("POST", `/api/fixtures/${match?.fixtureId}/suspend`, { reason: "Team news" });
+    await guest.getByText("Suspended: Team news").waitFor();
+    expect(await places()).toEqual(before);
 
-  // The list grows at its end while the reader scrolls, and no line that he has passed moves.
-  const listed = () => lines(guest).evaluateAll((all) => all.map((line) => line.getAttribute("data-testid")));
-  const firstScreen = await listed();
-  await eventually(async () => {
-    await guest.evaluate(() => scrollTo(0, document.body.scrollHeight));
-    return await listed();
-  }).toEqual(expect.arrayContaining(parts.map(({ gameIds }) => `game-${gameIds[0]}`)));
-  expect((await listed()).slice(0, 40)).toEqual(firstScreen);
-  await guest.evaluate(() => scrollTo(0, 0));
+    // The list grows at its end while the reader scrolls, and no line that he has passed moves.
+    const listed = () =>
+      lines(guest).evaluateAll((all) => all.map((line) => line.getAttribute("data-testid")));
+    const firstScreen = await listed();
+    await expect
+      .poll(async () => {
+        await guest.evaluate(() => scrollTo(0, document.body.scrollHeight));
+        return await listed();
+      })
+      .toEqual(expect.arrayContaining(parts.map(({ gameIds }) => `game-${gameIds[0]}`)));
+    expect((await listed()).slice(0, 40)).toEqual(firstScreen);
+    await guest.evaluate(() => scrollTo(0, 0));
 
-  // A price that moved out of sight is current when its line comes into sight.
-  const far = lines(guest).nth(200);
-  const farId = Number((await far.getAttribute("data-testid"))?.replace("game-", ""));
-  await call("PUT", `/api/games/${farId}/prices`, { odds: [67, 13, 1.05] });
-  await far.scrollIntoViewIfNeeded();
-  await eventually(() => oddsOf(guest, farId, "opt1")).toBe(67);
-  await guest.evaluate(() => scrollTo(0, 0));
+    // A price that moved out of sight is current when its line comes into sight.
+    const far = lines(guest).nth(200);
+    const farId = Number((await far.getAttribute("data-testid"))?.replace("game-", ""));
+    await call("PUT", `/api/games/${farId}/prices`, { odds: [67, 13, 1.05] });
+    await far.scrollIntoViewIfNeeded();
+    await expect.poll(() => oddsOf(guest, farId, "opt1")).toBe(67);
+    await guest.evaluate(() => scrollTo(0, 0));
 
-  await lines(guest).getByRole("button").first().tap();
-  await guest.getByTestId("slip").waitFor();
-  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
-  // "Back" closes the sheet, and leaves the list where it is.
-  await guest.evaluate(() => scrollTo(0, 900));
-  await guest.goBack();
-  await guest.getByTestId("slip").waitFor({ state: "hidden" });
-  await eventually(() => guest.evaluate(() => scrollY)).toBeGreaterThan(800);
-  await guest.setViewportSize(DESKTOP.viewport);
-  await guest.evaluate(() => scrollTo(0, 0));
-  await eventually(() => linesInSight(guest)).toBeGreaterThanOrEqual(16);
-  await guest.getByRole("button", { name: "League 0 15" }).click();
-  await expectAccessible(guest);
-});
-
-test("the desk says that its sums cover the first 50 of 300 matches, and its rows stay in place", async () => {
-  const { admin } = suite;
-  await admin.setViewportSize(DESKTOP.viewport);
-  await admin.goto("/admin");
-  await admin
-    .getByTestId("desk-totals")
-    .getByText(/First 5\d matches only/)
-    .waitFor();
-  const row = admin.locator("tbody tr", { hasText: "Everton" });
-  const before = await row.boundingBox();
-  await row.getByText("Suspend", { exact: true }).click();
-  await row.getByText("Suspended: Prices under review").waitFor();
-  expect(await row.boundingBox()).toEqual(before);
-  await admin.goto(BLANK);
-});
-
-test("a list that is longer than one outline counts all its matches, and finds the last of them", async () => {
-  const far = Array.from({ length: 250 }, (_, n) => {
-    const match = matchOf(`Far ${n}`, "Away", {
-      competition: n < 248 ? "Long" : "Cup",
-      startsAt: inHours(72 + n),
-    });
-    return { ...match, markets: match.markets!.slice(0, 1) };
+    await lines(guest).getByRole("button").first().tap();
+    await guest.getByTestId("slip").waitFor();
+    expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
+    // "Back" closes the sheet, and leaves the list where it is.
+    await guest.evaluate(() => scrollTo(0, 900));
+    await guest.goBack();
+    await guest.getByTestId("slip").waitFor({ state: "hidden" });
+    await expect.poll(() => guest.evaluate(() => scrollY)).toBeGreaterThan(800);
+    await guest.setViewportSize(DESKTOP.viewport);
+    await guest.evaluate(() => scrollTo(0, 0));
+    await expect.poll(() => linesInSight(guest)).toBeGreaterThanOrEqual(16);
+    await guest.getByRole("button", { name: "League 0 15" }).click();
+    await expectAccessible(guest);
+    await guest.close();
   });
-  await importMatches(call, far);
-  const guest = await open("/", DESKTOP);
-  await guest.getByRole("button", { name: "Long 248" }).waitFor();
-  await guest.getByRole("button", { name: "Cup 2" }).click();
-  await eventually(() => guest.locator(".match-line > a .cut").allTextContents()).toEqual([
-    "Far 248",
-    "Away",
-    "Far 249",
-    "Away",
-  ]);
-  await guest.getByLabel("Search matches").fill("far 247");
-  await eventually(() => guest.locator(".match-line > a .cut").allTextContents()).toEqual([
-    "Far 247",
-    "Away",
-  ]);
-  await guest.goto(BLANK);
+
+  await step(
+    "the desk says that its sums cover the first 50 of 300 matches, and its rows stay in place",
+    async () => {
+      const { admin } = suite;
+      await newMatch("Preston", "Millwall", { startsAt: inHours(-0.2), inPlay: true });
+      await admin.setViewportSize(DESKTOP.viewport);
+      await admin.goto("/admin");
+      await admin
+        .getByTestId("desk-totals")
+        .getByText(/First 5\d matches only/)
+        .waitFor();
+      const row = admin.locator("tbody tr", { hasText: "Preston" });
+      const before = await row.boundingBox();
+      await row.getByText("Suspend", { exact: true }).click();
+      await row.getByText("Suspended: Prices under review").waitFor();
+      expect(await row.boundingBox()).toEqual(before);
+      await admin.goto(BLANK);
+    },
+  );
+
+  await step(
+    "a list that is longer than one outline counts all its matches, and finds the last of them",
+    async () => {
+      const far = Array.from({ length: 250 }, (_, n) => {
+        const match = matchOf(`Far ${n}`, "Away", {
+          competition: n < 248 ? "Long" : "Cup",
+          startsAt: inHours(72 + n),
+        });
+        return { ...match, markets: match.markets!.slice(0, 1) };
+      });
+      await importMatches(call, far);
+      const guest = await open("/", DESKTOP);
+      await guest.getByRole("button", { name: "Long 248" }).waitFor();
+      await guest.getByRole("button", { name: "Cup 2" }).click();
+      await expect
+        .poll(() => guest.locator(".match-line > a .cut").allTextContents())
+        .toEqual(["Far 248", "Away", "Far 249", "Away"]);
+      await guest.getByLabel("Search matches").fill("far 247");
+      await expect
+        .poll(() => guest.locator(".match-line > a .cut").allTextContents())
+        .toEqual(["Far 247", "Away"]);
+      await guest.goto(BLANK);
+    },
+  );
 });
 
 test("without a majority the header says that bets are delayed, until a node is back", async () => {
@@ -360,8 +371,4 @@ test("without a majority the header says that bets are delayed, until a node is 
   await expectAccessible(anna);
   await suite.system.cluster("restart", "node2");
   await untilConnection(anna, "live");
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
 });

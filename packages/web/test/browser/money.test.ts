@@ -1,15 +1,14 @@
-// The screens of money on a phone: a club's table and allowance, and payments through a cashier. Each test goes on from
-// the one before.
+// The screens of money on a phone: a club's table and allowance, and payments through a cashier.
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { BLANK, PASSWORD, PHONE, register, signIn } from "./support/browser.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite, step } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
 const reason = "A test";
-const textOf = (page: Page, testId: string) => eventually(() => page.getByTestId(testId).textContent());
+const textOf = (page: Page, testId: string) => expect.poll(() => page.getByTestId(testId).textContent());
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).first().click();
 let ann: Page;
 let annsName: string;
@@ -34,154 +33,166 @@ async function ask(action: "Deposit" | "Withdraw", amount: string): Promise<void
 }
 
 beforeAll(async () => {
-  ann = await suite.openForAll(BLANK, PHONE);
-  annsName = await register(ann);
   await suite.admin.setViewportSize(PHONE.viewport);
 });
 
-test("an admin turns the book into a club, and an invitation says what that means", async () => {
-  const { admin } = suite;
-  await ann.getByRole("banner").getByText("Play money").waitFor();
-  await admin.goto("/admin/payments");
-  await press(admin, "Change payments and club");
-  await admin.getByLabel("Who moves money").selectOption("none");
-  await admin.getByLabel("Members see a table").check();
-  expect(await inAllLooks(admin)).toEqual([]);
-  await send(admin, "Save", { allowance: "100", reason });
-  await textOf(admin, "payment-rules").toContain("Up to 100.00, once in 7 days");
+test("a book of play money becomes a club, and then takes payments through a cashier", {
+  timeout: 900_000,
+}, async () => {
+  ann = await suite.open(BLANK, PHONE);
+  annsName = await register(ann);
 
-  const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });
-  const guest = await suite.open(url, PHONE);
-  for (const fact of ["Play money only.", "100.00 to start.", "Other members see your name"])
-    await guest.getByText(fact).waitFor();
-  expect(await inAllLooks(guest)).toEqual([]);
+  await step("an admin turns the book into a club, and an invitation says what that means", async () => {
+    const { admin } = suite;
+    await ann.getByRole("banner").getByText("Play money").waitFor();
+    await admin.goto("/admin/payments");
+    await press(admin, "Change payments and club");
+    await admin.getByLabel("Who moves money").selectOption("none");
+    await admin.getByLabel("Members see a table").check();
+    expect(await inAllLooks(admin)).toEqual([]);
+    await send(admin, "Save", { allowance: "100", reason });
+    await textOf(admin, "payment-rules").toContain("Up to 100.00, once in 7 days");
 
-  // Anybody may register in this book, so the test gives the refusal.
-  const json = { status: 403, code: "invitation_required", detail: "" };
-  await guest.route("**/api/auth/register", (route) =>
-    route.fulfill({ status: 403, contentType: "application/problem+json", json }),
+    const { url } = await call<{ url: string }>("POST", "/api/auth/invitations", { uses: 1 });
+    const guest = await suite.open(url, PHONE);
+    for (const fact of ["Play money only.", "100.00 to start.", "Other members see your name"])
+      await guest.getByText(fact).waitFor();
+    expect(await inAllLooks(guest)).toEqual([]);
+
+    // Anybody may register in this book, so the test gives the refusal.
+    const json = { status: 403, code: "invitation_required", detail: "" };
+    await guest.route("**/api/auth/register", (route) =>
+      route.fulfill({ status: 403, contentType: "application/problem+json", json }),
+    );
+    await guest.getByLabel("User name").fill("late");
+    await guest.getByLabel("Password", { exact: true }).fill(PASSWORD);
+    await press(guest, "Create account");
+    await guest.getByText("Ask the person who invited you").waitFor();
+    expect(await guest.getByLabel("User name").count()).toBe(0);
+
+    await guest.route("**/api/auth/invitations/check", (route) =>
+      route.fulfill({ status: 403, contentType: "application/problem+json", json }),
+    );
+    await guest.reload();
+    await guest.getByText("Ask the person who invited you").waitFor();
+    expect(await guest.getByLabel("User name").count()).toBe(0);
+    expect(await inAllLooks(guest)).toEqual([]);
+  });
+
+  await step(
+    "the table keeps a member's own row in view, and the allowance fills her balance up once",
+    async () => {
+      await ann.goto("/table");
+      const own = ann.getByTestId("table").getByRole("row").filter({ hasText: "You" });
+      await expect.poll(() => own.getByRole("cell").allTextContents()).toEqual(["–", "0", "0.00"]);
+      expect(await inAllLooks(ann)).toEqual([]);
+
+      const gameId = await suite.newGame(["Yes", "No"]);
+      const bet = (name: string, outcome: string, stake: number) =>
+        suite.callAs(name)("POST", "/api/bets", { gameId, outcome, stake, odds: 1.5, accept: "any" });
+      for (let member = 1; member <= 12; member++) {
+        await newUser(`member-${member}`);
+        await bet(`member-${member}`, member % 3 === 0 ? "opt2" : "opt1", 100 * member);
+      }
+      await bet(annsName, "opt2", 3_000);
+      await call("POST", `/api/games/${gameId}/close`, {});
+      await call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
+      await expect.poll(() => own.getByRole("cell").allTextContents()).toEqual(["13", "1", "-30.00"]);
+      await ann.locator(".podium li").first().getByText("member-11").waitFor();
+      const [row, bar] = [
+        await own.getByRole("rowheader").boundingBox(),
+        await ann.getByTestId("slip-bar").boundingBox(),
+      ];
+      expect(row!.y + row!.height).toBeLessThanOrEqual(bar!.y + 2);
+      expect(await inAllLooks(ann)).toEqual([]);
+
+      await ann.goto("/account");
+      await press(ann, "Add 30.00");
+      await textOf(ann, "balance").toBe("100.00");
+      await textOf(ann, "allowance").toContain("You can do that again from");
+      await textOf(ann, "statement").toContain("Allowance");
+      expect(await ann.getByRole("button", { name: /^(Add \d|Deposit$|Withdraw$)/ }).count()).toBe(0);
+      expect(await inAllLooks(ann)).toEqual([]);
+    },
   );
-  await guest.getByLabel("User name").fill("late");
-  await guest.getByLabel("Password", { exact: true }).fill(PASSWORD);
-  await press(guest, "Create account");
-  await guest.getByText("Ask the person who invited you").waitFor();
-  expect(await guest.getByLabel("User name").count()).toBe(0);
 
-  await guest.route("**/api/auth/invitations/check", (route) =>
-    route.fulfill({ status: 403, contentType: "application/problem+json", json }),
+  await step(
+    "with a cashier a deposit waits until it is confirmed, and a failed withdrawal returns",
+    async () => {
+      const { admin } = suite;
+      const welcome = { amount: 0, stakeFirst: false };
+      await call("PUT", "/api/admin/rules", { payments: "cashier", welcome, reason });
+      await call("PUT", "/api/auth/site", { payText: "Pay the treasurer." });
+      await Promise.all([ann.goto("/account"), admin.goto("/admin/payments")]);
+      await ask("Deposit", "7");
+      expect(await ann.getByText(/play money/i).count()).toBe(0);
+      await ann.getByText("Pay the treasurer.").waitFor();
+      await press(ann, "Cancel");
+      await textOf(ann, "payments").toContain("Cancelled");
+
+      await ask("Deposit", "50");
+      // The desk may still list the deposit that she has cancelled.
+      await admin.getByTestId("waiting-payments").getByText("Deposit 2").waitFor();
+      await textOf(admin, "waiting-payments").toContain(annsName);
+      expect(await inAllLooks(ann)).toEqual([]);
+      await press(admin, "Confirm");
+      await send(admin, "Confirm", { reference: "bank-1", amount: "45,50" });
+      await textOf(ann, "balance").toBe("145.50");
+
+      await ask("Withdraw", "20");
+      await textOf(ann, "balance").toBe("125.50");
+      await admin.getByTestId("waiting-payments").getByText("Withdrawal 3").waitFor();
+      await press(admin, "Fail");
+      await send(admin, "Fail", { reason: "The account is closed" });
+      await textOf(ann, "payments").toContain("FailedThe account is closed");
+      await textOf(ann, "balance").toBe("145.50");
+    },
   );
-  await guest.reload();
-  await guest.getByText("Ask the person who invited you").waitFor();
-  expect(await guest.getByLabel("User name").count()).toBe(0);
-  expect(await inAllLooks(guest)).toEqual([]);
-});
 
-test("the table keeps a member's own row in view, and the allowance fills her balance up once", async () => {
-  await ann.goto("/table");
-  const own = ann.getByTestId("table").getByRole("row").filter({ hasText: "You" });
-  await eventually(() => own.getByRole("cell").allTextContents()).toEqual(["–", "0", "0.00"]);
-  expect(await inAllLooks(ann)).toEqual([]);
+  await step("the cashier is warned of a debt, and of a deposit that arrived against a limit", async () => {
+    const { admin } = suite;
+    await ask("Withdraw", "40");
+    await press(admin, "Enter a payment");
+    await admin.getByLabel("Kind").selectOption("chargeback");
+    await send(admin, "Enter a payment", { user: annsName, amount: "115.50", reference: "bank-2" });
+    await textOf(admin, "waiting-payments").toContain("Do not pay: the customer owes 10.00");
 
-  const gameId = await suite.newGame(["Yes", "No"]);
-  const bet = (name: string, outcome: string, stake: number) =>
-    suite.callAs(name)("POST", "/api/bets", { gameId, outcome, stake, odds: 1.5, accept: "any" });
-  for (let member = 1; member <= 12; member++) {
-    await newUser(`member-${member}`);
-    await bet(`member-${member}`, member % 3 === 0 ? "opt2" : "opt1", 100 * member);
-  }
-  await bet(annsName, "opt2", 3_000);
-  await call("POST", `/api/games/${gameId}/close`, {});
-  await call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
-  await eventually(() => own.getByRole("cell").allTextContents()).toEqual(["13", "1", "-30.00"]);
-  await ann.locator(".podium li").first().getByText("member-11").waitFor();
-  const [row, bar] = [
-    await own.getByRole("rowheader").boundingBox(),
-    await ann.getByTestId("slip-bar").boundingBox(),
-  ];
-  expect(row!.y + row!.height).toBeLessThanOrEqual(bar!.y + 2);
-  expect(await inAllLooks(ann)).toEqual([]);
+    await suite.callAs(annsName)("PUT", "/api/limits", { deposit: { day: 100 }, stake: {}, loss: {} });
+    await call("POST", "/api/admin/payments/1/confirm", { reference: "bank-3" });
+    await textOf(admin, "all-payments").toContain("Pay back: it arrived above a limit");
+    await textOf(admin, "waiting-payments").toContain("owes 3.00");
+    expect(await inAllLooks(admin)).toEqual([]);
+  });
 
-  await ann.goto("/account");
-  await press(ann, "Add 30.00");
-  await textOf(ann, "balance").toBe("100.00");
-  await textOf(ann, "allowance").toContain("You can do that again from");
-  await textOf(ann, "statement").toContain("Allowance");
-  expect(await ann.getByRole("button", { name: /^(Add \d|Deposit$|Withdraw$)/ }).count()).toBe(0);
-  expect(await inAllLooks(ann)).toEqual([]);
-});
+  await step("support sees no button that the servers refuse", async () => {
+    await call("PUT", "/api/admin/rules", { verifiedOnly: true, reason });
+    await call("PATCH", `/api/auth/users/${await newUser("helpdesk")}`, { role: "support" });
+    const support = await suite.open(BLANK, PHONE);
+    await signIn(support, "helpdesk", PASSWORD);
+    await support.goto("/admin/customers");
+    await support.getByRole("searchbox").fill(annsName);
+    await support.getByTestId("hits").getByText(annsName).click();
+    await support
+      .getByTestId(/^customer-bet-/)
+      .locator("summary")
+      .click();
+    for (const part of ["bet-times", "verified", "customer-access"])
+      await support.getByTestId(part).waitFor();
+    const actions = () => support.getByRole("main").locator(".button").allTextContents();
+    await expect.poll(actions).toEqual(["Add a note", "Set a break", "Export as CSV", "Make a reset link"]);
 
-test("with a cashier a deposit waits until it is confirmed, and a failed withdrawal returns", async () => {
-  const { admin } = suite;
-  const welcome = { amount: 0, stakeFirst: false };
-  await call("PUT", "/api/admin/rules", { payments: "cashier", welcome, reason });
-  await call("PUT", "/api/auth/site", { payText: "Pay the treasurer." });
-  await Promise.all([ann.goto("/account"), admin.goto("/admin/payments")]);
-  await ask("Deposit", "7");
-  expect(await ann.getByText(/play money/i).count()).toBe(0);
-  await ann.getByText("Pay the treasurer.").waitFor();
-  await press(ann, "Cancel");
-  await textOf(ann, "payments").toContain("Cancelled");
+    await textOf(support, "customer-statement").toMatch(/Chargeback.*Withdrawal returned.*Allowance/);
 
-  await ask("Deposit", "50");
-  // The desk may still list the deposit that she has cancelled.
-  await admin.getByTestId("waiting-payments").getByText("Deposit 2").waitFor();
-  await textOf(admin, "waiting-payments").toContain(annsName);
-  expect(await inAllLooks(ann)).toEqual([]);
-  await press(admin, "Confirm");
-  await send(admin, "Confirm", { reference: "bank-1", amount: "45,50" });
-  await textOf(ann, "balance").toBe("145.50");
+    await support.goto("/account");
+    await support.getByText("helpdesk (support)").waitFor();
+    expect(await support.getByLabel("Amount").count()).toBe(0);
 
-  await ask("Withdraw", "20");
-  await textOf(ann, "balance").toBe("125.50");
-  await admin.getByTestId("waiting-payments").getByText("Withdrawal 3").waitFor();
-  await press(admin, "Fail");
-  await send(admin, "Fail", { reason: "The account is closed" });
-  await textOf(ann, "payments").toContain("FailedThe account is closed");
-  await textOf(ann, "balance").toBe("145.50");
-});
-
-test("the cashier is warned of a debt, and of a deposit that arrived against a limit", async () => {
-  const { admin } = suite;
-  await ask("Withdraw", "40");
-  await press(admin, "Enter a payment");
-  await admin.getByLabel("Kind").selectOption("chargeback");
-  await send(admin, "Enter a payment", { user: annsName, amount: "115.50", reference: "bank-2" });
-  await textOf(admin, "waiting-payments").toContain("Do not pay: the customer owes 10.00");
-
-  await suite.callAs(annsName)("PUT", "/api/limits", { deposit: { day: 100 }, stake: {}, loss: {} });
-  await call("POST", "/api/admin/payments/1/confirm", { reference: "bank-3" });
-  await textOf(admin, "all-payments").toContain("Pay back: it arrived above a limit");
-  await textOf(admin, "waiting-payments").toContain("owes 3.00");
-  expect(await inAllLooks(admin)).toEqual([]);
-});
-
-test("support sees no button that the servers refuse", async () => {
-  await call("PUT", "/api/admin/rules", { verifiedOnly: true, reason });
-  await call("PATCH", `/api/auth/users/${await newUser("helpdesk")}`, { role: "support" });
-  const support = await suite.open(BLANK, PHONE);
-  await signIn(support, "helpdesk", PASSWORD);
-  await support.goto("/admin/customers");
-  await support.getByRole("searchbox").fill(annsName);
-  await support.getByTestId("hits").getByText(annsName).click();
-  await support
-    .getByTestId(/^customer-bet-/)
-    .locator("summary")
-    .click();
-  for (const part of ["bet-times", "verified", "customer-access"]) await support.getByTestId(part).waitFor();
-  const actions = () => support.getByRole("main").locator(".button").allTextContents();
-  await eventually(actions).toEqual(["Add a note", "Set a break", "Export as CSV", "Make a reset link"]);
-
-  await textOf(support, "customer-statement").toMatch(/Chargeback.*Withdrawal returned.*Allowance/);
-
-  await support.goto("/account");
-  await support.getByText("helpdesk (support)").waitFor();
-  expect(await support.getByLabel("Amount").count()).toBe(0);
-
-  const gameId = await suite.newGame(["Yes", "No"]);
-  await support.getByRole("link", { name: "Matches" }).click();
-  expect(await support.getByTestId(`outcome-${gameId}-opt1`).isDisabled()).toBe(true);
-  expect(await support.getByTestId(/^slip/).count()).toBe(0);
-  expect(await inAllLooks(support)).toEqual([]);
+    const gameId = await suite.newGame(["Yes", "No"]);
+    await support.getByRole("link", { name: "Matches" }).click();
+    expect(await support.getByTestId(`outcome-${gameId}-opt1`).isDisabled()).toBe(true);
+    expect(await support.getByTestId(/^slip/).count()).toBe(0);
+    expect(await inAllLooks(support)).toEqual([]);
+  });
 });
 
 test("after a recovery the desk compares the book with a statement, and an admin releases what the provider lacks", async () => {
@@ -228,8 +239,4 @@ test("after a recovery the desk compares the book with a statement, and an admin
   await waiting.getByRole("button", { name: "Claim" }).click();
   await send(admin, "Claim", {});
   await waiting.getByText("Claimed by a person").waitFor();
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
 });

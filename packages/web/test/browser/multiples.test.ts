@@ -5,7 +5,7 @@ import { inAllLooks } from "./support/axe.ts";
 import { BLANK, DESKTOP, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
 import { countInSight } from "./support/sight.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
@@ -14,6 +14,8 @@ const outcome = (page: Page, gameId: number, key = "opt1") => page.getByTestId(`
 const press = (page: Page, name: string | RegExp) =>
   page.getByTestId("slip").getByRole("button", { name, exact: true }).click();
 let five: Match[];
+
+const fillFund = () => call("POST", "/api/admin/multiples/fund", { amount: 2_000_000, reason: "A test" });
 
 beforeAll(async () => {
   const sides = ["Leeds", "Derby", "Stoke", "Wigan", "Luton"];
@@ -34,10 +36,11 @@ test("an admin fills the fund, without which the slip offers singles only", asyn
   await admin.getByLabel("Amount").fill("20000");
   await admin.getByLabel("Reason").fill("a new season");
   await admin.getByRole("dialog").getByRole("button", { name: "Move money in" }).click();
-  await eventually(() => admin.getByTestId("fund").textContent()).toContain("Free20,000.00");
+  await expect.poll(() => admin.getByTestId("fund").textContent()).toContain("Free20,000.00");
 });
 
 test("nine taps place an accumulator of five, whose legs are then won, and which is cashed out", async () => {
+  await fillFund();
   const anna = await suite.open(BLANK, PHONE);
   await register(anna);
   for (const { gameIds } of five) await outcome(anna, gameIds[0]).tap();
@@ -48,7 +51,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   expect(await countInSight(anna, ".slip-row")).toBe(5);
   await press(anna, "Place 5.00");
   await anna.getByText("5.00 returns up to 160.00").waitFor();
-  await eventually(() => balance(anna)).toBe("95.00");
+  await expect.poll(() => balance(anna)).toBe("95.00");
 
   await anna.getByRole("link", { name: "My bets" }).tap();
   const [first] = five;
@@ -59,21 +62,22 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   await card.getByRole("button", { name: "Verify" }).tap();
   await card.getByText("Verified").waitFor();
   expect(await inAllLooks(anna)).toEqual([]);
-  await suite.admin.reload();
+  await suite.admin.goto("/admin/multiples");
   await suite.admin.getByTestId("fund-customers").getByText("160.00").waitFor();
   await suite.admin.goto("/admin");
-  await eventually(() => suite.admin.getByTestId("ticker-multiple-1").textContent()).toMatch(
-    /^Accumulator of 55\.00 for 160\.00Leeds, Derby/,
-  );
+  await expect
+    .poll(() => suite.admin.getByTestId("ticker-multiple-1").textContent())
+    .toMatch(/^Accumulator of 55\.00 for 160\.00Leeds, Derby/);
   await card.getByRole("button", { name: /^Cash out \d/ }).tap();
   const confirm = card.getByRole("button", { name: /^Confirm/ });
   const price = Number((await confirm.textContent())?.replace("Confirm", ""));
   await confirm.tap();
   await anna.getByText(/^Cashed out: Accumulator \(Leeds, Derby/).waitFor();
-  await eventually(() => balance(anna)).toBe((95 + price).toFixed(2));
+  await expect.poll(() => balance(anna)).toBe((95 + price).toFixed(2));
 });
 
 test("a system counts its bets, and is placed once although the page is reloaded before the answer", async () => {
+  await fillFund();
   const anna = await suite.open(BLANK, DESKTOP);
   await register(anna);
   for (const { gameIds } of five.slice(1)) await outcome(anna, gameIds[0]).click();
@@ -84,7 +88,7 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await stakeField(anna).fill("1");
   await anna.reload();
   // Six doubles at 4, four trebles at 8 and a fourfold at 16.
-  await eventually(() => anna.getByTestId("returns").textContent()).toBe("72.00");
+  await expect.poll(() => anna.getByTestId("returns").textContent()).toBe("72.00");
   expect(await inAllLooks(anna)).toEqual([]);
   await anna.route("**/api/multiples", (route) => route.abort("connectionreset"));
   await press(anna, "Place 11 bets for 11.00");
@@ -92,10 +96,11 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await anna.unroute("**/api/multiples");
   await anna.reload();
   await anna.getByText("Yankee placed").waitFor();
-  await eventually(() => balance(anna)).toBe("89.00");
+  await expect.poll(() => balance(anna)).toBe("89.00");
 });
 
 test("picks of one match get one price, unless they exclude each other", async () => {
+  await fillFund();
   const [later] = await importMatches(call, [matchOf("Hull", "Bolton")]);
   const anna = await suite.open(BLANK, DESKTOP);
   await register(anna);
@@ -115,6 +120,7 @@ test("picks of one match get one price, unless they exclude each other", async (
 });
 
 test("a live match has no builder, and an accumulator with a live leg has no cash-out", async () => {
+  await fillFund();
   const [live, later] = await importMatches(call, [
     matchOf("Bury", "Crewe", { startsAt: inHours(-0.2), inPlay: true, delayMs: 1_000 }),
     matchOf("Exeter", "Barnet"),
@@ -140,6 +146,7 @@ test("a live match has no builder, and an accumulator with a live leg has no cas
 });
 
 test("each-way is one tick, and shows both returns", async () => {
+  await fillFund();
   const [race] = await importMatches(call, [
     matchOf("", "", {
       name: "The Mile",
@@ -156,11 +163,7 @@ test("each-way is one tick, and shows both returns", async () => {
   await outcome(anna, race.gameIds[0]).click();
   await anna.getByLabel("Each-way").check();
   await stakeField(anna).fill("5");
-  await eventually(() => anna.locator(".sums dd").allTextContents()).toEqual(["10.00", "12.00", "52.00"]);
+  await expect.poll(() => anna.locator(".sums dd").allTextContents()).toEqual(["10.00", "12.00", "52.00"]);
   await press(anna, "Place 2 bets for 10.00");
   await anna.getByText("10.00 returns up to 52.00").waitFor();
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
 });

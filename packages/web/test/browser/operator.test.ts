@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { bet, register } from "./support/browser.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
 
@@ -14,19 +14,21 @@ test("the nodes' figures and the chart of commits update without a request", asy
   const gameId = await suite.newGame(["Yes", "No"]);
   await admin.goto("/cluster");
   // The text covers only the last second, and the chart appears with the first commit.
-  await eventually(async () => {
-    await suite.call("POST", "/api/admin/bankroll", { amount: 1, reason: "a commit" });
-    return await admin.getByTestId("commits").textContent();
-  }).toMatch(/p50 [\d.,]+ ms, p99 [\d.,]+ ms of \d+/);
+  await expect
+    .poll(async () => {
+      await suite.call("POST", "/api/admin/bankroll", { amount: 1, reason: "a commit" });
+      return await admin.getByTestId("commits").textContent();
+    })
+    .toMatch(/p50 [\d.,]+ ms, p99 [\d.,]+ ms of \d+/);
   await admin.getByTestId("commits").locator("canvas").waitFor();
   admin.on("request", (request) => asked.push(request.url()));
   await anna.goto(`/games/${gameId}`);
   const applied = async () =>
     Number(/Applied(\d+)/.exec((await admin.getByTestId("node-node2").textContent()) ?? "")?.[1]);
-  await eventually(applied).toBeGreaterThan(0);
+  await expect.poll(applied).toBeGreaterThan(0);
   const before = await applied();
   await bet(anna, gameId, "opt1", "2");
-  await eventually(applied).toBeGreaterThan(before);
+  await expect.poll(applied).toBeGreaterThan(before);
   for (const node of ["node1", "node2", "node3"]) {
     const card = admin.getByTestId(`node-${node}`);
     for (const word of [
@@ -38,27 +40,31 @@ test("the nodes' figures and the chart of commits update without a request", asy
       "0.4.0",
       "State hash",
     ]) {
-      await eventually(() => card.textContent()).toContain(word);
+      await expect.poll(() => card.textContent()).toContain(word);
     }
   }
   // The stream brought all changes.
   expect(asked.filter((path) => !path.endsWith("/refresh"))).toEqual([]);
   await admin.getByRole("button", { name: "Take snapshot" }).click();
-  await eventually(async () => {
-    const cards = await admin.locator("li.node").allTextContents();
-    return cards.some((text) => /Snapshot[1-9]/.test(text));
-  }).toBe(true);
+  await expect
+    .poll(async () => {
+      const cards = await admin.locator("li.node").allTextContents();
+      return cards.some((text) => /Snapshot[1-9]/.test(text));
+    })
+    .toBe(true);
 });
 
 test("a state hash is green if the other nodes agree", async () => {
   const { admin } = suite;
   await admin.goto("/cluster");
-  await eventually(async () => {
-    const classes = await admin
-      .locator("[data-testid^=digest-]")
-      .evaluateAll((cells) => cells.map((cell) => cell.className));
-    return classes;
-  }).toEqual(["gain", "gain", "gain"]);
+  await expect
+    .poll(async () => {
+      const classes = await admin
+        .locator("[data-testid^=digest-]")
+        .evaluateAll((cells) => cells.map((cell) => cell.className));
+      return classes;
+    })
+    .toEqual(["gain", "gain", "gain"]);
 });
 
 test("leadership goes to the node whose button is pressed", async () => {
@@ -71,7 +77,7 @@ test("leadership goes to the node whose button is pressed", async () => {
   const card = admin.getByTestId(`node-${name}`);
   await card.getByRole("button", { name: "Make leader" }).click();
   await admin.getByText(`Leadership goes to ${name}.`).waitFor();
-  await eventually(() => card.locator(".badge").textContent()).toBe("leader");
+  await expect.poll(() => card.locator(".badge").textContent()).toBe("leader");
   // The leader has no such button.
   expect(await card.getByRole("button", { name: "Make leader" }).count()).toBe(0);
 });
@@ -95,14 +101,14 @@ test("a learner is added, and removed after a confirmation", async () => {
 
   await card.getByRole("button", { name: "Take out" }).click();
   await admin.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
-  await eventually(() => admin.getByRole("dialog").count()).toBe(0);
+  await expect.poll(() => admin.getByRole("dialog").count()).toBe(0);
   expect(await card.count()).toBe(1);
   await card.getByRole("button", { name: "Take out" }).click();
   // By keyboard: the dialogue has the focus, and gives it back.
   await admin.getByRole("dialog").getByRole("button", { name: "Take out" }).focus();
   await admin.keyboard.press("Enter");
   await admin.getByText("node9 is no longer a member.").waitFor();
-  await eventually(() => card.count()).toBe(0);
+  await expect.poll(() => card.count()).toBe(0);
 });
 
 test("a node that has joined shows its figures, and agrees with the others", async () => {
@@ -110,9 +116,9 @@ test("a node that has joined shows its figures, and agrees with the others", asy
   await admin.goto("/cluster");
   await admin.getByTestId("node-node1").waitFor();
   await suite.system.cluster("join", "--voter");
-  await eventually(() => admin.getByTestId("node-node4").textContent()).toMatch(
-    /Committed\d+Applied\d+.*\d+\.\d+\.\d+/,
-  );
+  await expect
+    .poll(() => admin.getByTestId("node-node4").textContent())
+    .toMatch(/Committed\d+Applied\d+.*\d+\.\d+\.\d+/);
   await admin.getByText("All nodes agree").waitFor();
 });
 
@@ -127,8 +133,4 @@ test("a bettor sees the cluster, and neither buttons nor figures", async () => {
   expect(await anna.getByTestId("as-of").textContent()).toMatch(/as of \d\d:\d\d:\d\d/);
   const overflow = await anna.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   expect(overflow).toBeLessThanOrEqual(0);
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
 });

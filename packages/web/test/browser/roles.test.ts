@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { BLANK, DESKTOP, PASSWORD, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
 import type { Call } from "./support/rest.ts";
-import { eventually, type Suite, startSuite } from "./support/suite.ts";
+import { type Suite, startSuite } from "./support/suite.ts";
 import { walk } from "./support/walk.ts";
 
 const reason = "A test";
@@ -103,7 +103,6 @@ describe.each([
       expect.soft({ forbidden, deadLinks }, role).toEqual({ forbidden: [], deadLinks: [] });
       if (isWhole) expect.soft([...writes], role).toEqual(expect.arrayContaining(REACHES[role]));
     }
-    expect(suite.faults()).toEqual([]);
   });
 
   test("the walk finds a button too many", async () => {
@@ -122,7 +121,7 @@ describe.each([
     await deposit.getByRole("button", { name: "Confirm" }).click();
     await cashier.getByRole("dialog").getByLabel("Reference").fill("till 1");
     await cashier.getByRole("dialog").getByRole("button", { name: "Confirm" }).click();
-    if (secondPerson === "") await eventually(() => deposit.count()).toBe(0);
+    if (secondPerson === "") await expect.poll(() => deposit.count()).toBe(0);
     else await cashier.getByTestId("filed").waitFor();
     expect(await cashier.getByTestId(/^payment-(figures|rules)$/).count()).toBe(0);
   });

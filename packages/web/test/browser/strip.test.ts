@@ -1,11 +1,11 @@
-// The demonstration as a stranger sees it. The tests follow one another on the same page.
+// The demonstration as a stranger sees it.
 import type { Page } from "playwright-core";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { inAllLooks, inFourLooks } from "./support/axe.ts";
-import { BLANK, DESKTOP, PHONE, placeButton, stakeField } from "./support/browser.ts";
+import { DESKTOP, PHONE, placeButton, stakeField } from "./support/browser.ts";
 import { noonZone } from "./support/matches.ts";
 import { countInSight } from "./support/sight.ts";
-import { eventually, startSuite } from "./support/suite.ts";
+import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ demo: "open" });
 let guest: Page;
@@ -13,41 +13,41 @@ let guest: Page;
 const count = async (name: string) =>
   Number((await guest.getByTestId(`strip-${name}`).textContent())?.replace(/\D/g, ""));
 
-beforeAll(async () => {
-  await suite.admin.goto(BLANK);
-  guest = await suite.openForAll(BLANK, { ...PHONE, timezoneId: noonZone() });
-});
+async function visit(look: object = DESKTOP): Promise<void> {
+  guest = await suite.open("/", { ...PHONE, ...look, timezoneId: noonZone() });
+  await guest.getByText("Play money · simulated matches").waitFor();
+}
 
 test("the desk has 12 matches and 11 bets in sight", async () => {
   const desk = suite.admin;
   await desk.setViewportSize(DESKTOP.viewport);
   await desk.goto("/admin");
-  await eventually(() => countInSight(desk, "li.desk-row")).toBeGreaterThanOrEqual(12);
-  await eventually(() => countInSight(desk, ".ticker li")).toBeGreaterThanOrEqual(11);
-  await desk.close();
+  await expect.poll(() => countInSight(desk, "li.desk-row")).toBeGreaterThanOrEqual(12);
+  await expect.poll(() => countInSight(desk, ".ticker li")).toBeGreaterThanOrEqual(11);
 });
 
 test("9 matches are in sight under the strip of a phone, and 13 on a desktop", async () => {
   const inSight = () => countInSight(guest, ".match-line, .featured > li");
-  await guest.goto("/");
-  await guest.getByText("Play money · simulated matches").waitFor();
-  await eventually(inSight).toBeGreaterThanOrEqual(9);
+  await visit(PHONE);
+  await expect.poll(inSight).toBeGreaterThanOrEqual(9);
   // The strip has a fixed height, and its counters must fit into it on the narrowest phone.
   await guest.setViewportSize({ width: 320, height: 640 });
-  await eventually(() => countInSight(guest, ".demo-counts > div")).toBe(4);
+  await expect.poll(() => countInSight(guest, ".demo-counts > div")).toBe(4);
   await guest.setViewportSize(DESKTOP.viewport);
-  await eventually(inSight).toBeGreaterThanOrEqual(13);
+  await expect.poll(inSight).toBeGreaterThanOrEqual(13);
 });
 
 test("a guest kills the leader with one press, sees no bet lost, and bets without a form", async () => {
+  await visit();
+  await expect.poll(() => count("bets")).toBeGreaterThan(0);
   await guest.getByRole("button", { name: "Kill the leader" }).click();
   await guest.getByTestId("strip-paused").getByText(/\d ms/).waitFor();
   await guest.locator(".gap-label").waitFor();
   const before = await count("bets");
-  await eventually(() => count("bets")).toBeGreaterThan(before);
+  await expect.poll(() => count("bets")).toBeGreaterThan(before);
   // The node returns by itself, and fills the hole in its log.
   await guest.locator(".strip-node.follows").nth(1).waitFor();
-  await eventually(() => guest.locator(".entry.missed").count()).toBe(0);
+  await expect.poll(() => guest.locator(".entry.missed").count()).toBe(0);
   expect([await count("lost"), await count("doubled")]).toEqual([0, 0]);
 
   await guest.locator(".match-line:has(time.clock):has(.team) .outcome").last().click();
@@ -57,29 +57,28 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
 });
 
 test("the link to the desk tells a guest how to get in", async () => {
+  await visit();
   await guest.getByRole("link", { name: "Desk" }).click();
   await guest.getByText("The desk needs the admin's account.").waitFor();
   await guest.getByLabel("User name").waitFor();
-  await guest.goBack();
 });
 
 test("nothing flows for a reader who asks for less motion", async () => {
+  await visit();
   const animations = () => guest.locator(".flow").evaluate((flow) => flow.getAnimations().length);
-  await eventually(animations).toBe(1);
+  await expect.poll(animations).toBe(1);
   expect(await inFourLooks(guest)).toEqual([]);
   await guest.emulateMedia({ reducedMotion: "reduce" });
   expect(await animations()).toBe(0);
 });
 
 test("with two nodes dead, bets wait and the pause counts on", async () => {
+  await visit();
+  await expect.poll(() => count("bets")).toBeGreaterThan(0);
   for (const node of ["node1", "node2"]) await suite.call("POST", `/api/demo/nodes/${node}/kill`);
   await guest.getByRole("heading", { name: "Bets wait." }).waitFor();
   const paused = await count("paused");
   expect(await inAllLooks(guest)).toEqual([]);
-  await eventually(() => count("paused")).toBeGreaterThan(paused);
+  await expect.poll(() => count("paused")).toBeGreaterThan(paused);
   expect(await count("lost")).toBe(0);
-});
-
-test("no page threw, broke its content policy or contacted another origin", () => {
-  expect(suite.faults()).toEqual([]);
 });

@@ -1,12 +1,12 @@
 // auth-server: registering, logging in, sessions and roles; and the tokens that game nodes accept or refuse.
 import { createHmac, generateKeyPairSync, type KeyObject, randomUUID, sign } from "node:crypto";
+import { waitFor } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { type Answer, expectRefusal, expectStatus, type Http, type Problem } from "../support/http.ts";
 import { PASSWORD, type Page, type Person, personOf, type Session, type World } from "../support/people.ts";
 import { boolean, expectForm, integer, list, object, text } from "../support/shape.ts";
 import { ADMIN } from "../support/system.ts";
-import { waitFor } from "../support/wait-for.ts";
 import { without } from "../support/without.ts";
 
 const name = (): string => `A.${randomUUID().slice(0, 10)}`;

@@ -1,8 +1,8 @@
 // Requests that never get as far as the book: each is refused as documented, by every route, and leaves no trace.
+import { waitFor } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, it } from "vitest";
 import { expectRefusal, expectStatus, type Answer } from "../support/http.ts";
 import { type Game, newKey, type Person, type World } from "../support/people.ts";
-import { waitFor } from "../support/wait-for.ts";
 import { without } from "../support/without.ts";
 
 const AMOUNTS_REFUSED = [0, -1, -1250, 1.5, 100_000_000_001, 1e16, 1e308, "1250", null, true, [1], { a: 1 }];

@@ -1,28 +1,24 @@
 // Runs the examples against the system.
-import { execFile } from "node:child_process";
 import { resolve } from "node:path";
-import { promisify } from "node:util";
 import { QuorumbookClient } from "@quorumbook/client";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { fromSource, outputOf } from "@quorumbook/test-support";
+import { describe, expect, it } from "vitest";
 import { newKey, type World } from "../support/people.ts";
 
 const projectRoot = resolve(import.meta.dirname, "../../../..");
 
 export function examplesSuite(world: () => World): void {
   function run(example: string, args: readonly string[] = [], key = "") {
-    const env = { ...process.env, QUORUMBOOK_URL: world().system.origin, QUORUMBOOK_KEY: key };
-    const program = ["--conditions=@quorumbook/source", `examples/${example}/main.ts`, ...args];
-    const running = promisify(execFile)(process.execPath, program, { cwd: projectRoot, env });
-    onTestFinished(() => void running.child.kill());
-    return running;
+    const env = { QUORUMBOOK_URL: world().system.origin, QUORUMBOOK_KEY: key };
+    return outputOf(fromSource(`examples/${example}/main.ts`, ...args), { cwd: projectRoot, env });
   }
 
   describe("the example of the client", () => {
     it("places a bet", async () => {
       await world().game({ question: "Does the example work?" });
-      const { stdout } = await run("place-a-bet");
-      expect(stdout).toMatch(/^accepted \{/);
-      expect(stdout).toContain("stake: 100");
+      const out = await run("place-a-bet");
+      expect(out).toMatch(/^accepted \{/);
+      expect(out).toContain("stake: 100");
     });
   });
 
@@ -46,13 +42,11 @@ export function examplesSuite(world: () => World): void {
       const created = await http.post<{ key: string }>("/api/auth/keys", { name: "Feed", scope: "prices" });
 
       const feed = run("price-feed", ["--competition", competition], created.body.key);
-      await expect
-        .poll(async () => (await world().read(closing)).version, { timeout: 30_000 })
-        .toBeGreaterThan(2);
+      await expect.poll(async () => (await world().read(closing)).version).toBeGreaterThan(2);
       expect(await commands.setPrices(traded, { odds: [1.5, 2.5] })).toMatchObject({ ok: true });
       await world().act(closing, "close");
 
-      expect((await feed).stdout).toMatch(
+      expect(await feed).toMatch(
         /^Feeding 2 markets.\n.*Total 1.5: a trader has taken over.\nChanged \d+ prices/,
       );
       expect((await world().read(traded)).outcomes).toMatchObject([{ odds: 1.5 }, { odds: 2.5 }]);

@@ -1,5 +1,7 @@
 // Kills, pauses and restarts nodes during betting. Each acknowledged bet must exist exactly once.
 import { randomUUID } from "node:crypto";
+import { waitFor } from "@quorumbook/test-support";
+import { type NodeStatus } from "@quorumbook/system";
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { type Answer, commandIndex, expectStatus, Http, type Problem } from "../support/http.ts";
@@ -17,8 +19,7 @@ import {
 } from "../support/people.ts";
 import { expectForm, list, object, orNull, text } from "../support/shape.ts";
 import { Socket } from "../support/socket.ts";
-import { type NodeStatus, ON_NATS } from "../support/system.ts";
-import { waitFor } from "../support/wait-for.ts";
+import { ON_NATS } from "../support/system.ts";
 
 const statusForm = list(
   object({
@@ -64,16 +65,12 @@ class RetryingBettor {
   }
 
   #untilDecided(key: string): Promise<Answer<Placed>> {
-    return waitFor(
-      "a bet is decided",
-      async () => {
-        const answer = await this.#attempt(key);
-        if (answer === undefined || answer.status >= 500) return undefined;
-        expectStatus(answer, 201);
-        return answer;
-      },
-      40_000,
-    );
+    return waitFor("a bet is decided", async () => {
+      const answer = await this.#attempt(key);
+      if (answer === undefined || answer.status >= 500) return undefined;
+      expectStatus(answer, 201);
+      return answer;
+    });
   }
 
   async #attempt(key: string): Promise<Answer<Placed> | undefined> {
@@ -95,16 +92,11 @@ export function faultsSuite(world: () => World): void {
     nodes: readonly NodeStatus[],
     fits: (leader: Role, all: readonly Role[]) => boolean,
   ): Promise<Role> =>
-    waitFor(
-      what,
-      async () => {
-        const roles = (await Promise.all(nodes.map(roleOf))).filter((role) => role !== undefined);
-        const leader = roles.filter(({ role }) => role === "leader").toSorted((x, y) => y.term - x.term)[0];
-        return leader !== undefined && fits(leader, roles) && leader;
-      },
-      // A node may have to start, and replay all that the other suites did.
-      60_000,
-    );
+    waitFor(what, async () => {
+      const roles = (await Promise.all(nodes.map(roleOf))).filter((role) => role !== undefined);
+      const leader = roles.filter(({ role }) => role === "leader").toSorted((x, y) => y.term - x.term)[0];
+      return leader !== undefined && fits(leader, roles) && leader;
+    });
 
   describe("faults", () => {
     it("status lists all nodes, which agree when idle", async () => {
@@ -131,10 +123,8 @@ export function faultsSuite(world: () => World): void {
       const going = Promise.allSettled(punters.map((punter) => punter.run()));
       const progress = async (what: string): Promise<void> => {
         const before = punters.map(({ acknowledged }) => acknowledged.size);
-        await waitFor(
-          `bets are taken ${what}`,
-          () => punters.every(({ acknowledged }, at) => acknowledged.size > before[at]! + 2),
-          20_000,
+        await waitFor(`bets are taken ${what}`, () =>
+          punters.every(({ acknowledged }, at) => acknowledged.size > before[at]! + 2),
         );
       };
       try {
@@ -196,15 +186,11 @@ export function faultsSuite(world: () => World): void {
       }
       const ends = await going;
       expect(ends.filter(({ status }) => status === "rejected")).toEqual([]);
-      const nodes = await waitFor(
-        "all nodes agree",
-        async () => {
-          const now = await world().system.status();
-          const [one] = now;
-          return now.every(({ digest }) => digest !== null && digest.index === one!.digest?.index) && now;
-        },
-        20_000,
-      );
+      const nodes = await waitFor("all nodes agree", async () => {
+        const now = await world().system.status();
+        const [one] = now;
+        return now.every(({ digest }) => digest !== null && digest.index === one!.digest?.index) && now;
+      });
       expect(new Set(nodes.map(({ digest }) => digest!.value)).size).toBe(1);
       let total = 0;
       for (const [at, punter] of punters.entries()) {

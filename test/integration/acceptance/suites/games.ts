@@ -1,4 +1,5 @@
 // Games: creation, display, lifecycle, and odds and caps compared with an independent calculation.
+import { waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { commandIndex, expectRefusal, expectStatus } from "../support/http.ts";
@@ -16,7 +17,6 @@ import {
   type World,
 } from "../support/people.ts";
 import { expectForm } from "../support/shape.ts";
-import { waitFor } from "../support/wait-for.ts";
 
 interface Settled {
   readonly game: Game;

@@ -1,8 +1,9 @@
 // The test users and their common actions.
 import { randomUUID } from "node:crypto";
+import { type System } from "@quorumbook/test-support/system";
 import { type Answer, expectStatus, Http } from "./http.ts";
 import { defaults } from "./odds-oracle.ts";
-import { ADMIN, type System } from "./system.ts";
+import { ADMIN } from "./system.ts";
 
 export interface Outcome {
   readonly key: string;

@@ -1,8 +1,8 @@
 // A WebSocket client that records all messages in order.
 import { once } from "node:events";
 import { WebSocket } from "ws";
+import { waitFor } from "@quorumbook/test-support";
 import { keepMessage } from "./examples.ts";
-import { waitFor } from "./wait-for.ts";
 
 export interface Message {
   readonly type: string;
@@ -53,20 +53,16 @@ export class Socket implements AsyncDisposable {
   }
 
   /** Waits for the next matching message, and skips others. */
-  async next(wanted: Wanted, timeoutMs = 8_000): Promise<Message> {
+  async next(wanted: Wanted): Promise<Message> {
     const fits = typeof wanted === "string" ? (one: Message) => one.type === wanted : wanted;
     const what = typeof wanted === "string" ? wanted : wanted.toString();
     try {
-      return await waitFor(
-        `a message came: ${what}`,
-        () => {
-          const at = this.inbox.findIndex((one, position) => position >= this.#read && fits(one));
-          if (at === -1) return undefined;
-          this.#read = at + 1;
-          return this.inbox[at];
-        },
-        timeoutMs,
-      );
+      return await waitFor(`a message came: ${what}`, () => {
+        const at = this.inbox.findIndex((one, position) => position >= this.#read && fits(one));
+        if (at === -1) return undefined;
+        this.#read = at + 1;
+        return this.inbox[at];
+      });
     } catch (error) {
       const since = JSON.stringify(this.inbox.slice(this.#read)).slice(0, 1_500);
       throw new Error(`${(error as Error).message}; came since: ${since}`, { cause: error });
@@ -96,7 +92,7 @@ export class Socket implements AsyncDisposable {
   }
 
   async closed(): Promise<number> {
-    return waitFor("the connection is closed", () => this.closeCode, 8_000);
+    return waitFor("the connection is closed", () => this.closeCode);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

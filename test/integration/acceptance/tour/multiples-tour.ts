@@ -70,6 +70,10 @@ export async function tourMultiples(stop: Stop): Promise<void> {
   holds(await admin.get(`${voided}/receipt`), 200, form.receipt);
   const tried = await admin.post(`/api/admin/users/${body.userId}/multiples/preview`, { legs: picked });
   expect(tried.body).toHaveProperty("lines", 1);
+  const picks = picked.flatMap((leg) => leg.picks);
+  const caps = await bettor.post("/api/caps", { picks });
+  expect(caps.body).toEqual({ picks: picks.map((pick) => Object.assign({ cap: expect.any(Number) }, pick)) });
+  expect((await admin.post(`/api/admin/users/${body.userId}/caps`, { picks })).body).toEqual(caps.body);
   expect((await admin.get("/api/admin/multiples/exposure")).body).toHaveProperty("results.0.reserved");
   const quote = await bettor.get(`${sold}/cash-out`);
   wrote(await bettor.post(`${sold}/cash-out`, quote.body, { key: newKey() }), 200, booked);

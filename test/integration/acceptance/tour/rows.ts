@@ -77,6 +77,8 @@ export const NODE_ROUTES = [
   "POST /api/admin/multiples/{id}/void",
   "POST /api/admin/multiples/{id}/void-sale",
   "POST /api/admin/multiples/fund",
+  "POST /api/caps",
+  "POST /api/admin/users/{id}/caps",
   "POST /api/admin/model",
   "GET /api/offer",
   "GET /api/teams",

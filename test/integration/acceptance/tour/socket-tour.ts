@@ -1,10 +1,10 @@
 // Every message of the WebSocket, at the node that is asked.
+import { waitFor } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import { expectStatus } from "../support/http.ts";
 import { betOn, type Game, newKey } from "../support/people.ts";
 import { expectForm } from "../support/shape.ts";
 import { type Message, Socket } from "../support/socket.ts";
-import { waitFor } from "../support/wait-for.ts";
 import { messages } from "../suites/sockets.ts";
 import type { Stop } from "./stop.ts";
 

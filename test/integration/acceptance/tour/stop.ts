@@ -1,5 +1,5 @@
+import { type NodeStatus } from "@quorumbook/system";
 import type { Http } from "../support/http.ts";
-import type { NodeStatus } from "../support/system.ts";
 import type { Coverage } from "./coverage.ts";
 
 /** One of the tour's nine stops: the target node and its clients. */

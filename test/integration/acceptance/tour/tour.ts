@@ -2,12 +2,12 @@
 // in depth.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { waitFor } from "@quorumbook/test-support";
+import { type NodeStatus } from "@quorumbook/system";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeExamples } from "../support/examples.ts";
 import { expectStatus, Http } from "../support/http.ts";
 import { PASSWORD, type Person, personOf, type Session, type World } from "../support/people.ts";
-import type { NodeStatus } from "../support/system.ts";
-import { waitFor } from "../support/wait-for.ts";
 import { messages } from "../suites/sockets.ts";
 import { tourAuth } from "./auth-tour.ts";
 import { Coverage } from "./coverage.ts";
@@ -147,12 +147,8 @@ async function createOperator(world: World): Promise<Person> {
 
 /** Retries until the node leads, because an election or membership change may be running. */
 async function makeLeader(operator: Person, nodeId: string): Promise<void> {
-  await waitFor(
-    `${nodeId} leads`,
-    async () => {
-      const answer = await operator.http.post<{ leader: string | null }>("/api/cluster/leader", { nodeId });
-      return answer.status === 200 && answer.body.leader === nodeId;
-    },
-    20_000,
-  );
+  await waitFor(`${nodeId} leads`, async () => {
+    const answer = await operator.http.post<{ leader: string | null }>("/api/cluster/leader", { nodeId });
+    return answer.status === 200 && answer.body.leader === nodeId;
+  });
 }

@@ -2,7 +2,7 @@
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freeEntryPort } from "@quorumbook/test-support";
+import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 import { Operator } from "./operator.ts";
 
 const OPERATORS_MAX = 4;
@@ -12,7 +12,7 @@ export async function runFires(seeds: readonly number[], say: (line: string) => 
   const root = await mkdtemp(join(tmpdir(), "quorumbook-fires-"));
   const taken = new Set<number>();
   const take = async (): Promise<number> => {
-    const port = await freeEntryPort();
+    const port = await findFreeEntryPort(1);
     if (taken.has(port)) return await take();
     taken.add(port);
     return port;

@@ -24,7 +24,7 @@ import { welcomeOf } from "./open-account.ts";
 import { pendingView } from "./pending-money.ts";
 import { splitOf } from "./purses.ts";
 import { Statement } from "./statement.ts";
-import { frozenMoneyOf } from "../freezes/frozen-money.ts";
+import { withdrawableIn } from "./withdraw.ts";
 
 export function accountView(state: BookState, userId: UserId, at: number): AccountView | undefined {
   const row = state.accounts.find(userId);
@@ -36,7 +36,7 @@ export function accountView(state: BookState, userId: UserId, at: number): Accou
   return {
     userId,
     balance: trusted<MinorUnits>(balance),
-    withdrawable: trusted<MinorUnits>(Math.max(0, own - frozenMoneyOf(state, row))),
+    withdrawable: withdrawableIn(state, row, own),
     ...(held > 0 && { heldGains: { amount: trusted<MinorUnits>(held), until: trusted<UnixMillis>(until) } }),
     ...(pending > 0 && { pending: pendingView(state, row, pending, at) }),
     openStake: trusted<MinorUnits>(openStake),

@@ -12,6 +12,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { notVerified } from "./not-verified.ts";
 import { accountOf } from "./open-account.ts";
+import { moneyOfPerson } from "./person-money.ts";
 import { postPayment, splitOf } from "./purses.ts";
 import { spendableOf, tooLittleToStake } from "./spendable.ts";
 import { frozenMoneyOf } from "../freezes/frozen-money.ts";
@@ -61,9 +62,13 @@ export function withdrawalRefusal(state: BookState, account: number, amount: num
 
 /** @param account 0 for the one that the current command would open */
 function withdrawableOf(state: BookState, account: number): MinorUnits {
-  if (account !== 0)
-    return trusted(Math.max(0, splitOf(state, account, state.at).own - frozenMoneyOf(state, account)));
+  if (account !== 0) return withdrawableIn(state, account, splitOf(state, account, state.at).own);
   return trusted(state.rules?.welcome.stakeFirst === true ? 0 : spendableOf(state, account));
+}
+
+/** @param own the part of the balance that is neither a gift nor held */
+export function withdrawableIn(state: BookState, account: number, own: number): MinorUnits {
+  return trusted(Math.max(0, Math.min(own - frozenMoneyOf(state, account), moneyOfPerson(state, account))));
 }
 
 export function tooLittleToWithdraw(state: BookState, account: number): Rejection {

@@ -7,6 +7,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { oddsFor, pricesNow, pricesOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { betLimitReached } from "../accounts/limits.ts";
 import { capFor } from "../customers/terms.ts";
+import { capOn } from "../risk/book-risk.ts";
 import { tooSmall } from "./decide-bet.ts";
 
 export function betRefusalAgain(state: BookState, bet: PlaceBet, code: RejectionCode): Rejection | undefined {
@@ -24,6 +25,8 @@ export function betRefusalAgain(state: BookState, bet: PlaceBet, code: Rejection
     return { code, currentOdds: current === 0 ? null : trusted<Odds>(current), version: game.version };
   }
   if (code === "stake_above_cap") {
+    if (state.rules?.risk !== undefined)
+      return { code, cap: capOn(state, account, game, position, state.at) };
     const cap = game.status === "open" ? (pricesNow(state, game).caps[position] ?? 0) : 0;
     return { code, cap: trusted(capFor(state, account, cap)) };
   }

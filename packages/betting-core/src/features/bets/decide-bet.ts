@@ -7,6 +7,7 @@ import { notVerified } from "../accounts/not-verified.ts";
 import { balanceOrWelcome } from "../accounts/open-account.ts";
 import { spendableOf, tooLittleToStake } from "../accounts/spendable.ts";
 import { capFor } from "../customers/terms.ts";
+import { largestSingle, surelyFits } from "../risk/largest-stake.ts";
 import { oddsFor, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { statusAt } from "../games/stops.ts";
 import { payoutOf } from "../../base/money.ts";
@@ -28,7 +29,7 @@ export interface BetTaken {
 /**
  * Decides a bet at that time.
  *
- * @param isHeld whether the bet has waited with its stake held. It passed the tests of exclusion and limits when it
+ * @param isHeld whether the bet has waited with its stake held. It passed the tests of exclusion, limits and risk when it
  * arrived, and they are not repeated
  */
 export function decideBet(
@@ -64,9 +65,16 @@ export function decideBet(
     return { code: "odds_changed", currentOdds: odds === 0 ? null : odds, version: game.version };
   }
   // A held bet takes its share of what the game's limit allows, because its owner can lower the house's free money.
-  const cap = isHeld
+  let cap = isHeld
     ? Math.min(wholeCap, capFor(state, account, priceOf(game, strategy, position).cap))
     : capFor(state, account, wholeCap);
+  const risk = state.rules?.risk;
+  if (risk !== undefined && !isHeld && !strategy.pool) {
+    // No stake gets longer odds than those that are shown.
+    const single = { account, game, position, odds: shown };
+    if (stake > cap || odds === 0 || !surelyFits(state, risk, single, stake, at))
+      cap = Math.min(cap, largestSingle(state, risk, single, at));
+  }
   if (odds === 0) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const payout = payoutOf(stake, odds);
   if (payout <= stake || stake < stakeMinOf(state, game)) return tooSmall(state, game, stake);

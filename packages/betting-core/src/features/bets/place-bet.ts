@@ -25,6 +25,8 @@ export function placeBet(
   const id = state.postBet(account, bet, odds, game.lastBet);
   const changed = state.games.addBet(game, id, position, stake, promise);
   state.large.add(changed, id, position, stake, promise);
+  state.risk.addBet(changed, account, position, stake, promise - stake);
+  if (state.rules?.risk !== undefined) state.dayWins.add(account, state.at, promise - stake);
   state.counters.escrow += stake;
   state.exposeGame(changed);
   return id;

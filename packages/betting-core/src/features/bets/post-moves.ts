@@ -82,8 +82,10 @@ export function postMove(state: BookState, game: GameRecord, move: Move, marks: 
   const lastSold = (): number | undefined => postedCashOutsOf(state, bet).at(-1)?.at;
   const wasSoldOutAt = move.before === 0 ? lastSold() : undefined;
   state.large.count(game, bet, -1);
+  state.risk.countBet(bet, -1);
   state.departures.append(recordOf(state, game, move, marks, row));
   state.large.count(game, bet, 1);
+  state.risk.countBet(bet, 1);
   if (cashOut !== undefined)
     countCashOut(state, game, move, cashOut, move.after === 0 ? lastSold() : wasSoldOutAt);
   if (hasEnded) settleMoved(state, game, move);

@@ -1,6 +1,7 @@
 // Bets in play wait some seconds, and a tick decides them by what holds then. So nobody gains by seeing a goal first.
 
 import { PLACE_BET, RESULT } from "../../base/codes.ts";
+import { payoutOf } from "../../base/money.ts";
 import { present } from "../../base/present.ts";
 import { outcomeKey, trusted, type UnixMillis, type UserId } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
@@ -12,6 +13,7 @@ import { reserveFor } from "../../state/payouts/margin.ts";
 import { HOUR } from "../../state/requests/requests-table.ts";
 import type { WaitingBet } from "../../state/tables/waiting-table.ts";
 import type { WaitingBetView } from "../../views.ts";
+import { largestSingle } from "../risk/largest-stake.ts";
 import { type BetTaken, decideBet } from "./decide-bet.ts";
 import { commandOf, type NumberedBet, numberedOf } from "./numbered-bet.ts";
 import { AcceptedBet, placeBet } from "./place-bet.ts";
@@ -23,7 +25,7 @@ export function holdBet(
   state: BookState,
   account: number,
   bet: NumberedBet,
-  { game, promise }: BetTaken,
+  { game, odds: countedOdds, promise }: BetTaken,
   delayMs: number,
 ): Applied<"placeBet"> {
   const { index, at } = state;
@@ -42,6 +44,7 @@ export function holdBet(
     ...(state.version >= SINCE.waitingHoldsStake && { held: stake }),
     ...reserveFor(state, game, promise - stake),
     ...present("keyId", bet.keyId),
+    ...(state.rules?.risk !== undefined && promise > stake && { countedOdds }),
   };
   state.waiting.add(record);
   if (bet.hasKey) state.requests.record(HOUR, PLACE_BET, 0, RESULT.waiting, index, at);
@@ -83,9 +86,24 @@ export function decideWaitingBet(state: BookState, record: WaitingBet): void {
   const hasKey = key !== undefined;
   // The bet's row replaces the record that says "waiting".
   if (hasKey) state.requests.find(low, high, fingerprint, state.at);
-  const { events } = new AcceptedBet(state, placeBet(state, account, { ...record, hasKey }, taken));
+  const id = placeBet(state, account, { ...record, hasKey }, withinRisk(state, record, taken));
+  const { events } = new AcceptedBet(state, id);
   for (const event of events)
     state.events.push(event.type === "betPlaced" && hasKey ? { ...event, key } : event);
+}
+
+/**
+ * Odds that have risen meanwhile must fit the limits too, or the bet gets those of its arrival. A refusal would let its
+ * owner take the bet back, by using up his limit after he has seen how the match goes on.
+ */
+function withinRisk(state: BookState, record: WaitingBet, taken: BetTaken): BetTaken {
+  const { account, position, stake, countedOdds } = record;
+  const { game, odds } = taken;
+  const rules = state.rules?.risk;
+  if (rules === undefined || countedOdds === undefined || odds <= countedOdds) return taken;
+  return stake <= largestSingle(state, rules, { account, game, position, odds }, state.at)
+    ? taken
+    : { game, odds: countedOdds, promise: payoutOf(stake, countedOdds) };
 }
 
 export function waitingBetView({ decideAt, gameId, position, stake, odds }: WaitingBet): WaitingBetView {

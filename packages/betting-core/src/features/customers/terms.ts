@@ -2,13 +2,14 @@
 
 import type { BookState } from "../../state/book-state.ts";
 import type { TableDeclaration } from "../../state/tables/record-table.ts";
-import { BASIS_POINTS, type MinorUnits } from "../../base/units.ts";
+import { present } from "../../base/present.ts";
+import { BASIS_POINTS, type MinorUnits, trusted } from "../../base/units.ts";
 
 /** What the house allows one customer. */
 export interface CustomerTerms {
-  /** The largest stake of one bet; 0 stops all bets. */
+  /** The largest stake of one bet, and under the rule `risk` of all bets on one match; 0 stops all bets. */
   readonly stakeMax?: MinorUnits;
-  /** Replaces `shareBp` of the rules. */
+  /** Replaces `shareBp` of the rules. Under the rule `risk`, it is also his share of `personMax` and `dayMax`. */
   readonly shareBp?: number;
   /** Whether the operator has checked who the customer is. The rule `verifiedOnly` asks for it. */
   readonly verified?: boolean;
@@ -17,9 +18,24 @@ export interface CustomerTerms {
 /** Rows are accounts; most have none. */
 export const TERMS: TableDeclaration = { tag: 28, section: 11, digestPart: "accounts" };
 
+/** The terms that hold for an account's bets. Under the rule `risk`, they are the strictest of all its person's accounts. */
+export function termsOfPerson(
+  state: BookState,
+  account: number,
+): Omit<CustomerTerms, "verified"> | undefined {
+  const { rules, persons, terms } = state;
+  const accounts = rules?.risk === undefined ? undefined : persons.get(account)?.accounts;
+  if (accounts === undefined) return terms.get(account);
+  const lowest = (field: "stakeMax" | "shareBp"): MinorUnits | undefined => {
+    const values = accounts.flatMap((each) => terms.get(each)?.[field] ?? []);
+    return values.length === 0 ? undefined : trusted(Math.min(...values));
+  };
+  return { ...present("stakeMax", lowest("stakeMax")), ...present("shareBp", lowest("shareBp")) };
+}
+
 /** How much of an outcome's cap one bet of this account may take. */
 export function capFor(state: BookState, account: number, cap: number): number {
-  const terms = state.terms.get(account);
+  const terms = termsOfPerson(state, account);
   const shareBp = terms?.shareBp ?? state.rules?.shareBp ?? BASIS_POINTS;
   const share = shareBp === BASIS_POINTS ? cap : Math.floor((cap * shareBp) / BASIS_POINTS);
   return terms?.stakeMax === undefined ? share : Math.min(terms.stakeMax, share);

@@ -11,7 +11,7 @@ import {
   optional,
   word,
 } from "../../base/bytes/layout.ts";
-import type { Allowance, MultipleRules, Rules } from "../../base/values.ts";
+import type { Allowance, MultipleRules, RiskRules, Rules } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import { pricingLayout } from "../../pricing/pricing-layout.ts";
 
@@ -22,11 +22,14 @@ export const FIRST_RULES = {
   pricing: optional(pricingLayout),
 };
 
-const allowance = optional(fieldsOf<Allowance>({ amount: money, everyDays: number }));
-const allowanceOrNull: Layout<Allowance | null> = {
-  write: (to, value) => allowance.write(to, value ?? undefined),
-  read: (from) => allowance.read(from) ?? null,
-};
+/** A rule that null ends. */
+function orNull<Rule>(layout: Layout<Rule>): Layout<Rule | null> {
+  const rule = optional(layout);
+  return {
+    write: (to, value) => rule.write(to, value ?? undefined),
+    read: (from) => rule.read(from) ?? null,
+  };
+}
 
 /** The rules that come last in both commands. A new rule is `added` here. */
 export const LAST_RULES = {
@@ -42,7 +45,7 @@ export const LAST_RULES = {
   verifiedOnly: added(3, flag),
   table: added(3, flag),
   payments: added(3, oneOf(["self", "cashier", "none"], { self: 3, cashier: 3, none: 3 })),
-  allowance: added(3, allowanceOrNull),
+  allowance: added(3, orNull(fieldsOf<Allowance>({ amount: money, everyDays: number }))),
   holdSaleGains: added(SINCE.purses, flag),
   saleCutBp: added(SINCE.salesByWorth, number),
   refuseGuessedPrices: added(SINCE.checkedPrices, flag),
@@ -60,4 +63,15 @@ export const LAST_RULES = {
   promptLimits: added(SINCE.persons, flag),
   showNotices: added(SINCE.persons, flag),
   pendingMoney: added(SINCE.pendingMoney, flag),
+  risk: added(
+    SINCE.risk,
+    orNull(
+      fieldsOf<Partial<RiskRules>>({
+        matchMax: optional(number),
+        personMax: optional(number),
+        dayMax: optional(number),
+        smallStake: optional(number),
+      }),
+    ),
+  ),
 };

@@ -12,6 +12,7 @@ import { strategyNamed } from "../../pricing/strategies.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { RulesView } from "../../views.ts";
 import { filledMultipleRules, multipleRulesFault, multipleRulesOf } from "./multiple-rules.ts";
+import { filledRiskRules, riskRulesFault } from "./risk-rules.ts";
 
 const EXPONENT_MAX = 4;
 const ALLOWANCE_DAYS_MAX = 365;
@@ -49,7 +50,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
   const pricing =
     change.pricing &&
     withLimit(change.pricing, version < SINCE.defaultMarginLimit ? undefined : DEFAULT_MARGIN_MAX);
-  const { allowance = before.allowance } = change;
+  const { allowance = before.allowance, risk = before.risk } = change;
   const { code, exponent } = change.currency ?? before.currency;
   const { amount, stakeFirst } = change.welcome ?? before.welcome;
   return {
@@ -77,6 +78,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("promptLimits", change.promptLimits ?? before.promptLimits),
     ...present("showNotices", change.showNotices ?? before.showNotices),
     ...present("pendingMoney", change.pendingMoney ?? before.pendingMoney),
+    ...(risk && { risk: filledRiskRules(risk) }),
   };
 }
 
@@ -106,8 +108,8 @@ export function rulesFault(
   for (const [path, value, max] of numbers) {
     if (!isIntegerIn(value, 0, max)) return { path, message: `must be 0 to ${max}` };
   }
-  const ofMultiples = multipleRulesFault(change.multiples);
-  if (ofMultiples !== undefined) return ofMultiples;
+  const ofGroup = multipleRulesFault(change.multiples) ?? riskRulesFault(change.risk);
+  if (ofGroup !== undefined) return ofGroup;
   if (change.allowance && !isIntegerIn(change.allowance.amount, 1, AMOUNT_MAX))
     return { path: "allowance.amount", message: `must be 1 to ${AMOUNT_MAX}` };
   if (change.allowance && !isIntegerIn(change.allowance.everyDays, 1, ALLOWANCE_DAYS_MAX))

@@ -48,6 +48,7 @@ export function acceptMultiple(
   const record = storeMultiple(state, id, undefined, multiple);
   newestMultiples.put(account, { id });
   countLoads(state, multiple, 1);
+  if (state.rules?.risk !== undefined) state.dayWins.add(account, at, potentialPayout - cost);
   state.multiplesFund.add({ staked: cost });
   state.history.append(state.bets.count, leafHashOf(multipleLeaf(state, id, multiple).leaf));
   state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });

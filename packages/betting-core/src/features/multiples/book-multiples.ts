@@ -206,7 +206,7 @@ export class BookMultiples {
     const preview = {
       legs: offer.legs as SlipLeg[],
       lines,
-      cap: trusted<MinorUnits>(risk.cap(account, offer.delayMs > 0)),
+      cap: trusted<MinorUnits>(risk.cap(account, offer.delayMs > 0, at)),
     };
     if (slip.stake === undefined) return preview;
     const payout = risk.potentialPayout(slip.stake);

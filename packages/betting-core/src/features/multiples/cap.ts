@@ -4,6 +4,7 @@ import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
 import {
   type Fraction,
+  type GradedPick,
   type Leg,
   linesOf,
   oddsFactor,
@@ -12,11 +13,14 @@ import {
   type StakedLegs,
 } from "../../state/due/lines.ts";
 import { limitOf } from "../../state/payouts/margin.ts";
+import { termsOfPerson } from "../customers/terms.ts";
 import { multipleRulesOf } from "../house/multiple-rules.ts";
+import { largestOnMatch, winLeftToday } from "../risk/largest-stake.ts";
+import { freshnessOf } from "../risk/price-age.ts";
+import { matchOf } from "../risk/risk-index.ts";
+import { linesWithLeg, loadPerStake, type Shape } from "../risk/wagers.ts";
 import { hasOneWinner } from "./combinable.ts";
 import type { Anchor, Claim } from "./multiple-record.ts";
-
-type Shape = Omit<StakedLegs, "stake">;
 
 /** Computes the cap and the claim of a multiple at known odds, for any stake. */
 export class Risk {
@@ -48,7 +52,7 @@ export class Risk {
   }
 
   /** @param waits whether the cost enters the fund only later */
-  cap(account: number, waits: boolean): number {
+  cap(account: number, waits: boolean, at: number): number {
     const state = this.#state;
     const free = state.multiplesFund.free;
     if (free < 0 || state.isFull) return 0;
@@ -61,13 +65,17 @@ export class Risk {
       );
     });
     const byFund = byAnchor.length === 0 ? largestStake(this.#return, paidIn, free) : Math.max(...byAnchor);
-    const open = state.multiplesIndex.reserves.byAccount.get(account) ?? 0;
+    const accounts = state.rules?.risk === undefined ? [account] : state.persons.accountsOf(account);
+    const open = accounts.reduce(
+      (sum, each) => sum + (state.multiplesIndex.reserves.byAccount.get(each) ?? 0),
+      0,
+    );
     const byPayout = largestStake(this.#return, 0, multipleRulesOf(state).payoutMax - open);
     const cap = Math.min(byFund, byPayout, this.#byLoads());
-    const terms = state.terms.get(account);
+    const terms = termsOfPerson(state, account);
     const shareBp = terms?.shareBp ?? state.rules?.shareBp ?? BASIS_POINTS;
     const byTerms = Math.floor((terms?.stakeMax ?? AMOUNT_MAX) / this.lines);
-    return Math.min(Math.floor((cap * shareBp) / BASIS_POINTS), byTerms);
+    return Math.min(Math.floor((cap * shareBp) / BASIS_POINTS), byTerms, this.#byRisk(account, at));
   }
 
   /** @param anchorLeg the anchor that a waiting multiple got on arrival */
@@ -110,6 +118,26 @@ export class Risk {
     return [this.#return[0] * scale, this.#return[1] * odds];
   }
 
+  /** The rule `risk`. The win and the place of an each-way leg count on their match together. */
+  #byRisk(account: number, at: number): number {
+    const [state, shape] = [this.#state, this.#shape];
+    const rules = state.rules?.risk;
+    if (rules === undefined) return AMOUNT_MAX;
+    const pickOf = ({ game, position }: GradedPick) => ({ game: state.games.get(game)!, position });
+    const byMatch = Map.groupBy(shape.parts.flat(), ({ picks }) => matchOf(pickOf(picks[0]!).game));
+    const caps = [...byMatch.values()].map((legs) => {
+      const load = legs.reduce((sum, leg) => sum + loadPerStake(shape, leg)[0], 0n);
+      const priced = legs.flatMap(({ picks }) => picks.map(pickOf));
+      return largestOnMatch(state, rules, account, {
+        picks: legs.map(({ picks }) => pickOf(picks[0]!)),
+        freshness: Math.min(...priced.map(({ game }) => freshnessOf(state, game, at))),
+        lines: legs.length * linesWithLeg(shape),
+        stakeToWin: (win) => largestStake([load, BigInt(ODDS_SCALE)], 0, win),
+      });
+    });
+    return Math.min(...caps, largestStake(this.#return, this.lines, winLeftToday(state, rules, account, at)));
+  }
+
   #byLoads(): number {
     const state = this.#state;
     const { loadFactor } = multipleRulesOf(state);
@@ -143,12 +171,6 @@ export function loadsOf(multiple: StakedLegs): { game: number; position: number;
     const load = paidOn(multiple.stake, loadPerStake(multiple, leg));
     return leg.picks.map(({ game, position }) => ({ game, position, load }));
   });
-}
-
-/** Multiplies the number of lines that have this leg by the leg's odds less 1. */
-function loadPerStake({ folds, parts }: Shape, { odds }: Leg): Fraction {
-  const others = folds.map((fold) => fold - 1);
-  return [BigInt(linesOf(parts[0]!.length - 1, others) * (odds - ODDS_SCALE)), BigInt(ODDS_SCALE)];
 }
 
 /** Returns the largest stake s with ⌊s × rate⌋ − s × paidIn ≤ room. The rate must be above `paidIn`. */

@@ -75,7 +75,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     const cost = stake * risk.lines;
     if (risk.potentialPayout(stake) <= cost || cost < (state.rules?.stakeMin ?? 0))
       return tooSmall(state, command);
-    const cap = risk.cap(existing, delayMs > 0);
+    const cap = risk.cap(existing, delayMs > 0, state.at);
     if (stake > cap) return { code: "stake_above_cap", cap: trusted(cap) };
     const reached = betLimitReached(state, existing, cost, state.at);
     if (reached !== undefined) return reached;
@@ -110,7 +110,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     if (code !== "stake_above_cap") return offer.again(code, leg);
     const hasOdds = offer.refusal(account) === undefined && offer.legs.every(({ odds }) => odds !== null);
     const risk = hasOdds ? new Risk(state, { folds: foldsOf(command), parts: offer.parts }) : undefined;
-    return { code, cap: trusted(risk?.cap(account, offer.delayMs > 0) ?? 0) };
+    return { code, cap: trusted(risk?.cap(account, offer.delayMs > 0, at) ?? 0) };
   },
 };
 

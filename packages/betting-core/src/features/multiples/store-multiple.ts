@@ -6,7 +6,7 @@ import { type MultipleRow, rowOf } from "./multiple-row.ts";
 
 /** @param before the multiple as it is stored, or undefined for a new one */
 export function storeMultiple(
-  { multiples, multiplesIndex, version }: BookState,
+  { multiples, multiplesIndex, risk, version }: BookState,
   id: number,
   before: MultipleRecord | undefined,
   after: MultipleRecord,
@@ -15,5 +15,7 @@ export function storeMultiple(
   multiples.put(id, row);
   if (before === undefined) multiplesIndex.add(id, after);
   else multiplesIndex.change(id, before, after);
+  if (before !== undefined) risk.countMultiple(before, -1);
+  risk.countMultiple(after, 1);
   return row;
 }

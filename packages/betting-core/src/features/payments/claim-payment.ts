@@ -21,6 +21,7 @@ import {
   lastStepOf,
   type PaymentRecord,
 } from "./payments-table.ts";
+import { moneyOfPerson } from "../accounts/person-money.ts";
 import { arePayoutsHeld } from "./payouts-held.ts";
 import { providerReference, referenceFault } from "./references-table.ts";
 
@@ -141,7 +142,8 @@ function sendingRefusal(
 ): Rejection | undefined {
   if (arePayoutsHeld(state)) return { code: "payouts_held" };
   if (claim !== undefined && (claim.reference !== undefined || !isClaimOf(claim, by))) return CLAIMED;
-  return state.balanceOf(account) < 0 ? { code: "customer_in_debt" } : undefined;
+  const money = Math.min(state.balanceOf(account), moneyOfPerson(state, account));
+  return money < 0 ? { code: "customer_in_debt" } : undefined;
 }
 
 function referenceRefusal(

@@ -78,5 +78,6 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("promptLimits", rules.promptLimits?.toString()),
     ...present("showNotices", rules.showNotices?.toString()),
     ...present("pendingMoney", rules.pendingMoney?.toString()),
+    ...present("risk", rules.risk && JSON.stringify(rules.risk)),
   };
 }

@@ -46,6 +46,8 @@ export interface FixtureRecord {
   /** The non-runners, oldest withdrawal first. */
   readonly withdrawn?: readonly NonRunner[];
   readonly model?: FixtureModel;
+  /** When it last got another model under the rule `risk`. */
+  readonly modelAt?: number;
   /** When its prices go out of date, unless a command comes first. A time that has passed waits for its tick. */
   readonly staleAt?: number;
   /** The clock has abandoned it after a postponement, so a new start under its `ref` makes a new fixture. */

@@ -3,7 +3,7 @@
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
-import type { BetId, GameId, MinorUnits, UnixMillis } from "../../base/units.ts";
+import type { BetId, GameId, MinorUnits, Odds, UnixMillis } from "../../base/units.ts";
 import type { AcceptPolicy } from "../../base/values.ts";
 import type { NumberedBet } from "../../features/bets/numbered-bet.ts";
 import type { WaitingMultiple } from "../../features/multiples/waiting-multiples.ts";
@@ -31,6 +31,8 @@ export interface Waiting extends RequestHash {
 export interface WaitingBet extends Waiting, Omit<NumberedBet, "type" | "source" | "hasKey" | "keyId"> {
   readonly type?: undefined;
   readonly keyId?: number;
+  /** Under the rule `risk`: the odds on its arrival, at which it counts against the limits meanwhile. */
+  readonly countedOdds?: Odds;
 }
 
 export interface WaitingSale extends Waiting {
@@ -61,6 +63,8 @@ const NO_RECORDS: ReadonlySet<WaitingRecord> = new Set();
 
 export class WaitingTable {
   readonly digest = new DigestSum();
+  /** Called when a record comes, and with a sign of −1 when it goes. */
+  onCount: (record: WaitingRecord, sign: 1 | -1) => void = () => undefined;
   readonly #records = new Map<number, WaitingRecord>();
   readonly #byAccount = new Map<number, { readonly records: Set<WaitingRecord>; held: number }>();
   readonly #deadlines = new Deadlines((index) => this.#records.get(index)?.decideAt ?? NONE);
@@ -106,6 +110,7 @@ export class WaitingTable {
     this.#byAccount.set(record.account, own);
     this.#reserved += record.reserved ?? 0;
     this.digest.add(this.#hash(record));
+    this.onCount(record, 1);
   }
 
   /** Marks a record, which keeps its place in all lists. */
@@ -145,6 +150,7 @@ export class WaitingTable {
     this.#records.delete(record.index);
     this.digest.remove(this.#hash(record));
     this.#reserved -= record.reserved ?? 0;
+    this.onCount(record, -1);
     const own = this.#byAccount.get(record.account);
     if (own === undefined) return;
     own.records.delete(record);

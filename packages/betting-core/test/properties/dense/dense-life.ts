@@ -22,6 +22,8 @@ const CLUB = {
   saleCutBp: 100,
   welcome: { amount: 10_000, stakeFirst: false },
 } as const;
+/** A few bets fill these limits. The prices are 9 hours old at the start, so only small stakes reach the whole ones. */
+const RISK = { matchMax: 2_400, personMax: 1_800, dayMax: 30_000, smallStake: 900 };
 
 /**
  * Plays one life under all laws.
@@ -35,6 +37,7 @@ export async function liveDensely(stage: Stage): Promise<void> {
     const [raiseAt, restartAt] = [stage.dice.between(15, 55), stage.dice.between(20, STEPS + 15)];
     for (let step = 0; step < STEPS; step++) {
       if (step === raiseAt) raise(stage);
+      followRisk(stage, step);
       if (step === restartAt) await stage.restart();
       stage.wait(stage.dice.pick([0, 1, 1, MINUTE]));
       stage.dice.weighted(MOVES)(stage);
@@ -73,6 +76,17 @@ function open(stage: Stage): void {
 
 function hasPendingMoney({ version, seed, isClub }: Stage): boolean {
   return version >= 5 && seed % 2 === 0 && !isClub;
+}
+
+/** A quarter of the lives turn the rule on after some bets. Their two customers are one person for a while. */
+function followRisk(stage: Stage, step: number): void {
+  if (stage.version < 5 || stage.seed % 4 !== 3) return;
+  const [userId, otherId] = CUSTOMERS as [UserId, UserId];
+  if (step >= 8 && stage.book.rules().risk === undefined)
+    stage.send("setRules", { risk: RISK, linkAccounts: true, reason });
+  if (step === 20) stage.send("linkAccounts", { userId, otherId, by: "staff", reason });
+  if (step >= 45 && stage.book.persons.of(userId).accounts.length > 0)
+    stage.send("partAccounts", { userIds: [userId], reason });
 }
 
 function notePendingMoney(stage: Stage, userId: UserId): void {

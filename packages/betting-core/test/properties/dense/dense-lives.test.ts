@@ -27,6 +27,8 @@ const MUST_HAPPEN = [
 const MUST_HAPPEN_FROM_5 = [
   "a raise",
   "pending money",
+  "a single above a limit of risk",
+  "a single of linked accounts",
   "a single that wins after a part was sold",
   "a multiple that wins after a part was sold",
   "a single whose cash-out stops counting",

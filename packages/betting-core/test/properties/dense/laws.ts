@@ -4,11 +4,13 @@ import { equal, ok } from "node:assert/strict";
 import { checkBook, checkConservation, type Page, type PageQuery } from "../../../src/index.ts";
 import { asReleased } from "./as-released.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
+import { withinRisk } from "./naive/within-risk.ts";
 import { CUSTOMERS, type Stage, type Watcher } from "./stage.ts";
 
 export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   moneyAddsUp,
   paidAsDue,
+  withinRisk,
   asReleased,
   depositsAreFree,
 ];

@@ -44,6 +44,7 @@ export function clusterRoutes(app: App, services: Services): void {
       return answer(reply);
     },
     async "POST /api/cluster/version"({ body }, { deadline, reply }) {
+      services.gateway.requireLivingBook();
       await withRefusals(log.raiseVersion(body.version, deadline.within(REQUEST_WAIT_MS))).catch(
         (error: unknown) => {
           throw namingOlderNodes(error, services, body.version);

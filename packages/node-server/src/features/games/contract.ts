@@ -41,6 +41,7 @@ export const GAME_ROUTES = {
     summary: "One game",
     description:
       "An outcome with `odds: null` is not offered, and `cap` is the largest stake that it takes now. " +
+      "Terms and the rule `risk` can lower that for one customer: see `POST /api/caps`. " +
       "A game that is not open shows its last odds and `cap: 0`. `version` grows with every change of " +
       "its bets, status, prices or outcomes. `strategy` is absent for `ratio/pre`.",
     params: IdParams,

@@ -18,6 +18,7 @@ import {
 } from "../../contract/scalars.ts";
 import { defaultPricingFields } from "../games/schemas.ts";
 import { multipleRuleFields, MultiplesTotals } from "../multiples/schemas.ts";
+import { riskRuleFields } from "../risk/schemas.ts";
 
 export const BankrollBody = closed({ amount: Amount, reason: Text });
 
@@ -106,6 +107,11 @@ const ruleFields = {
   saleCutBp: Type.Optional(SaleCut),
   pricing: Type.Optional(closed(defaultPricingFields, { description: "The defaults of new games" })),
   multiples: Type.Optional(Type.Partial(closed(multipleRuleFields), { additionalProperties: false })),
+  risk: Type.Optional(
+    Type.Union([Type.Partial(closed(riskRuleFields), { additionalProperties: false }), Type.Null()], {
+      description: "Limits by match and by person. What is left out has its default, and null ends the rule",
+    }),
+  ),
 };
 export const RulesBody = closed({ ...ruleFields, reason: Text });
 /** The value of `QUORUMBOOK_RULES`. It may be a copy of `GET /api/rules`. */
@@ -130,6 +136,7 @@ export const RulesAnswer = closed({
   stakeMin: Type.Optional(Amount),
   saleCutBp: Type.Optional(SaleCut),
   multiples: Type.Optional(closed(multipleRuleFields)),
+  risk: Type.Optional(closed(riskRuleFields)),
   pricing: closed({
     strategy: Strategy,
     virtualStake: Amount,

@@ -93,8 +93,7 @@ export class CommandGateway {
     deadline = new Deadline(),
     recallsLeft = RECALLS_MAX,
   ): Promise<Applied<Type>> {
-    const ended = this.whyEnded();
-    if (ended !== undefined) throw new ProblemError({ code: "book_ended", detail: ended, retryAfter: 10 });
+    this.requireLivingBook();
     this.requireWholeBook();
     const waitMs = deadline.within(REQUEST_WAIT_MS);
     // With no time left, refuse safely instead of causing an unknown outcome.
@@ -141,6 +140,12 @@ export class CommandGateway {
       .catch((cause: unknown) => {
         throw new ProblemError(LOG_REFUSALS.outcome_unknown, { cause });
       });
+  }
+
+  /** @throws ProblemError `book_ended` */
+  requireLivingBook(): void {
+    const ended = this.whyEnded();
+    if (ended !== undefined) throw new ProblemError({ code: "book_ended", detail: ended, retryAfter: 10 });
   }
 
   /** @throws ProblemError `overloaded` while the book is rebuilt after a failed entry */

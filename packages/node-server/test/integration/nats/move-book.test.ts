@@ -8,8 +8,6 @@ import { insist, type NodeProcess, PRESENT_PROGRAM, TestCluster } from "../suppo
 import { hasNats, startNats } from "../support/nats.ts";
 import { releasedProgram } from "../upgrade/released-program.ts";
 
-const PATIENCE_MS = 90_000;
-
 test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async () => {
   const nats = await startNats();
   onTestFinished(() => nats.stop());
@@ -25,7 +23,7 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
   onTestFinished(() => cluster.stop());
   const [first, second] = cluster.nodes as [NodeProcess, NodeProcess];
   const post = (on: NodeProcess, path: string, as: string, body: object = {}) =>
-    insist(() => [on], path, as, freshKey(), body, PATIENCE_MS);
+    insist(() => [on], path, as, freshKey(), body);
   const run = async (...words: string[]) => {
     const { error, out } = await runProgram(words, {
       QUORUMBOOK_TOKEN: await cluster.issuer.token("admin", "admin"),
@@ -74,7 +72,7 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
     JSON.stringify((await first.ask("GET", "/api/cluster/archive", { as: "admin" })).body["segments"]).split(
       '"hash"',
     ).length - 1;
-  await expect.poll(archived, { timeout: PATIENCE_MS }).toBeGreaterThanOrEqual(3);
+  await expect.poll(archived).toBeGreaterThanOrEqual(3);
   const withoutIndexes = (answers: unknown) => JSON.stringify(answers).replaceAll(/XXX,\d+/g, "");
   const expected = withoutIndexes(await answersOf(first));
   expect(expected).toContain('"status":"won"');

@@ -1,7 +1,8 @@
 // Three game nodes on three NATS servers, all of them processes, killed under load.
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freshKey } from "../../support/memory-node.ts";
-import { eventually, insist, type NodeProcess, TestCluster } from "../support/cluster.ts";
+import { insist, type NodeProcess, TestCluster } from "../support/cluster.ts";
 import { hasNats, startNats, type TestNats } from "../support/nats.ts";
 
 let nats: TestNats;
@@ -16,9 +17,6 @@ afterAll(async () => {
   await cluster?.stop();
   await nats?.stop();
 });
-
-/** NATS elects another leader 4 to 9 s after it has lost one. */
-const DECIDED_MS = 40_000;
 
 interface Deposit {
   readonly user: string;
@@ -41,9 +39,9 @@ async function depositThrough(half: () => Promise<unknown>, prefix: string): Pro
   let done: Promise<unknown> | undefined;
   const settled = await Promise.all(
     deposits.map(async ({ user, key, amount }, at) => {
-      await eventually("its turn", async () => at < acknowledged + 25, 90_000);
+      await waitFor("its turn", async () => at < acknowledged + 25);
       const nodes = () => cluster.nodes.map((_, i) => cluster.nodes[(at + i) % 3] as NodeProcess);
-      const reply = await insist(nodes, "/api/deposits", user, key, { amount }, DECIDED_MS);
+      const reply = await insist(nodes, "/api/deposits", user, key, { amount });
       acknowledged += 1;
       if (acknowledged >= deposits.length / 2) done ??= half();
       return reply;
@@ -54,7 +52,7 @@ async function depositThrough(half: () => Promise<unknown>, prefix: string): Pro
   // Once more, each with its key: it is known, and under the index that it was acknowledged with.
   const again = await Promise.all(
     deposits.map(({ user, key, amount }) =>
-      insist(() => cluster.nodes, "/api/deposits", user, key, { amount }, DECIDED_MS),
+      insist(() => cluster.nodes, "/api/deposits", user, key, { amount }),
     ),
   );
   expect(again.map(({ commandIndex }) => commandIndex)).toEqual(
@@ -92,7 +90,7 @@ describe.skipIf(!hasNats)("the book on NATS", () => {
 
   it("shows one node with the duties of a leader, the same on all, and who may be asked what", async () => {
     const { leader, followers } = await cluster.roles();
-    await eventually("all see all", async () => {
+    await waitFor("all see all", async () => {
       const views = await Promise.all(cluster.nodes.map((node) => node.cluster()));
       return views.every(({ nodes }) => nodes.length === 3 && nodes.every(({ reachable }) => reachable));
     });
@@ -135,7 +133,7 @@ describe.skipIf(!hasNats)("the book on NATS", () => {
     const before = await cluster.commonDigest();
     const { node } = await cluster.startJoining("node4");
     await node.ready();
-    await eventually("it has the same book", async () => {
+    await waitFor("it has the same book", async () => {
       const { nodes } = await node.cluster();
       return nodes.find(({ nodeId }) => nodeId === "node4")?.digest?.value === before;
     });

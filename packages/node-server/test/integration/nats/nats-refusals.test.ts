@@ -2,9 +2,9 @@
 import { mkdir, readdir, readFile, rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageType } from "@nats-io/jetstream";
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { requireNats } from "@quorumbook/system";
-import { eventually } from "../support/cluster.ts";
 import {
   asOperator,
   folder,
@@ -48,7 +48,7 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     expect(await log.sharedFiles.has("file")).toBe(false);
     const state = () => asOperator(async (manager) => (await manager.streams.info("quorumbook_book")).state);
     expect((await state()).first_seq).toBeGreaterThan(2);
-    await eventually("nothing is written for longer than a heartbeat", async () => {
+    await waitFor("nothing is written for longer than a heartbeat", async () => {
       const before = await state();
       await Promise.all([log.keepsUp(5_000), sleep(HEARTBEAT_MS + 1_200)]);
       return (await state()).last_seq === before.last_seq;
@@ -81,13 +81,13 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     const { log } = await open("node2");
     await log.barrier(5_000);
     try {
-      server?.kill("SIGSTOP");
-      await eventually("every thread of the server stands still", standsStill);
+      server?.child.kill("SIGSTOP");
+      await waitFor("every thread of the server stands still", standsStill);
       await expect(log.submit(opening, 300)).rejects.toMatchObject({ code: "outcome_unknown" });
     } finally {
-      server?.kill("SIGCONT");
+      server?.child.kill("SIGCONT");
     }
-    await eventually("it goes on", async () => (await log.barrier(1_000)) > 0, 20_000);
+    await waitFor("it goes on", async () => (await log.barrier(1_000)) > 0);
     await log.close();
   });
 

@@ -4,6 +4,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { type ObjectStore, Objm } from "@nats-io/obj";
 import type { Book, Segment } from "@quorumbook/betting-core";
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { ArchiveFolder } from "../../../src/archive/archive-folder.ts";
 import { NodeFiles } from "../../../src/archive/node-files.ts";
@@ -14,7 +15,6 @@ import { BettingStateMachine } from "../../../src/replication/book/betting-state
 import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
 import type { NatsLog } from "../../../src/replication/log/nats/nats-log.ts";
 import { BookObjects } from "../../../src/replication/log/nats/object-store.ts";
-import { eventually } from "../support/cluster.ts";
 import { asOperator, folder, open, opening, startServer, stopServer } from "../support/example-server.ts";
 import { hasNats } from "../support/nats.ts";
 
@@ -36,7 +36,7 @@ async function started(node: string, machine?: BettingStateMachine) {
 
 async function leading(node: string, machine?: BettingStateMachine) {
   const opened = await started(node, machine);
-  await eventually("it leads", async () => opened.log.status().role === "leader", WAIT_MS);
+  await waitFor("it leads", async () => opened.log.status().role === "leader");
   return opened;
 }
 
@@ -81,18 +81,18 @@ describe.skipIf(!hasNats)("the object store", { timeout: 120_000 }, () => {
     const [snapshot] = await stored("snapshot/");
     await inBucket((store) => store.putBlob({ name: snapshot?.name ?? "" }, Buffer.from("rubbish")));
     const fresh = await started("fresh");
-    await eventually("it says what it needs", async () =>
+    await waitFor("it says what it needs", async () =>
       /is damaged\. A running node/.test(fresh.warnings.join()),
     );
     await started("keeper");
-    await eventually("the new node is ready", async () => fresh.log.status().ready, WAIT_MS);
+    await waitFor("the new node is ready", async () => fresh.log.status().ready);
     expect(fresh.log.status().appliedIndex).toBe(1);
   });
 
   it("is made again, with a snapshot, after it was deleted", async () => {
     await asOperator(({ streams }) => streams.delete(BUCKET));
     const { warnings } = await leading("keeper");
-    await eventually("it has a snapshot", async () => (await stored("snapshot/")).length === 1, WAIT_MS);
+    await waitFor("it has a snapshot", async () => (await stored("snapshot/")).length === 1);
     expect(warnings).toContainEqual(expect.stringContaining("snapshot on the NATS servers is missing"));
   });
 
@@ -108,7 +108,7 @@ describe.skipIf(!hasNats)("the object store", { timeout: 120_000 }, () => {
     const before = (await stateOf(BOOK)).first_seq;
     await limit(-1);
     await started("keeper");
-    await eventually("the stream is cut", async () => (await stateOf(BOOK)).first_seq > before, WAIT_MS);
+    await waitFor("the stream is cut", async () => (await stateOf(BOOK)).first_seq > before);
   });
 
   it("gets a new snapshot after `forget`, and the stream is cut behind that", async () => {
@@ -117,7 +117,7 @@ describe.skipIf(!hasNats)("the object store", { timeout: 120_000 }, () => {
     await log.barrier(WAIT_MS);
     const { last_seq } = await stateOf(BOOK);
     vi.spyOn(machine.book.archive, "forgotten", "get").mockReturnValue(1);
-    await eventually("the stream is cut", async () => (await stateOf(BOOK)).first_seq >= last_seq, WAIT_MS);
+    await waitFor("the stream is cut", async () => (await stateOf(BOOK)).first_seq >= last_seq);
   });
 
   it("loses the chunks of an abandoned upload, and nothing else", async () => {
@@ -164,7 +164,7 @@ describe.skipIf(!hasNats)("the object store", { timeout: 120_000 }, () => {
     const copies = copiesOf(files);
     const peers = new PeerFiles(log, empty);
     await expect(peers.borrow(archive.segments[2] as Segment, 0)).rejects.toThrow("cannot be read from NATS");
-    await eventually("a node with an empty folder gets all files", async () => {
+    await waitFor("a node with an empty folder gets all files", async () => {
       while (await copies.work());
       for (const segment of archive.segments) await peers.borrow(segment, 0);
       return true;

@@ -1,7 +1,8 @@
 // A node with a cashier's key. With a past, its book is one that was restored.
 import { hash } from "node:crypto";
 import { minorUnits } from "@quorumbook/betting-core";
-import { expect, onTestFinished, vi } from "vitest";
+import { waitFor } from "@quorumbook/test-support";
+import { onTestFinished } from "vitest";
 import { type MemoryNodeOptions, startMemoryNode } from "../../support/memory-node.ts";
 
 export const OLD = "0123456789abcdef";
@@ -62,10 +63,7 @@ export async function cashierNode({
   onTestFinished(() => node.close());
   const { services } = node.node;
   if (services.machine.version >= 4)
-    await vi.waitFor(() => expect(services.machine.book.name?.bookId).toBe(services.bookId), {
-      interval: 1,
-      timeout: 30_000,
-    });
+    await waitFor("the book has its name", () => services.machine.book.name?.bookId === services.bookId);
   const as = (call: object) => (path: string, body?: object) =>
     node.call(body === undefined ? "GET" : "POST", `/api/admin/${path}`, { ...call, body });
   const balanceOf = (user: string) => services.machine.book.account(user as never)?.balance;

@@ -32,13 +32,13 @@ describe("a cashier that knows no claims", () => {
     socket.on("message", (text: Buffer) => heard.push(JSON.parse(text.toString()) as never));
     await once(socket, "open");
     socket.send(JSON.stringify({ type: "authenticate", token: KEY }));
-    await expect.poll(() => heard.at(-1)?.type, { interval: 2, timeout: 30_000 }).toBe("authenticated");
+    await expect.poll(() => heard.at(-1)?.type, { interval: 2 }).toBe("authenticated");
     await node.post("/api/withdrawals", { amount: 1 }, { as: "ann" });
     expect([idsOf(await cashier(WAITING)), idsOf(await cashier("payouts"))]).toEqual([[4], [3, 5]]);
     await cashier("payments/5/claim", {});
     await cashier("payments/5/confirm", { reference: "po-5" });
     await expect
-      .poll(() => heard.flatMap(({ payment }) => payment?.state ?? []), { interval: 2, timeout: 30_000 })
+      .poll(() => heard.flatMap(({ payment }) => payment?.state ?? []), { interval: 2 })
       .toEqual(["confirmed"]);
   });
 

@@ -37,9 +37,7 @@ async function bet(user: string, stake: number): Promise<number> {
 async function heardBy(witness: SocketClient, id: number, figures = 0): Promise<void> {
   const before = witness.of("clusterFigures").length;
   await expect.poll(() => idsIn(witness.of("betsTaken"))).toContain(id);
-  await expect
-    .poll(() => witness.of("clusterFigures").length, { timeout: 10_000 })
-    .toBeGreaterThanOrEqual(before + figures);
+  await expect.poll(() => witness.of("clusterFigures").length).toBeGreaterThanOrEqual(before + figures);
 }
 
 /** An admin who watches everything there is. */
@@ -120,13 +118,10 @@ describe("an operator who watches the cluster", () => {
     const operator = await member("op", "operator");
     await operator.ask({ type: "watch", cluster: true }, "watching");
     await expect
-      .poll(
-        async () => {
-          await bet("ann", 100);
-          return operator.of("clusterFigures").find(({ commitMs }) => commitMs !== null);
-        },
-        { timeout: 10_000 },
-      )
+      .poll(async () => {
+        await bet("ann", 100);
+        return operator.of("clusterFigures").find(({ commitMs }) => commitMs !== null);
+      })
       .toMatchObject({
         commitMs: { p50: expect.any(Number), p99: expect.any(Number) },
         nodes: [{ nodeId: "node1", version: "0.4.0", queue: 0, heardAgoMs: 0, sockets: 1 }],

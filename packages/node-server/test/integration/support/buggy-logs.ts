@@ -117,7 +117,7 @@ export class BuggyLogs implements AsyncDisposable {
   async settle(): Promise<string> {
     const nodes = [...this.nodes.values()];
     const states = () => nodes.map(({ log, fatal }) => fatal ?? log.status().ready);
-    await expect.poll(states, { timeout: 60_000 }).toEqual(nodes.map(() => true));
+    await expect.poll(states).toEqual(nodes.map(() => true));
     await Promise.all(nodes.map(({ log }) => log.barrier(WAIT_MS)));
     await expect.poll(() => new Set(nodes.map(({ machine }) => machine.digest())).size).toBe(1);
     for (const { machine } of nodes) if (machine.opened) checkBook(machine.book);

@@ -1,21 +1,17 @@
 // Three game nodes as processes, as `npm start` runs them, and an issuer of tokens beside them.
 import { fail } from "node:assert";
-import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { createBackupKey, encrypt } from "@quorumbook/server-kit";
 import type { ClusterAnswer } from "../../../src/features/cluster/schemas.ts";
 import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
-import { freePorts } from "@quorumbook/test-support";
+import { Clock, Folder, freePorts, Program, waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 
 export const PRESENT_PROGRAM = builtProgram("node");
-const END_WITH_PARENT = new URL("end-with-parent.ts", import.meta.url).href;
 
 export interface Reply {
   readonly status: number;
@@ -36,12 +32,12 @@ export class NodeProcess {
   readonly httpPort: number;
   readonly #env: Readonly<Record<string, string>>;
   readonly #issuer: TokenIssuer;
-  #child: ChildProcess | undefined;
+  #running: Program | undefined;
+  #earlierOutput = "";
   /** By how much the clock of the process is off, in milliseconds; from its next start on. */
   clockOffMs = 0;
   /** The file that its next start runs. */
   program = PRESENT_PROGRAM;
-  output = "";
 
   constructor(nodeId: string, httpPort: number, env: Readonly<Record<string, string>>, issuer: TokenIssuer) {
     this.nodeId = nodeId;
@@ -51,19 +47,24 @@ export class NodeProcess {
   }
 
   start(): void {
-    const wrong = `const now = Date.now; Date.now = () => now() + ${this.clockOffMs};`;
-    const preload = ["--import", END_WITH_PARENT];
-    if (this.clockOffMs !== 0) preload.push("--import", `data:text/javascript,${encodeURIComponent(wrong)}`);
-    const child = spawn(process.execPath, [...preload, this.program], {
-      env: { PATH: process.env["PATH"], NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...this.#env },
-      stdio: ["pipe", "pipe", "pipe"],
-    });
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.on("data", (text: Buffer) => {
-        this.output += text.toString();
-      });
+    const flags = [];
+    if (this.clockOffMs !== 0) {
+      const clock = new Clock(dirname(this.dataDir));
+      clock.set(this.clockOffMs);
+      flags.push(clock.flag);
     }
-    this.#child = child;
+    const options = { env: this.#env, name: this.nodeId, isShared: true };
+    this.#earlierOutput = this.output;
+    this.#running = new Program([process.execPath, ...flags, this.program], options);
+  }
+
+  /** Of all its starts. */
+  get output(): string {
+    return this.#earlierOutput + this.outputSinceStart;
+  }
+
+  get outputSinceStart(): string {
+    return this.#running?.output ?? "";
   }
 
   get dataDir(): string {
@@ -75,37 +76,25 @@ export class NodeProcess {
   }
 
   get pid(): number | undefined {
-    return this.#child?.pid;
+    return this.#running?.pid;
   }
 
   async ready(): Promise<void> {
-    const isReady = async (): Promise<boolean> => {
-      if (this.#child?.exitCode !== null) fail(`${this.nodeId} ended:\n${this.output}`);
-      return (await this.ask("GET", "/readyz")).status === 200;
-    };
-    try {
-      await eventually(`${this.nodeId} is ready`, isReady, 90_000);
-    } catch (error) {
-      const state = await this.ask("GET", "/statusz").catch(String);
-      const why = `${this.nodeId} is not ready, and last said ${this.output.trimEnd().split("\n").at(-1)}`;
-      throw new Error(`${why}\n${JSON.stringify(state)}\n${this.output.slice(-2_000)}`, { cause: error });
-    }
+    await (this.#running ?? fail(`${this.nodeId} was not started`)).waitFor("is ready", async () => {
+      const { status, body } = await this.ask("GET", "/readyz");
+      if (status !== 200) throw new Error(JSON.stringify(body));
+      return true;
+    });
   }
 
   /** Ends the process with that signal; returns its exit code. */
   async end(signal: NodeJS.Signals): Promise<number | null> {
-    const child = this.#child;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null)
-      return child?.exitCode ?? null;
-    const exited = once(child, "exit");
-    child.kill(signal);
-    await exited;
-    return child.exitCode;
+    return (await this.#running?.stop(signal)) ?? null;
   }
 
   /** Stops the process and lets it go on. */
   signal(signal: "SIGSTOP" | "SIGCONT"): void {
-    this.#child?.kill(signal);
+    this.#running?.child.kill(signal);
   }
 
   async ask(method: string, path: string, { as, body, key, minIndex }: Ask = {}): Promise<Reply> {
@@ -139,7 +128,7 @@ export class NodeProcess {
 export class TestCluster {
   readonly nodes: readonly NodeProcess[];
   readonly issuer: TokenIssuer;
-  readonly #folder: string;
+  readonly #folder: Folder;
   readonly #keys: Server;
   readonly #common: Readonly<Record<string, string>>;
   readonly #joined: NodeProcess[] = [];
@@ -147,7 +136,7 @@ export class TestCluster {
   private constructor(
     nodes: readonly NodeProcess[],
     issuer: TokenIssuer,
-    folder: string,
+    folder: Folder,
     keys: Server,
     common: Readonly<Record<string, string>>,
   ) {
@@ -173,7 +162,7 @@ export class TestCluster {
     });
     keys.listen(0, "127.0.0.1");
     await once(keys, "listening");
-    const folder = await mkdtemp(join(tmpdir(), "quorumbook-nodes-"));
+    const folder = new Folder("nodes");
     const ports = await freePorts(6);
     const ids = ["node1", "node2", "node3"];
     const list = (prefix: string, from: number): string =>
@@ -186,7 +175,6 @@ export class TestCluster {
       QUORUMBOOK_JWKS_URL: `http://127.0.0.1:${(keys.address() as AddressInfo).port}/jwks.json`,
       QUORUMBOOK_RATE_LIMIT: "0",
       QUORUMBOOK_CLOCK_WAIT: "0",
-      QUORUMBOOK_ARCHIVE_TEST_ROWS: process.env["QUORUMBOOK_ARCHIVE_TEST_ROWS"] ?? "",
       ...more,
     };
     const nodes = ids.map((nodeId, at) => {
@@ -245,7 +233,7 @@ export class TestCluster {
     asked: readonly NodeProcess[] = this.nodes,
   ): Promise<{ leader: NodeProcess; followers: NodeProcess[] }> {
     let leader: NodeProcess | undefined;
-    await eventually("all agree on a leader", async () => {
+    await waitFor("all agree on a leader", async () => {
       const views = await Promise.all(asked.map((node) => node.cluster()));
       const [first] = views;
       leader = asked.find(({ nodeId }) => nodeId === first?.leader);
@@ -261,7 +249,7 @@ export class TestCluster {
   /** The digest that all nodes report at one index. */
   async commonDigest(): Promise<string> {
     let common = "";
-    await eventually("all digests are equal", async () => {
+    await waitFor("all digests are equal", async () => {
       const views = await Promise.all(this.nodes.map((node) => node.cluster()));
       const own = views.map((view) => view.nodes.find(({ nodeId }) => nodeId === view.nodeId)?.digest);
       const [first] = own;
@@ -279,7 +267,7 @@ export class TestCluster {
   async stop(): Promise<void> {
     await Promise.all([...this.nodes, ...this.#joined].map((node) => node.end("SIGKILL")));
     this.#keys.close();
-    await rm(this.#folder, { recursive: true, force: true });
+    this.#folder.remove();
   }
 }
 
@@ -287,58 +275,29 @@ function ownEnv(
   nodeId: string,
   httpPort: number,
   raftPort: number,
-  folder: string,
+  folder: Folder,
 ): Readonly<Record<string, string>> {
   return {
     QUORUMBOOK_NODE_ID: nodeId,
     QUORUMBOOK_HTTP_PORT: String(httpPort),
     QUORUMBOOK_RAFT_PORT: String(raftPort),
-    QUORUMBOOK_NODE_DATA: join(folder, nodeId),
+    QUORUMBOOK_NODE_DATA: join(folder.path, nodeId),
   };
 }
 
-/**
- * Waits until it holds. An error counts as "not yet", because a node may not be up. A failed assertion ends the wait:
- * a wrong answer must not be hidden by a right one that follows.
- */
-export async function eventually(what: string, holds: () => Promise<boolean>, ms = 20_000): Promise<void> {
-  const deadline = performance.now() + ms;
-  let last: unknown;
-  while (performance.now() < deadline) {
-    try {
-      if (await holds()) return;
-    } catch (error) {
-      last = error;
-      if (error instanceof Error && error.name === "AssertionError") throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 25));
-  }
-  throw new Error(`not in ${ms} ms: ${what}`, { cause: last });
-}
-
 /** Repeats a request under one key until its outcome is known. */
-export async function insist(
+export function insist(
   nodes: () => readonly NodeProcess[],
   path: string,
   as: string,
   key: string,
   body: object,
-  ms?: number,
 ): Promise<Reply> {
-  let settled: Reply | undefined;
-  await eventually(
-    `${path} is decided`,
-    async () => {
-      for (const node of nodes()) {
-        const reply = await node.ask("POST", path, { as, key, body }).catch(() => undefined);
-        if (reply === undefined || reply.status === 503) continue;
-        settled = reply;
-        return true;
-      }
-      return false;
-    },
-    ms,
-  );
-  if (settled === undefined) throw new Error("not decided");
-  return settled;
+  return waitFor(`${path} is decided`, async () => {
+    for (const node of nodes()) {
+      const reply = await node.ask("POST", path, { as, key, body }).catch(() => undefined);
+      if (reply !== undefined && reply.status !== 503) return reply;
+    }
+    return undefined;
+  });
 }

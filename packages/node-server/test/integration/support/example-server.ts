@@ -1,18 +1,14 @@
 // One NATS server with the configuration of deploy/nats, permissions and all, and logs that use it.
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { minorUnits, SYSTEM } from "@quorumbook/betting-core";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { expect } from "vitest";
 import { requireNats } from "@quorumbook/system";
-import { freePorts } from "@quorumbook/test-support";
+import { freePorts, newFolder, Program } from "@quorumbook/test-support";
 import { BettingStateMachine } from "../../../src/replication/book/betting-state-machine.ts";
 import { type NatsLog, openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
-import { eventually } from "./cluster.ts";
 
 const EXAMPLE = new URL("../../../../../deploy/nats/nats.conf", import.meta.url);
 const PASSWORD = "word-of-the-test";
@@ -26,7 +22,7 @@ export const opening = {
 
 export let folder = "";
 let port = 0;
-export let server: ChildProcess | undefined;
+export let server: Program | undefined;
 
 /** The example without what needs three machines or a newer program, and with an operator who may do anything. */
 async function configuration(): Promise<string> {
@@ -48,26 +44,20 @@ async function configuration(): Promise<string> {
 }
 
 export async function startServer(): Promise<void> {
-  folder = await mkdtemp(join(tmpdir(), "quorumbook-nats-one-"));
+  folder = newFolder("nats-one");
   await writeFile(join(folder, "nats.conf"), await configuration());
   const { path } = requireNats(process.env["PATH"] ?? "");
-  server = spawn(path, ["-c", join(folder, "nats.conf")], {
+  server = new Program([path, "-c", join(folder, "nats.conf")], {
     env: { NATS_QUORUMBOOK_PASSWORD: PASSWORD },
-    stdio: "ignore",
   });
-  await eventually("the server takes connections", async () => {
+  await server.waitFor("takes connections", async () => {
     await (await connect({ servers: `127.0.0.1:${port}`, user: "root", pass: "root" })).close();
     return true;
   });
 }
 
 export async function stopServer(): Promise<void> {
-  if (server !== undefined) {
-    const exited = once(server, "exit");
-    server.kill("SIGKILL");
-    await exited;
-  }
-  await rm(folder, { recursive: true, force: true });
+  await server?.stop("SIGKILL");
 }
 
 interface Opened {

@@ -5,16 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { unpackRelease } from "@quorumbook/test-support/released";
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
-import {
-  eventually,
-  insist,
-  type NodeProcess,
-  PRESENT_PROGRAM,
-  type Reply,
-  TestCluster,
-} from "../support/cluster.ts";
+import { insist, type NodeProcess, PRESENT_PROGRAM, type Reply, TestCluster } from "../support/cluster.ts";
 import { releasedProgram } from "./released-program.ts";
 
 const PATIENCE_MS = 90_000;
@@ -68,14 +62,7 @@ describe.each([
 
   /** Sends a request to one node after another until it succeeds. */
   async function post(path: string, user: string, body: object, key = newKey()): Promise<Reply> {
-    const reply = await insist(
-      () => [node(keys), node(keys + 1), node(keys + 2)],
-      path,
-      user,
-      key,
-      body,
-      PATIENCE_MS,
-    );
+    const reply = await insist(() => [node(keys), node(keys + 1), node(keys + 2)], path, user, key, body);
     expect(reply.status, JSON.stringify(reply.body)).toBeLessThan(300);
     return reply;
   }
@@ -114,11 +101,10 @@ describe.each([
   }
 
   /** Repeats an operator's request until it succeeds. */
-  function operate(one: NodeProcess, what: string, body: object = {}): Promise<void> {
-    return eventually(
+  function operate(one: NodeProcess, what: string, body: object = {}): Promise<boolean> {
+    return waitFor(
       what,
       async () => (await one.ask("POST", `/api/cluster/${what}`, { as: "admin", body })).status < 300,
-      PATIENCE_MS,
     );
   }
 
@@ -138,9 +124,7 @@ describe.each([
   test("the book cannot be raised while a node runs the release, and the refusal names that node", async () => {
     const body = { version: BOOK_VERSIONS.max };
     await expect
-      .poll(async () => (await node(0).ask("POST", "/api/cluster/version", { as: "admin", body })).body, {
-        timeout: PATIENCE_MS,
-      })
+      .poll(async () => (await node(0).ask("POST", "/api/cluster/version", { as: "admin", body })).body)
       .toMatchObject({
         code: "membership_invalid",
         detail: expect.stringContaining(`node3 runs ${runs}`) as string,

@@ -2,6 +2,7 @@ import {
   CommandError as AccountError,
   ConfigError,
   KeyStoreError,
+  SiteEndedError,
   StoreError,
 } from "@quorumbook/auth-server";
 import { ArchiveError, CodecError, InvariantError } from "@quorumbook/betting-core";
@@ -14,6 +15,7 @@ const KINDS = [
   AccountError,
   ConfigError,
   KeyStoreError,
+  SiteEndedError,
   StoreError,
   ArchiveError,
   CodecError,

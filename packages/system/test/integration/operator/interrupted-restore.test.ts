@@ -1,21 +1,13 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { fromSource, newFolder, Program } from "@quorumbook/test-support";
+import { expect, test } from "vitest";
 import { readSettings } from "../../../src/launcher/settings.ts";
 import { DataFolder } from "../../../src/launcher/data-folder.ts";
 import { restoreSystem } from "../../../src/operator/backup/restore-system.ts";
 
-async function newFolder() {
-  const folder = await mkdtemp(join(tmpdir(), "quorumbook-interrupted-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  return folder;
-}
-
 test("Ctrl-C leaves the folder empty, so the same restore can be repeated", async () => {
-  const folder = await newFolder();
+  const folder = newFolder();
   const script = `
     import { restoreNode } from "${new URL("../../../src/operator/backup/restore-node.ts", import.meta.url).href}";
     async function* bytes() {
@@ -24,17 +16,15 @@ test("Ctrl-C leaves the folder empty, so the same restore can be repeated", asyn
     }
     const log = { clusterId: "c", nodeId: "a", members: { a: "127.0.0.1:1" } };
     await restoreNode({ bytes }, { dataDir: process.argv[1], log }, () => undefined);`;
-  const child = spawn(process.execPath, ["--conditions=@quorumbook/source", "-e", script, folder]);
-  onTestFinished(() => void child.kill("SIGKILL"));
-  await once(child.stdout, "data");
+  const restore = new Program(fromSource("-e", script, folder), { name: "the restore" });
+  await restore.says("reading");
   expect(await readdir(folder)).toContain("snapshots");
-  child.kill("SIGINT");
-  const [code] = await once(child, "exit");
+  const code = await restore.stop("SIGINT");
   expect([await readdir(folder), code]).toEqual([[], 130]);
 });
 
 test("a system that was made in the folder while the backup was read is left alone", async () => {
-  const folder = await newFolder();
+  const folder = newFolder();
   const other = DataFolder.open(folder, { nodes: 1, nodesDefault: 1, log: "raft-store", fresh: false });
   other.begin();
   other.release();

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { portsFrom } from "../../../src/launcher/ports.ts";
-import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
+import { newSite, PASSWORD } from "../../operator/support/new-site.ts";
 import { runProgram } from "../../operator/support/run-program.ts";
 
 test("a restore to a time names what it drops, and the book waits for its comparison, also after recover", async () => {
@@ -58,7 +58,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
   });
   expect(limits.status).toBe(200);
   await expect
-    .poll(verified, { timeout: PATIENCE_MS, interval: 1_000 })
+    .poll(verified, { interval: 1_000 })
     .toMatchObject({ index: await indexNow(), accounts: { users: 2 } });
   await first.stop();
 

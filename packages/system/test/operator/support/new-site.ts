@@ -1,15 +1,12 @@
 // A system of one node in a folder, run by the command `quorumbook`.
-import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { join } from "node:path";
-import { freeEntryPort } from "@quorumbook/test-support";
-import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
-import { onTestFinished } from "vitest";
-import { until } from "../../../src/lib/until.ts";
+import { builtProgram } from "@quorumbook/test-support/programs";
+import { WAIT_MS, waitFor } from "@quorumbook/test-support";
+import { newSystem } from "@quorumbook/test-support/system";
 
 export const PASSWORD = "a password for the test";
-export const PATIENCE_MS = 120_000;
+export const PATIENCE_MS = WAIT_MS;
 
 /** @param program the file of the command, if it is not the present release's */
 export async function newSite(
@@ -18,30 +15,23 @@ export async function newSite(
   settings: Record<string, string>,
   program = builtProgram("main"),
 ) {
-  const port = await freeEntryPort();
   const data = join(home, name);
-  const env = {
-    PATH: process.env["PATH"],
-    PORT: `${port}`,
-    QUORUMBOOK_URL: `http://127.0.0.1:${port}`,
-    QUORUMBOOK_DATA: data,
-    ...settings,
-  };
+  const system = await newSystem({
+    settings,
+    quorumbook: [process.execPath, program],
+    cwd: home,
+    dataDir: data,
+  });
+  const { port } = system;
   /** Resolves when the command has ended, or its system is ready. */
   async function run(...words: string[]) {
-    const child = spawn(process.execPath, [exitWithParent(), program, ...words], {
-      cwd: home,
-      env,
-    });
-    const closed = once(child, "close");
-    const stop = async () => void (child.kill("SIGTERM"), await closed);
-    onTestFinished(stop);
-    let [text, out] = ["", ""];
-    child.stdout.on("data", (chunk) => (out += String(chunk)));
-    for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (text += String(chunk)));
-    await until(() => text.includes("is ready:") || child.exitCode !== null, PATIENCE_MS);
-    if (child.exitCode !== null) await closed;
-    return { text, out, code: child.exitCode, stop };
+    const running = system.launch(words, { QUORUMBOOK_URL: system.origin });
+    await waitFor(
+      `${words[0]} ends or is ready`,
+      () => running.hasEnded || running.output.includes("is ready:"),
+    );
+    const stop = async () => void (await running.stop());
+    return { text: running.output, out: running.out, code: running.child.exitCode, stop };
   }
   async function ask(path: string, token = "", body?: object, key = randomUUID()) {
     const answer = await fetch(`http://127.0.0.1:${port}/api/${path}`, {

@@ -97,10 +97,21 @@ function Markets({ q, onPick }: { q: string; onPick: (pick: Chosen) => void }) {
 
 function Single({ pick, customer, revision }: Asked & { pick: Chosen }) {
   const { value: game, problem } = useAnswer(() => commands.game(pick.game.id), [revision]);
-  if (!game) return <Pending problem={problem} />;
+  const { value: own, problem: ownProblem } = useAnswer(
+    () =>
+      commands.call("POST /api/admin/users/:id/caps", {
+        params: { id: customer.userId },
+        query: {},
+        body: { picks: [{ gameId: pick.game.id, outcome: pick.outcome }] },
+      }),
+    [revision],
+  );
+  if (!game || !own) return <Pending problem={problem ?? ownProblem} />;
   const cap = game.outcomes.find(({ key }) => key === pick.outcome)?.cap ?? 0;
   const sentence =
-    game.status === "open" ? mostSentence(caller.most.single, cap, customer) : caller.most.stopped;
+    game.status === "open"
+      ? mostSentence(caller.most.single, cap, customer, own.picks[0]?.cap)
+      : caller.most.stopped;
   return <ReadOut sentence={sentence} />;
 }
 
@@ -125,7 +136,7 @@ function Combined({ picks, customer, revision }: Asked & { picks: readonly Chose
   if (problem) return <Trouble of={problem} />;
   if (!value) return <Pending problem={null} />;
   // The book's cap has the customer's terms in it already.
-  return <ReadOut sentence={mostSentence(caller.most.combined, value.cap, customer, true)} />;
+  return <ReadOut sentence={mostSentence(caller.most.combined, value.cap, customer, value.cap, true)} />;
 }
 
 /** It has the figure that the customer's own slip shows. */
@@ -133,6 +144,7 @@ function mostSentence(
   sentence: (amount: string) => string,
   cap: number,
   { balance, limits, terms, room = [] }: Customer,
+  ownCap: number | undefined,
   hasTerms = false,
 ): string {
   if (limits.excludedUntil) return caller.most.onBreak;
@@ -143,6 +155,7 @@ function mostSentence(
     balance,
     limits: { ...limits, terms: hasTerms ? {} : terms, ...(remaining && { remaining }) },
     shareBp: hasTerms ? undefined : rules.value?.shareBp,
+    ownCap,
   };
   const { most, setBy } = stakeLimit(cap, bettor, 1);
   const cause = setBy === "price" || setBy === "terms" || setBy === "balance" ? setBy : "limit";

@@ -125,22 +125,23 @@ function Market({ gameId, match }: { gameId: number; match: ExposedFixture }) {
 
 function Worst({
   match: {
-    exposure: { worst, singles },
+    exposure: { worst, singles, risk },
     margin = 0,
   },
 }: {
   match: ExposedFixture;
 }) {
   // The margins cover only singles. Multiples are paid from their fund.
-  const percent =
-    margin > 0 ? Math.round((Math.max(0, -(singles?.worst ?? worst.result)) * 100) / margin) : 0;
+  const [loss, bound] = risk ? [risk.counted, risk.limitNow] : [-(singles?.worst ?? worst.result), margin];
+  const percent = bound > 0 ? Math.round((Math.max(0, loss) * 100) / bound) : 0;
+  const level = !risk ? words.ofMargin : risk.limitNow < risk.limit ? words.ofOldPrices : words.ofLimit;
   return (
     <>
       <strong>{worst.result !== 0 && worst.score?.join("–")}</strong> <Signed amount={worst.result} />
       <svg aria-hidden="true">
         <rect width={`${percent}%`} height="100%" />
       </svg>
-      <small class="level">{words.ofMargin(percent)}</small>
+      <small class="level">{level(percent)}</small>
     </>
   );
 }

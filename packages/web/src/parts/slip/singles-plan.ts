@@ -7,6 +7,7 @@ import { strings } from "../../strings.ts";
 import { placeEntry } from "../../sync-own.ts";
 import type { CheckedPick } from "./checked-picks.ts";
 import type { Plan, PriceMove } from "./plan.ts";
+import { ownCapOf } from "./use-caps.ts";
 
 export function singlesPlan(picks: readonly CheckedPick[]): Plan {
   const words = strings.slip;
@@ -17,6 +18,7 @@ export function singlesPlan(picks: readonly CheckedPick[]): Plan {
     shareBp: rules.value?.shareBp,
   };
   const obstacle = obstacleOf(picks);
+  const cap = Math.min(...picks.map(({ outcome }) => outcome.cap));
   // Two outcomes of one market do not both win, so only the better one counts.
   const best = picks.filter((pick) =>
     picks.every((other) => other === pick || other.game !== pick.game || !isRival(other, pick, picks)),
@@ -30,9 +32,7 @@ export function singlesPlan(picks: readonly CheckedPick[]): Plan {
     ],
     obstacle,
     moves: movesOf(picks),
-    limit: obstacle
-      ? undefined
-      : stakeLimit(Math.min(...picks.map(({ outcome }) => outcome.cap)), bettor, lines),
+    limit: obstacle ? undefined : stakeLimit(cap, { ...bettor, ownCap: ownCapOf(picks) }, lines),
     stakeMin: Math.max(...picks.map(({ game }) => game.stakeMin ?? 1)),
     returns: (stake) => [
       [

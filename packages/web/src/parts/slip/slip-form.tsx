@@ -14,6 +14,7 @@ import { checkedPicks } from "./checked-picks.ts";
 import { singlesPlan } from "./singles-plan.ts";
 import { readinessOf, SlipFoot } from "./slip-foot.tsx";
 import { SlipRow } from "./slip-row.tsx";
+import { useCaps } from "./use-caps.ts";
 
 /** The picks, one stake and one button. */
 export function SlipForm() {
@@ -23,6 +24,7 @@ export function SlipForm() {
   const chosen = choice.value;
   useQuote(chosen);
   const isSingles = chosen.kind === "singles";
+  useCaps(isSingles && !chosen.isEachWay ? picks : []);
   const isJoining = useRef(false);
   const plan = isSingles && !chosen.isEachWay ? singlesPlan(picks) : multiplePlan(chosen);
   const row = (entry: SlipEntry, isPart = false) => (

@@ -7,6 +7,8 @@ import type { Page } from "playwright-core";
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const RULES: RunOptions = {
   runOnly: { type: "tag", values: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] },
+  // Otherwise axe describes every element that passes, too.
+  resultTypes: ["violations"],
 };
 
 /** What axe finds on the page as it is, in a form that a failure shows well. */

@@ -8,6 +8,7 @@ import {
   type WebSocket,
   chromium,
 } from "playwright-core";
+import { WAIT_MS } from "@quorumbook/test-support";
 import type { System } from "./system.ts";
 
 /** The headless shell is first: the full browser also renders its own window for every page. */
@@ -64,6 +65,7 @@ export async function openPage(
   options: BrowserContextOptions = {},
 ): Promise<Watched> {
   const context = await browser.newContext({ baseURL: system.origin, locale: "en-GB", ...options });
+  context.setDefaultTimeout(WAIT_MS);
   const page = await context.newPage();
   const faults: string[] = [];
   page.on("pageerror", (error) => faults.push(`threw: ${error.message}`));
@@ -72,7 +74,8 @@ export async function openPage(
   });
   page.on("request", (request) => {
     const { protocol, origin } = new URL(request.url());
-    if (protocol.startsWith("http") && origin !== system.origin) faults.push(`asked ${request.url()}`);
+    if (protocol.startsWith("http") && origin !== (options.baseURL ?? system.origin))
+      faults.push(`asked ${request.url()}`);
   });
   await page.goto(path);
   return { page, faults };

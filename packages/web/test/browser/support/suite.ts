@@ -1,5 +1,5 @@
-// What the test files of the page share: one system and one browser a file, an admin who is signed in, and pages that
-// are closed after each test.
+// What the test files of the page share: one system and one browser a file, and an admin who is signed in. No test
+// builds on another: each passes alone, and no page outlives its test. One that needs an empty book stands first.
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import { BLANK, type Watched, launchChromium, openPage, PASSWORD, signIn } from "./browser.ts";
@@ -12,28 +12,18 @@ export interface Suite {
   readonly admin: Page;
   /** A page of another person. */
   readonly open: (path?: string, options?: Parameters<typeof openPage>[3]) => Promise<Page>;
-  /** The same, for all tests of the file. */
-  readonly openForAll: Suite["open"];
   /** A request as the admin. */
   readonly call: Call;
   /** Requests as a bettor who was registered on the page. */
   readonly callAs: (username: string) => Call;
   /** A game that no other test touches. @returns its id */
   readonly newGame: (outcomes?: readonly string[], name?: string, more?: object) => Promise<number>;
-  /** The errors and policy violations of all pages so far. */
-  readonly faults: () => string[];
-}
-
-/** Waits until what is read is as expected; the machine may be busy with three nodes and two browsers. */
-export function eventually<Value>(read: () => Value): ReturnType<typeof expect.poll<Value>> {
-  return expect.poll(read, { timeout: 20_000 });
 }
 
 /** Call once at the top of a test file. */
 export function startSuite(systemOptions: SystemOptions = {}): Suite {
   const watched: Watched[] = [];
   let running: { browser: Browser; system: System; admin: Page; call: Call } | undefined;
-  const kept = new Set<Page>();
   let games = 0;
 
   const now = () => {
@@ -60,12 +50,13 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
       throw error;
     }
   });
-  // Close the pages of a finished test, or they keep listening.
   afterEach(async () => {
-    const others = watched
-      .map(({ page }) => page)
-      .filter((page) => page !== running?.admin && !kept.has(page) && !page.isClosed());
-    await Promise.all(others.map((page) => page.context().close()));
+    const faults = watched.flatMap((one) => one.faults.splice(0));
+    const others = watched.splice(1);
+    await Promise.all(others.map(({ page }) => page.context().close()));
+    await now().admin.unrouteAll({ behavior: "ignoreErrors" });
+    await now().admin.goto(BLANK);
+    expect(faults, "a page threw, broke its content policy or contacted another origin").toEqual([]);
   });
   afterAll(async () => {
     await running?.browser.close();
@@ -80,11 +71,6 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
       return now().admin;
     },
     open,
-    openForAll: async (path, options) => {
-      const page = await open(path, options);
-      kept.add(page);
-      return page;
-    },
     call: (...request) => now().call(...request),
     callAs: (username) => callAs(now().system.origin, { username, password: PASSWORD }),
     newGame: async (outcomes = ["Home", "Draw", "Away"], question = `Match ${++games}`, more = {}) => {
@@ -92,6 +78,15 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
       const game = { question, category: "real", outcomes, pricing, ...more };
       return (await now().call<{ id: number }>("POST", "/api/games", game)).id;
     },
-    faults: () => watched.flatMap(({ faults }) => faults),
   };
+}
+
+/** A part of one long test, such as a season. A failure names the step. */
+export async function step(title: string, work: () => Promise<void>): Promise<void> {
+  try {
+    await work();
+  } catch (error) {
+    if (error instanceof Error) error.message += `\nIn the step: ${title}`;
+    throw error;
+  }
 }

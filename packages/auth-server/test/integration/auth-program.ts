@@ -1,0 +1,37 @@
+// The real program as its own process.
+import { type Ended, Program, runToEnd } from "@quorumbook/test-support";
+import { builtProgram } from "@quorumbook/test-support/programs";
+
+type Environment = Readonly<Record<string, string>>;
+
+export const AUTH = [process.execPath, builtProgram("auth")] as const;
+
+/** Runs a command to its end. */
+export function run(args: readonly string[], env: Environment, input = ""): Promise<Ended> {
+  return runToEnd([...AUTH, ...args], { env, input });
+}
+
+export interface RunningServer {
+  readonly url: string;
+  post(path: string, body: unknown, headers?: Environment): Promise<Response>;
+  get(path: string, headers?: Environment): Promise<Response>;
+  /** Sends the signal. Returns the exit code, or null if the signal killed the process. */
+  end(signal: NodeJS.Signals): Promise<number | null>;
+}
+
+/** Starts the server and waits until it listens. */
+export async function serve(env: Environment): Promise<RunningServer> {
+  const server = new Program(AUTH, { env: { QUORUMBOOK_AUTH_PORT: "0", ...env } });
+  const url = await server.says(/Server listening at (http:[^"]+)"/);
+  return {
+    url,
+    post: (path, body, headers = {}) =>
+      fetch(url + path, {
+        method: "POST",
+        headers: { ...(body !== undefined && { "content-type": "application/json" }), ...headers },
+        ...(body !== undefined && { body: JSON.stringify(body) }),
+      }),
+    get: (path, headers = {}) => fetch(url + path, { headers }),
+    end: (signal) => server.stop(signal),
+  };
+}

@@ -1,0 +1,29 @@
+// Checks the wagers of the rule `risk` for `checkBook`. It sums each match again from the rows in memory.
+
+import { invariant } from "../../base/errors.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { EVERYBODY, type MatchWagers } from "./match-wagers.ts";
+import { Outlook } from "./outlook.ts";
+import { gameAtRisk } from "./risk-index.ts";
+
+export function checkRisk(state: BookState): void {
+  for (const [match, kept] of state.risk.matches) {
+    const [stored, found] = [kept, state.risk.summed(match)].map((wagers) => linesOf(state, wagers));
+    invariant(stored === found, () => `wagers on match ${match}: stored ${stored}, found ${found}`);
+    const ids = match < 0 ? [0 - match] : state.fixtures.get(match)!.gameIds;
+    const market = ids.map((id) => gameAtRisk(state, id)).find((game) => game !== undefined);
+    invariant(market !== undefined, `match ${match} is over, but its wagers are kept`);
+    const worst = new Outlook(state, market, kept.of(EVERYBODY)).bestAtAnyScore;
+    invariant(worst <= kept.worstAtMost, () => `match ${match} can lose ${worst}, not ${kept.worstAtMost}`);
+  }
+}
+
+function linesOf(state: BookState, wagers: MatchWagers): string {
+  const lines = [...wagers.owners()].flatMap((owner) =>
+    wagers
+      .of(owner)
+      .filter(({ game, win, stake, cost, gain }) => (win || stake || cost || gain) && gameAtRisk(state, game))
+      .map((wager) => `${owner}:${Object.values(wager).join()}`),
+  );
+  return lines.sort().join(" ");
+}

@@ -1,0 +1,66 @@
+// What each account can win with the bets that it has placed on its latest day. The sum is stored, because those bets may
+// have been settled or sold since.
+
+import { FixedColumn } from "../../base/columns/fixed-column.ts";
+import { PAGE_MASK, pageOf } from "../../base/columns/page.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { FrozenRows, StoredTable, TableDeclaration } from "../../state/tables/record-table.ts";
+import { DAY_MS } from "../accounts/limit-windows.ts";
+
+type Row = readonly [day: number, wins: number];
+
+/** Every bet changes a row, so the rows are plain numbers, and the digest is a weighted sum like that of the balances. */
+export class DayWinsTable implements StoredTable {
+  readonly declaration: TableDeclaration = { tag: 170, section: 170, digestPart: "accounts" };
+  readonly digest = new DigestSum();
+  readonly #rows = new FixedColumn(Float64Array);
+  #count = 0;
+
+  /** The sum of the day in UTC that has this time. */
+  on(account: number, at: number): number {
+    return this.#rows.get(2 * account) === dayOf(at) ? this.#rows.get(2 * account + 1) : 0;
+  }
+
+  add(account: number, at: number, win: number): void {
+    const wins = this.on(account, at) + win;
+    this.#weigh(account, -1);
+    this.#set(account, dayOf(at), wins);
+    this.#weigh(account, 1);
+  }
+
+  freeze(): FrozenRows {
+    const pages = this.#rows.freeze();
+    const read = (place: number): number => pages[pageOf(place)]?.[place & PAGE_MASK] ?? 0;
+    return {
+      count: this.#count,
+      row: (id) =>
+        read(2 * id + 1) === 0 ? undefined : JSON.stringify([id, [read(2 * id), read(2 * id + 1)]]),
+    };
+  }
+
+  restore(account: number, row: object): void {
+    this.#set(account, ...(row as Row));
+  }
+
+  rehash(): void {
+    this.digest.reset();
+    for (let account = 1; account <= this.#count; account++) this.#weigh(account, 1);
+  }
+
+  #set(account: number, day: number, wins: number): void {
+    this.#rows.set(2 * account, wins === 0 ? 0 : day);
+    this.#rows.set(2 * account + 1, wins);
+    if (account > this.#count) this.#count = account;
+  }
+
+  #weigh(account: number, sign: 1 | -1): void {
+    const { digest } = this;
+    const weight = sign * (Math.imul(account, 0x85ebca6b) | 1);
+    digest.low = (digest.low + Math.imul(weight, this.#rows.get(2 * account + 1))) | 0;
+    digest.high = (digest.high + Math.imul(weight, this.#rows.get(2 * account))) | 0;
+  }
+}
+
+function dayOf(at: number): number {
+  return Math.floor(at / DAY_MS);
+}

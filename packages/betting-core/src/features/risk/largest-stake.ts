@@ -1,0 +1,123 @@
+// The rule `risk`: the largest stake that keeps a match, a person and his day within their limits. A bet is tested only
+// where it wins, so one that lowers the risk is taken even if a limit is passed elsewhere.
+
+import { capOf } from "../../base/money.ts";
+import { BASIS_POINTS, trusted } from "../../base/units.ts";
+import type { RiskRules } from "../../base/values.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { termsOfPerson } from "../customers/terms.ts";
+import { defaultLimitOf, rulesOf } from "../house/rules.ts";
+import { EVERYBODY } from "./match-wagers.ts";
+import { Outlook } from "./outlook.ts";
+import { freshnessOf } from "./price-age.ts";
+import { matchOf } from "./risk-index.ts";
+import { winOf } from "./wagers.ts";
+
+/** What a slip asks of one match. */
+export interface Asked {
+  /** The outcomes on which it would count. */
+  readonly picks: readonly { readonly game: GameRecord; readonly position: number }[];
+  /** That of the oldest price which it takes. */
+  readonly freshness: number;
+  /** A stake of 1 puts this much on the match. */
+  readonly lines: number;
+  /** Returns the largest stake whose picks win at most that much together. */
+  readonly stakeToWin: (win: number) => number;
+}
+
+export function largestOnMatch(state: BookState, rules: RiskRules, account: number, asked: Asked): number {
+  const { picks, freshness, lines, stakeToWin } = asked;
+  const { game: market } = picks[0]!;
+  const wagers = state.risk.of(market);
+  const { stakeMax = Number.POSITIVE_INFINITY, shareBp = BASIS_POINTS } = termsOfPerson(state, account) ?? {};
+  const ofAll = new Outlook(state, market, wagers.of(EVERYBODY));
+  const ofPerson = state.persons.accountsOf(account).flatMap((each) => wagers.of(each));
+  const own = new Outlook(state, market, ofPerson);
+  wagers.worstAtMost = ofAll.bestAtAnyScore;
+  const [byAll, byPerson] = [ofAll, own].map((outlook) =>
+    Math.max(...picks.map(({ game, position }) => outlook.bestIfWins(game, position))),
+  ) as [number, number];
+  const size = sizeOf(state, market);
+  const within = (part: number): number => {
+    const room = Math.min(
+      limitAt(rules.matchMax, size * part) - byAll,
+      limitAt(shareOf(rules.personMax, shareBp), size * part) - byPerson,
+    );
+    return room < 1 ? 0 : stakeToWin(Math.floor(room));
+  };
+  const upTo = (cost: number): number => Math.max(0, Math.floor((cost - own.cost) / lines));
+  const ifSmall = Math.min(within(1), upTo(rules.smallStake));
+  return Math.min(Math.max(within(freshness), ifSmall), upTo(stakeMax));
+}
+
+/** How much more the person's bets of this day may win. Those that wait count already. */
+export function winLeftToday(state: BookState, rules: RiskRules, account: number, at: number): number {
+  const { dayWins, persons, waiting } = state;
+  let left = shareOf(rules.dayMax, termsOfPerson(state, account)?.shareBp ?? BASIS_POINTS);
+  for (const each of persons.accountsOf(account)) {
+    left -= dayWins.on(each, at);
+    if (waiting.heldBy(each) === 0) continue;
+    for (const record of waiting.ofAccount(each)) {
+      if (record.type === "placeMultiple") left -= record.claim.potentialPayout - record.claim.cost;
+      else if (record.type === undefined && record.countedOdds !== undefined)
+        left -= winOf(record.stake, record.countedOdds);
+    }
+  }
+  return left;
+}
+
+/** A single on an outcome that is offered, in a game that is at risk. */
+export interface Single {
+  readonly account: number;
+  readonly game: GameRecord;
+  readonly position: number;
+  readonly odds: number;
+}
+
+export function largestSingle(state: BookState, rules: RiskRules, single: Single, at: number): number {
+  const { account, game, odds } = single;
+  const stakeToWin = (win: number): number => (win < 1 ? 0 : capOf(win, trusted(odds)));
+  const asked = { picks: [single], freshness: freshnessOf(state, game, at), lines: 1, stakeToWin };
+  const today = stakeToWin(winLeftToday(state, rules, account, at));
+  return Math.min(today, largestOnMatch(state, rules, account, asked));
+}
+
+/** Whether the stake fits even if all wagers could win together. Most do, and need no `largestSingle`. */
+export function surelyFits(
+  state: BookState,
+  rules: RiskRules,
+  single: Single,
+  stake: number,
+  at: number,
+): boolean {
+  const { account, game, odds } = single;
+  if (state.persons.get(account) !== undefined) return false;
+  const terms = state.terms.get(account);
+  if ((terms?.stakeMax ?? terms?.shareBp) !== undefined) return false;
+  const wagers = state.risk.of(game);
+  const win = winOf(stake, odds);
+  const freshness = freshnessOf(state, game, at);
+  const isWhole = freshness === 1 || wagers.costAtMost(account) + stake <= rules.smallStake;
+  const part = sizeOf(state, game) * (isWhole ? 1 : freshness);
+  return (
+    wagers.worstAtMost + win <= limitAt(rules.matchMax, part) &&
+    wagers.winAtMost(account) + win <= limitAt(rules.personMax, part) &&
+    win <= winLeftToday(state, rules, account, at)
+  );
+}
+
+/** A match whose markets a trader has given twice the default limit has twice the limits of the rule. */
+export function sizeOf(state: BookState, market: GameRecord): number {
+  const match = matchOf(market);
+  const limit = match < 0 ? undefined : state.fixtureLimits.get(match);
+  return limit === undefined ? 1 : limit / Math.max(1, defaultLimitOf(rulesOf(state)));
+}
+
+export function limitAt(whole: number, part: number): number {
+  return Math.round(whole * part);
+}
+
+function shareOf(limit: number, shareBp: number): number {
+  return Math.floor((limit * shareBp) / BASIS_POINTS);
+}

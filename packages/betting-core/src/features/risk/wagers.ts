@@ -1,0 +1,74 @@
+// What a single, a leg or a waiting request counts for on its match.
+
+import { payoutOf } from "../../base/money.ts";
+import { ODDS_SCALE, trusted } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { type Fraction, type Leg, linesOf, paidOn, type StakedLegs } from "../../state/due/lines.ts";
+import { postedCashOutsOf, standingStakeOf } from "../../state/payouts/standing.ts";
+import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
+
+/** Money on one outcome, as its owner sees it. */
+export interface Wager {
+  readonly game: number;
+  readonly position: number;
+  /** The owner gains this much if the outcome wins. */
+  readonly win: number;
+  /** The house is sure to keep this much if it loses. */
+  readonly stake: number;
+  /** The owner has put this much on it, whether it was sold since or not. */
+  readonly cost: number;
+  /** Cash-outs have paid this much above their stakes. It may be negative. */
+  readonly gain: number;
+}
+
+export type Shape = Omit<StakedLegs, "stake">;
+
+export function winOf(stake: number, odds: number): number {
+  return payoutOf(trusted(stake), trusted(odds)) - stake;
+}
+
+export function wagerOfBet(state: BookState, bet: number): Wager {
+  const { bets } = state;
+  const stake = standingStakeOf(state, bet);
+  let [cost, gain] = [stake, 0];
+  for (const sale of postedCashOutsOf(state, bet)) {
+    cost += sale.stake;
+    gain += sale.price - sale.stake;
+  }
+  const win = winOf(stake, bets.odds.get(bet));
+  return { game: bets.game.get(bet), position: bets.outcome.get(bet), win, stake, cost, gain };
+}
+
+/**
+ * A leg counts with its load. Another leg may lose first, so the house cannot count on the stake. A builder wins only if
+ * its first open pick does, and counts there.
+ */
+export function wagersOfMultiple(multiple: StakedLegs): Wager[] {
+  return multiple.parts.flat().flatMap((leg) => {
+    const pick = leg.picks.find(({ grade }) => grade === undefined);
+    if (pick === undefined) return [];
+    const win = paidOn(multiple.stake, loadPerStake(multiple, leg));
+    const cost = multiple.stake * linesWithLeg(multiple);
+    return { game: pick.game, position: pick.position, win, stake: 0, cost, gain: 0 };
+  });
+}
+
+/** A request that waits may still be refused, so the house cannot count on its stake either. */
+export function wagersOfWaiting(record: WaitingRecord): Wager[] {
+  if (record.type === "placeMultiple") return wagersOfMultiple(record.claim);
+  if (record.type !== undefined || record.countedOdds === undefined) return [];
+  const { gameId: game, position, stake: cost, countedOdds } = record;
+  return [{ game, position, win: winOf(cost, countedOdds), stake: 0, cost, gain: 0 }];
+}
+
+/** Multiplies the number of lines that have this leg by the leg's odds less 1. */
+export function loadPerStake(shape: Shape, { odds }: Leg): Fraction {
+  return [BigInt(linesWithLeg(shape) * (odds - ODDS_SCALE)), BigInt(ODDS_SCALE)];
+}
+
+export function linesWithLeg({ folds, parts }: Shape): number {
+  return linesOf(
+    parts[0]!.length - 1,
+    folds.map((fold) => fold - 1),
+  );
+}

@@ -1,0 +1,69 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { commands, rules as knownRules } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
+import { parseMoneyOrZero } from "../../format/typed-figures.ts";
+import { strings } from "../../strings/staff.ts";
+import { Facts } from "../controls/facts.tsx";
+import { Checkbox, Field } from "../controls/field.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { Panel } from "../staff/panel.tsx";
+
+const { risk: words } = strings;
+const NAMES = ["matchMax", "personMax", "dayMax", "smallStake"] as const;
+
+/** The limits of a match, of a person and of his day. */
+export function RiskRules() {
+  const rules = knownRules.value;
+  if (!rules || rules.version < SINCE.risk) return null;
+  const { risk } = rules;
+  return (
+    <Panel
+      title={words.title}
+      tools={
+        <ActionButton
+          title={words.change}
+          action={strings.save}
+          hint={words.hint}
+          send={sendRisk}
+          onDone={(changed) => (knownRules.value = changed)}
+        >
+          <Checkbox name="isOn" label={words.isOn} initial={risk !== undefined} />
+          <div class="form-pair">
+            {NAMES.map((name) => (
+              <Field
+                key={name}
+                name={name}
+                label={words.names[name]}
+                initial={risk ? editableMoney(risk[name]) : ""}
+                inputMode="decimal"
+              />
+            ))}
+          </div>
+        </ActionButton>
+      }
+    >
+      {risk ? (
+        <Facts
+          testId="risk-rules"
+          facts={NAMES.map((name) => [words.names[name], formatMoney(risk[name])])}
+        />
+      ) : (
+        <p class="quiet">{words.off}</p>
+      )}
+    </Panel>
+  );
+}
+
+function sendRisk({ form, reason, key }: ActionInput) {
+  if (!form.has("isOn")) return commands.setRules({ risk: null, reason }, key);
+  const risk: { [Name in (typeof NAMES)[number]]?: number } = {};
+  for (const name of NAMES) {
+    const typed = formText(form, name).trim();
+    if (typed === "") continue;
+    const amount = name === "smallStake" ? parseMoneyOrZero(typed) : parseMoney(typed);
+    if (amount === null) return strings.notMoney(words.names[name]);
+    risk[name] = amount;
+  }
+  return commands.setRules({ risk, reason }, key);
+}

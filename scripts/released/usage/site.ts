@@ -1,0 +1,134 @@
+// A book of one node in a folder of its own, as an operator has it. It knows only the command line and the routes, so any
+// release can run it.
+
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { until } from "@quorumbook/system/command";
+import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+
+export const PASSWORD = "seven ducks cross the road";
+const PATIENCE_MS = 100_000;
+
+export interface Run {
+  readonly child: ChildProcess;
+  /** Standard output, and the same with standard error. */
+  out: string;
+  text: string;
+  readonly code: Promise<number | null>;
+}
+
+/** Runs a command without a process of its own. @returns what it has printed, or undefined if it needs a process */
+export type Shortcut = (words: readonly string[], site: Site) => Promise<string | undefined>;
+
+export class Site {
+  /** The file of the command `quorumbook`. An upgrade replaces it. */
+  program: string;
+  readonly folder = mkdtempSync(join(tmpdir(), "quorumbook-site-"));
+  readonly port: number;
+  /** The token of `chief`, once the system has started. */
+  admin = "";
+  /** The tokens of customers, by name. */
+  readonly tokens: Record<string, string> = {};
+  shortcut: Shortcut | undefined;
+  #system: Run | undefined;
+
+  private constructor(program: string, port: number) {
+    this.program = program;
+    this.port = port;
+  }
+
+  static async open(program: string): Promise<Site> {
+    return new Site(program, await findFreeEntryPort(1));
+  }
+
+  /** @returns the name */
+  write(name: string, content: string | Uint8Array): string {
+    mkdirSync(dirname(join(this.folder, name)), { recursive: true });
+    writeFileSync(join(this.folder, name), content);
+    return name;
+  }
+
+  /** Starts a command, whose only settings are those in the folder's `quorumbook.env`. */
+  launch(words: readonly string[], subfolder = "."): Run {
+    const cwd = join(this.folder, subfolder);
+    mkdirSync(cwd, { recursive: true });
+    const { PATH, NODE_COMPILE_CACHE } = process.env;
+    const child = spawn(process.execPath, [this.program, ...words], {
+      cwd,
+      env: {
+        PATH,
+        NODE_COMPILE_CACHE,
+        HOME: this.folder,
+        ...(this.admin && { QUORUMBOOK_TOKEN: this.admin }),
+      },
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+    const run: Run = { child, out: "", text: "", code: once(child, "close").then(() => child.exitCode) };
+    child.stdout.setEncoding("utf8").on("data", (piece: string) => (run.out += piece));
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding("utf8").on("data", (piece: string) => (run.text += piece));
+    return run;
+  }
+
+  /** Runs a command to its end. @returns what it has printed @throws Error unless it ends with 0 */
+  async run(words: readonly string[], subfolder?: string): Promise<string> {
+    const printed = await this.shortcut?.(words, this);
+    if (printed !== undefined) return printed;
+    const run = this.launch(words, subfolder);
+    const code = await run.code;
+    if (code !== 0) throw new Error(`quorumbook ${words.join(" ")} ended with ${code}:\n${run.text}`);
+    return run.out;
+  }
+
+  /** Starts the system, and signs its admin in. */
+  async start(): Promise<Run> {
+    const system = this.launch(["start"]);
+    this.#system = system;
+    await until(() => system.child.exitCode !== null || system.text.includes("is ready:"), PATIENCE_MS);
+    if (!system.text.includes("is ready:")) throw new Error(`The system does not start:\n${system.text}`);
+    this.admin = await this.signIn("chief", "login");
+    return system;
+  }
+
+  async signIn(username: string, way: "login" | "register"): Promise<string> {
+    const body = { username, password: PASSWORD };
+    return (await this.call<{ accessToken: string }>(`POST /api/auth/${way}`, "", body)).accessToken;
+  }
+
+  /** Sends a request, and repeats it under its key while the system is not ready. @throws Error if it is refused */
+  async call<Answer>(route: string, token: string, body?: object | string): Promise<Answer> {
+    const [method = "", path = ""] = route.split(" ");
+    const headers = {
+      ...(token && { authorization: `Bearer ${token}` }),
+      ...(method !== "GET" && { "idempotency-key": randomUUID() }),
+      ...(body !== undefined && {
+        "content-type": typeof body === "string" ? "text/csv" : "application/json",
+      }),
+    };
+    const request = {
+      method,
+      headers,
+      body: typeof body === "object" ? JSON.stringify(body) : (body ?? null),
+    };
+    const answer = await until(async () => {
+      const response = await fetch(`http://127.0.0.1:${this.port}${path}`, request).catch(() => undefined);
+      return response !== undefined && response.status <= 500 && response;
+    }, PATIENCE_MS);
+    if (answer?.ok !== true) throw new Error(`${route} got ${answer?.status}: ${await answer?.text()}`);
+    return (await answer.json()) as Answer;
+  }
+
+  async stop(): Promise<void> {
+    this.#system?.child.kill();
+    await this.#system?.code;
+  }
+
+  async close(): Promise<void> {
+    await this.stop();
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}

@@ -294,7 +294,7 @@ export function faultsSuite(world: () => World): void {
 
     it("commands refuse unknown targets", async () => {
       for (const args of [["kill", "node9"], ["dance", "node1"], ["pause"]]) {
-        await expect(cluster(...args)).rejects.toMatchObject({ code: expect.any(Number) });
+        await expect(cluster(...args)).rejects.toThrow(/ended with [1-9]/);
       }
     });
   });

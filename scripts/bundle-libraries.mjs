@@ -1,7 +1,7 @@
 // Bundles the three libraries and their types, for the package `quorumbook` and for a package of each.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { withSlashes } from "../packages/raft-store/src/platform/paths.mjs";
@@ -14,17 +14,36 @@ const inRoot = (path) => join(root, path);
 const PLATFORMS = { "betting-core": "browser", client: "browser", "raft-store": "node" };
 export const LIBRARIES = Object.keys(PLATFORMS);
 
+/** The published entries next to a library's main one. Each is a folder of its sources. */
+export const furtherEntriesOf = (name) => (name === "raft-store" ? ["simulator"] : []);
+
 /** Editors take the documentation from the types. In the bundles it would be a tenth of the package. */
 const comments = { legal: true, annotation: true, jsdoc: false };
 
-/** Writes a library into one file. @param {string[]} dependencies the packages that stay outside */
+/**
+ * Writes a library into a file. A further entry goes next to it as `NAME-ENTRY.js`, and what both need as `NAME-shared.js`.
+ *
+ * @param {string[]} dependencies the packages that stay outside
+ */
 export async function bundleLibrary(name, file, dependencies = []) {
+  const further = furtherEntriesOf(name).map((entry) => [
+    `${name}-${entry}`,
+    inRoot(`packages/${name}/src/${entry}/index.ts`),
+  ]);
   await build({
     ...shared,
     external: [...shared.external, ...dependencies],
-    input: inRoot(`packages/${name}/src/index.ts`),
+    input: {
+      [basename(file, ".js")]: inRoot(`packages/${name}/src/index.ts`),
+      ...Object.fromEntries(further),
+    },
     platform: PLATFORMS[name],
-    output: { file, comments, codeSplitting: false },
+    output: {
+      dir: dirname(file),
+      chunkFileNames: `${name}-shared.js`,
+      comments,
+      codeSplitting: further.length > 0,
+    },
   });
 }
 
@@ -36,7 +55,9 @@ export function copyTypes(names, folder) {
     cwd: root,
     stdio: "inherit",
   });
-  const waiting = names.map((name) => inRoot(`packages/${name}/dist/index.d.ts`));
+  const waiting = names.flatMap((name) =>
+    [".", ...furtherEntriesOf(name)].map((entry) => inRoot(`packages/${name}/dist/${entry}/index.d.ts`)),
+  );
   const copied = new Set();
   for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
     if (copied.has(file)) continue;

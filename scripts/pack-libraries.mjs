@@ -4,7 +4,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, write
 import { tmpdir } from "node:os";
 import { dirname, join, posix, resolve } from "node:path";
 import { runScript, withSlashes } from "@quorumbook/raft-store/platform";
-import { bundleLibrary, copyTypes, LIBRARIES } from "./bundle-libraries.mjs";
+import { bundleLibrary, copyTypes, furtherEntriesOf, LIBRARIES } from "./bundle-libraries.mjs";
 import { linkBetween, linksOf, relinked } from "./manual/links.ts";
 
 const root = dirname(import.meta.dirname);
@@ -60,9 +60,16 @@ function manifestOf(library) {
   const own = JSON.parse(read(`packages/${library}/package.json`));
   const kept = ["name", "version", "description", "license", "type", "sideEffects", "engines"];
   const needs = ["dependencies", "peerDependencies", "peerDependenciesMeta"];
+  const further = furtherEntriesOf(library).map((entry) => [
+    `./${entry}`,
+    { types: `./dist/types/${library}/${entry}/index.d.ts`, default: `./dist/${library}-${entry}.js` },
+  ]);
   return {
     ...Object.fromEntries([...kept, ...needs].map((field) => [field, own[field]])),
-    exports: { ".": { types: `./dist/types/${library}/index.d.ts`, default: "./dist/index.js" } },
+    exports: {
+      ".": { types: `./dist/types/${library}/index.d.ts`, default: "./dist/index.js" },
+      ...Object.fromEntries(further),
+    },
   };
 }
 

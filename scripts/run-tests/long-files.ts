@@ -51,6 +51,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/raft-store/test/offline/no-silent-loss.test.ts",
   "packages/raft-store/test/offline/restore-backup.test.ts",
   "packages/raft-store/test/simulation/minimise.test.ts",
+  "packages/raft-store/test/simulation/simulate-machine.test.ts",
   "packages/raft-store/test/simulation/simulate.test.ts",
   "packages/raft-store/test/simulation/subject.test.ts",
   "packages/raft-store/test/storage/segment-log.test.ts",

@@ -100,6 +100,15 @@ test("raft-store runs its README, and again from its own disk", async () => {
   await runExamples("raft-store", ["raft-store.d.ts"]);
 });
 
+test("raft-store's main entry loads nothing of the simulator", () => {
+  const naming = (word: string) =>
+    globSync("*.js", { cwd: installed("raft-store", "dist") }).filter((file) =>
+      readFileSync(installed("raft-store", `dist/${file}`), "utf8").includes(word),
+    );
+  expect(naming("VirtualTime")).toEqual(["raft-store-simulator.js"]);
+  expect(naming("raft-store-simulator")).toEqual([]);
+});
+
 test("betting-core runs its README, whose first program has one import and at most 12 lines", async () => {
   const blocks = blocksOf("betting-core");
   expect(blocks[0]!.split("\n").length).toBeLessThanOrEqual(12);

@@ -4,7 +4,7 @@ import type { Entry } from "../core/entry.ts";
 import type { Run } from "../core/run.ts";
 import { EntryRuns } from "../core/run-list.ts";
 import type { NodeMachine } from "../raft-node.ts";
-import type { InnerMachine } from "./subject.ts";
+import type { InnerMachine } from "./inner-subject.ts";
 
 /** A command: the name of a write, and which attempt at it this is. No two calls of `submit` carry the same bytes. */
 export interface AppendCommand {
@@ -36,8 +36,6 @@ export interface AppendMachineOptions {
 
 type Image = [appliedIndex: number, at: number, state: number, indexes: [string, number][]];
 
-/** The chunk size for the inner machine's `restore`, deliberately different from that of its `encode`. */
-const RESTORED_CHUNK_BYTES = 1000;
 /** Marks the digest of a machine with corrupt memory. */
 export const DIVERGED_MARK = "!";
 const NEWLINE = 0x0a;
@@ -94,8 +92,8 @@ export class AppendMachine implements NodeMachine {
     this.#state = hashed(this.#state ^ version, entry);
     if (earlier === undefined) {
       this.#indexes.set(name, entry.index);
-      const result = this.inner?.apply(entry, Buffer.from(padding, "hex"));
-      if (result !== undefined) this.#state = hashedText(this.#state, JSON.stringify(result) ?? "");
+      const result = this.inner?.apply([{ ...entry, data: Buffer.from(padding, "hex") }])[0];
+      if (result !== undefined) this.#state = hashedText(this.#state, result);
     }
     this.#options.reached?.(entry.index, this.#state);
     return earlier ?? entry.index;
@@ -113,7 +111,7 @@ export class AppendMachine implements NodeMachine {
         if (ballastBytes > 0) yield new Uint8Array(ballastBytes).fill(0x20);
         if (view === undefined) return;
         yield new Uint8Array([NEWLINE]);
-        yield* view.encode();
+        yield await view();
       },
     };
   }
@@ -125,7 +123,7 @@ export class AppendMachine implements NodeMachine {
     const newline = whole.indexOf(NEWLINE);
     const end = newline === -1 ? whole.length : newline;
     const [appliedIndex, at, state, indexes] = JSON.parse(whole.toString("utf8", 0, end)) as Image;
-    await this.inner?.restore(rechunk(whole.subarray(end + 1)));
+    await this.inner?.restore(whole.subarray(end + 1));
     this.#image = undefined;
     this.#appliedIndex = appliedIndex;
     this.#at = at;
@@ -139,12 +137,6 @@ export class AppendMachine implements NodeMachine {
 export class BatchAppendMachine extends AppendMachine {
   applyRuns(runs: readonly Run[], version: number): number[] {
     return runs.flatMap((run) => Array.from(new EntryRuns([run]), (entry) => this.apply(entry, version)));
-  }
-}
-
-async function* rechunk(bytes: Uint8Array): AsyncIterable<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += RESTORED_CHUNK_BYTES) {
-    yield await Promise.resolve(bytes.slice(at, at + RESTORED_CHUNK_BYTES));
   }
 }
 

@@ -1,6 +1,6 @@
 // Shrinks a failing run: removes fault classes one by one and shortens the run, as long as it still fails.
 import type { PlanChange } from "./plan-change.ts";
-import type { SimReport } from "./simulate.ts";
+import type { SimReport } from "./run-seed.ts";
 
 /** The simplest run that still fails, and what was changed to make it so. */
 export interface Minimised {

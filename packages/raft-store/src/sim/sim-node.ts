@@ -16,7 +16,7 @@ import type { SimDisk } from "./sim-disk.ts";
 import type { SimNetwork } from "./sim-network.ts";
 import { beginsWithAll, drawTuning, SIM_MACHINE_VERSION_MAX } from "./sim-options.ts";
 import { type MachineClock, SimRuntime } from "./sim-runtime.ts";
-import type { InnerSubject } from "./subject.ts";
+import type { InnerSubject } from "./inner-subject.ts";
 import type { Trace } from "./trace.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 

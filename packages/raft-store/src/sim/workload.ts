@@ -9,7 +9,7 @@ import type { History, OpenOperation } from "./history.ts";
 import type { Observer } from "./observer.ts";
 import type { Plan } from "./plan.ts";
 import type { SimNode, SimProcess } from "./sim-node.ts";
-import type { InnerSubject } from "./subject.ts";
+import type { InnerSubject } from "./inner-subject.ts";
 import type { Tempo } from "./tempo.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 

@@ -249,7 +249,7 @@ describe("the key of a program", () => {
     [
       "bets",
       // The key is an admin's, and staff place no bets on a book that needs two admins.
-      /^GET \/api\/(balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|rounds|standings|members|visit)|api\/multiples\/preview|\/picks$/,
+      /^GET \/api\/(balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|rounds|standings|members|visit)|api\/(multiples\/preview|caps)|\/picks$/,
     ],
     ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {

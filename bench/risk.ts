@@ -14,10 +14,13 @@ import {
 } from "@quorumbook/betting-core";
 import { userOf } from "./core/bets.ts";
 import { type Row, rowOf } from "./lib/report.ts";
-import { cpuMsOf, KICK_OFF, START } from "./multiples/desk.ts";
+import { cpuMsOf, START } from "./multiples/desk.ts";
 
-const [MATCHES, MARKETS, CUSTOMERS] = [40, 20, 20_000];
-const [PAIRS, BETS_A_ROUND] = [16, 4_000];
+const [MATCHES, MARKETS, CUSTOMERS] = [200, 20, 20_000];
+const [PAIRS, BETS_A_ROUND] = [40, 2_000];
+const STAKES = [200, 500, 500, 1_000, 1_000, 1_000, 2_000, 2_000, 5_000];
+/** Old prices have the lowest limits, so they need the exact count most often. */
+const AGE_MS = 2 * 86_400_000;
 const MODEL = { expectedGoals: [1.5, 1.2] } as const;
 
 type Apply = (book: Book, bets: PlaceBet[]) => readonly { outcome: { status: string } }[];
@@ -52,7 +55,7 @@ function round(book: Book, pair: number, apply: Apply): number {
   const ms = cpuMsOf(() => {
     taken = apply(book, bets).filter(({ outcome }) => outcome.status === "accepted").length;
   });
-  if (taken < 0.99 * bets.length) throw new Error(`the book took only ${taken} of ${bets.length} bets`);
+  if (taken < 0.95 * bets.length) throw new Error(`the book took only ${taken} of ${bets.length} bets`);
   return (1_000 * ms) / bets.length;
 }
 
@@ -63,7 +66,7 @@ function betOf(number: number): PlaceBet {
     key: `single-${number}`,
     gameId: 1 + (userOf(number + 1e7) % (MATCHES * MARKETS)),
     outcome: `opt${1 + (userOf(number + 2e7) % 2)}`,
-    stake: 10 + (number % 90),
+    stake: STAKES[number % STAKES.length],
     odds: 10_100,
     accept: "any",
   } as PlaceBet;
@@ -85,7 +88,7 @@ function saturday(rules: RulesChange): Book {
       participants: [`Home ${match}`, `Away ${match}`],
     };
     const markets = { markets: [], model: MODEL, standardMarkets: standardMarkets(fitMatch(MODEL)!) };
-    apply({ type: "putFixture", ...names, startsAt: KICK_OFF, ...markets });
+    apply({ type: "putFixture", ...names, startsAt: START + AGE_MS, ...markets });
   }
   for (const prices of book.modelPrices(unixMillis(START))) apply(prices);
   for (let customer = 0; customer < CUSTOMERS; customer++)

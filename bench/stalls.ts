@@ -25,6 +25,7 @@ export async function benchStalls(): Promise<Row[]> {
   for (const pricing of [{ odds: [19_000, 19_000] }, { strategy: "ratio/pre", virtualStake: 1e9 }])
     recalling(new TimedBook(longest), pricing);
   naming(new TimedBook(longest, 3));
+  limiting(new TimedBook(longest));
   return Array.from(longest, ([name, ms]) => rowOf(`stalls.${name}_ms`, "ms", [ms]));
 }
 
@@ -100,6 +101,23 @@ function naming(timed: TimedBook): void {
   timed.apply({ type: "joinTeams", teamId: 1, otherId: 3, reason: "One club" }, "join");
   timed.apply({ type: "partTeam", teamId: 1, competitionId: 1, reason: "Two clubs" }, "join");
   for (let id = 37_990; id <= 38_000; id++) timed.time("form", () => timed.book.form(id));
+}
+
+/** The rule `risk` is turned on over a match with 500 000 bets of 200 000 customers, who then go on betting. */
+function limiting(timed: TimedBook): void {
+  const markets = Array.from({ length: MARKETS_OF_MATCH }, (_, at) => ({
+    type: "total",
+    line: 2 + at,
+    pricing: { odds: [19_000, 19_000], margin: 1e9 },
+  }));
+  const match = { ref: "final", competition: "Cup", participants: ["A", "B"], startsAt: timed.now + DAY_MS };
+  timed.apply({ type: "putFixture", ...match, markets });
+  const place = (bet: number): void => timed.bet(`user-${bet % 200_001}`, 1 + (bet % MARKETS_OF_MATCH), bet);
+  for (let bet = 0; bet < 500_000; bet++) place(bet);
+  timed.apply({ type: "setRules", risk: { matchMax: 1e9 }, reason: "Bench" }, "risk_on");
+  timed.time("risk_bet", () => place(500_000));
+  timed.tick("risk_tick");
+  for (let bet = 500_001; bet < 550_000; bet++) timed.time("risk_bet", () => place(bet));
 }
 
 class TimedBook {

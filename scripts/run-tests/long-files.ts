@@ -35,6 +35,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/properties/snapshots.test.ts",
   "packages/betting-core/test/purses/lives.test.ts",
   "packages/betting-core/test/restores/lives.test.ts",
+  "packages/betting-core/test/risk/opponents.test.ts",
   "packages/betting-core/test/unit/bettor-sums.test.ts",
   "packages/betting-core/test/unit/bounded-work.test.ts",
   "packages/betting-core/test/unit/dead-heats.test.ts",

@@ -19,6 +19,7 @@ import { voidGame } from "../features/games/void-game.ts";
 import { areVisitsDue, visitMultiples } from "../features/multiples/visit-multiples.ts";
 import { expireDeposits } from "../features/payments/close-payment.ts";
 import { AFTER_A_RESTORE } from "../features/restores/restore-sweep.ts";
+import { MULTIPLES_AT_RISK, SINGLES_AT_RISK } from "../features/risk/risk-sweeps.ts";
 import { REFUSED_GUESSES, THIN_GUESSES } from "../features/rule-changes/guess-sweeps.ts";
 import { enterOldNames, hasOldNames } from "../features/teams/enter-names.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -34,7 +35,14 @@ import type { Deadlines } from "../state/tables/deadlines.ts";
  */
 const STOPS_PER_TICK_MAX = 512;
 /** A tick does one slice of the first of these that is under way. */
-const SWEEPS = [AFTER_A_RESTORE, REFUSED_GUESSES, THIN_GUESSES, AFTER_THE_RAISE];
+const SWEEPS = [
+  AFTER_A_RESTORE,
+  REFUSED_GUESSES,
+  THIN_GUESSES,
+  AFTER_THE_RAISE,
+  MULTIPLES_AT_RISK,
+  SINGLES_AT_RISK,
+];
 
 /** The leader's tick: does what log time has made due, such as closing games and deciding waiting bets. */
 export interface Expire extends Envelope {

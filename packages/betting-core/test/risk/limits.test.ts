@@ -1,4 +1,4 @@
-// The rule `risk`: the limits of a match, of a person and of his day, each to the cent.
+// The rule `risk`: the limits of a match, of a person and of their day, each to the cent.
 
 import { describe, expect, test } from "vitest";
 import { internals } from "../../src/invariants.ts";
@@ -27,7 +27,7 @@ const AT_ANY_PRICE = { actor: "alice", price: 1, accept: "any" };
 const counted = (desk: Desk): number | undefined => desk.book.risk.ofMatch(1)?.counted;
 
 describe("a person on a match", () => {
-  test("wins at most his limit, however he splits his bets, and a repeat is told the same", () => {
+  test("wins at most their limit, however they split their bets, and a repeat is told the same", () => {
     const desk = riskDesk([[RESULT, HANDICAP]]);
     expect(capsOf(desk, 1)).toEqual([12_000, 4_800, 4_000]);
     desk.place(1, 1, 5_000);
@@ -43,21 +43,21 @@ describe("a person on a match", () => {
     expect([capsOf(desk, 1)[0], capsOf(desk, 1, "bob")[0]]).toEqual([0, 12_000]);
   });
 
-  test("has more room on the other side, and none where both bets can win", () => {
+  test("has the whole limit on the other side, and no room where both bets can win", () => {
     const desk = riskDesk([[RESULT, HANDICAP, EVENS]]);
     desk.place(1, 1, 12_000);
     expect([capsOf(desk, 2), capsOf(desk, 3)]).toEqual([
-      [0, 24_000],
+      [0, 12_000],
       [0, 0],
     ]);
   });
 
-  test("counts a half win as a half, and a half loss too", () => {
-    const desk = riskDesk([[RESULT, market("handicap", [2, 2], -0.25)]]);
+  test("counts a half win as a half, and the match counts a half loss too", () => {
+    const desk = riskDesk([[RESULT, market("handicap", [2, 2], -0.25)]], { matchMax: 12_000 });
     desk.place(2, 2, 4_000);
     desk.place(2, 1, 2_000);
     // A draw wins 2 000 and loses 1 000.
-    expect(capsOf(desk, 1)[1]).toBe(11_000 / 2.5);
+    expect([capsOf(desk, 1)[1], capsOf(desk, 1, "bob")[1]]).toEqual([10_000 / 2.5, 11_000 / 2.5]);
   });
 
   test.each([
@@ -74,16 +74,21 @@ describe("a person on a match", () => {
 
   test("counts as many winners as a race has places, and forgets a non-runner", () => {
     const participants = ["Ash", "Birch", "Cedar", "Elm"];
-    const desk = riskDesk([[market("outright", [2, 2, 2, 2], 2)]], {}, { name: "The Oaks", participants });
+    const desk = riskDesk(
+      [[market("outright", [2, 2, 2, 2], 2)]],
+      { matchMax: 12_000 },
+      { name: "The Oaks", participants },
+    );
     desk.place(1, 1, 5_000);
     desk.place(1, 2, 3_000);
     desk.place(1, 3, 1_000);
-    expect([counted(desk), ...capsOf(desk, 1)]).toEqual([7_000, 5_000, 5_000, 9_000, 11_000]);
+    expect(capsOf(desk, 1)).toEqual([4_000, 4_000, 6_000, 7_000]);
+    expect([counted(desk), ...capsOf(desk, 1, "bob")]).toEqual([7_000, 5_000, 5_000, 9_000, 11_000]);
     desk.accept("withdrawRunner", { fixtureId: 1, participant: 3, reason, force: true });
     expect(counted(desk)).toBe(8_000);
   });
 
-  test("keeps the gain of a cash-out against his limit, but gets no room from a loss", () => {
+  test("keeps the gain of a cash-out against their limit, but gets no room from a loss", () => {
     const desk = riskDesk([[EVENS, HANDICAP]]);
     const [won, lost] = [desk.place(1, 1, 4_000), desk.place(2, 1, 4_000)];
     desk.accept("setPrices", { gameId: 1, odds: prices(1.25, 5) });
@@ -150,13 +155,13 @@ describe("a match", () => {
       desk.accept("setPrices", { gameId: 2, odds: prices(2, 2) });
       return capsOf(desk, 2)[1];
     };
-    expect([underAt([1, 0]), underAt([0, 0])]).toEqual([24_000, 0]);
+    expect([underAt([1, 0]), underAt([0, 0])]).toEqual([12_000, 0]);
   });
 });
 
 describe("a multiple", () => {
   test("counts each leg as a single of its stake, until the multiple is lost", () => {
-    const desk = riskDesk([[RESULT], [RESULT]]);
+    const desk = riskDesk([[RESULT], [RESULT]], { matchMax: 12_000, personMax: 30_000 });
     desk.place(1, 1, 2_000);
     const double = orderOf(desk, 10_001, [
       [1, 1],
@@ -237,9 +242,10 @@ describe("an old price", () => {
     [2 * HOUR, 12_000],
     [4 * HOUR, 6_000],
     [DAY, 1_000],
-    [9 * DAY, 1_000],
+    [2 * DAY, 500],
+    [9 * DAY, 500],
   ])("that is %i ms old at the start takes %i from a person, from its first moment on", (ageMs, cap) => {
-    const desk = riskDesk([[RESULT]], {}, { startsAt: START + ageMs });
+    const desk = riskDesk([[RESULT]], { smallStake: 0 }, { startsAt: START + ageMs });
     expect(desk.refusal("placeBet", desk.slip(1, 1, cap + 1))).toEqual({ code: "stake_above_cap", cap });
     expect(desk.book.risk.ofMatch(1)?.limitNow).toBe(2.5 * cap);
   });
@@ -413,7 +419,7 @@ describe("linked accounts", () => {
         desk.accept("requestPayment", { actor: "alice", kind: "withdrawal", amount });
       const { payment } = ask(1_000);
       desk.accept("putFixture", numberedMatch(2, [EVENS], { startsAt: desk.now + HOUR }));
-      // The void takes back what he has won, which leaves a debt of 3 000.
+      // The void takes back the win, which leaves a debt of 3 000.
       desk.accept("voidBet", { betId: 1, reason, force: true });
       expect(desk.book.account(userId("alice"))?.withdrawable).toBe(withdrawable);
       desk.place(2, 1, 501);

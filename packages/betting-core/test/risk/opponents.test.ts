@@ -6,17 +6,18 @@ import { Dice } from "../properties/replicas/dice.ts";
 import { budget } from "../support/budget.ts";
 import { shareTaken } from "./opponents/crowd.ts";
 import { driftingMatches } from "./opponents/drifting-market.ts";
-import { asGroup } from "./opponents/informed.ts";
+import { asGroup, marketByMarket } from "./opponents/informed.ts";
 import { RISK_RULES, RULES_OF_0_3, Saturday } from "./opponents/saturday.ts";
 
-test("one informed customer expects at most a tenth of what he did without the rule, and ten at most a fifth", () => {
+test("one informed customer expects at most a tenth of what one bet a market gave without the rule, and ten at most a fifth", () => {
   const dice = new Dice(1);
   const sums = { before: 0, one: 0, ten: 0 };
-  for (let day = budget(3, 100, 3); day > 0; day--) {
+  // A few matches give much of the gain, so a smaller sample says little.
+  for (let day = budget(12, 60, 12); day > 0; day--) {
     const matches = driftingMatches(dice, 10);
-    sums.before += asGroup(new Saturday(matches, RULES_OF_0_3), 1, 1);
+    sums.before += marketByMarket(new Saturday(matches, RULES_OF_0_3)).gain;
     sums.one += asGroup(new Saturday(matches, RISK_RULES), 1, 1);
-    sums.ten += asGroup(new Saturday(matches, RISK_RULES), 10, 3);
+    sums.ten += asGroup(new Saturday(matches, RISK_RULES), 10, 1);
   }
   expect(sums.one).toBeGreaterThan(0);
   expect(sums.one).toBeLessThan(sums.before / 10);

@@ -19,7 +19,7 @@ async function open() {
     { type: "1x2", pricing: { odds: [2, 3.5, 4] } },
     { type: "handicap", line: -0.5, pricing: { odds: [2, 1.85] } },
   ];
-  const startsAt = new Date(node.log.now() + 48 * HOUR).toISOString();
+  const startsAt = new Date(node.log.now() + 24 * HOUR).toISOString();
   const fixture = {
     ref: "derby",
     competition: "League",
@@ -48,11 +48,11 @@ it("the guide's Saturday goes as it says", async () => {
   expect(await caps("ann", HOME)).toEqual([16_667]);
   for (const as of ["ann", "bob", "cyd"]) await bet(as, HOME, (await caps(as, HOME))[0]!);
   expect(await caps("ann", HANDICAP)).toEqual([0]);
-  expect(await caps("dan", HOME)).toEqual([7_500]);
+  expect(await caps("dan", HOME)).toEqual([7_000]);
   expect((await bet("dan", HOME, 5_000)).status).toBe(201);
   expect(await risk()).toEqual({ counted: 55_000, limit: 600_000, limitNow: 50_000 });
 
-  node.advance(47 * HOUR);
+  node.advance(23 * HOUR);
   await day.admin("PUT", "/api/games/1/prices", { odds: [1.8, 3.7, 4.6] });
   await day.admin("PUT", "/api/games/2/prices", { odds: [1.8, 2.05] });
   expect((await bet("eve", HOME, 150_000)).status).toBe(201);
@@ -80,7 +80,7 @@ it("support sees the caps that the customer does, and a wrong pick is named", as
 it("an admin replaces the limits as a whole, and ends the rule with null", async () => {
   const { day, caps, risk } = await open();
   const set = (limits: object | null) => day.admin("PUT", "/api/admin/rules", { risk: limits, reason });
-  const defaults = { matchMax: 600_000, personMax: 200_000, dayMax: 2_000_000, smallStake: 7_500 };
+  const defaults = { matchMax: 600_000, personMax: 200_000, dayMax: 2_000_000, smallStake: 7_000 };
   await set({ matchMax: 1 });
   expect((await set({ smallStake: 0 })).body["risk"]).toEqual({ ...defaults, smallStake: 0 });
   expectProblem(await set({ dayMax: 0 }), 400, "invalid_request");

@@ -23,6 +23,7 @@ import { oddsChanged } from "../games/odds-changed.ts";
 import { statusAt } from "../games/stops.ts";
 import { partFault, partNotOffered, partToSell } from "./part-to-sell.ts";
 import { bookGain, emitSettled, postMove } from "./post-moves.ts";
+import { cashOutFits } from "../risk/cash-out-fits.ts";
 import { type SaleMove, saleOffer } from "./sale-offer.ts";
 
 /** Sells one of the actor's bets back while its game is open, for what `cashOutPrice` says. */
@@ -48,6 +49,9 @@ export interface Sold extends Booked {
 }
 
 type Sale = Omit<CashOut, "type" | "key">;
+
+/** A cash-out that has waited passed the rule `risk` on arrival. A second test would let its owner cause a refusal. */
+type MayWait = boolean | "hasWaited";
 
 /** What a price depends on, besides the book and the time. */
 interface SaleAsked extends Pick<CashOut, "betId" | "actor"> {
@@ -84,7 +88,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
 };
 
 /** The offer of this moment, if the seller takes its price. */
-export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): SaleMove | Rejection {
+export function acceptedOffer(state: BookState, sale: Sale, mayWait: MayWait): SaleMove | Rejection {
   const offer = cashOutOffer(state, sale, state.at, mayWait);
   if ("code" in offer || isAccepted(sale.accept, sale.price, offer.cashOut.price)) return offer;
   return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.cashOut.price) };
@@ -130,7 +134,7 @@ export function cashOutOffer(
   state: BookState,
   { betId: bet, actor, gainMax, stake }: SaleAsked,
   at: number,
-  mayWait = false,
+  mayWait: MayWait = false,
 ): SaleMove | Rejection {
   const { bets, accounts, games } = state;
   const account = accounts.find(actor);
@@ -150,9 +154,8 @@ export function cashOutOffer(
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   // Without the wait, whoever sees a goal first could sell the losing side at its old price.
   if (!mayWait && delayOf(state, game, at) > 0) return { code: "no_cash_out" };
-  return (
-    saleOffer(state, game, { bet, stake: stake ?? left }, at, gainMax) ?? {
-      code: "no_cash_out",
-    }
-  );
+  const offer = saleOffer(state, game, { bet, stake: stake ?? left }, at, gainMax);
+  const fits =
+    offer !== undefined && (mayWait === "hasWaited" || cashOutFits(state, game, bet, offer.cashOut));
+  return fits ? offer : { code: "no_cash_out" };
 }

@@ -67,6 +67,9 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
       accept,
       ...present("gainMax", command.gainMax),
       ...present("stake", command.stake),
+      ...(state.rules?.risk !== undefined && {
+        counted: { position: state.bets.outcome.get(betId), stake: offer.cashOut.stake },
+      }),
     };
     state.waiting.add(record);
     const waiting = waitingSaleView(state, record);
@@ -87,7 +90,8 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
 export function decideWaitingSale(state: BookState, record: WaitingSale): void {
   const { gameId, betId, key } = record;
   const actor = state.accounts.nameOf(record.account);
-  const offer = stoppedSince(state, gameId, record) ?? acceptedOffer(state, { ...record, actor }, true);
+  const offer =
+    stoppedSince(state, gameId, record) ?? acceptedOffer(state, { ...record, actor }, "hasWaited");
   recordDecision(state, record, "code" in offer ? offer : sell(state, offer), PERMANENT);
   if ("code" in offer)
     state.events.push({

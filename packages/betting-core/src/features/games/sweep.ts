@@ -13,7 +13,7 @@ const IDS_PER_SLICE = 8_192;
 export interface Sweep {
   readonly row: SweepRow;
   /** Changes one game or fixture. @returns how many markets it has worked on */
-  visit(state: BookState, id: number): number;
+  visit(state: BookState, id: number, last: number): number;
 }
 
 /** Sweeps the ids from 1 to `last`. If the sweep is still under way, it begins again. */
@@ -34,7 +34,7 @@ function doSlice(state: BookState, sweep: Sweep, { next: first, last }: SweepRes
   while (next <= last) {
     if (isBounded && (markets >= MARKETS_PER_SLICE || next - first >= IDS_PER_SLICE))
       return state.sweeps.put(sweep.row, { next, last });
-    markets += sweep.visit(state, next++);
+    markets += sweep.visit(state, next++, last);
   }
   state.sweeps.remove(sweep.row);
 }

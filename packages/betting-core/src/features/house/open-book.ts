@@ -103,6 +103,7 @@ export const openBook: Declaration<OpenBook, Changed> = {
         changedRules({ ...DEFAULT_RULES, welcome }, { pricing: {}, ...command.rules }, version),
       );
     }
+    state.risk.fill();
     counters.refuseUnsafePricing = command.refuseUnsafePricing;
     // House money that was added before the opening still counts.
     const bankroll = Math.min(command.openingBankroll, BANKROLL_MAX - counters.openingBankroll);

@@ -13,7 +13,7 @@ const LEAST = [
 
 /** By default, a person can win on a whole match what one market can lose, and the house can lose three times that. */
 export function filledRiskRules(given: Partial<RiskRules>): RiskRules {
-  const { matchMax = 600_000, personMax = 200_000, dayMax = 2_000_000, smallStake = 7_500 } = given;
+  const { matchMax = 600_000, personMax = 200_000, dayMax = 2_000_000, smallStake = 7_000 } = given;
   return { matchMax, personMax, dayMax, smallStake };
 }
 

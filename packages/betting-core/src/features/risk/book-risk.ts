@@ -25,8 +25,8 @@ export interface MatchRisk {
 /** The limits of the rule `risk`. */
 export interface BookRisk {
   /**
-   * The largest single that the house takes from this user on an outcome, or 0 if it takes none now. It allows for his terms
-   * and, under the rule, for all other bets. His balance and his own limits are left out.
+   * The largest single that the house takes from this user on an outcome, or 0 if it takes none now. It allows for their terms
+   * and, under the rule, for all other bets. Their balance and their own limits are left out.
    */
   largestStake(
     user: UserId,

@@ -2,12 +2,13 @@
 
 import { invariant } from "../../base/errors.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { EVERYBODY, type MatchWagers } from "./match-wagers.ts";
+import { EVERYBODY, MatchWagers } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";
 import { gameAtRisk } from "./risk-index.ts";
 
 export function checkRisk(state: BookState): void {
-  for (const [match, kept] of state.risk.matches) {
+  for (const match of new Set([...state.risk.matches.keys(), ...state.risk.matchesWithBets()])) {
+    const kept = state.risk.matches.get(match) ?? new MatchWagers();
     const [stored, found] = [kept, state.risk.summed(match)].map((wagers) => linesOf(state, wagers));
     invariant(stored === found, () => `wagers on match ${match}: stored ${stored}, found ${found}`);
     const ids = match < 0 ? [0 - match] : state.fixtures.get(match)!.gameIds;
@@ -19,7 +20,7 @@ export function checkRisk(state: BookState): void {
 }
 
 function linesOf(state: BookState, wagers: MatchWagers): string {
-  const lines = [...wagers.owners()].flatMap((owner) =>
+  const lines = [EVERYBODY, ...wagers.owners.accounts()].flatMap((owner) =>
     wagers
       .of(owner)
       .filter(({ game, win, stake, cost, gain }) => (win || stake || cost || gain) && gameAtRisk(state, game))

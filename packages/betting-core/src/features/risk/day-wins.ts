@@ -22,10 +22,14 @@ export class DayWinsTable implements StoredTable {
   }
 
   add(account: number, at: number, win: number): void {
-    const wins = this.on(account, at) + win;
-    this.#weigh(account, -1);
-    this.#set(account, dayOf(at), wins);
-    this.#weigh(account, 1);
+    const page = this.#rows.writable(2 * account);
+    const place = (2 * account) & PAGE_MASK;
+    const wins = (page[place] === dayOf(at) ? page[place + 1]! : 0) + win;
+    const day = wins === 0 ? 0 : dayOf(at);
+    this.#weigh(account, day - page[place]!, wins - page[place + 1]!);
+    page[place] = day;
+    page[place + 1] = wins;
+    if (account > this.#count) this.#count = account;
   }
 
   freeze(): FrozenRows {
@@ -39,25 +43,23 @@ export class DayWinsTable implements StoredTable {
   }
 
   restore(account: number, row: object): void {
-    this.#set(account, ...(row as Row));
-  }
-
-  rehash(): void {
-    this.digest.reset();
-    for (let account = 1; account <= this.#count; account++) this.#weigh(account, 1);
-  }
-
-  #set(account: number, day: number, wins: number): void {
-    this.#rows.set(2 * account, wins === 0 ? 0 : day);
+    const [day, wins] = row as Row;
+    this.#rows.set(2 * account, day);
     this.#rows.set(2 * account + 1, wins);
     if (account > this.#count) this.#count = account;
   }
 
-  #weigh(account: number, sign: 1 | -1): void {
+  rehash(): void {
+    this.digest.reset();
+    for (let account = 1; account <= this.#count; account++)
+      this.#weigh(account, this.#rows.get(2 * account), this.#rows.get(2 * account + 1));
+  }
+
+  #weigh(account: number, days: number, wins: number): void {
     const { digest } = this;
-    const weight = sign * (Math.imul(account, 0x85ebca6b) | 1);
-    digest.low = (digest.low + Math.imul(weight, this.#rows.get(2 * account + 1))) | 0;
-    digest.high = (digest.high + Math.imul(weight, this.#rows.get(2 * account))) | 0;
+    const weight = Math.imul(account, 0x85ebca6b) | 1;
+    digest.low = (digest.low + Math.imul(weight, wins)) | 0;
+    digest.high = (digest.high + Math.imul(weight, days)) | 0;
   }
 }
 

@@ -1,18 +1,18 @@
-// The rule `risk`: the largest stake that keeps a match, a person and his day within their limits. A bet is tested only
+// The rule `risk`: the largest stake that keeps a match, a person and their day within their limits. A bet is tested only
 // where it wins, so one that lowers the risk is taken even if a limit is passed elsewhere.
 
 import { capOf } from "../../base/money.ts";
-import { BASIS_POINTS, trusted } from "../../base/units.ts";
+import { AMOUNT_MAX, BASIS_POINTS, trusted } from "../../base/units.ts";
 import type { RiskRules } from "../../base/values.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { termsOfPerson } from "../customers/terms.ts";
 import { defaultLimitOf, rulesOf } from "../house/rules.ts";
-import { EVERYBODY } from "./match-wagers.ts";
+import { EVERYBODY, type MatchWagers } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";
 import { freshnessOf } from "./price-age.ts";
 import { matchOf } from "./risk-index.ts";
-import { winOf } from "./wagers.ts";
+import { type Wager, winOf } from "./wagers.ts";
 
 /** What a slip asks of one match. */
 export interface Asked {
@@ -32,8 +32,7 @@ export function largestOnMatch(state: BookState, rules: RiskRules, account: numb
   const wagers = state.risk.of(market);
   const { stakeMax = Number.POSITIVE_INFINITY, shareBp = BASIS_POINTS } = termsOfPerson(state, account) ?? {};
   const ofAll = new Outlook(state, market, wagers.of(EVERYBODY));
-  const ofPerson = state.persons.accountsOf(account).flatMap((each) => wagers.of(each));
-  const own = new Outlook(state, market, ofPerson);
+  const own = new Outlook(state, market, wagersOfPerson(state, wagers, account));
   wagers.worstAtMost = ofAll.bestAtAnyScore;
   const [byAll, byPerson] = [ofAll, own].map((outlook) =>
     Math.max(...picks.map(({ game, position }) => outlook.bestIfWins(game, position))),
@@ -49,6 +48,17 @@ export function largestOnMatch(state: BookState, rules: RiskRules, account: numb
   const upTo = (cost: number): number => Math.max(0, Math.floor((cost - own.cost) / lines));
   const ifSmall = Math.min(within(1), upTo(rules.smallStake));
   return Math.min(Math.max(within(freshness), ifSmall), upTo(stakeMax));
+}
+
+/**
+ * A person's losing bets make no room for their winning ones. Otherwise they could back both sides and cash one out, or
+ * back one side at a fresh price to get more of an old price on the other.
+ */
+export function wagersOfPerson({ persons }: BookState, wagers: MatchWagers, account: number): Wager[] {
+  return persons
+    .accountsOf(account)
+    .flatMap((each) => wagers.of(each))
+    .map(({ game, position, win, cost, gain }) => ({ game, position, win, stake: 0, cost, gain }));
 }
 
 /** How much more the person's bets of this day may win. Those that wait count already. */
@@ -92,17 +102,20 @@ export function surelyFits(
   at: number,
 ): boolean {
   const { account, game, odds } = single;
-  if (state.persons.get(account) !== undefined) return false;
-  const terms = state.terms.get(account);
-  if ((terms?.stakeMax ?? terms?.shareBp) !== undefined) return false;
-  const wagers = state.risk.of(game);
+  const terms = termsOfPerson(state, account);
+  const { owners, worstAtMost } = state.risk.of(game);
   const win = winOf(stake, odds);
-  const freshness = freshnessOf(state, game, at);
-  const isWhole = freshness === 1 || wagers.costAtMost(account) + stake <= rules.smallStake;
-  const part = sizeOf(state, game) * (isWhole ? 1 : freshness);
+  let ownWin = win;
+  let ownCost = stake;
+  for (const each of state.persons.accountsOf(account)) {
+    ownWin += owners.winAtMost(each);
+    ownCost += owners.costAtMost(each);
+  }
+  const part = sizeOf(state, game) * (ownCost <= rules.smallStake ? 1 : freshnessOf(state, game, at));
   return (
-    wagers.worstAtMost + win <= limitAt(rules.matchMax, part) &&
-    wagers.winAtMost(account) + win <= limitAt(rules.personMax, part) &&
+    ownCost <= (terms?.stakeMax ?? ownCost) &&
+    worstAtMost + win <= limitAt(rules.matchMax, part) &&
+    ownWin <= limitAt(shareOf(rules.personMax, terms?.shareBp ?? BASIS_POINTS), part) &&
     win <= winLeftToday(state, rules, account, at)
   );
 }
@@ -115,7 +128,7 @@ export function sizeOf(state: BookState, market: GameRecord): number {
 }
 
 export function limitAt(whole: number, part: number): number {
-  return Math.round(whole * part);
+  return Math.min(AMOUNT_MAX, Math.round(whole * part));
 }
 
 function shareOf(limit: number, shareBp: number): number {

@@ -1,47 +1,34 @@
 // The wagers on one match, summed by outcome: for each account, and for all of them together.
 
 import { OUTCOMES_MAX } from "../../base/units.ts";
+import { MatchOwners } from "./match-owners.ts";
 import type { Wager } from "./wagers.ts";
 
-/** A row is the sum of an owner's wagers on one outcome. It links to his row before, and to everybody's on that outcome. */
+/** A row is the sum of an owner's wagers on one outcome. It links to the owner's row before, and to everybody's on that outcome. */
 const [NEXT, OUTCOME, OF_ALL, WIN, STAKE, COST, GAIN, WIDTH] = [0, 1, 2, 3, 4, 5, 6, 7];
-const NO_ROW = -1;
+const NO_ROW = 0;
 /** No account has this number. */
 export const EVERYBODY = -1;
 
 export class MatchWagers {
   /** The house loses at most this much on the match. It spares most bets the exact count, and decides nothing else. */
-  worstAtMost = Number.POSITIVE_INFINITY;
+  worstAtMost = 0;
+  readonly owners = new MatchOwners();
   /** Plain numbers take a fifth of the memory that objects would, and a bet allocates nothing. */
   #rows = new Float64Array(8 * WIDTH);
-  #length = 0;
-  readonly #newest = new Map<number, number>();
+  #length = WIDTH;
+  #newestOfAll = NO_ROW;
   readonly #ofAll = new Map<number, number>();
 
   /** Adds a wager, or with a sign of −1 takes it out. */
   count(account: number, wager: Wager, sign: 1 | -1): void {
-    const row = this.#rowOf(account, wager.game * OUTCOMES_MAX + wager.position);
+    const { win, stake, cost, gain } = wager;
+    const newest = this.owners.newestOf(account);
+    const row = this.#rowOf(newest, wager.game * OUTCOMES_MAX + wager.position);
     this.#add(row, wager, sign);
     this.#add(this.#rows[row + OF_ALL]!, wager, sign);
-    this.worstAtMost +=
-      sign === 1 ? wager.win + Math.max(0, wager.gain) : wager.stake - Math.min(0, wager.gain);
-  }
-
-  /** What the account would gain if all its wagers won, also those on markets that have a result. */
-  winAtMost(account: number): number {
-    const rows = this.#rows;
-    let sum = 0;
-    for (let row = this.#newestOf(account); row !== NO_ROW; row = rows[row + NEXT]!)
-      sum += rows[row + WIN]! + Math.max(0, rows[row + GAIN]!);
-    return sum;
-  }
-
-  /** What the account has put on the match, also on markets that have a result. */
-  costAtMost(account: number): number {
-    const rows = this.#rows;
-    let sum = 0;
-    for (let row = this.#newestOf(account); row !== NO_ROW; row = rows[row + NEXT]!) sum += rows[row + COST]!;
-    return sum;
+    this.owners.add(account, Math.max(newest, row), sign * (win + Math.max(0, gain)), sign * cost);
+    this.worstAtMost += Math.max(0, sign * win, 0 - sign * stake) + Math.max(0, sign * gain);
   }
 
   /** @param owner an account, or `EVERYBODY` */
@@ -62,12 +49,8 @@ export class MatchWagers {
     return wagers;
   }
 
-  owners(): Iterable<number> {
-    return this.#newest.keys();
-  }
-
   #newestOf(owner: number): number {
-    return this.#newest.get(owner) ?? NO_ROW;
+    return owner === EVERYBODY ? this.#newestOfAll : this.owners.newestOf(owner);
   }
 
   #add(row: number, { win, stake, cost, gain }: Wager, sign: 1 | -1): void {
@@ -78,19 +61,18 @@ export class MatchWagers {
     rows[row + GAIN]! += sign * gain;
   }
 
-  #rowOf(account: number, outcome: number): number {
-    const newest = this.#newestOf(account);
+  #rowOf(newest: number, outcome: number): number {
     for (let row = newest; row !== NO_ROW; row = this.#rows[row + NEXT]!)
       if (this.#rows[row + OUTCOME] === outcome) return row;
     let ofAll = this.#ofAll.get(outcome);
     if (ofAll === undefined) {
-      ofAll = this.#newRow(EVERYBODY, this.#newestOf(EVERYBODY), outcome, NO_ROW);
+      ofAll = this.#newestOfAll = this.#newRow(this.#newestOfAll, outcome, NO_ROW);
       this.#ofAll.set(outcome, ofAll);
     }
-    return this.#newRow(account, newest, outcome, ofAll);
+    return this.#newRow(newest, outcome, ofAll);
   }
 
-  #newRow(owner: number, next: number, outcome: number, ofAll: number): number {
+  #newRow(next: number, outcome: number, ofAll: number): number {
     const row = this.#length;
     if (row === this.#rows.length) {
       const larger = new Float64Array(2 * row);
@@ -101,7 +83,6 @@ export class MatchWagers {
     this.#rows[row + NEXT] = next;
     this.#rows[row + OUTCOME] = outcome;
     this.#rows[row + OF_ALL] = ofAll;
-    this.#newest.set(owner, row);
     return row;
   }
 }

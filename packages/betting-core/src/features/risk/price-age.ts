@@ -1,14 +1,14 @@
 // An old price takes less than a fresh one. What counts is its age when the match starts: whoever knows today where the
-// odds will close gains as much from today's price as if he had waited.
+// odds will close gains as much from today's price as if they had waited.
 
 import type { BookState } from "../../state/book-state.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 
 /** A price of this age takes the whole limits. The news that it misses grows with time, so twice the age takes half. */
 const FRESH_MS = 2 * 3_600_000;
-const OLDEST_MS = 12 * FRESH_MS;
+const OLDEST_MS = 24 * FRESH_MS;
 
-/** Returns the part of a limit that the game's price takes, from a twelfth to 1. Odds that follow the stakes do not age. */
+/** Returns the part of a limit that the game's price takes, from 1/24 to 1. Odds that follow the stakes do not age. */
 export function freshnessOf({ fixtures }: BookState, game: GameRecord, at: number): number {
   const { quotes, desk, text } = game;
   if (quotes === null) return 1;

@@ -1,14 +1,14 @@
 // The wagers on each match that is open. They follow from the bets, the multiples and the waiting requests, so no snapshot
-// or digest has them. A match is summed when it is first asked for, and kept up to date from then on.
+// or digest has them. They are kept only under the rule `risk`, and summed again after a restore.
 
 import type { BookState } from "../../state/book-state.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
+import { SWEEP, type SweepRow } from "../../state/tables/sweeps-table.ts";
+import { gamesOfWaiting, type WaitingRecord } from "../../state/tables/waiting-table.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { MatchWagers } from "./match-wagers.ts";
-import { type Wager, wagerOfBet, wagersOfMultiple, wagersOfWaiting } from "./wagers.ts";
+import { type Wager, wagerOfBet, wagersOfOpen, wagersOfWaiting } from "./wagers.ts";
 
 /** A match is known by the id of its fixture. A game without one is a match of its own, with the negative of its id. */
 export function matchOf({ desk, text }: GameRecord): number {
@@ -37,18 +37,26 @@ export class RiskIndex {
   of(game: GameRecord): MatchWagers {
     const match = matchOf(game);
     let wagers = this.matches.get(match);
-    if (wagers === undefined) this.matches.set(match, (wagers = this.summed(match)));
+    if (wagers === undefined) this.matches.set(match, (wagers = new MatchWagers()));
     return wagers;
   }
 
-  /** Sums all matches with bets after a restore, so that no entry has to. */
+  /** Sums all matches at once. */
   fill(): void {
-    const state = this.#state;
-    if (state.rules?.risk === undefined) return;
-    for (const id of [...state.games.withBets, ...state.multiplesIndex.byGame.keys()]) {
-      const game = gameAtRisk(state, id);
-      if (game !== undefined) this.of(game);
-    }
+    this.matches.clear();
+    for (const match of this.matchesWithBets()) this.matches.set(match, this.summed(match));
+  }
+
+  /** The matches on which the rule may have something to count. */
+  matchesWithBets(): Set<number> {
+    if (!this.#isOn) return new Set();
+    const { games, multiplesIndex, waiting } = this.#state;
+    const ids = [
+      ...games.withBets,
+      ...multiplesIndex.byGame.keys(),
+      ...[...waiting.all()].flatMap(gamesOfWaiting),
+    ];
+    return new Set(ids.flatMap((id) => gameAtRisk(this.#state, id) ?? []).map(matchOf));
   }
 
   /** Reads all that stands on a match. O(its bets and multiples). */
@@ -60,35 +68,40 @@ export class RiskIndex {
       const add = (account: number, wagers: readonly Wager[]): void => {
         for (const wager of wagers) if (wager.game === text.id) sums.count(account, wager, 1);
       };
-      bets.eachOfGame(lastBet, (bet) => sums.count(bets.account.get(bet), wagerOfBet(state, bet), 1));
+      bets.eachOfGame(lastBet, (bet) => {
+        if (this.#counts(SWEEP.singlesAtRisk, bet))
+          sums.count(bets.account.get(bet), wagerOfBet(state, bet), 1);
+      });
       for (const id of multiplesIndex.byGame.get(text.id)?.ids ?? []) {
         const multiple = multiples.held(id);
-        if (multiple?.status === "open") add(multiple.account, wagersOfMultiple(unsoldOf(multiple)));
+        if (multiple !== undefined && this.#counts(SWEEP.multiplesAtRisk, id))
+          add(multiple.account, wagersOfOpen(multiple));
       }
       for (const record of waiting.all()) add(record.account, wagersOfWaiting(record));
     }
+    sums.worstAtMost = Number.POSITIVE_INFINITY;
     return sums;
   }
 
   /** Adds a new single. */
   addBet(game: GameRecord, account: number, position: number, stake: number, win: number): void {
-    if (this.matches.size === 0 || !isAtRisk(game)) return;
+    if (!this.#isOn || !isAtRisk(game)) return;
     const wager = { game: game.text.id, position, win, stake, cost: stake, gain: 0 };
-    this.matches.get(matchOf(game))?.count(account, wager, 1);
+    this.of(game).count(account, wager, 1);
   }
 
   /** Takes a single out before it moves, with a sign of −1, and adds it again afterwards. */
   countBet(bet: number, sign: 1 | -1): void {
-    if (this.matches.size > 0) this.#count(this.#state.ownerOf(bet), [wagerOfBet(this.#state, bet)], sign);
+    if (this.#counts(SWEEP.singlesAtRisk, bet))
+      this.count(this.#state.ownerOf(bet), [wagerOfBet(this.#state, bet)], sign);
   }
 
-  countMultiple(multiple: MultipleRecord, sign: 1 | -1): void {
-    if (this.matches.size > 0 && multiple.status === "open")
-      this.#count(multiple.account, wagersOfMultiple(unsoldOf(multiple)), sign);
+  countMultiple(id: number, multiple: MultipleRecord, sign: 1 | -1): void {
+    if (this.#counts(SWEEP.multiplesAtRisk, id)) this.count(multiple.account, wagersOfOpen(multiple), sign);
   }
 
   countWaiting(record: WaitingRecord, sign: 1 | -1): void {
-    if (this.matches.size > 0) this.#count(record.account, wagersOfWaiting(record), sign);
+    if (this.#isOn) this.count(record.account, wagersOfWaiting(record), sign);
   }
 
   /** A result or a withdrawal takes stakes away that the house has counted on. The last result ends the match. */
@@ -100,11 +113,22 @@ export class RiskIndex {
     if (this.#gamesAtRisk(match).length === 0) this.matches.delete(match);
   }
 
-  #count(account: number, wagers: readonly Wager[], sign: 1 | -1): void {
+  count(account: number, wagers: readonly Wager[], sign: 1 | -1): void {
+    if (!this.#isOn) return;
     for (const wager of wagers) {
       const game = gameAtRisk(this.#state, wager.game);
-      if (game !== undefined) this.matches.get(matchOf(game))?.count(account, wager, sign);
+      if (game !== undefined) this.of(game).count(account, wager, sign);
     }
+  }
+
+  get #isOn(): boolean {
+    return this.#state.rules?.risk !== undefined;
+  }
+
+  /** A bet from before the rule counts once its sweep, which goes backwards, has reached it. */
+  #counts(sweep: SweepRow, id: number): boolean {
+    const rest = this.#state.sweeps.get(sweep);
+    return this.#isOn && (rest === undefined || id > rest.last + 1 - rest.next);
   }
 
   #gamesAtRisk(match: number): GameRecord[] {

@@ -4,8 +4,10 @@ import { payoutOf } from "../../base/money.ts";
 import { ODDS_SCALE, trusted } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { type Fraction, type Leg, linesOf, paidOn, type StakedLegs } from "../../state/due/lines.ts";
+import { unsoldOf } from "../../state/due/unsold.ts";
 import { postedCashOutsOf, standingStakeOf } from "../../state/payouts/standing.ts";
 import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
+import type { MultipleRecord } from "../multiples/multiple-record.ts";
 
 /** Money on one outcome, as its owner sees it. */
 export interface Wager {
@@ -39,11 +41,15 @@ export function wagerOfBet(state: BookState, bet: number): Wager {
   return { game: bets.game.get(bet), position: bets.outcome.get(bet), win, stake, cost, gain };
 }
 
+export function wagersOfOpen(multiple: MultipleRecord): Wager[] {
+  return multiple.status === "open" ? wagersOfMultiple(unsoldOf(multiple)) : [];
+}
+
 /**
  * A leg counts with its load. Another leg may lose first, so the house cannot count on the stake. A builder wins only if
  * its first open pick does, and counts there.
  */
-export function wagersOfMultiple(multiple: StakedLegs): Wager[] {
+function wagersOfMultiple(multiple: StakedLegs): Wager[] {
   return multiple.parts.flat().flatMap((leg) => {
     const pick = leg.picks.find(({ grade }) => grade === undefined);
     if (pick === undefined) return [];
@@ -53,10 +59,15 @@ export function wagersOfMultiple(multiple: StakedLegs): Wager[] {
   });
 }
 
-/** A request that waits may still be refused, so the house cannot count on its stake either. */
+/** A request that waits may go either way. So the house can count neither on a new stake nor on one that is being cashed out. */
 export function wagersOfWaiting(record: WaitingRecord): Wager[] {
   if (record.type === "placeMultiple") return wagersOfMultiple(record.claim);
-  if (record.type !== undefined || record.countedOdds === undefined) return [];
+  if (record.type === "requestCashOut") {
+    if (record.counted === undefined) return [];
+    const { position, stake } = record.counted;
+    return [{ game: record.gameId, position, win: 0, stake: 0 - stake, cost: 0, gain: 0 }];
+  }
+  if (record.countedOdds === undefined) return [];
   const { gameId: game, position, stake: cost, countedOdds } = record;
   return [{ game, position, win: winOf(cost, countedOdds), stake: 0, cost, gain: 0 }];
 }

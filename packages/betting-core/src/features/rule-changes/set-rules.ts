@@ -11,6 +11,7 @@ import type { AuditFacts, RulesView } from "../../views.ts";
 import { beginSweep } from "../games/sweep.ts";
 import { FIRST_RULES, LAST_RULES } from "../house/rules-layout.ts";
 import { changedRules, rulesFault, rulesOf, rulesView } from "../house/rules.ts";
+import { switchRisk } from "../risk/risk-sweeps.ts";
 import { REFUSED_GUESSES, THIN_GUESSES } from "./guess-sweeps.ts";
 
 /** Replaces the rules that it names, for what comes later. */
@@ -42,6 +43,7 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
         beginSweep(state, REFUSED_GUESSES, state.fixtures.count);
       if (allowsThinGuesses(after) !== allowsThinGuesses(before))
         beginSweep(state, THIN_GUESSES, state.fixtures.count);
+      if ((after.risk === undefined) !== (before.risk === undefined)) switchRisk(state);
       const { actor, reason } = command;
       state.note("setRules", { actor, reason, before: auditOf(before), after: auditOf(after) });
     }

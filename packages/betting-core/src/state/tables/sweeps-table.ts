@@ -4,8 +4,15 @@
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { RecordTable } from "./record-table.ts";
 
-/** The row of each sweep. `restore` goes through the ids of games, and the others through those of fixtures. */
-export const SWEEP = { restore: 1, refusedGuesses: 2, thinGuesses: 3, raise: 4 } as const;
+/** The row of each sweep. `restore` goes through the ids of games, the two of risk through bets, and the others through fixtures. */
+export const SWEEP = {
+  restore: 1,
+  refusedGuesses: 2,
+  thinGuesses: 3,
+  raise: 4,
+  singlesAtRisk: 5,
+  multiplesAtRisk: 6,
+} as const;
 
 export type SweepRow = (typeof SWEEP)[keyof typeof SWEEP];
 

@@ -43,6 +43,8 @@ export interface WaitingSale extends Waiting {
   readonly accept: AcceptPolicy;
   readonly gainMax?: MinorUnits;
   readonly stake?: MinorUnits;
+  /** Under the rule `risk`: the stake that makes no room on its match meanwhile. */
+  readonly counted?: { readonly position: number; readonly stake: number };
 }
 
 /** `type` names the command whose declaration decides the record. A bet has none. */

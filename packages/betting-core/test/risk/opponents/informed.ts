@@ -7,7 +7,7 @@ import { type Offered, Saturday, type Setting } from "./saturday.ts";
 const ROUNDS_MAX = 8;
 const STAKE_MIN = 100;
 
-/** He stakes the most that he can on the best outcome of each market, if it has 2 % of value at odds from 1.20 on. */
+/** The customer stakes the most that they can on the best outcome of each market, if it has 2 % of value at odds from 1.20 on. */
 export function marketByMarket(day: Saturday, marketsMax = Number.POSITIVE_INFINITY) {
   const sum = { bets: 0, gain: 0 };
   for (const market of day.matches.flatMap((markets) => markets.slice(0, marketsMax))) {

@@ -1,7 +1,7 @@
 // A real book that prices some matches days before their Saturday. Its customers have all the money that they need.
 
 import { CERTAIN, ODDS_SCALE } from "../../../src/base/units.ts";
-import { fitMatch, type ModelSource, standardMarkets, unixMillis } from "../../../src/index.ts";
+import { type Book, fitMatch, type ModelSource, standardMarkets, unixMillis } from "../../../src/index.ts";
 import { quoteMarkets } from "../../../src/match-model/price-markets.ts";
 import { Desk, type Fields, reason } from "../../contract/desk.ts";
 import { HOUR, START } from "../../fixtures.ts";
@@ -27,6 +27,12 @@ export interface Offered {
   /** A stake of 1 expects to gain this much at the closing price. */
   readonly value: number;
 }
+
+/** The model takes most of the time, so each match is priced once for all books that open it. */
+const priced = new WeakMap<
+  DriftingMatch,
+  { readonly prices: ReturnType<Book["modelPrices"]>; readonly truth: ReturnType<typeof quoteMarkets> }
+>();
 
 export class Saturday {
   readonly desk: Desk;
@@ -59,8 +65,9 @@ export class Saturday {
     return this.desk.answer("placeMultiple", { actor, stake, legs, accept: "exact" }) === "accepted";
   }
 
-  #open({ early, closing }: DriftingMatch, number: number, startsAt: number): Offered[][] {
+  #open(match: DriftingMatch, number: number, startsAt: number): Offered[][] {
     const { desk } = this;
+    const { early, closing } = match;
     const kinds = standardMarkets(fitMatch(early as ModelSource)!);
     const { gameIds } = desk.accept("putFixture", {
       ref: `match-${number}`,
@@ -71,8 +78,13 @@ export class Saturday {
       model: early,
       standardMarkets: kinds,
     });
-    for (const prices of desk.book.modelPrices(unixMillis(desk.now))) desk.apply(prices);
-    return quoteMarkets(closing, kinds, { overroundBp: 0 }).map(({ chances }, market) =>
+    const { prices, truth } = priced.get(match) ?? {
+      prices: desk.book.modelPrices(unixMillis(desk.now)),
+      truth: quoteMarkets(closing, kinds, { overroundBp: 0 }),
+    };
+    priced.set(match, { prices, truth });
+    for (const [market, each] of prices.entries()) desk.apply({ ...each, gameId: gameIds[market]! });
+    return truth.map(({ chances }, market) =>
       desk.game(gameIds[market]!).outcomes.flatMap(({ odds }, position) => {
         const chance = chances.wins[position]! / CERTAIN;
         const value = (1 - chances.returned / CERTAIN) * ((chance * (odds ?? 0)) / ODDS_SCALE - 1);

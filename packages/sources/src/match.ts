@@ -48,6 +48,8 @@ export interface Live {
   readonly minute?: number | undefined;
   readonly score: Score;
   readonly halfTime?: Score | undefined;
+  /** The players sent off. It is absent if the source does not report cards. */
+  readonly redCards?: Score | undefined;
 }
 
 /** Something that could not be read. It stops only the work that needs it: a bad price stops no result. */

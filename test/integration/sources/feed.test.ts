@@ -131,6 +131,31 @@ test("in play it sends no earlier phase, and a lower score only after a minute",
   expect([later.live?.score, later.suspension]).toEqual([[0, 0], undefined]);
 });
 
+const booked = (...cards: [team: number, card: string][]) =>
+  footballData("IN_PLAY", "0-0", {
+    minute: 60,
+    homeTeam: { id: 1, name: "North" },
+    awayTeam: { id: 2, name: "South" },
+    bookings: cards.map(([id, card]) => ({ team: { id }, card })),
+  });
+
+test("under the rule inPlay it sends its lag and the red cards, and fewer cards only after a minute", async () => {
+  await using book = await following("football-data", true);
+  await book.answers(footballData("TIMED"));
+  expect((await book.answers(booked([2, "RED"]), 2 * HOUR)).cards).toBeUndefined();
+  await book.commands.setRules({ inPlay: { feedLagMs: 0 }, reason: "A test" });
+  for (const unclear of [booked(), booked([3, "RED"])])
+    expect(await book.answers(unclear)).toMatchObject({ betDelayMs: 60_000, live: { cardsUnknown: true } });
+  const carded = await book.answers(booked([1, "YELLOW"], [2, "YELLOW_RED"]));
+  expect([carded.live?.redCards, carded.live?.cardsUnknown]).toEqual([[0, 1], undefined]);
+  expect(await book.answers(booked([1, "YELLOW"]), 10_000)).toMatchObject({
+    cards: [{ side: 2 }],
+    suspension: {},
+  });
+  const later = await book.answers(booked([1, "YELLOW"]), MINUTE);
+  expect([later.cards, later.suspension]).toEqual([undefined, undefined]);
+});
+
 test("silence suspends its matches, also after a restart, and it resumes only its own suspension", async () => {
   await using book = await following("football-data");
   const { id } = await book.answers(footballData("TIMED"));

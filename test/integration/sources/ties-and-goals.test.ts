@@ -95,3 +95,24 @@ test("one command voids what was taken between a goal and its report, and nothin
   expect(bets.map(({ status }) => status)).toEqual(["open", "void", "open"]);
   expect(await book.run("late-bets m")).toContain("Nothing was taken");
 });
+
+test("a red card suspends the match, and its late bets are those within the lag of the source", async () => {
+  await using book = await desk([`m,League,North,South,${at(HOUR)},true,,,1x2,,2 3.4 3.6`]);
+  await book.run('rules set {"inPlay":{"feedLagMs":45000}} --reason Measured');
+  book.advance(HOUR);
+  await book.run("live m 0-0");
+  await book.run("resume m --keep-prices");
+  const body = { gameId: 1, outcome: "opt1", stake: 100, odds: 2 };
+  await book.commandsOf("ann", "bettor").call("POST /api/bets", { body });
+  book.advance(45_000);
+  await book.node.node.services.gateway.submit({ type: "expire", actor: SYSTEM });
+  book.advance(45_000);
+  expect(await book.run("late-bets m --card 1")).toContain("no red card of this match");
+  expect(await book.run("live m --red-cards 0-12")).toContain("redCards");
+  expect(await book.run("live m --red-cards 0-1")).toContain("red cards 0-1");
+  expect((await book.fixture({ ref: "m" })).main?.status).toBe("suspended");
+  expect(await book.commands.call("GET /api/admin/inbox", { query: {} })).toMatchObject({
+    value: { lateBets: [{ side: 2, redCard: true, count: 1 }] },
+  });
+  expect(await book.run("late-bets m --card 1 --yes")).toContain("Voided: 1 bets");
+});

@@ -85,6 +85,8 @@ export interface Rules {
    * it waits in the inbox. It takes the place of `holdSaleGains`; from version 5 on.
    */
   readonly pendingMoney?: boolean;
+  /** Bets in play wait out the lag of their match's source, and the model needs its red cards; from version 5 on. */
+  readonly inPlay?: InPlayRules;
   /** The book takes no model that was guessed from results, and suspends the markets of those it has; from version 4 on. */
   readonly refuseGuessedPrices?: boolean;
   /** The book takes no quoted odds whose chances sum to under 90 % or over 200 % a place; from version 4 on. */
@@ -111,6 +113,14 @@ export interface Rules {
   readonly showNotices?: boolean;
   /** Risk is counted by match and by person, and an old price takes less than a fresh one; from version 5 on. */
   readonly risk?: RiskRules;
+}
+
+/** The numbers of the rule `inPlay`: how long a goal or a red card can take to reach the book, in milliseconds. */
+export interface InPlayRules {
+  /** The lag of a match that nobody has taken over. */
+  readonly feedLagMs: number;
+  /** The lag of a match that a person has taken over. */
+  readonly handLagMs: number;
 }
 
 /** The limits of the rule `risk`, in minor units. They refuse new bets, and never cut a payout. */
@@ -141,14 +151,16 @@ export interface Allowance {
   readonly everyDays: number;
 }
 
-/** Rules to replace, each as a whole. What `pricing`, `multiples` and `risk` leave out has its default. */
-export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples" | "allowance" | "risk">> & {
+/** Rules to replace, each as a whole. What `pricing`, `multiples`, `risk` and `inPlay` leave out has its default. */
+export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples" | "allowance" | "risk" | "inPlay">> & {
   /** Null ends the allowance. */
   readonly allowance?: Allowance | null;
   readonly pricing?: Partial<Pricing>;
   readonly multiples?: Partial<MultipleRules>;
   /** Null ends the rule. */
   readonly risk?: Partial<RiskRules> | null;
+  /** Null ends the rule. */
+  readonly inPlay?: Partial<InPlayRules> | null;
 };
 
 /** The pricing strategies that a game can have. */

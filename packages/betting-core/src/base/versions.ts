@@ -145,6 +145,8 @@ export const SINCE = {
   partialCashOuts: 5,
   /** The rule `pendingMoney`, and the approval of gains. */
   pendingMoney: 5,
+  /** The rule `inPlay`. A live score can have red cards, and the lag of its source. */
+  lagAndCards: 5,
   /** A restore or a rule that concerns all markets reaches them in slices, so no entry takes long. */
   sweeps: 5,
   /** No rule changes. Release 0.3.0 can neither run nor restore such a book, so its backup may be quiet while it is idle. */

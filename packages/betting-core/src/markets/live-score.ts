@@ -23,6 +23,10 @@ export interface LiveScore {
   readonly added?: number;
   /** When goals fell. The entries of a side stand for its latest goals, oldest first. */
   readonly goalTimes?: readonly GoalTime[];
+  /** How many players of each side were sent off. Without it, the last count stays; from version 5 on. */
+  readonly redCards?: Score;
+  /** How long a goal can take to arrive from this source. It counts if the rule `inPlay` assumes less; from version 5 on. */
+  readonly lagMs?: number;
 }
 
 /** A goal that stands and has a minute. `side` is 1 for the home side and 2 for the away side. */
@@ -44,10 +48,24 @@ export interface GoalTime {
 export interface ReportedGoal extends GoalTime {
   /** When the book learnt of it and suspended the markets. Bets between `fellAt` and this time are late. */
   readonly reportedAt?: UnixMillis;
+  /** Under the rule `inPlay`: it may have happened this long before its report. */
+  readonly lagMs?: number;
+}
+
+/** A red card that stands. */
+export interface ReportedCard {
+  /** The side that has lost a player: 1 at home, and 2 away. */
+  readonly side: number;
+  /** When the book learnt of it and suspended the markets. */
+  readonly reportedAt: UnixMillis;
+  /** Under the rule `inPlay`: it may have been shown this long before its report. */
+  readonly lagMs?: number;
 }
 
 const MINUTE_MAX = 999;
 const ADDED_MINUTES_MAX = 30;
+const RED_CARDS_MAX = 11;
+const LAG_MS_MAX = 86_400_000;
 
 /** Why a match cannot stand like this. */
 export function liveFault(live: LiveScore): FieldFault | undefined {
@@ -56,9 +74,11 @@ export function liveFault(live: LiveScore): FieldFault | undefined {
     scoreFault("score", score) ??
     scoreFault("halfTime", halfTime) ??
     addedFault(live) ??
+    redCardsFault(live) ??
     goalTimesFault(live);
   if (wrong !== undefined) return wrong;
   if (minute > MINUTE_MAX) return { path: "minute", message: `Must be at most ${MINUTE_MAX}.` };
+  if ((live.lagMs ?? 0) > LAG_MS_MAX) return { path: "lagMs", message: `Must be at most ${LAG_MS_MAX}.` };
   const fault = (message: string): FieldFault => ({ path: "halfTime", message });
   if (halfTime === undefined) {
     const isNeeded = phase === "halfTime" || phase === "secondHalf";
@@ -77,6 +97,12 @@ function addedFault({ phase, added }: LiveScore): FieldFault | undefined {
   return added > ADDED_MINUTES_MAX
     ? { path: "added", message: `Must be at most ${ADDED_MINUTES_MAX} minutes.` }
     : undefined;
+}
+
+function redCardsFault({ redCards }: LiveScore): FieldFault | undefined {
+  return redCards?.some((count) => count > RED_CARDS_MAX) === true
+    ? { path: "redCards", message: `Must be at most ${RED_CARDS_MAX} for each side.` }
+    : scoreFault("redCards", redCards);
 }
 
 function goalTimesFault({ score, goalTimes = [] }: LiveScore): FieldFault | undefined {

@@ -61,6 +61,8 @@ export class MatchTable {
     const rules = {
       ...(isRecommended ? RECOMMENDED_RULES : PLAIN_RULES),
       pricing: { marginMax: MUCH },
+      // This customer sees nothing early, and all bets of a moment must get its prices.
+      ...(isRecommended && { inPlay: { feedLagMs: DELAY_MS } }),
       multiples: { payoutMax: MUCH, loadFactor: 1_000 },
       ...(isRecommended && { risk: { matchMax: MUCH, personMax: MUCH, dayMax: MUCH, smallStake: MUCH } }),
     };

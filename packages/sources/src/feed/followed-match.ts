@@ -16,7 +16,7 @@ import {
 import { type Finding, proposing, type Stop, STOPS, together, type Turn, unsure } from "./finding.ts";
 import { FollowedResult } from "./followed-result.ts";
 import { FollowedStart } from "./followed-start.ts";
-import { isLower, putLive } from "./live-score.ts";
+import { hasFewerCards, isLower, liveOf, putLive, tallyOf } from "./live-score.ts";
 
 /** A lower score counts when the source has kept it for so long. */
 const LOWER_SCORE_MS = 60_000;
@@ -63,10 +63,8 @@ export class FollowedMatch {
       if (result?.state === "postponed") return await this.#postpone(turn);
       if (result !== undefined)
         return await this.#result.settle(turn, result, () => this.#start.follow(turn));
-      return await this.#awaitResult(
-        turn,
-        lower?.score === match.live?.score.join() ? lower?.since : undefined,
-      );
+      const live = liveOf(turn);
+      return await this.#awaitResult(turn, live && lower?.score === tallyOf(live) ? lower?.since : undefined);
     } catch (error) {
       const refusal = refusalIn(error);
       const { code } = refusal;
@@ -87,7 +85,8 @@ export class FollowedMatch {
 
   async #awaitResult(turn: Turn, lowerSince: number | undefined): Promise<Finding> {
     const { feed, match, fixture, now, leads } = turn;
-    const { live, start } = match;
+    const { start } = match;
+    const live = liveOf(turn);
     // The source may have taken back the start that has voided bets, together with its result.
     const late = fixture.realStart?.feed === feed ? await this.#start.follow(turn) : undefined;
     const isOverElsewhere = rivalsOf(turn, "result").length + rivalsOf(turn, "start").length > 0;
@@ -135,11 +134,11 @@ export class FollowedMatch {
       fixture.live?.phase === "ended" ? live.phase !== "ended" : order !== -1 && (order ?? 0) < (before ?? 0);
     const isOlder = live.phase === fixture.live?.phase && (live.minute ?? Infinity) < fixture.live.minute;
     if (isEarlier) return {};
-    if (isLower(live.score, fixture) && now - since < LOWER_SCORE_MS) {
-      this.#lower = { score: live.score.join(), since };
+    if ((isLower(live.score, fixture) || hasFewerCards(live, fixture)) && now - since < LOWER_SCORE_MS) {
+      this.#lower = { score: tallyOf(live), since };
       return { stop: STOPS.unsure };
     }
-    if (!isOlder || live.score.join() !== fixture.live?.score.join()) await putLive(turn, live);
+    if (!isOlder || tallyOf(live) !== (fixture.live && tallyOf(fixture.live))) await putLive(turn, live);
     return {};
   }
 }

@@ -80,7 +80,10 @@ const footballData: Service = {
   spacingMs: 6_500,
   pauseMs: { playing: MINUTE_MS, near: 5 * MINUTE_MS, idle: 30 * MINUTE_MS },
   async ask(get, { competition, key }) {
-    const json = await get(`v4/competitions/${competition}/matches`, { "x-auth-token": key });
+    const json = await get(`v4/competitions/${competition}/matches`, {
+      "x-auth-token": key,
+      "x-unfold-bookings": "true",
+    });
     if (!Array.isArray(valueAt(json, "matches"))) throw unexpected(json);
     checkedList(listAt(json, "matches"), () => isFootballDataOrg(json));
     return readFootballDataOrg(json);

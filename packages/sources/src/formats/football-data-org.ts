@@ -15,6 +15,7 @@ import {
 } from "./json.ts";
 
 const WINNERS: Readonly<Record<string, 1 | 2>> = { HOME_TEAM: 1, AWAY_TEAM: 2 };
+const PLAYERS = 11;
 
 export function isFootballDataOrg(json: unknown): boolean {
   return (
@@ -25,6 +26,8 @@ export function isFootballDataOrg(json: unknown): boolean {
 
 export function readFootballDataOrg(json: unknown): Listing {
   const items = valueAt(json, "utcDate") === undefined ? listAt(json, "matches") : [json];
+  // Only some plans have cards, and an empty list does not say which. A yellow card anywhere in the answer does.
+  const hasCards = items.some((match) => listAt(match, "bookings").length > 0);
   const matches = eachMatch(items, (match, place) => {
     const odds = ["homeWin", "draw", "awayWin"].flatMap(
       (outcome) => numberAt(match, `odds.${outcome}`) ?? [],
@@ -39,7 +42,7 @@ export function readFootballDataOrg(json: unknown): Listing {
       start: exactStart(textAt(match, "utcDate")),
       updatedAt: stampAt(match, "lastUpdated"),
       markets: odds.length === 3 ? [{ type: "1x2", odds }] : [],
-      ...stateOf(match, place),
+      ...stateOf(match, place, hasCards),
     };
   });
   return {
@@ -58,7 +61,7 @@ function seasonOf(match: unknown): string | undefined {
   return [...new Set(years)].join("/") || undefined;
 }
 
-function stateOf(match: unknown, place: string): Partial<Match> {
+function stateOf(match: unknown, place: string, hasCards: boolean): Partial<Match> {
   const status = textAt(match, "status");
   const halfTime = sidesScoreAt(match, "score.halfTime");
   const isRegular = ["REGULAR", ""].includes(textAt(match, "score.duration"));
@@ -82,7 +85,12 @@ function stateOf(match: unknown, place: string): Partial<Match> {
     case "PENALTY_SHOOTOUT":
       if (score === undefined) return {};
       if (!isRegular) return { live: { phase: "ended", score, halfTime } };
-      return { live: liveOf(status === "PAUSED", score, halfTime, numberAt(match, "minute")) };
+      return {
+        live: {
+          ...liveOf(status === "PAUSED", score, halfTime, numberAt(match, "minute")),
+          ...(hasCards && { redCards: redCardsOf(match) }),
+        },
+      };
     case "FINISHED": {
       if (score === undefined) return withoutRegularTime(place);
       if (isRegular) return { result: { state: "final", score, halfTime } };
@@ -98,6 +106,16 @@ function stateOf(match: unknown, place: string): Partial<Match> {
     default:
       return {};
   }
+}
+
+/** Undefined if the match has no list of cards, or if a red one belongs to neither side. */
+function redCardsOf(match: unknown): Score | undefined {
+  if (!Array.isArray(valueAt(match, "bookings"))) return undefined;
+  const reds = listAt(match, "bookings").filter((booking) => textAt(booking, "card").includes("RED"));
+  const countOf = (side: string): number =>
+    reds.filter((booking) => textAt(booking, "team.id") === textAt(match, `${side}.id`)).length;
+  const [home, away] = [countOf("homeTeam"), countOf("awayTeam")];
+  return home + away === reds.length ? [Math.min(PLAYERS, home), Math.min(PLAYERS, away)] : undefined;
 }
 
 function liveOf(

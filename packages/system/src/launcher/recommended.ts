@@ -51,6 +51,11 @@ export const RECOMMENDED: readonly Habit[] = [
   },
   {
     kinds: ["operator"],
+    rules: { inPlay: {} },
+    does: "A bet in play waits until a goal or red card would have arrived: 90 seconds with a feed, and 10 with a trader.",
+  },
+  {
+    kinds: ["operator"],
     rules: { payoutsByClaim: true },
     does: "A cashier's program gets a withdrawal only by claiming it.",
   },

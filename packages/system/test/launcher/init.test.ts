@@ -72,6 +72,7 @@ describe("quorumbook init", () => {
         pendingMoney: true,
         risk: {},
         payoutsByClaim: true,
+        inPlay: {},
         confirmResults: "twoSources",
         verifiedOnly: true,
         linkAccounts: true,

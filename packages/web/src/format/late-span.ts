@@ -9,11 +9,11 @@ export interface LateSpan {
   readonly until: number;
 }
 
-/** The desk proposes this much for a goal whose time nobody has given. */
+/** The desk proposes this much for a goal that has neither a time nor a lag. */
 export const LATE_MS = 10_000;
 
-export function lateSpanOf({ fellAt, reportedAt }: ReportedGoal): LateSpan | undefined {
+export function lateSpanOf({ fellAt, reportedAt, lagMs = LATE_MS }: ReportedGoal): LateSpan | undefined {
   if (reportedAt === undefined) return undefined;
   const reported = Date.parse(reportedAt);
-  return { from: fellAt === undefined ? reported - LATE_MS : Date.parse(fellAt), until: reported + 1 };
+  return { from: fellAt === undefined ? reported - lagMs : Date.parse(fellAt), until: reported + 1 };
 }

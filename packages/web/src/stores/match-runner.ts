@@ -29,6 +29,13 @@ export class MatchRunner {
     });
   }
 
+  /** Sets how many players of one side were sent off. */
+  setRedCards(fixture: Fixture, side: number, count: number): Changed {
+    const before = fixture.live?.redCards ?? [0, 0];
+    const redCards = before.map((cards, at) => (at === side ? count : cards));
+    return this.setLive(fixture, { ...this.#liveNow(fixture), redCards });
+  }
+
   /** Kicks off, or starts the second half. */
   start(fixture: Fixture): Changed {
     const live = this.#liveNow(fixture);

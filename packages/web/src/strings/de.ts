@@ -107,6 +107,7 @@ export const de: typeof strings = {
     },
     postponed: "Verschoben. Wetten gelten bis 48 Stunden nach dem geplanten Beginn.",
     liveBets: (seconds) => (seconds === 0 ? "Live" : `Livewetten warten ${seconds} s`),
+    redCard: "Rote Karte",
     halfTimeShort: "HZ",
     halfTimeLong: "Halbzeit",
     fullTimeShort: "Ende",

@@ -106,6 +106,7 @@ export const es: typeof strings = {
     },
     postponed: "Aplazado. Las apuestas valen hasta 48 horas tras el inicio previsto.",
     liveBets: (seconds) => (seconds === 0 ? "En vivo" : `En vivo: espera de ${seconds} s`),
+    redCard: "Tarjeta roja",
     halfTimeShort: "Desc.",
     halfTimeLong: "Descanso",
     fullTimeShort: "Fin",

@@ -29,6 +29,8 @@ export const inbox = {
   results: (count: number) => `The feeds propose ${counted(count, "result")}`,
   settleAll: (count: number) => `Settle all ${count}`,
   late: (team: string) => `Bets between a goal of ${team} and its report`,
+  lateCard: (team: string) => `Bets between a red card for ${team} and its report`,
+  lateCardReason: "Placed after a red card, before the book knew of it",
   voidLate: "Void them",
   lateReason: "Placed after a goal, before the book knew of it",
   pass: "Let them stand",

@@ -106,6 +106,7 @@ export const it: typeof strings = {
     },
     postponed: "Rinviata. Le scommesse valgono per 48 ore dall'inizio previsto.",
     liveBets: (seconds) => (seconds === 0 ? "Live" : `Live: attesa di ${seconds} s`),
+    redCard: "Cartellino rosso",
     halfTimeShort: "Int.",
     halfTimeLong: "Intervallo",
     fullTimeShort: "Fin.",

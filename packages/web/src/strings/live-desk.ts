@@ -21,6 +21,10 @@ export const liveDesk = {
   rateOf: ["Expected goals home", "Expected goals away"],
   goalOf: ["Goal home", "Goal away"],
   undo: "Undo the goal",
+  redCardOf: ["Red card home", "Red card away"],
+  undoCardOf: ["Undo home card", "Undo away card"],
+  manyCards: "No model prices after two red cards",
+  cardsUnknown: "No model prices: the feed has no red cards",
   changeScore: "Change the score",
   result: "Enter the result",
   starts: { none: "Kick off", halfTime: "Start the second half", break: "Play on" },
@@ -35,7 +39,9 @@ export const liveDesk = {
   lateMark: "Late?",
   goals: {
     title: "Goals",
-    side: "Goal for",
+    withCards: "Goals and red cards",
+    side: "Side",
+    card: ", red card",
     fell: "Fell",
     reported: "Reported",
     late: "Bets, legs and sales between",
@@ -70,6 +76,16 @@ export const liveDesk = {
   limitHint: "The most that the house may lose on one market",
   limitReason: "Set on the desk",
   limitSet: (match: string, limit: string) => `${match}: the house may lose up to ${limit} on each market.`,
+
+  lags: {
+    title: "Bet delay in play",
+    change: "Change the bet delay",
+    hint: "Enter how long a goal or a red card can take to reach the book. Bets in play wait that long.",
+    isOn: "Bets wait out the lag of their source",
+    off: "Bets wait only for the delay of their match.",
+    names: { feedLagMs: "Lag of a feed, in seconds", handLagMs: "Lag of a trader, in seconds" },
+    bad: (most: number) => `A lag must be 0 to ${most} seconds.`,
+  },
 
   feeds: {
     title: "Feeds",

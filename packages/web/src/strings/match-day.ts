@@ -46,6 +46,7 @@ export const matchDay = {
     },
     postponed: "Postponed. Bets stand for 48 hours after the planned start.",
     liveBets: (seconds: number): string => (seconds === 0 ? "In play" : `Live bets wait ${seconds} s`),
+    redCard: "Red card",
     halfTimeShort: "HT",
     halfTimeLong: "Half-time",
     fullTimeShort: "FT",

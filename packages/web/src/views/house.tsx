@@ -6,6 +6,7 @@ import { Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { HouseRules } from "../parts/house/house-rules.tsx";
 import { LiabilityLadder } from "../parts/house/liability-ladder.tsx";
+import { InPlayRules } from "../parts/house/in-play-rules.tsx";
 import { RiskRules } from "../parts/house/risk-rules.tsx";
 import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
@@ -50,6 +51,7 @@ export function HousePage() {
       <Trouble of={problem} />
       <HouseRules />
       <RiskRules />
+      <InPlayRules />
       {read && <LiabilityLadder book={read} />}
       {read && <Statement house={read.house} />}
     </Screen>

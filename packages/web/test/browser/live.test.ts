@@ -316,6 +316,14 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await press(/^Void/, dialog());
   await goals.getByText("None").waitFor();
 
+  await desk.goto("/admin");
+  await desk.getByRole("button", { name: "Live", exact: true }).click();
+  await press(/Clock and score/);
+  await press("Red card away", dialog());
+  await row().locator(".away .red-card").waitFor();
+  await desk.goto(`/admin/matches/${match.id}`);
+  await goals.getByText(", red card").waitFor();
+
   await press("Result", desk.getByTestId("match-actions"));
   await dialog().getByLabel("Full time").fill("2-1");
   await dialog().getByText("Waits for the half-time score").first().waitFor();

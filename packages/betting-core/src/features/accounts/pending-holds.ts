@@ -3,7 +3,7 @@
 
 import { mulDiv, mulDivCeil } from "../../base/numbers/mul-div.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { matchesDeciding, spansOfGoals } from "../../state/tables/deciding-matches.ts";
+import { matchesDeciding, spansOfIncidents } from "../../state/tables/deciding-matches.ts";
 import { betViewUnder, fateOf } from "../../state/views/bet-view.ts";
 import { isOpenBet, lacksResult } from "./is-open.ts";
 import { DAY_MS } from "./limit-windows.ts";
@@ -146,7 +146,7 @@ function handedBack(ended: Hold, holds: readonly Hold[]): Hold[] {
 /** Whether the inbox lists the cash-out among the bets between a goal and its report. */
 function isLate(state: BookState, hold: Hold, at: number): boolean {
   return hold.fixtures.some((id) =>
-    spansOfGoals(state, state.fixtures.get(id)!, at).some(
+    spansOfIncidents(state, state.fixtures.get(id)!, at).some(
       ({ from, until }) => from <= hold.at && hold.from < until,
     ),
   );

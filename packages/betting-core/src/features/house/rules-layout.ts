@@ -11,7 +11,7 @@ import {
   optional,
   word,
 } from "../../base/bytes/layout.ts";
-import type { Allowance, MultipleRules, RiskRules, Rules } from "../../base/values.ts";
+import type { Allowance, InPlayRules, MultipleRules, RiskRules, Rules } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import { pricingLayout } from "../../pricing/pricing-layout.ts";
 
@@ -63,6 +63,10 @@ export const LAST_RULES = {
   promptLimits: added(SINCE.persons, flag),
   showNotices: added(SINCE.persons, flag),
   pendingMoney: added(SINCE.pendingMoney, flag),
+  inPlay: added(
+    SINCE.lagAndCards,
+    orNull(fieldsOf<Partial<InPlayRules>>({ feedLagMs: optional(number), handLagMs: optional(number) })),
+  ),
   risk: added(
     SINCE.risk,
     orNull(

@@ -11,6 +11,7 @@ import { fault, isIntegerIn } from "../../pricing/parameters.ts";
 import { strategyNamed } from "../../pricing/strategies.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { RulesView } from "../../views.ts";
+import { filledInPlayRules, inPlayRulesFault } from "./in-play-rules.ts";
 import { filledMultipleRules, multipleRulesFault, multipleRulesOf } from "./multiple-rules.ts";
 import { filledRiskRules, riskRulesFault } from "./risk-rules.ts";
 
@@ -50,7 +51,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
   const pricing =
     change.pricing &&
     withLimit(change.pricing, version < SINCE.defaultMarginLimit ? undefined : DEFAULT_MARGIN_MAX);
-  const { allowance = before.allowance, risk = before.risk } = change;
+  const { allowance = before.allowance, risk = before.risk, inPlay = before.inPlay } = change;
   const { code, exponent } = change.currency ?? before.currency;
   const { amount, stakeFirst } = change.welcome ?? before.welcome;
   return {
@@ -78,6 +79,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("promptLimits", change.promptLimits ?? before.promptLimits),
     ...present("showNotices", change.showNotices ?? before.showNotices),
     ...present("pendingMoney", change.pendingMoney ?? before.pendingMoney),
+    ...(inPlay && { inPlay: filledInPlayRules(inPlay) }),
     ...(risk && { risk: filledRiskRules(risk) }),
   };
 }
@@ -108,7 +110,8 @@ export function rulesFault(
   for (const [path, value, max] of numbers) {
     if (!isIntegerIn(value, 0, max)) return { path, message: `must be 0 to ${max}` };
   }
-  const ofGroup = multipleRulesFault(change.multiples) ?? riskRulesFault(change.risk);
+  const ofGroup =
+    multipleRulesFault(change.multiples) ?? riskRulesFault(change.risk) ?? inPlayRulesFault(change.inPlay);
   if (ofGroup !== undefined) return ofGroup;
   if (change.allowance && !isIntegerIn(change.allowance.amount, 1, AMOUNT_MAX))
     return { path: "allowance.amount", message: `must be 1 to ${AMOUNT_MAX}` };

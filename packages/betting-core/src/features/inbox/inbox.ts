@@ -3,7 +3,7 @@
 import { present } from "../../base/present.ts";
 import { trusted, type UnixMillis, type UserId } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { marketsReachedBy, spansOfGoals } from "../../state/tables/deciding-matches.ts";
+import { marketsReachedBy, spansOfIncidents } from "../../state/tables/deciding-matches.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import { positionsOf, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";
@@ -24,11 +24,13 @@ export interface ApprovalView {
   readonly refusal?: string;
 }
 
-/** What was staked or sold between a goal and its report. */
+/** What was staked or sold between a goal or a red card and its report. */
 export interface LateBetsView {
   readonly fixtureId: number;
-  /** The side that has scored, from 1. */
+  /** The side that has scored or lost a player, from 1. */
   readonly side: number;
+  /** The span is that of a red card, and not of a goal. */
+  readonly redCard?: true;
   readonly from: UnixMillis;
   readonly until: UnixMillis;
   /** Singles, legs and sales, counted up to 1000. */
@@ -39,7 +41,7 @@ export interface LateBetsView {
 export interface Inbox {
   /** The requests that are neither done, withdrawn nor expired at that time, oldest first. */
   approvals(at: UnixMillis): ApprovalView[];
-  /** For up to `most` matches, the first goal of the last day whose late bets nobody has voided or passed. */
+  /** For up to `most` matches, the first goal or card of the last day whose late bets nobody has voided or passed. */
   lateBets(at: UnixMillis, most: number): LateBetsView[];
 }
 
@@ -71,10 +73,10 @@ function lateBetsOf(state: BookState, at: number, most: number): LateBetsView[] 
 }
 
 function firstLateOf(state: BookState, fixture: FixtureRecord, at: number): LateBetsView | undefined {
-  for (const { side, ...span } of spansOfGoals(state, fixture, at)) {
+  for (const span of spansOfIncidents(state, fixture, at)) {
     const [from, until] = [trusted<UnixMillis>(span.from), trusted<UnixMillis>(span.until)];
     const count = countOf(state, fixture, { from, until });
-    if (count > 0) return { fixtureId: fixture.id, side, from, until, count };
+    if (count > 0) return { fixtureId: fixture.id, ...span, from, until, count };
   }
   return undefined;
 }

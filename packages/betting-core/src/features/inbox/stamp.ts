@@ -31,7 +31,7 @@ function startOf({ at, fixtures, games }: BookState, id: number): number {
   return Math.min(fixture?.startsAt ?? game.text.startsAt ?? at, game.text.closesAt ?? Infinity);
 }
 
-/** `scoredAt` shows a goal that was taken back again. */
+/** `scoredAt` shows a red card, and a goal that was taken back again. */
 function ofFixture(fixture: FixtureRecord | undefined): unknown {
   if (fixture === undefined) return null;
   const { startsAt, participants, facts, live, withdrawn, realStart } = fixture;

@@ -1,11 +1,14 @@
 // When could a customer know how a market is going? From the start of any match that decides it: its own, and for a market
 // on a tie the other legs too. The end of its prices, the wait of its bets and its late bets all follow from here.
 
+import { present } from "../../base/present.ts";
 import { SINCE } from "../../base/versions.ts";
+import type { ReportedGoal } from "../../markets/live-score.ts";
 import type { BookState } from "../book-state.ts";
-import { delayIn, earliestStartOf, hasBegun, isReported, isStaleDue } from "./fixture-life.ts";
+import { earliestStartOf, hasBegun, isReported, isStaleDue } from "./fixture-life.ts";
 import { type FixtureRecord, isOver } from "./fixtures-table.ts";
 import type { GameRecord } from "./game-record.ts";
+import { betDelayOf } from "./source-lag.ts";
 import { followsTie, restOfTie, tieMarketsElsewhere } from "./tie-markets.ts";
 
 /** What a market took in this time came after a real start, at prices that knew nothing of it. */
@@ -14,15 +17,16 @@ export interface LateSpan {
   readonly until?: number | undefined;
 }
 
-/** The time between a goal and its report. */
-export interface GoalSpan {
-  /** The side that has scored, from 1. */
+/** The time between a goal or a red card and its report. */
+export interface IncidentSpan {
+  /** The side that has scored or lost a player, from 1. */
   readonly side: number;
+  readonly redCard?: true;
   readonly from: number;
   readonly until: number;
 }
 
-/** A goal whose time nobody has given counts as this much older than its report. */
+/** Without the rule `inPlay`, a goal or card that has no time counts as this much older than its report. */
 const UNTIMED_GOAL_MS = 10_000;
 /** Staff have this long to look at what was staked or sold between a goal and its report. */
 const GOALS_LISTED_MS = 86_400_000;
@@ -43,9 +47,9 @@ export function matchesDeciding(state: BookState, game: GameRecord): number[] {
  * How long a bet on the game must wait at that time, in milliseconds. While another leg is played no wait would be long
  * enough, so `blindFrom` refuses the bet.
  */
-export function delayOf({ fixtures, version }: BookState, game: GameRecord, at: number): number {
+export function delayOf({ fixtures, rules, version }: BookState, game: GameRecord, at: number): number {
   const fixture = fixtures.of(game);
-  return fixture === undefined ? 0 : delayIn(fixture, at, version);
+  return fixture !== undefined && hasBegun(fixture, at, version) ? betDelayOf(rules, fixture) : 0;
 }
 
 /** Nothing tells a market on a tie how another leg goes. So it takes no bets from that leg's start until its result. */
@@ -74,25 +78,42 @@ export function lateSpanOf(match: FixtureRecord, game: number): LateSpan | undef
   return from < until ? { from, until } : undefined;
 }
 
-/** The spans of a match's recent goals in which a customer could know more than the book, unless staff have passed them. */
-export function spansOfGoals({ passedLateBets }: BookState, fixture: FixtureRecord, at: number): GoalSpan[] {
+/**
+ * The spans of a match's recent goals and red cards in which a customer could know more than the book, unless staff have
+ * passed them. They come in the order of their reports, because passing one also passes those before it.
+ */
+export function spansOfIncidents(
+  { passedLateBets }: BookState,
+  fixture: FixtureRecord,
+  at: number,
+): IncidentSpan[] {
   const since = Math.max(at - GOALS_LISTED_MS, passedLateBets.get(fixture.id) ?? 0);
-  return (fixture.goals ?? []).flatMap(({ side, fellAt, reportedAt }) =>
-    reportedAt === undefined || reportedAt < since
-      ? []
-      : { side, from: Math.max(since, fellAt ?? reportedAt - UNTIMED_GOAL_MS), until: reportedAt + 1 },
+  const spans = incidentsOf(fixture).flatMap(
+    ({ side, redCard, fellAt, reportedAt, lagMs = UNTIMED_GOAL_MS }) => {
+      if (reportedAt === undefined || reportedAt < since) return [];
+      const from = Math.max(since, fellAt ?? reportedAt - lagMs);
+      return { side, ...present("redCard", redCard), from, until: reportedAt + 1 };
+    },
   );
+  return spans.sort((one, other) => one.until - other.until);
+}
+
+function incidentsOf({
+  goals = [],
+  cards = [],
+}: FixtureRecord): (ReportedGoal & Pick<IncidentSpan, "redCard">)[] {
+  return [...goals, ...cards.map((card) => ({ ...card, redCard: true as const }))];
 }
 
 /**
- * The markets that a void of a match's span reaches. One that ends with the report of a goal is about what customers could
+ * The markets that a void of a match's span reaches. One that ends with the report of a goal or card is about what customers could
  * know, so it reaches all that the match decides. Any other may be about a wrong price, and stays with the match's own.
  */
 export function marketsReachedBy(state: BookState, match: FixtureRecord, until?: number): readonly number[] {
-  const endsWithGoal = match.goals?.some(
+  const endsWithReport = incidentsOf(match).some(
     ({ reportedAt }) => reportedAt !== undefined && until === reportedAt + 1,
   );
-  return endsWithGoal === true ? marketsDecidedBy(state, match) : match.gameIds;
+  return endsWithReport ? marketsDecidedBy(state, match) : match.gameIds;
 }
 
 /** The two times that end late spans, as they are once `next` has replaced the stored fixture at that time. */

@@ -9,8 +9,6 @@ import { type GameText, NONE } from "./game-record.ts";
 
 /** No match lasts longer, even with extra time and an interruption. */
 const PLAY_MS = 4 * 3_600_000;
-/** A live score tells everybody of a goal, so bets must wait even if the fixture names no delay. */
-const LIVE_DELAY_MS = 5_000;
 /** Leagues move matches within their round, as from Sunday to Friday. So betting on a provisional start ends this early. */
 const PROVISIONAL_LEAD_MS = 48 * 3_600_000;
 
@@ -22,12 +20,6 @@ export function isReported({ live, facts }: FixtureRecord): boolean {
 /** Whether play has begun. In a book of version 2, only the fixture's start time counts. */
 export function hasBegun(fixture: FixtureRecord, at: number, version: number): boolean {
   return at >= fixture.startsAt || (version >= SINCE.reportBeginsPlay && isReported(fixture));
-}
-
-/** How long a bet on the fixture must wait at that time, in milliseconds. */
-export function delayIn(fixture: FixtureRecord, at: number, version: number): number {
-  if (!hasBegun(fixture, at, version)) return 0;
-  return fixture.delayMs === 0 && fixture.live !== undefined ? LIVE_DELAY_MS : fixture.delayMs;
 }
 
 /** Whether the live score has run out. */

@@ -2,7 +2,7 @@
 
 import type { GameId, UnixMillis } from "../../base/units.ts";
 import type { Facts, ReplacedFacts } from "../../markets/facts.ts";
-import type { LiveScore, ReportedGoal } from "../../markets/live-score.ts";
+import type { LiveScore, ReportedCard, ReportedGoal } from "../../markets/live-score.ts";
 import type { Sport } from "../../markets/sport.ts";
 import type { Tie } from "../../markets/tie.ts";
 import type { FixtureModel } from "../../match-model/fixture-model.ts";
@@ -38,6 +38,7 @@ export interface FixtureRecord {
   readonly closesAt?: UnixMillis;
   readonly live?: LiveRecord;
   readonly goals?: readonly ReportedGoal[];
+  readonly cards?: readonly ReportedCard[];
   /** The log index at which the half-time score last changed. A preview from before does not hold again when it changes back. */
   readonly halfTimeIndex?: number;
   /** A person has taken the match away from the feeds. */
@@ -112,8 +113,10 @@ export interface LiveRecord extends Omit<LiveScore, "goalTimes"> {
   readonly validUntil?: number;
   /** When its minute or its break began, if that was before `at`. */
   readonly clockAt?: number;
-  /** When the score last changed. */
+  /** When the score or the red cards last changed. */
   readonly scoredAt?: number;
+  /** Under the rule `inPlay`: a feed has sent it without red cards, so it would not report the next one. */
+  readonly cardsUnknown?: true;
 }
 
 /** A participant that was withdrawn. */

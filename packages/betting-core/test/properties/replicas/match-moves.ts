@@ -217,6 +217,7 @@ function model({ dice, book }: Scene): NonNullable<Fields<"setModel">["model"]> 
 function live(scene: Scene): Fields<"setLive"> {
   const { dice } = scene;
   const { id, live: before } = scene.fixture();
+  const { index } = scene.book;
   const phase = dice.pick([
     "firstHalf",
     "halfTime",
@@ -234,6 +235,7 @@ function live(scene: Scene): Fields<"setLive"> {
       ...(/halfTime|secondHalf/.test(phase) && { halfTime: before?.halfTime ?? score }),
       ...dice.sometimes(30, { validMs: dice.pick([1_000, 60_000, DAY]) }),
       ...scene.since(4, phase.endsWith("Half") ? 30 : 0, { added: dice.below(13) }),
+      ...(scene.book.version >= 5 && index % 3 === 0 && { redCards: [score[1], index % 2], lagMs: 2_000 }),
       ...scene.since(4, score[0] > 0 ? 30 : 0, {
         goalTimes: [{ side: 1, fellAt: scene.now - dice.below(9_000) }],
       }),

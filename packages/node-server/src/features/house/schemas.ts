@@ -91,6 +91,12 @@ const SaleCut = Type.Integer({
   description: "What a sale at quoted odds pays less than the bet is worth",
 });
 
+const lag = (description: string) => Type.Integer({ minimum: 0, maximum: 300_000, description });
+const InPlayRules = closed({
+  feedLagMs: lag("How long a goal can take to arrive, unless a person has taken its match over"),
+  handLagMs: lag("How long a goal can take to arrive in a match that a person has taken over"),
+});
+
 const ruleFields = {
   ...openingRuleFields,
   allowance: Type.Optional(Type.Union([Allowance, Type.Null()], { description: "Play money; null ends it" })),
@@ -107,6 +113,12 @@ const ruleFields = {
   saleCutBp: Type.Optional(SaleCut),
   pricing: Type.Optional(closed(defaultPricingFields, { description: "The defaults of new games" })),
   multiples: Type.Optional(Type.Partial(closed(multipleRuleFields), { additionalProperties: false })),
+  inPlay: Type.Optional(
+    Type.Union([Type.Partial(InPlayRules, { additionalProperties: false }), Type.Null()], {
+      description:
+        "Bets in play wait out these lags. The defaults are 90000 and 10000, and null ends the rule",
+    }),
+  ),
   risk: Type.Optional(
     Type.Union([Type.Partial(closed(riskRuleFields), { additionalProperties: false }), Type.Null()], {
       description: "Limits by match and by person. What is left out has its default, and null ends the rule",
@@ -136,6 +148,7 @@ export const RulesAnswer = closed({
   stakeMin: Type.Optional(Amount),
   saleCutBp: Type.Optional(SaleCut),
   multiples: Type.Optional(closed(multipleRuleFields)),
+  inPlay: Type.Optional(InPlayRules),
   risk: Type.Optional(closed(riskRuleFields)),
   pricing: closed({
     strategy: Strategy,

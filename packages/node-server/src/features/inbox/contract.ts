@@ -39,7 +39,16 @@ const InboxAnswer = closed({
     }),
   ),
   freezes: Type.Optional(Type.Array(FreezeAnswer, { description: "Absent if nothing is frozen" })),
-  lateBets: Type.Array(closed({ fixtureId: Id, side: Count, from: Time, until: Time, count: Count })),
+  lateBets: Type.Array(
+    closed({
+      fixtureId: Id,
+      side: Count,
+      redCard: Type.Optional(Type.Literal(true)),
+      from: Time,
+      until: Time,
+      count: Count,
+    }),
+  ),
   gains: Type.Optional(
     Type.Array(CustomerGains, {
       description: "Unapproved gains of cash-outs, once one waits or they have taken half of their limit",
@@ -69,7 +78,7 @@ export const INBOX_ROUTES = {
       "beyond that is not filed, nor is one of a `feed` key, nor any before version 4 of the book. Work " +
       "for which a request waits is left out of the other lists. `POST /api/fixtures/{id}/void-bets` takes " +
       "the span of an item of `lateBets`. A goal whose time nobody has given counts as ten seconds older " +
-      "than its report.",
+      "than its report, and so does a red card. Under the rule `inPlay`, the lag of the source counts instead.",
     query: ReadQuery,
     answer: InboxAnswer,
     access: "admin",

@@ -1,4 +1,4 @@
-// `quorumbook late-bets`: what a match took between a goal and the book's suspension for it.
+// `quorumbook late-bets`: what a match took between a goal or a red card and the book's suspension for it.
 import type { Command } from "commander";
 import type { Fixture, VoidedBets } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
@@ -18,8 +18,11 @@ import { findFixture } from "./find-fixture.ts";
 import { printable } from "./format-report.ts";
 import { fellAtOf, readFell } from "./goal-times.ts";
 
+const AFTER_GOAL = "Taken after a goal";
+
 interface Options extends PreviewOptions {
   readonly goal?: number;
+  readonly card?: number;
   readonly fell?: string | number;
   readonly reason: string;
   readonly publicReason?: string;
@@ -29,13 +32,18 @@ interface Options extends PreviewOptions {
 export function lateBetsCommand(program: Command, onDesk: OnDesk): void {
   const command = program
     .command("late-bets")
-    .description("show and void the bets, legs and sales between a goal and its report")
+    .description("show and void the bets, legs and sales between a goal or a red card and its report")
     .argument("<ref>", "the fixture");
   onDesk(
     withApproval(withPreview(command))
       .option("--goal <number>", "1 is the first goal of the match (default: the latest)", readCount)
-      .option("--fell <when>", "a time, or 12s before its report (default: the goal's own time)", readFell)
-      .option("--reason <text>", "kept in the audit log", "Taken after a goal")
+      .option("--card <number>", "a red card in place of a goal; 1 is the first", readCount)
+      .option(
+        "--fell <when>",
+        "a time, or 12s before its report (default: its own time, or the source's lag)",
+        readFell,
+      )
+      .option("--reason <text>", "kept in the audit log", AFTER_GOAL)
       .option(...PUBLIC_REASON)
       .option("--force", "even if the house can then lose more than its limit"),
     voidLateBets,
@@ -53,7 +61,9 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
   if (positions.length === 0)
     return output.answer(preview, `Nothing was taken from ${span.from} until ${span.until}.`);
   if (!(await confirm(output, options, { json: preview, words: formatPositions(desk, preview) }))) return;
-  const { reason, publicReason, force } = options;
+  const { card, publicReason, force } = options;
+  const reason =
+    card !== undefined && options.reason === AFTER_GOAL ? "Taken after a red card" : options.reason;
   const body = {
     ...span,
     reason,
@@ -71,16 +81,24 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
   );
 }
 
-function spanOf({ allGoals = [] }: Fixture, { goal: number = allGoals.length, fell }: Options) {
-  const goal = allGoals[number - 1];
-  if (goal?.reportedAt === undefined)
+function spanOf({ allGoals = [], cards = [] }: Fixture, { goal, card, fell }: Options) {
+  if (goal !== undefined && card !== undefined) throw new CommandError("give either --goal or --card");
+  const kind = card === undefined ? "goal" : "red card";
+  const incidents: typeof allGoals = card === undefined ? allGoals : cards;
+  const number = card ?? goal ?? incidents.length;
+  const incident = incidents[number - 1];
+  if (incident?.reportedAt === undefined)
     throw new CommandError(
-      `the book has ${allGoals.length === 0 ? "no goal of this match" : `no report of goal ${number}`}. "quorumbook game void-bets --match" takes any time`,
+      `the book has ${incidents.length === 0 ? `no ${kind} of this match` : `no report of ${kind} ${number}`}. "quorumbook game void-bets --match" takes any time`,
     );
-  const reportedAt = Date.parse(goal.reportedAt);
-  const from = fell === undefined ? goal.fellAt : fellAtOf(fell, reportedAt);
+  const { fellAt, lagMs } = incident;
+  const reportedAt = Date.parse(incident.reportedAt);
+  const earliest = lagMs === undefined ? undefined : new Date(reportedAt - lagMs).toISOString();
+  const from = fell === undefined ? (fellAt ?? earliest) : fellAtOf(fell, reportedAt);
   if (from === undefined)
-    throw new CommandError(`nobody has said when goal ${number} fell. Give --fell, such as --fell 12s`);
+    throw new CommandError(
+      `nobody has said when ${kind} ${number} ${card === undefined ? "fell" : "was shown"}. Give --fell, such as --fell 12s`,
+    );
   // What was taken in the millisecond of the report came before it.
   return { from, until: new Date(reportedAt + 1).toISOString() };
 }

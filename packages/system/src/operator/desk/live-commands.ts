@@ -37,6 +37,7 @@ What you leave out stays, and the minute runs on.
   quorumbook live cup-1 0-0                    kick-off
   quorumbook live cup-1 1-0                    a goal
   quorumbook live cup-1 2-0 --fell 12s         a goal that fell 12 seconds ago
+  quorumbook live cup-1 --red-cards 0-1        an away player is sent off
   quorumbook live cup-1 --added 3              the board shows 3 minutes
   quorumbook live cup-1 --phase halfTime
   quorumbook live cup-1 --phase secondHalf`;
@@ -56,6 +57,7 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
       .option("--minute <minute>", "the minute of play", readMinutes)
       .option("--added <minutes>", "the added time that was announced for this half", readMinutes)
       .option("--fell <when>", "when the latest goal really fell: a time, or 12s before its report", readFell)
+      .option("--red-cards <count>", "all players sent off so far, home first, such as 0-1", readScore)
       .option("--half-time <score>", "the score of the first half", readScore)
       .option("--valid <seconds>", "suspend the match unless a live score follows in this time", readCount)
       .option("--take-back", "remove a mistaken live score")
@@ -148,6 +150,7 @@ interface LiveOptions {
   readonly added?: number;
   readonly fell?: string | number;
   readonly halfTime?: Score;
+  readonly redCards?: Score;
   readonly valid?: number;
   readonly takeBack?: true;
 }
@@ -195,6 +198,7 @@ function nextLive(fixture: Fixture, typed: Score | undefined, options: LiveOptio
   const halfTime =
     options.halfTime ?? (phase === "halfTime" ? score : phase === "firstHalf" ? undefined : known);
   const added = options.added ?? (phase === live?.phase ? live.added : undefined);
+  const redCards = options.redCards ?? live?.redCards;
   return {
     phase,
     score,
@@ -202,6 +206,7 @@ function nextLive(fixture: Fixture, typed: Score | undefined, options: LiveOptio
     ...(options.fell !== undefined && { goalTimes: [latestGoalTime(fixture, score, options.fell)] }),
     ...(minute !== undefined && { minute }),
     ...(halfTime && { halfTime }),
+    ...(redCards && { redCards }),
     ...(options.valid !== undefined && { validMs: options.valid * 1000 }),
   };
 }

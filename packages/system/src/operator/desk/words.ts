@@ -55,6 +55,8 @@ function formatState({
       .join(", ");
   return [
     live === undefined ? state : `${live.phase} ${live.minute}' ${live.score.join("-")}`,
+    marks.cards && `red cards ${live?.redCards?.join("-")}`,
+    marks.model && marks.inPlay && live?.cardsUnknown && "feed has no red cards",
     live?.added !== undefined && `${live.added} added`,
     live?.endsAt !== undefined && Date.parse(live.endsAt) <= Date.now() && "time is up",
     marks.tie && `tie ${marks.tie.ref}${marks.tie.leg === undefined ? "" : ` leg ${marks.tie.leg}`}`,

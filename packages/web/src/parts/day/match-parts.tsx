@@ -77,6 +77,14 @@ export function Score({ fixture, goal }: { fixture: Fixture; goal?: ScoreChange 
   );
 }
 
+export function RedCards({ fixture, side }: { fixture: Fixture; side: number }) {
+  return Array.from({ length: fixture.live?.redCards?.[side] ?? 0 }, (_, number) => (
+    <i key={number} class="red-card">
+      <span class="visually-hidden">{strings.match.redCard}</span>
+    </i>
+  ));
+}
+
 export function Team({ fixture, side }: { fixture: Fixture; side: 0 | 1 }) {
   const name = fixture.participants[side] ?? "";
   const score = fixture.state === "final" ? scoreOf(fixture) : undefined;
@@ -87,6 +95,7 @@ export function Team({ fixture, side }: { fixture: Fixture; side: 0 | 1 }) {
       <span class="cut" title={name}>
         {shortNameOf(fixture, side)}
       </span>
+      <RedCards fixture={fixture} side={side} />
     </span>
   );
 }

@@ -8,7 +8,7 @@ import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";
 import { dayName, lastStart } from "./listing.ts";
-import { liveText } from "./match-parts.tsx";
+import { liveText, RedCards } from "./match-parts.tsx";
 
 /** The away side changes to this if both wear one colour. */
 const SECOND_KIT = "#3b4650";
@@ -24,7 +24,10 @@ export function Scoreboard(props: { fixture: Fixture; goal: ScoreChange | undefi
   const [home, away] = fixture.participants.map((name, side) => (
     <span key={name} class="board-side">
       <Crest {...bearerOf(fixture, side)} />
-      <span class="cut">{isRoomy ? name : shortNameOf(fixture, side)}</span>
+      <span class="cut">
+        <RedCards fixture={fixture} side={side} />
+        {isRoomy ? name : shortNameOf(fixture, side)}
+      </span>
     </span>
   ));
   const score = scoreOf(fixture);

@@ -7,9 +7,9 @@ import { Pending } from "../staff/trouble.tsx";
 import { Press } from "./press.tsx";
 import type { Inbox } from "./use-inbox.ts";
 
-/** The bets that may have known of a goal. One press voids exactly those that are shown. */
+/** The bets that may have known of a goal or a red card. One press voids exactly those that are shown. */
 export function LateBets({ late }: { late: Inbox["lateBets"][number] }) {
-  const { fixtureId: id, side, from, until, count } = late;
+  const { fixtureId: id, side, redCard, from, until, count } = late;
   const {
     value: voiding,
     problem,
@@ -18,11 +18,13 @@ export function LateBets({ late }: { late: Inbox["lateBets"][number] }) {
     () => commands.call("GET /api/admin/fixtures/:id/positions", { params: { id }, query: { from, until } }),
     [count],
   );
-  const reason = words.lateReason;
+  const reason = redCard ? words.lateCardReason : words.lateReason;
   const body = { from, until, reason, publicReason: reason, previewHash: voiding?.previewHash ?? "" };
   return (
     <>
-      <h2>{words.late(fixtures.find(id)?.participants[side - 1] ?? String(side))}</h2>
+      <h2>
+        {words[redCard ? "lateCard" : "late"](fixtures.find(id)?.participants[side - 1] ?? String(side))}
+      </h2>
       <MatchLink id={id} />
       {voiding ? <VoidPreview voiding={voiding} /> : <Pending problem={problem} />}
       <div class="button-row">

@@ -15,12 +15,14 @@ const ADDED_MAX = 30;
 
 /**
  * Near the end of a half, a button for the added time takes the place of its children. Once the phase is over by the
- * clock, it says why the model gives no prices.
+ * clock, or if red cards stop the model, it says why the model gives no prices.
  */
 export function AddedTime({ fixture, children }: { fixture: Fixture; children: ComponentChildren }) {
   const [isAsking, setAsking] = useState(false);
   const { id, live, name } = fixture;
   const stage = useComputed(() => stageOfPhase(fixtures.find(id), serverClock.now.value)).value;
+  const unpriced = whyUnpriced(fixture);
+  if (unpriced !== undefined && !isAsking) return <p class="desk-prices caution">{unpriced}</p>;
   if (stage === "running" && !isAsking) return children;
   if (live?.phase === "halfTime") return <p class="desk-prices caution">{words.breakOver}</p>;
   return (
@@ -57,6 +59,12 @@ export function AddedTime({ fixture, children }: { fixture: Fixture; children: C
       )}
     </div>
   );
+}
+
+function whyUnpriced({ model, inPlay, live, cards = [] }: Fixture): string | undefined {
+  if (!model || !inPlay || live?.phase === "ended") return undefined;
+  if (cards.length > 1) return words.manyCards;
+  return live?.cardsUnknown && words.cardsUnknown;
 }
 
 /** Only the model's prices end with a phase. */

@@ -7,11 +7,12 @@ import { liveDesk as words } from "../../strings/live-desk.ts";
 import { strings } from "../../strings/staff.ts";
 import { Choice, Field } from "../controls/field.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
+import { RedCardButtons } from "./red-card-buttons.tsx";
 import { runner } from "./runner.ts";
 
 const NEXT: Partial<Record<Live["phase"], Live["phase"]>> = { firstHalf: "halfTime", secondHalf: "ended" };
 
-/** Calls half-time or full time, and mends a wrong minute or score. */
+/** Calls half-time or full time, reports a red card, and mends a wrong minute or score. */
 export function ClockDialog({
   fixture,
   live,
@@ -54,6 +55,7 @@ export function ClockDialog({
           required
         />
       </div>
+      <RedCardButtons fixture={fixture} onPress={onClose} />
     </ActionDialog>
   );
 }

@@ -15,15 +15,17 @@ const GOALS_SHOWN = 12;
 const COUNT_EVERY_MS = 5_000;
 const words = liveDesk.goals;
 
-/** The goals of a match, each with what the book took between the goal and its report. */
+/** The goals and red cards of a match, each with what the book took before its report. */
 export function GoalList({ fixture }: { fixture: Fixture }) {
-  const goals = (fixture.allGoals ?? []).map((goal, place) => ({ ...goal, place })).slice(-GOALS_SHOWN);
+  const { allGoals = [], cards = [] } = fixture;
+  const incidents: ReportedGoal[] = [...allGoals, ...cards];
+  const goals = incidents.map((goal, place) => ({ ...goal, place })).slice(-GOALS_SHOWN);
   if (goals.length === 0) return null;
   const timeText = (time: string | undefined): string =>
     time ? formatClock(Date.parse(time)) : words.unknown;
   return (
     <section class="panel" data-testid="goal-list">
-      <h2>{words.title}</h2>
+      <h2>{cards.length > 0 ? words.withCards : words.title}</h2>
       <Table
         testId="goals"
         isNarrow
@@ -33,8 +35,8 @@ export function GoalList({ fixture }: { fixture: Fixture }) {
           {
             name: words.side,
             kind: "title",
-            cell: ({ side, minute }) =>
-              `${fixture.participants[side - 1]}${minute === undefined ? "" : `, ${minute}′`}`,
+            cell: ({ side, minute, place }) =>
+              `${fixture.participants[side - 1]}${minute === undefined ? "" : `, ${minute}′`}${place < allGoals.length ? "" : words.card}`,
           },
           { name: words.fell, kind: "number", cell: ({ fellAt }) => timeText(fellAt) },
           { name: words.reported, kind: "number", cell: ({ reportedAt }) => timeText(reportedAt) },

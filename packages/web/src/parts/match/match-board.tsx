@@ -98,8 +98,8 @@ function State({ fixture, goal }: { fixture: Fixture; goal: ScoreChange | undefi
 }
 
 /** With a live score, bets always wait. */
-function delayOf({ delayMs, live }: Fixture): number {
-  return delayMs === 0 && live ? 5_000 : delayMs;
+function delayOf({ betDelayMs, delayMs, live }: Fixture): number {
+  return betDelayMs ?? (delayMs === 0 && live ? 5_000 : delayMs);
 }
 
 /** The 90 minutes as a line, with a mark for each goal. */

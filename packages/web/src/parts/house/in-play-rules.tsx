@@ -1,0 +1,67 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { commands, rules as knownRules } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { liveDesk } from "../../strings/live-desk.ts";
+import { strings } from "../../strings/staff.ts";
+import { Facts } from "../controls/facts.tsx";
+import { Checkbox, Field } from "../controls/field.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { Panel } from "../staff/panel.tsx";
+
+const words = liveDesk.lags;
+const NAMES = ["feedLagMs", "handLagMs"] as const;
+const SECONDS_MAX = 300;
+
+/** How late the book takes its feeds and its traders to be. */
+export function InPlayRules() {
+  const rules = knownRules.value;
+  if (!rules || rules.version < SINCE.lagAndCards) return null;
+  const { inPlay } = rules;
+  const seconds = (name: (typeof NAMES)[number]): string => (inPlay ? String(inPlay[name] / 1000) : "");
+  return (
+    <Panel
+      title={words.title}
+      tools={
+        <ActionButton
+          title={words.change}
+          action={strings.save}
+          hint={words.hint}
+          send={sendLags}
+          onDone={(changed) => (knownRules.value = changed)}
+        >
+          <Checkbox name="isOn" label={words.isOn} initial={inPlay !== undefined} />
+          <div class="form-pair">
+            {NAMES.map((name) => (
+              <Field
+                key={name}
+                name={name}
+                label={words.names[name]}
+                initial={seconds(name)}
+                inputMode="decimal"
+              />
+            ))}
+          </div>
+        </ActionButton>
+      }
+    >
+      {inPlay ? (
+        <Facts testId="in-play-rules" facts={NAMES.map((name) => [words.names[name], seconds(name)])} />
+      ) : (
+        <p class="quiet">{words.off}</p>
+      )}
+    </Panel>
+  );
+}
+
+function sendLags({ form, reason, key }: ActionInput) {
+  if (!form.has("isOn")) return commands.setRules({ inPlay: null, reason }, key);
+  const inPlay: { [Name in (typeof NAMES)[number]]?: number } = {};
+  for (const name of NAMES) {
+    const typed = formText(form, name).trim();
+    if (typed === "") continue;
+    const seconds = Number(typed.replace(",", "."));
+    if (!(seconds >= 0 && seconds <= SECONDS_MAX)) return words.bad(SECONDS_MAX);
+    inPlay[name] = Math.round(seconds * 1000);
+  }
+  return commands.setRules({ inPlay, reason }, key);
+}

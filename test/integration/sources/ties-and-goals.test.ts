@@ -108,7 +108,7 @@ test("a red card suspends the match, and its late bets are those within the lag 
   await book.node.node.services.gateway.submit({ type: "expire", actor: SYSTEM });
   book.advance(45_000);
   expect(await book.run("late-bets m --card 1")).toContain("no red card of this match");
-  expect(await book.run("live m --red-cards 0-12")).toContain("redCards");
+  expect(await book.run("live m --red-cards 0-12")).toContain("red cards must be");
   expect(await book.run("live m --red-cards 0-1")).toContain("red cards 0-1");
   expect((await book.fixture({ ref: "m" })).main?.status).toBe("suspended");
   expect(await book.commands.call("GET /api/admin/inbox", { query: {} })).toMatchObject({

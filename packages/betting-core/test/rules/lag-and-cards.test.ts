@@ -49,7 +49,7 @@ describe("the lag of a source", () => {
   ] as const)("a bet waits for %s", (_, rule, delayMs, by, lagMs, waitMs) => {
     const { desk, report, bet } = playing(rule, delayMs);
     desk.accept("setControl", { fixtureId: 1, by });
-    report({ lagMs });
+    report({ lagMs, redCards: [0, 0] });
     expect(bet()).toBe(waitMs);
     expect(desk.book.fixture(1)?.betDelayMs).toBe(rule === null ? undefined : waitMs);
   });

@@ -61,6 +61,10 @@ function paying(timed: TimedBook): void {
     const query = { limit: 200, ...(cursor !== undefined && { cursor }) };
     cursor = timed.time("statement_page", () => timed.book.transactions(userId(REGULAR), query)).nextCursor;
   }
+  const ranking = timed.book.winners.ranking("profit", 0);
+  timed.time("winners_in_all", () => {
+    while (timed.time("winners_step", () => ranking.next()).done !== true);
+  });
   timed.time("snapshot", () => timed.book.snapshot());
   timed.tick("tick");
 }

@@ -34,7 +34,7 @@ const BOOK_SUBJECTS = {
   "Teams and feeds": /\/teams|\/competitions|\/form|\/feeds/,
   "Receipts and draws": /\/receipt|\/checkpoint|\/draw|\/reveal/,
   "A club": /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance)|^\/api\/(?:members|results)/,
-  Customers: /\/users|\/search/,
+  Customers: /\/users|\/search|\/winners/,
   "The house": /\/(?:book|bankroll|audit|statement|rules|inbox|gains|freezes|reports|admin\/results)/,
   "The cluster and its archive": /\/cluster|\/archive/,
 };

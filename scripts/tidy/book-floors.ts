@@ -49,6 +49,7 @@ const FLOORS = [
   "features/feeds",
   "features/inbox",
   "features/gains",
+  "features/winners",
   "features/restores",
   "features/archive",
   // What joins all features. The files at the top come last.

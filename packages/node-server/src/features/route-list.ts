@@ -32,6 +32,7 @@ import { RIGHTS_ROUTES } from "./rights/contract.ts";
 import { RISK_ROUTES } from "./risk/contract.ts";
 import { TEAM_ROUTES } from "./teams/contract.ts";
 import { FREEZE_ROUTES } from "./freezes/contract.ts";
+import { WINNER_ROUTES } from "./winners/contract.ts";
 
 export const ROUTE_LIST = [
   ACCOUNT_ROUTES,
@@ -69,4 +70,5 @@ export const ROUTE_LIST = [
   SEASON_ROUTES,
   STATEMENT_ROUTES,
   TEAM_ROUTES,
+  WINNER_ROUTES,
 ] as const;

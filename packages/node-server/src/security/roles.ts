@@ -1,4 +1,5 @@
 // What each role may do. A route names its access, and an admins' route the staff who may call it too.
+import type { Book } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { Guard } from "../contract/route.ts";
 
@@ -20,4 +21,18 @@ export function isAllowed(role: Role, guard: Guard, isWrite: boolean): boolean {
   if (guard.access === "admin") return role === "admin" || guard.staff.some((staff) => staff === role);
   if (guard.access === "operator") return role === "admin" || role === "operator";
   return isCustomer(role) || !isWrite;
+}
+
+/** The rule that the book lacks for this role to call the route, if there is one. */
+export function missingRule(role: Role, guard: Guard, { book }: { readonly book: Book }): string | undefined {
+  const rule = guard.access === "admin" && role !== "admin" ? guard.staffRule : undefined;
+  return rule !== undefined && book.rules()[rule] === undefined ? rule : undefined;
+}
+
+/** @throws ProblemError `forbidden` if the role needs a rule for the route, and the book lacks it */
+export function requireRule(role: Role, guard: Guard, machine: { readonly book: Book }): void {
+  const rule = missingRule(role, guard, machine);
+  if (rule === undefined) return;
+  const detail = `The role ${role} may do this only in a book with the rule "${rule}".`;
+  throw new ProblemError({ code: "forbidden", detail, facts: { role } });
 }

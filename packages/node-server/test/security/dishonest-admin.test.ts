@@ -90,6 +90,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
       ["two", "cy", { stakeMax: 101, reason }],
       ["two", "cy", { reason }],
     ],
+    "PUT /api/admin/winners/:id/terms": [["alone", "cy", { stakeMax: 100, reason }]],
     "POST /api/games": [
       ["two", 0, game({ odds: [1.9, 1.9], margin: MUCH })],
       ["two", 0, game({ odds: [1.9, 1.9], marginMax: DEFAULT_LIMIT + 1 })],

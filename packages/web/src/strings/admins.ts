@@ -9,6 +9,7 @@ export const admins = {
     club: "Club",
     games: "Other games",
     teams: "Teams",
+    winners: "Winners",
     multiples: "Multiples",
     house: "House",
     payments: "Payments",

@@ -18,6 +18,7 @@ import { OrganiserPage } from "./organiser.tsx";
 import { ReportsPage } from "./reports.tsx";
 import { SitePage } from "./site.tsx";
 import { TeamsPage } from "./teams.tsx";
+import { WinnersPage } from "./winners.tsx";
 
 export interface DeskScreen {
   /** The part of its path after /admin. It has a tab if `strings.screens` has this name. */
@@ -42,6 +43,7 @@ export const SCREENS: readonly DeskScreen[] = [
     page: (id) => (id ? <AdminGamePage gameId={id} /> : <AdminGamesPage />),
   },
   { name: "teams", needs: "PATCH /api/teams/:id", page: () => <TeamsPage /> },
+  { name: "winners", needs: "GET /api/admin/winners", page: (id) => <WinnersPage userId={id?.toString()} /> },
   { name: "multiples", needs: "POST /api/admin/multiples/fund", page: () => <MultiplesFundPage /> },
   { name: "house", needs: "GET /api/admin/statement", page: () => <HousePage /> },
   { name: "payments", needs: "POST /api/admin/payments", page: () => <CashierPage /> },

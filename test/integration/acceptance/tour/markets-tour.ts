@@ -109,6 +109,10 @@ async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {
   const latest = await admin.get<{ items: unknown[] }>(`/api/admin/bets?userId=${body.userId}`);
   expect(latest.body.items).toContainEqual(body);
   const user = `/api/admin/users/${body.userId}`;
+  const winner = `/api/admin/winners/${body.userId}`;
+  expect((await admin.get("/api/admin/winners?by=profit")).body).toMatchObject({ shortened: false });
+  expect((await admin.put(`${winner}/terms`, { stakeMax: 5_000, reason })).body).toEqual({ changed: true });
+  expect((await admin.get(winner)).body).toMatchObject({ customer: { terms: { stakeMax: 5_000 } } });
   wrote(await admin.put(`${user}/terms`, { reason }), 200, object({}));
   expect((await admin.get(user)).body).toMatchObject({ userId: body.userId, terms: {} });
   holds(await admin.get(`${user}/bets`), 200, form.page(form.betDetail));

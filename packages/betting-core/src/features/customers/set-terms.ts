@@ -50,7 +50,8 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
     const before = state.terms.get(account) ?? {};
     const terms = termsAfter(before, command);
     if (JSON.stringify(terms) === JSON.stringify(before)) return 0;
-    if (command.onlyStricter === true && loosensTerms(before, command, state.rules?.shareBp ?? BASIS_POINTS))
+    const { shareBp: usual = BASIS_POINTS, risk } = state.rules ?? {};
+    if (command.onlyStricter === true && loosensTerms(before, command, usual, risk !== undefined))
       return invalid("userId", "got stricter terms a moment ago; looser ones need two admins");
     state.terms.put(account, terms);
     state.note(type, { actor, userId, reason, before: auditOf(before), after: auditOf(terms) });
@@ -63,18 +64,25 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
   }),
 };
 
-/** Whether a customer may stake more after `setTerms` with these fields. @param shareBp that of the rules */
+/**
+ * Whether a customer may stake more after `setTerms` with these fields.
+ *
+ * @param shareBp that of the rules
+ * @param hasRiskRule under the rule `risk`, a customer without a share has the whole of `personMax`, whatever `shareBp` is
+ */
 export function loosensTerms(
   before: CustomerTerms,
   asked: { readonly stakeMax?: number; readonly shareBp?: number; readonly verified?: boolean },
   shareBp: number,
+  hasRiskRule = false,
 ): boolean {
   checkObject(before, "before", "terms, as book.terms gives them");
   checkObject(asked, "asked", "terms, such as { stakeMax: 5_000 }");
   const after = termsAfter(before, asked as CustomerTerms);
   return (
     (after.stakeMax ?? Infinity) > (before.stakeMax ?? Infinity) ||
-    (after.shareBp ?? shareBp) > (before.shareBp ?? shareBp)
+    (after.shareBp ?? shareBp) > (before.shareBp ?? shareBp) ||
+    (hasRiskRule && (after.shareBp ?? BASIS_POINTS) > (before.shareBp ?? BASIS_POINTS))
   );
 }
 

@@ -1,14 +1,19 @@
 // Gives a quoted game its odds, and keeps a history of them that never outgrows 200 points.
 
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../book-state.ts";
-import type { GameRecord } from "../tables/game-record.ts";
+import { hasBegun } from "../tables/fixture-life.ts";
+import { type GameRecord, NONE } from "../tables/game-record.ts";
 import { rowsIn } from "./rows-in.ts";
 
 const POINTS_MAX = 200;
 
 /** Sets the odds and adds them to the history. @param game a record that `GamesTable` has made writable */
-export function quote({ index, at }: BookState, game: GameRecord, odds: readonly number[]): void {
+export function quote(state: BookState, game: GameRecord, odds: readonly number[]): void {
+  const { index, at, version } = state;
   const { text, quotes } = game;
+  const keepsClosing = version >= SINCE.closingPrices && quotes !== null && isInPlay(state, game);
+  const kept = keepsClosing && { beforePlay: quotes.beforePlay ?? pointsUpToNow(game) };
   game.text = { ...text, pricing: { ...text.pricing, odds }, virtual: odds };
   const changes = quotes === null ? 0 : quotes.changes + 1;
   let { points = [], stride = 1 } = quotes ?? {};
@@ -20,5 +25,18 @@ export function quote({ index, at }: BookState, game: GameRecord, odds: readonly
       .flat();
     stride *= 2;
   }
-  game.quotes = { points, stride, changes, index, at };
+  game.quotes = { points, stride, changes, index, at, ...kept };
+}
+
+/** The points of a game's history, ending with its present odds. Only a quoted game has any. */
+export function pointsUpToNow({ quotes, text }: GameRecord): readonly number[] {
+  if (quotes === null) return [];
+  const { points, changes, stride, index, at } = quotes;
+  return changes % stride === 0 ? points : points.concat(index, at, text.virtual);
+}
+
+function isInPlay({ fixtures, at, version }: BookState, game: GameRecord): boolean {
+  const fixture = fixtures.of(game);
+  const { startsAt } = game.text;
+  return fixture === undefined ? startsAt !== NONE && at >= startsAt : hasBegun(fixture, at, version);
 }

@@ -88,6 +88,11 @@ export function spansOfIncidents(
   at: number,
 ): IncidentSpan[] {
   const since = Math.max(at - GOALS_LISTED_MS, passedLateBets.get(fixture.id) ?? 0);
+  return allIncidentSpans(fixture, since);
+}
+
+/** The same spans however old they are, and whether or not staff have passed them. None begins before `since`. */
+export function allIncidentSpans(fixture: FixtureRecord, since = 0): IncidentSpan[] {
   const spans = incidentsOf(fixture).flatMap(
     ({ side, redCard, fellAt, reportedAt, lagMs = UNTIMED_GOAL_MS }) => {
       if (reportedAt === undefined || reportedAt < since) return [];

@@ -102,6 +102,8 @@ export interface Desk {
 export interface QuoteHistory {
   /** A flat list of points. Each point is a log index, a time, and the odds of every outcome. */
   readonly points: readonly number[];
+  /** The points up to the closing price, once the odds have changed in play. Play soon thins them out of `points`. */
+  readonly beforePlay?: readonly number[];
   /** One change in this many becomes a point. */
   readonly stride: number;
   readonly changes: number;
@@ -335,6 +337,7 @@ export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Des
       .text(kind.period ?? "");
   if (desk.priceAudit !== undefined) hasher.text(desk.priceAudit.by).integer(desk.priceAudit.spentUntil);
   if (quotes !== null) hasher.word(quotes.points.length).integer(quotes.changes).integer(quotes.index);
+  if (quotes?.beforePlay !== undefined) hasher.word(quotes.beforePlay.length);
   const { stale = false, byModel = false, awaitsModel = false, decided = 0 } = desk;
   const flags = Number(stale) | (Number(byModel) << 1) | (Number(awaitsModel) << 2);
   // These count only when set, so that other games keep their old digests.

@@ -50,7 +50,8 @@ export const RISKS: RisksByRoute = {
       underEveryWord("A break would stop reaching a person's new accounts.")),
   }),
   "PUT /api/admin/users/:id/terms"({ params, body }, { book }) {
-    const isLooser = loosensTerms(book.terms(params.id as UserId), body, book.rules().shareBp);
+    const { shareBp, risk } = book.rules();
+    const isLooser = loosensTerms(book.terms(params.id as UserId), body, shareBp, risk !== undefined);
     return { bankroll: isLooser && "The customer may stake more." };
   },
   "POST /api/admin/gains/approve"({ body: { userIds, upTo } }, { book, actor }) {

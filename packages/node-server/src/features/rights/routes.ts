@@ -3,7 +3,7 @@ import type { Route } from "../../contract/route.ts";
 import type { App } from "../../http/app.ts";
 import { serve } from "../../http/serve.ts";
 import { type Identity, unauthenticated } from "../../security/identity.ts";
-import { isAllowed } from "../../security/roles.ts";
+import { isAllowed, missingRule } from "../../security/roles.ts";
 import { isInScope } from "../../security/scopes.ts";
 import type { Services } from "../../services.ts";
 import { ROUTE_LIST } from "../route-list.ts";
@@ -15,6 +15,7 @@ export function rightsRoutes(app: App, services: Services): void {
     if (route.access === "anyone") return true;
     if (
       !isInScope(identity.scope, route.scopes) ||
+      missingRule(identity.role, route, services.machine) !== undefined ||
       !isAllowed(identity.role, route, !name.startsWith("GET "))
     )
       return false;

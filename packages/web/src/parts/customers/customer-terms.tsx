@@ -56,8 +56,6 @@ export function HouseTerms({
   customer: Customer;
   onChange: () => void;
 }) {
-  const { stakeMax, shareBp } = terms;
-  const share = shareBp === undefined ? undefined : editablePercent(shareBp);
   return (
     <Panel
       title={words.terms}
@@ -69,43 +67,67 @@ export function HouseTerms({
             send={(entered) => sendTerms(userId, entered)}
             onDone={onChange}
           >
-            <Field
-              name="stakeMax"
-              label={words.stakeMax}
-              hint={words.stakeMaxHint}
-              inputMode="decimal"
-              placeholder={words.asForAll}
-              initial={stakeMax === undefined ? "" : editableMoney(stakeMax)}
-            />
-            <Field
-              name="share"
-              label={words.share}
-              hint={words.shareHint}
-              inputMode="decimal"
-              placeholder={words.asForAll}
-              initial={share}
-            />
+            <TermFields terms={terms} />
           </ActionButton>
         </May>
       }
     >
       <Verified userId={userId} isVerified={terms.verified === true} onChange={onChange} />
-      <Facts
-        testId="customer-terms"
-        facts={[
-          [words.stakeMax, stakeMax === undefined ? words.asForAll : formatMoney(stakeMax)],
-          [words.share, share ?? words.asForAll],
-        ]}
-      />
+      <TermFacts terms={terms} />
     </Panel>
   );
 }
 
-function sendTerms(userId: string, { form, reason, key }: ActionInput) {
+type StakeTerms = Pick<Customer["terms"], "stakeMax" | "shareBp">;
+
+export function TermFacts({ terms: { stakeMax, shareBp } }: { terms: StakeTerms }) {
+  const share = shareBp === undefined ? undefined : editablePercent(shareBp);
+  return (
+    <Facts
+      testId="customer-terms"
+      facts={[
+        [words.stakeMax, stakeMax === undefined ? words.asForAll : formatMoney(stakeMax)],
+        [words.share, share ?? words.asForAll],
+      ]}
+    />
+  );
+}
+
+export function TermFields({ terms: { stakeMax, shareBp } }: { terms: StakeTerms }) {
+  const share = shareBp === undefined ? undefined : editablePercent(shareBp);
+  return (
+    <>
+      {" "}
+      <Field
+        name="stakeMax"
+        label={words.stakeMax}
+        hint={words.stakeMaxHint}
+        inputMode="decimal"
+        placeholder={words.asForAll}
+        initial={stakeMax === undefined ? "" : editableMoney(stakeMax)}
+      />
+      <Field
+        name="share"
+        label={words.share}
+        hint={words.shareHint}
+        inputMode="decimal"
+        placeholder={words.asForAll}
+        initial={share}
+      />
+    </>
+  );
+}
+
+/** Reads `TermFields`, or says what is wrong with them. */
+export function termsIn(form: FormData): StakeTerms | string {
   const [stakeText, shareText] = [formText(form, "stakeMax").trim(), formText(form, "share").trim()];
   const [stakeMax, shareBp] = [parseMoneyOrZero(stakeText), parsePercent(shareText)];
   if (stakeText !== "" && stakeMax === null) return strings.notMoney(words.stakeMax);
   if (shareText !== "" && shareBp === null) return strings.notPercent(words.share);
-  const terms = { ...(stakeMax !== null && { stakeMax }), ...(shareBp !== null && { shareBp }) };
-  return commands.setCustomerTerms(userId, terms, reason, key);
+  return { ...(stakeMax !== null && { stakeMax }), ...(shareBp !== null && { shareBp }) };
+}
+
+function sendTerms(userId: string, { form, reason, key }: ActionInput) {
+  const terms = termsIn(form);
+  return typeof terms === "string" ? terms : commands.setCustomerTerms(userId, terms, reason, key);
 }

@@ -19,7 +19,8 @@ export function userName(userId: string): string {
 /** @param betId opens this bet on the customer's page */
 export function CustomerLink(props: { userId: string; betId?: number | undefined; text?: string }) {
   const { userId, betId, text = userName(userId) } = props;
-  return <LinkIf call="GET /api/admin/users/:id/bets" href={customerPath(userId, betId)} text={text} />;
+  if (may("GET /api/admin/users/:id/bets")) return <a href={customerPath(userId, betId)}>{text}</a>;
+  return <LinkIf call="GET /api/admin/winners/:id" href={winnerPath(userId)} text={text} />;
 }
 
 /** Plain text for those who may not call the route that the linked screen needs. */
@@ -29,6 +30,11 @@ function LinkIf({ call, href, text }: { call: RouteName; href: string; text: str
 
 export function customerPath(userId: string, betId?: number): string {
   return `/admin/customers/${encodeURIComponent(userId)}${betId === undefined ? "" : `/${betId}`}`;
+}
+
+/** The customer's betting without personal data, which a trader gets instead of the file. */
+export function winnerPath(userId: string): string {
+  return `/admin/winners/${encodeURIComponent(userId)}`;
 }
 
 export function GameLink({ id }: { id: number }) {

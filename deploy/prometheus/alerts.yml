@@ -154,6 +154,12 @@ groups:
         annotations:
           summary: "The source of the feed {{ $labels.feed }} is not current."
 
+      - alert: QuorumbookGainsWait
+        expr: max(quorumbook_book_customers_awaiting_approval) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "The gains of {{ $value }} customers wait for an admin's approval in the inbox."
+
       - alert: QuorumbookExposureBeyondTheHouse
         # A game's margin moves from the house into escrow, where it covers the exposure.
         expr: max(quorumbook_book_exposure) > max(quorumbook_book_house + quorumbook_book_escrow)

@@ -87,6 +87,8 @@ export interface Rules {
   readonly pendingMoney?: boolean;
   /** Bets in play wait out the lag of their match's source, and the model needs its red cards; from version 5 on. */
   readonly inPlay?: InPlayRules;
+  /** An unusual gain, such as a win at odds that a person has moved far, waits for an admin's approval; from version 5 on. */
+  readonly reviewGains?: boolean;
   /** The book takes no model that was guessed from results, and suspends the markets of those it has; from version 4 on. */
   readonly refuseGuessedPrices?: boolean;
   /** The book takes no quoted odds whose chances sum to under 90 % or over 200 % a place; from version 4 on. */

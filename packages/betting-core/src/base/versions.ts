@@ -143,7 +143,7 @@ export const SINCE = {
   dueFromFacts: 5,
   /** A cash-out can name the part of the stake that it sells. */
   partialCashOuts: 5,
-  /** The rule `pendingMoney`, and the approval of gains. */
+  /** The rules `pendingMoney` and `reviewGains`, and the approval of gains. */
   pendingMoney: 5,
   /** The rule `inPlay`. A live score can have red cards, and the lag of its source. */
   lagAndCards: 5,

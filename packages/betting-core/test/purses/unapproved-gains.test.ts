@@ -67,6 +67,7 @@ test("one approval frees what waits and renews the limit, but covers no later ca
   expect(purse.desk.book.audit().items[0]?.after).toEqual({
     customers: 1,
     cashOuts: 2,
+    wins: 0,
     amount: 2 * GAIN,
     upTo,
   });

@@ -97,8 +97,7 @@ function problemOf(rejection: Rejection): Refusal {
       const { balance, withdrawable, held, unapproved } = rejection;
       const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0);
       const waits = held === undefined ? "" : ` Waiting bets hold ${held} of it.`;
-      const blocked =
-        unapproved === undefined ? "" : ` Gains of ${unapproved} from cash-outs wait for approval.`;
+      const blocked = unapproved === undefined ? "" : ` Gains of ${unapproved} wait for approval.`;
       const why = isLocked
         ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, money from a cash-out that is still held, or waits for funds from the house.`
         : "";

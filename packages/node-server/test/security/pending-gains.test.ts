@@ -64,3 +64,38 @@ it("a bound that the operator has set still refuses", async () => {
   await rig("cy");
   expect((await rig("di")).body["code"]).toBe("no_cash_out");
 });
+
+it.each([1, 2])("a win at odds that a trader has moved waits for %i of the admins", async (admins) => {
+  const node = await startMemoryNode({
+    secondPerson: admins === 2 ? ["bankroll"] : [],
+    rules: { reviewGains: true },
+  });
+  onTestFinished(() => node.close());
+  const day = new MatchDay(node);
+  const { result } = await day.open({ markets: [{ type: "bothScore", pricing: { odds: [1.9, 1.9] } }] });
+  await node.call("PUT", `/api/games/${result}/prices`, {
+    body: { odds: [6, 1.1] },
+    as: "tina",
+    role: "trader",
+  });
+  await day.bet("cy", result, "opt1", 10_000);
+  await day.admin("POST", `/api/games/${result}/close`, {});
+  await day.admin("POST", `/api/games/${result}/settle`, { winner: "opt1" });
+  const pending = async () => (await node.get("/api/balance", { as: "cy" })).body["pending"];
+  expect(await pending()).toEqual({ amount: 50_000, parts: [{ reason: "approval", amount: 50_000 }] });
+  const { gains = [] } = (await node.get("/api/admin/inbox", BOB)).body as InboxAnswer;
+  const movedOdds = { gameId: result, odds: 6, usual: 1.9 };
+  expect(gains).toMatchObject([{ userId: "cy", gains: [{ pricedBy: ["admin", "tina"], movedOdds }] }]);
+  expect((await node.get("/metrics")).text).toMatch(/^quorumbook_book_customers_awaiting_approval\S* 1$/m);
+
+  const body = { userIds: ["cy"], upTo: gains[0]!.upTo };
+  const first = (await node.post(APPROVE, body, BOB)).body;
+  expect(first["code"]).toBe(admins === 2 ? "second_person_required" : undefined);
+  if (admins === 2)
+    await node.post(APPROVE, body, {
+      as: "eve",
+      role: "admin",
+      headers: { "book-approval": first["approval"] as string },
+    });
+  expect(await pending()).toBeUndefined();
+});

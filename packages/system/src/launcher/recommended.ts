@@ -46,6 +46,11 @@ export const RECOMMENDED: readonly Habit[] = [
   },
   {
     kinds: ["operator"],
+    rules: { reviewGains: true },
+    does: "An unusual gain, such as a win at odds that a trader has moved far, waits for an admin.",
+  },
+  {
+    kinds: ["operator"],
     rules: { risk: {} },
     does: "A match has one limit and each person a part of it. An old price takes less than a fresh one.",
   },

@@ -70,6 +70,7 @@ describe("quorumbook init", () => {
         refuseGuessedPrices: true,
         refuseImplausibleOdds: true,
         pendingMoney: true,
+        reviewGains: true,
         risk: {},
         payoutsByClaim: true,
         inPlay: {},

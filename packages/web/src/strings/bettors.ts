@@ -178,7 +178,7 @@ export const bettors = {
       review: (amount: string) =>
         `${amount} from cash-outs can be staked now. You can withdraw it once we have checked them.`,
       approval: (amount: string) =>
-        `${amount} in cash-out gains is waiting for our approval. Until then you can neither stake nor withdraw it.`,
+        `${amount} of your winnings is waiting while we check the odds. Until we approve it, you can neither stake nor withdraw it.`,
     },
     pendingSum: "Pending",
     heldGains: (amount: string, until: string) =>

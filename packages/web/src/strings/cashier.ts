@@ -139,6 +139,7 @@ export const cashier = {
     },
     verifiedOnly: "Only verified customers bet and pay",
     pendingMoney: "Cash-outs are pending until the result, or for 24 hours",
+    reviewGains: "Unusual gains wait for an admin",
     holdSaleGains: "Gains of cash-outs are withdrawn only after the result, or after 24 hours",
     payoutsByClaim: "A cashier's program gets withdrawals only by claiming them",
     table: "Members see a table with names and results",

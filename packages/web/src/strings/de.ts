@@ -362,7 +362,7 @@ export const de: typeof strings = {
       review: (amount) =>
         `${amount} aus Cash-outs können Sie sofort setzen. Auszahlbar ist der Betrag, sobald wir sie geprüft haben.`,
       approval: (amount) =>
-        `Cash-out-Gewinne von ${amount} warten auf unsere Freigabe. Bis dahin können Sie sie weder setzen noch abheben.`,
+        `Gewinne von ${amount} warten auf unsere Freigabe, weil wir die Quoten prüfen. Bis dahin können Sie sie weder setzen noch abheben.`,
     },
     pendingSum: "Ausstehend",
     heldGains: (amount, until) =>

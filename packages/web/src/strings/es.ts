@@ -356,7 +356,7 @@ export const es: typeof strings = {
       review: (amount) =>
         `Ya puedes apostar ${amount} de cobros anticipados. Podrás retirar ese importe cuando los hayamos revisado.`,
       approval: (amount) =>
-        `Tus ganancias de ${amount} por cobros anticipados esperan nuestra aprobación. Hasta entonces no puedes apostarlas ni retirarlas.`,
+        `Tus ganancias de ${amount} esperan nuestra aprobación mientras revisamos las cuotas. Hasta entonces no puedes apostarlas ni retirarlas.`,
     },
     pendingSum: "Pendiente",
     heldGains: (amount, until) =>

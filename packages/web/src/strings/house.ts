@@ -106,7 +106,7 @@ export const house = {
     approve: "Approve and carry out",
     done: "Approved and carried out.",
     actions: {
-      approve: "Approve gains of cash-outs",
+      approve: "Approve gains",
       settle: "Settle",
       resettle: "Correct a result",
       facts: "Record a result",
@@ -170,7 +170,7 @@ export const house = {
       releaseFreeze: "Released a freeze",
       stopPayouts: "Stopped payouts, because the money does not add up",
       passLateBets: "Let late bets stand",
-      approveGains: "Approved gains of cash-outs",
+      approveGains: "Approved gains",
       recordStart: "Recorded the real start of a match",
       setTerms: "Set a customer's terms",
       setRules: "Changed the rules",

@@ -356,7 +356,7 @@ export const it: typeof strings = {
       review: (amount) =>
         `Puoi già giocare ${amount} del cash out. Potrai prelevare l’importo dopo la nostra verifica.`,
       approval: (amount) =>
-        `I guadagni di ${amount} del cash out attendono la nostra approvazione. Fino ad allora non puoi giocarli né prelevarli.`,
+        `I guadagni di ${amount} attendono la nostra approvazione mentre verifichiamo le quote. Fino ad allora non puoi giocarli né prelevarli.`,
     },
     pendingSum: "In sospeso",
     heldGains: (amount, until) =>

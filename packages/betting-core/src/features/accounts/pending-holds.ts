@@ -7,7 +7,7 @@ import { matchesDeciding, spansOfIncidents } from "../../state/tables/deciding-m
 import { betViewUnder, fateOf } from "../../state/views/bet-view.ts";
 import { isOpenBet, lacksResult } from "./is-open.ts";
 import { DAY_MS } from "./limit-windows.ts";
-import { type Hold, type Pending, type PendingStake, sumOfGains } from "./pending-table.ts";
+import { type Gain, type Hold, type Pending, type PendingStake, sumOfGains } from "./pending-table.ts";
 import { isSame, type SaleChange, type Staked } from "./purses-table.ts";
 
 export const PENDING_MS = DAY_MS;
@@ -19,7 +19,13 @@ const GAMES_MAX = 64;
 
 /** Returns the holds that last at that time. */
 export function holdsAt(state: BookState, { holds, gains }: Pending, at: number): Hold[] {
-  let lasting = withWaiting(holds, sumOfGains(gains, true));
+  let lasting = withWaiting(
+    holds,
+    sumOfGains(
+      gains.filter(({ wins }) => wins === 0),
+      true,
+    ),
+  );
   // Money only moves on to newer holds, so the newest hands its stakes back first.
   for (let place = lasting.length - 1; place >= 0; place--) {
     const hold = lasting[place]!;
@@ -44,6 +50,15 @@ export function moneyOf(state: BookState, hold: Hold, all: readonly Hold[]): num
 
 export function moneyOfAll(state: BookState, holds: readonly Hold[]): number {
   return sum(holds.map((hold) => moneyOf(state, hold, holds)));
+}
+
+/** How much of the wins that wait is in no hold. What pending money has won is in one. */
+export function winsOutside(holds: readonly Hold[], gains: readonly Gain[]): number {
+  const followed = holds.flatMap(({ stakes }) => stakes);
+  const heldOf = ({ of, amount }: Gain): number =>
+    sum(followed.map((each) => (isSame(each.of, of) ? mulDiv(amount, each.part, each.stake) : 0)));
+  const waiting = gains.filter(({ waits, wins }) => waits && wins > 0);
+  return sum(waiting.map((gain) => Math.max(0, gain.amount - heldOf(gain))));
 }
 
 export function withCashOut(

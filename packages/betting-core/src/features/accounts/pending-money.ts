@@ -11,30 +11,31 @@ import {
   moneyOf,
   moneyOfAll,
   PENDING_MS,
+  winsOutside,
   withCashOut,
   withoutPrice,
   withStake,
 } from "./pending-holds.ts";
-import { type Hold, type Pending, type PendingStake, sumOfGains } from "./pending-table.ts";
+import { type Hold, NOTHING_PENDING, type PendingStake, sumOfGains } from "./pending-table.ts";
 import type { SaleChange } from "./purses-table.ts";
-import { gainsAfter } from "./unapproved-gains.ts";
-
-const NOTHING: Pending = { holds: [], gains: [], free: 0, gone: 0 };
+import { gainsNow, waitingOf } from "./review-wins.ts";
+import { gainOfCashOut, gainsAfter } from "./unapproved-gains.ts";
 
 /** How much of the cash is pending at that time. @param gift a gain that waits may be locked as a part of the gift */
 export function pendingIn(state: BookState, account: number, cash: number, gift: number, at: number): number {
-  const row = state.pending.get(account);
-  if (row === undefined) return 0;
-  const held = cash - ownOf(state, cash, row.free, holdsAt(state, row, at));
-  return Math.max(held, Math.min(cash, state.pending.waitingOf(account) - gift));
+  const row = state.pending.get(account) ?? NOTHING_PENDING;
+  const waiting = waitingOf(state, account);
+  if (row === NOTHING_PENDING && waiting === 0) return 0;
+  const held = cash - ownOf(state, account, cash, row.free, holdsAt(state, row, at));
+  return Math.max(held, Math.min(cash, waiting - gift));
 }
 
 /** Says why that amount is pending. */
 export function pendingView(state: BookState, account: number, amount: number, at: number): PendingMoney {
-  const row = state.pending.get(account) ?? NOTHING;
+  const row = state.pending.get(account) ?? NOTHING_PENDING;
   const holds = holdsAt(state, row, at);
   const forResult = holds.filter((hold) => !isInInbox(state, hold, at) && moneyOf(state, hold, holds) > 0);
-  const approval = Math.min(amount, state.pending.waitingOf(account));
+  const approval = Math.min(amount, waitingOf(state, account));
   const awaited = forResult.reduce((sum, hold) => sum + moneyOf(state, hold, holds), 0);
   const result = Math.min(amount - approval, awaited);
   const until = trusted<UnixMillis>((forResult.at(-1)?.at ?? at) + PENDING_MS);
@@ -57,8 +58,8 @@ export function followPayment(
   const row = state.pending.get(account);
   if (row === undefined) return;
   const holds = holdsAt(state, row, state.at);
-  const free = ownOf(state, balance - gift, row.free, holds) + amount;
-  const gone = row.gone + Math.max(0, state.pending.waitingOf(account) - Math.max(0, balance));
+  const free = ownOf(state, account, balance - gift, row.free, holds) + amount;
+  const gone = row.gone + Math.max(0, waitingOf(state, account) - Math.max(0, balance));
   state.pending.store(account, { ...row, holds, free, gone });
 }
 
@@ -73,8 +74,8 @@ export function followStake(
   const row = state.pending.get(account);
   if (row === undefined || row.holds.length === 0) return;
   const lasting = holdsAt(state, row, state.at);
-  const own = ownOf(state, cash, row.free, lasting);
-  const stakeable = cash - own - state.pending.waitingOf(account);
+  const own = ownOf(state, account, cash, row.free, lasting);
+  const stakeable = cash - own - waitingOf(state, account);
   const { holds, taken } = withStake(state, lasting, bet, Math.min(fromCash, stakeable));
   state.pending.store(account, { ...row, holds, free: own - (fromCash - taken) });
 }
@@ -82,23 +83,33 @@ export function followStake(
 /** @param cash after the change, which has added `toCash` to it */
 export function followCashOut(state: BookState, change: SaleChange, cash: number, toCash: number): void {
   const { account, position } = change;
-  const row = state.pending.get(account) ?? NOTHING;
+  const row = state.pending.get(account) ?? NOTHING_PENDING;
   const isOn = state.rules?.pendingMoney === true;
-  if (!isOn && row === NOTHING) return;
+  if (!isOn && row === NOTHING_PENDING) return;
   const paid = (change.after ?? 0) - (change.before ?? 0);
   const lasting = holdsAt(state, row, state.at);
-  const gains = gainsAfter(state, row.gains, change);
+  const gains = gainsAfter(state, row.gains, gainOfCashOut(change));
   if (paid <= 0 || !isOn) {
     const holds = withoutPrice(lasting, position, Math.max(0, 0 - paid));
     return state.pending.store(account, { ...row, holds, gains });
   }
   const waiting = sumOfGains(gains, true) - sumOfGains(row.gains, true);
   const holds = withCashOut(state, lasting, change, { price: paid, amount: toCash, waiting });
-  const free = Math.min(cash - toCash, ownOf(state, cash, lasting.length === 0 ? 0 : row.free, holds));
+  const free = Math.min(
+    cash - toCash,
+    ownOf(state, account, cash, lasting.length === 0 ? 0 : row.free, holds),
+  );
   state.pending.store(account, { ...row, holds, gains, free });
 }
 
 /** Whatever else takes money from the account, such as a correction, takes the pending money before `free`. */
-function ownOf(state: BookState, cash: number, free: number, holds: readonly Hold[]): number {
-  return Math.min(cash, Math.max(free, cash - moneyOfAll(state, holds)));
+function ownOf(
+  state: BookState,
+  account: number,
+  cash: number,
+  free: number,
+  holds: readonly Hold[],
+): number {
+  const wins = Math.min(waitingOf(state, account), winsOutside(holds, gainsNow(state, account)));
+  return Math.min(cash, Math.max(free, cash - moneyOfAll(state, holds) - wins));
 }

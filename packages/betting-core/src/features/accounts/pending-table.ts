@@ -1,8 +1,9 @@
-// What the rule `pendingMoney` must remember of an account's cash-outs. An account has a row only while one of them is
-// pending, or has a gain that nobody has approved.
+// What the rules `pendingMoney` and `reviewGains` must remember. An account has a row only while one of its cash-outs is
+// pending, or while it has a gain that nobody has approved.
 
 import type { UserId } from "../../base/units.ts";
 import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
+import type { MovedOdds } from "./moved-odds.ts";
 import type { Staked } from "./purses-table.ts";
 
 export const PENDING: TableDeclaration = { tag: 150, section: 150, digestPart: "accounts" };
@@ -34,21 +35,26 @@ export interface Hold {
   readonly stakes: readonly PendingStake[];
 }
 
-/** What a cash-out has paid above its stake, at prices that one person could have made. */
+/** Why a gain is unusual: the bet took moved odds, or the person had made this profit in the days before. */
+export type Cause = MovedOdds | { readonly profit: number };
+
+/** What a cash-out or a win has paid above its stake, at prices that one person could have made. */
 export interface Gain {
   readonly of: Staked;
   readonly at: number;
-  /** The log indexes of its first and its last cash-out. */
+  /** The log indexes of its first cash-out or oldest winning bet, and of the entry that counted its newest part. */
   readonly from: number;
   readonly index: number;
-  /** More than 1 if a full list has joined gains. `of` and `at` are then those of the newest. */
+  /** One of the two is 0. The other is above 1 if a full list has joined gains, and the newest gives `of`, `at` and `cause`. */
   readonly cashOuts: number;
+  readonly wins: number;
   readonly stake: number;
   readonly amount: number;
-  /** It came beyond the default limit, so it can be neither staked nor withdrawn. */
+  /** It can be neither staked nor withdrawn. */
   readonly waits: boolean;
   /** Who had a hand in the prices. Null if the book does not know. */
   readonly by: readonly UserId[] | null;
+  readonly cause: Cause | null;
 }
 
 export interface Pending {
@@ -60,6 +66,8 @@ export interface Pending {
   /** A correction or a chargeback had taken this much of the gains that wait. A deposit does not take their place. */
   readonly gone: number;
 }
+
+export const NOTHING_PENDING: Pending = { holds: [], gains: [], free: 0, gone: 0 };
 
 export class PendingTable extends RecordTable<Pending> {
   /** The sum of all gains that do not wait. It follows from the rows, as the two lists of accounts do. */

@@ -3,6 +3,7 @@
 
 import { FixedColumn } from "../../base/columns/fixed-column.ts";
 import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
+import type { MovedOdds } from "./moved-odds.ts";
 
 export const PURSES: TableDeclaration = { tag: 60, section: 40, digestPart: "accounts" };
 
@@ -21,6 +22,7 @@ export interface SaleChange {
   /** The customer made it earlier, and a corrected start lets it count again. */
   readonly isRestored: boolean;
   readonly games: readonly number[];
+  readonly moved: MovedOdds | undefined;
   /** The price before and after the change. Null while the bet is not sold. */
   readonly before: number | null;
   readonly after: number | null;

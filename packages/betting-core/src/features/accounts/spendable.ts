@@ -6,18 +6,19 @@ import { type MinorUnits, trusted } from "../../base/units.ts";
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { balanceOrWelcome } from "./open-account.ts";
+import { waitingOf } from "./review-wins.ts";
 
 /** An account may have this many waiting requests. More would let it delay all others, because they share one queue. */
 export const WAITING_MAX = 20;
 
 /** @param account 0 for the one that the current command would open */
 export function spendableOf(state: BookState, account: number): number {
-  return balanceOrWelcome(state, account) - state.waiting.heldBy(account) - state.pending.waitingOf(account);
+  return balanceOrWelcome(state, account) - state.waiting.heldBy(account) - waitingOf(state, account);
 }
 
 export function tooLittleToStake(state: BookState, account: number): RejectionOf<"insufficient_balance"> {
   const held = trusted<MinorUnits>(state.waiting.heldBy(account));
-  const unapproved = trusted<MinorUnits>(state.pending.waitingOf(account));
+  const unapproved = trusted<MinorUnits>(waitingOf(state, account));
   return {
     code: "insufficient_balance",
     balance: trusted(balanceOrWelcome(state, account)),

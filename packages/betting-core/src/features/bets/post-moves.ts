@@ -21,7 +21,9 @@ import {
 import type { DepartureRecord } from "../../state/tables/departures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { betView } from "../../state/views/bet-view.ts";
+import { movedOddsOfBet } from "../accounts/moved-odds.ts";
 import { noteSale } from "../accounts/purses.ts";
+import { reviewsWins, reviewWin, winOfBet } from "../accounts/review-wins.ts";
 
 /** What the record of a move is to say besides the move. */
 export interface MoveMarks extends Pick<DepartureRecord, "forced" | "replacedBy" | "original"> {
@@ -99,6 +101,8 @@ export function settleMoved(state: BookState, game: GameRecord, move: Move): voi
   const paid = paidByRule(state, rule, bet, after) - paidByRule(state, rule, bet, before);
   const staked = after - before;
   if (comesBack(move)) state.post(state.ownerOf(bet), closingCause(rule), bet, paid, 0 - staked);
+  const winOn = (stake: number): number => Math.max(0, paidByRule(state, rule, bet, stake) - stake);
+  if (reviewsWins(state)) reviewWin(state, winOfBet(state, bet, staked, winOn(after) - winOn(before)));
   const decidedAt = decidedAtOf(game);
   if (decidedAt === undefined || countOf(rule.status) === 0) return;
   const bets = Math.sign(after) - Math.sign(before);
@@ -182,6 +186,7 @@ function countCashOut(
     stake,
     wholeStake: state.bets.stake.get(bet),
     games: [id],
+    moved: reviewsWins(state) ? movedOddsOfBet(state, bet) : undefined,
     before: sign === 1 ? null : price,
     after: sign === 1 ? price : null,
     isRestored: sign === 1 && cashOut.index < state.index,

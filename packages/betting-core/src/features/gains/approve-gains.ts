@@ -1,4 +1,4 @@
-// A second person has seen the gains of these customers' cash-outs. The node checks that it is one: see `mayHaveCaused`.
+// An admin has seen the gains of these customers. The node checks whether it takes a second one: see `mayHaveCaused`.
 
 import { fieldsOf, listOf, number, userId } from "../../base/bytes/layout.ts";
 import { invalid } from "../../base/rejected.ts";
@@ -14,7 +14,7 @@ export const APPROVED_CUSTOMERS_MAX = 200;
 export interface ApproveGains extends Envelope {
   readonly type: "approveGains";
   readonly userIds: readonly UserId[];
-  /** It covers their cash-outs up to this log index, and so none that the approver has not seen. */
+  /** It covers their gains up to this log index, and so none that the approver has not seen. */
   readonly upTo: number;
 }
 
@@ -34,15 +34,16 @@ export const approveGains: Declaration<ApproveGains, Changed> = {
     if (userIds.length === 0 || userIds.length > APPROVED_CUSTOMERS_MAX)
       return invalid("userIds", `must name 1 to ${APPROVED_CUSTOMERS_MAX} customers`);
     if (upTo >= state.index) return invalid("upTo", "must be the log index of an earlier entry");
-    const after = { customers: 0, cashOuts: 0, amount: 0, upTo };
+    const after = { customers: 0, cashOuts: 0, wins: 0, amount: 0, upTo };
     for (const account of userIds.map((user) => accounts.find(user))) {
       const row = account === 0 ? undefined : pending.get(account);
       const approved = row?.gains.filter(({ index }) => index <= upTo) ?? [];
       if (row === undefined || approved.length === 0) continue;
       pending.store(account, { ...row, gains: row.gains.slice(approved.length), gone: 0 });
       after.customers++;
-      for (const { cashOuts, amount } of approved) {
+      for (const { cashOuts, wins, amount } of approved) {
         after.cashOuts += cashOuts;
+        after.wins += wins;
         after.amount += amount;
       }
     }

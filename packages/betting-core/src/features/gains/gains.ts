@@ -1,19 +1,28 @@
-// The gains of cash-outs that nobody has approved, as staff and the node's guard see them.
+// The gains that nobody has approved, as staff and the node's guard see them.
 
 import { present } from "../../base/present.ts";
-import { type BetId, type MinorUnits, trusted, type UnixMillis, type UserId } from "../../base/units.ts";
+import {
+  type BetId,
+  type GameId,
+  type MinorUnits,
+  type Odds,
+  trusted,
+  type UnixMillis,
+  type UserId,
+} from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { GainsWatch } from "../../state/tables/hands-table.ts";
-import { type Gain, sumOfGains } from "../accounts/pending-table.ts";
+import { type Cause, type Gain, sumOfGains } from "../accounts/pending-table.ts";
 import { defaultLimitOf, rulesOf } from "../house/rules.ts";
 import { APPROVED_CUSTOMERS_MAX } from "./approve-gains.ts";
 
-/** What a cash-out has paid above its stake. It names either a single or a multiple. */
+/** What a cash-out or a win has paid above its stake. It names either a single or a multiple. */
 export interface GainView {
   readonly betId?: BetId;
   readonly multipleId?: number;
-  /** Above 1, the item also stands for earlier cash-outs of the customer, and has the sums of all. */
+  /** One of the two is 0. Above 1, the item also stands for earlier gains of the customer, and has the sums of all. */
   readonly cashOuts: number;
+  readonly wins: number;
   readonly at: UnixMillis;
   readonly stake: MinorUnits;
   readonly gain: MinorUnits;
@@ -21,6 +30,10 @@ export interface GainView {
   readonly waits: boolean;
   /** Who had a hand in the prices. It is absent if anybody may have. */
   readonly pricedBy?: readonly UserId[];
+  /** It is unusual because the bet took `odds` on an outcome that also stood at `usual`. */
+  readonly movedOdds?: { readonly gameId: GameId; readonly odds: Odds; readonly usual: Odds };
+  /** It is unusual because the person had already made this profit within seven days. */
+  readonly streak?: MinorUnits;
 }
 
 /** The gains of one customer that nobody has approved yet. */
@@ -32,7 +45,7 @@ export interface CustomerGains {
   readonly gains: readonly GainView[];
 }
 
-/** The gains of cash-outs that one person could have caused, and that no second person has approved. */
+/** The gains that one person could have caused, and that nobody has approved. */
 export interface UnapprovedGains {
   /** The gains that do not wait add up to `allowed`. One that would take this sum above `limit` waits. */
   readonly limit: MinorUnits;
@@ -41,7 +54,7 @@ export interface UnapprovedGains {
   readonly customers: readonly CustomerGains[];
 }
 
-/** The gains of cash-outs under the rule `pendingMoney`. */
+/** The gains that the rules `pendingMoney` and `reviewGains` count. */
 export interface Gains {
   /** What `watchGains` has last said. */
   watch(): GainsWatch;
@@ -49,6 +62,10 @@ export interface Gains {
   unapproved(): UnapprovedGains;
   /** Whether this person may have made the prices behind a gain that `approveGains` would cover. */
   mayHaveCaused(person: UserId, userIds: readonly UserId[], upTo: number): boolean;
+  /** Whether `approveGains` would cover an unusual gain. */
+  hasUnusual(userIds: readonly UserId[], upTo: number): boolean;
+  /** How many customers have a gain that waits. */
+  customersWaiting(): number;
 }
 
 export function gainsOf(state: BookState): Gains {
@@ -61,6 +78,9 @@ export function gainsOf(state: BookState): Gains {
     unapproved: () => unapprovedOf(state),
     mayHaveCaused: (person, userIds, upTo) =>
       userIds.flatMap(ofUser).some(({ index, by }) => index <= upTo && (by?.includes(person) ?? true)),
+    hasUnusual: (userIds, upTo) =>
+      userIds.flatMap(ofUser).some(({ index, cause }) => index <= upTo && cause !== null),
+    customersWaiting: () => state.pending.waiting.size,
   };
 }
 
@@ -89,14 +109,23 @@ function unapprovedOf(state: BookState): UnapprovedGains {
   };
 }
 
-function gainView({ of, cashOuts, at, stake, amount, waits, by }: Gain): GainView {
+function gainView({ of, cashOuts, wins, at, stake, amount, waits, by, cause }: Gain): GainView {
   return {
     ...("bet" in of ? { betId: trusted<BetId>(of.bet) } : { multipleId: of.multiple }),
     cashOuts,
+    wins,
     at: trusted(at),
     stake: trusted(stake),
     gain: trusted(amount),
     waits,
     ...present("pricedBy", by ?? undefined),
+    ...(cause && causeView(cause)),
+  };
+}
+
+function causeView(cause: Cause): Pick<GainView, "movedOdds" | "streak"> {
+  if ("profit" in cause) return { streak: trusted<MinorUnits>(cause.profit) };
+  return {
+    movedOdds: { gameId: trusted(cause.game), odds: trusted(cause.odds), usual: trusted(cause.usual) },
   };
 }

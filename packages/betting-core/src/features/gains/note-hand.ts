@@ -31,8 +31,8 @@ type Touched = { readonly fixtureId: number } | { readonly gameId: number };
 /** Call it for an accepted command. A match keeps its row while the rule is off, so that no hand is missed. */
 export function noteHand(state: BookState, command: DeclaredCommand, outcome: AcceptedOutcome): void {
   const { hands, games, rules } = state;
-  if (outcome.type === "putFixture" && outcome.result === "created" && rules?.pendingMoney === true)
-    hands.put(outcome.fixtureId, []);
+  const isOn = rules?.pendingMoney === true || rules?.reviewGains === true;
+  if (outcome.type === "putFixture" && outcome.result === "created" && isOn) hands.put(outcome.fixtureId, []);
   const touched = hands.count === 0 || command.actor === SYSTEM ? undefined : touchedBy(command, outcome);
   if (touched === undefined || ("gameId" in touched && games.isArchived(touched.gameId))) return;
   const fixture = "gameId" in touched ? games.get(touched.gameId)?.desk?.fixture : touched.fixtureId;

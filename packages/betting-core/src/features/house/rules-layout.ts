@@ -67,6 +67,7 @@ export const LAST_RULES = {
     SINCE.lagAndCards,
     orNull(fieldsOf<Partial<InPlayRules>>({ feedLagMs: optional(number), handLagMs: optional(number) })),
   ),
+  reviewGains: added(SINCE.pendingMoney, flag),
   risk: added(
     SINCE.risk,
     orNull(

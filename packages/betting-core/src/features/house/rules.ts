@@ -80,6 +80,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("showNotices", change.showNotices ?? before.showNotices),
     ...present("pendingMoney", change.pendingMoney ?? before.pendingMoney),
     ...(inPlay && { inPlay: filledInPlayRules(inPlay) }),
+    ...present("reviewGains", change.reviewGains ?? before.reviewGains),
     ...(risk && { risk: filledRiskRules(risk) }),
   };
 }

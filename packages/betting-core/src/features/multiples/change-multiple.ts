@@ -11,6 +11,8 @@ import { ALL_MULTIPLES, countResult, NO_MATCH } from "../../state/results/count-
 import type { ResultSums } from "../../state/results/results-table.ts";
 import { setDesk } from "../../state/tables/game-record.ts";
 import { noteSale } from "../accounts/purses.ts";
+import { reviewsWins, reviewWin } from "../accounts/review-wins.ts";
+import { movedLegsOf, withMovedLegs } from "./moved-legs.ts";
 import { type MultipleCashOut, type MultipleRecord, picksOf, withDue } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";
 
@@ -76,7 +78,7 @@ export function changeMultiple(
   const hasEnded = before.endedAt !== null || status !== "open";
   const endsFirst = before.endedAt === null && hasEnded;
   const after: MultipleRecord = {
-    ...due,
+    ...withMovedLegs(state, due),
     lastRow,
     endedAt: endsFirst ? at : before.endedAt,
     changedAt: hasEnded ? at : null,
@@ -94,6 +96,7 @@ export function changeMultiple(
   const record = storeMultiple(state, id, before, after);
   if (status === "void" || before.status === "void")
     state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? unsoldOf(after).cost : 0);
+  if (reviewsWins(state)) reviewResult(state, id, before, after);
   countChange(state, id, before, after);
   for (const each of repriced) countCashOut(state, id, after, each);
   state.events.push({
@@ -104,6 +107,24 @@ export function changeMultiple(
   });
   state.emitBalance(account, cause);
   return gain;
+}
+
+function reviewResult(state: BookState, id: number, before: MultipleRecord, after: MultipleRecord): void {
+  const winOf = (multiple: MultipleRecord): number =>
+    multiple.status === "cashedOut" ? 0 : Math.max(0, sumsOf(multiple).result);
+  const amount = winOf(after) - winOf(before);
+  if (amount === 0) return;
+  reviewWin(state, {
+    account: after.account,
+    position: { multiple: id },
+    wins: 1,
+    index: after.index,
+    stake: sumsOf(after).staked,
+    games: picksOf(after).map(({ game }) => game),
+    amount,
+    moved: movedLegsOf(state, amount > 0 ? after : before)[0],
+    uncounted: 0,
+  });
 }
 
 function ledgerCauseOf(cause: BalanceCause, opens: number): number {
@@ -173,6 +194,7 @@ function countCashOut(state: BookState, id: number, multiple: MultipleRecord, re
     stake,
     wholeStake: cost,
     games,
+    moved: movedLegsOf(state, multiple)[0],
     before,
     after,
     isRestored,

@@ -3,6 +3,7 @@
 import type { CashOutMade, MultipleDue } from "../../state/due/due.ts";
 import type { GradedPick, StakedLegs } from "../../state/due/lines.ts";
 import type { BetStatus } from "../../views.ts";
+import type { MovedOdds } from "../accounts/moved-odds.ts";
 
 /**
  * A multiple of one line is reserved in the game of one of its legs, the anchor. reserves.ts explains why that is
@@ -49,6 +50,8 @@ export interface MultipleRecord extends Claim {
   readonly partRows?: readonly (readonly [row: number, opens: number])[] | undefined;
   /** In a book with seasons, it counts for this fixture from its first end on. It is 0 for a game without one. */
   readonly match?: number | undefined;
+  /** Under the rule `reviewGains`: the legs that were found to have moved odds. */
+  readonly movedLegs?: readonly MovedOdds[] | undefined;
 }
 
 /** What held when a multiple, or a part of it, was sold. A corrected leg prices the cash-out again by it. */

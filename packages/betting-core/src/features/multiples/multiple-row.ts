@@ -26,6 +26,7 @@ export interface MultipleRow {
   readonly cashOuts?: readonly MultipleCashOut[];
   readonly partRows?: MultipleRecord["partRows"];
   readonly match?: number;
+  readonly movedLegs?: MultipleRecord["movedLegs"];
 }
 
 /** These are the places of a row's first numbers. */
@@ -64,7 +65,7 @@ const GRADE_AT = 12;
 
 /** @param version that of the book, which decides how cash-outs are stored */
 export function rowOf(multiple: MultipleRecord, version: number): MultipleRow {
-  const { anchor, folds, parts, corrections, cashOuts, partRows, match } = multiple;
+  const { anchor, folds, parts, corrections, cashOuts, partRows, match, movedLegs } = multiple;
   const all = [
     multiple.account,
     multiple.stake,
@@ -99,7 +100,8 @@ export function rowOf(multiple: MultipleRecord, version: number): MultipleRow {
   const row = corrections.length === 0 ? { numbers } : { numbers, corrections };
   const sold = cashOuts.length === 0 ? row : { ...row, ...storedCashOuts(cashOuts, version) };
   const parted = partRows === undefined ? sold : { ...sold, partRows };
-  return match === undefined ? parted : { ...parted, match };
+  const marked = movedLegs === undefined ? parted : { ...parted, movedLegs };
+  return match === undefined ? marked : { ...marked, match };
 }
 
 function storedCashOuts(cashOuts: readonly MultipleCashOut[], version: number): Partial<MultipleRow> {
@@ -152,7 +154,7 @@ export function isVoidedIn({ numbers }: MultipleRow, game: number): boolean {
 const NO_CORRECTIONS: readonly MultipleCorrection[] = [];
 
 export function recordOf(row: MultipleRow): MultipleRecord {
-  const { numbers, corrections = NO_CORRECTIONS, partRows, match } = row;
+  const { numbers, corrections = NO_CORRECTIONS, partRows, match, movedLegs } = row;
   let at = HEAD_LENGTH + 1 + numbers[HEAD_LENGTH]!;
   const folds = numbers.slice(HEAD_LENGTH + 1, at);
   const parts = Array<Leg[]>(numbers[at++]!);
@@ -192,6 +194,7 @@ export function recordOf(row: MultipleRow): MultipleRecord {
     cashOuts: cashOutsOf(row, parts),
     partRows,
     match,
+    movedLegs,
   };
 }
 

@@ -13,6 +13,7 @@ import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.t
 import { storeMultiple } from "./store-multiple.ts";
 import { isResting } from "../freezes/failing-often.ts";
 import { workOn } from "../freezes/failed-work.ts";
+import { withMovedLegs } from "./moved-legs.ts";
 
 /** A tick that reaches either limit takes about 10 ms. */
 const VISITS_PER_TICK = 1_024;
@@ -84,7 +85,7 @@ function regrade(state: BookState, id: number, multiple: MultipleRecord): number
     repricedBy(multiple, due).length > 0
   )
     return changeMultiple(state, id, multiple, due, correctionOf(state, multiple, due, facts));
-  if (due.parts !== multiple.parts) storeMultiple(state, id, multiple, due);
+  if (due.parts !== multiple.parts) storeMultiple(state, id, multiple, withMovedLegs(state, due));
   return 0;
 }
 

@@ -81,6 +81,7 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("showNotices", rules.showNotices?.toString()),
     ...present("pendingMoney", rules.pendingMoney?.toString()),
     ...present("inPlay", rules.inPlay && JSON.stringify(rules.inPlay)),
+    ...present("reviewGains", rules.reviewGains?.toString()),
     ...present("risk", rules.risk && JSON.stringify(rules.risk)),
   };
 }

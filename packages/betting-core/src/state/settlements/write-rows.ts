@@ -11,6 +11,9 @@ import { firstRowOf, type OwedRow, owedRows } from "./settlement.ts";
 import { SweptSums } from "./swept-sums.ts";
 import { owedTo } from "./unwritten-rows.ts";
 
+/** Storing an unusual gain can take as long as writing so many bets. */
+const BETS_PER_GAIN = 32;
+
 /** Processes up to `count` bets, oldest settlement and oldest bet first. */
 export function writeDueRows(state: BookState, count: number): void {
   const { settlements, order } = state;
@@ -18,10 +21,10 @@ export function writeDueRows(state: BookState, count: number): void {
   sweepNextSlice(state);
   for (let first = settlements.list[0]; first !== undefined && left > 0; first = settlements.list[0]) {
     const end = Math.min(first.bets, first.done + left);
-    left -= end - first.done;
     const game = state.games.get(first.game) as GameRecord;
     const decidedAt = decidedAtOf(game);
-    while (first.done < end) {
+    const review = state.reviewerOf(first);
+    while (first.done < end && left > 0) {
       if (first.done % STRIDE === 0) prefetch(state, first, end);
       const place = ++first.done;
       const bet = order.betAt(first.game, place);
@@ -29,6 +32,7 @@ export function writeDueRows(state: BookState, count: number): void {
       const credited = first.credited.get(account);
       // The sums of a credited account are not read again.
       if (credited === undefined) first.sums?.turn(state, first, place, bet, account);
+      left -= credited === undefined && review?.(bet) === true ? BETS_PER_GAIN : 1;
       const rows = owedRows(state, first, first.effects, bet, firstRowOf(first, place));
       const change = resultChangeOf(state, first, bet, rows);
       if (change !== undefined && decidedAt !== undefined) countSingle(state, decidedAt, bet, game, change);
@@ -80,6 +84,7 @@ function sweepBacklog(state: BookState): void {
  * account.
  */
 export function credit(state: BookState, account: number): void {
+  state.reviewOwed(account);
   for (const { settlement, gain, released, last } of owedTo(state, account)) {
     write(state, settlement, { ...last, gain, released }, account);
     settlement.credited.set(account, last.row);

@@ -1,11 +1,11 @@
-// Who has had a hand in the prices of a match, and whose hands the book watches. With these it knows which gains of
-// cash-outs need a second person, and who may be that person.
+// Who has had a hand in the prices of a match, and whose hands the book watches. With these it knows which gains need
+// approval, and who may give it.
 
 import type { UserId } from "../../base/units.ts";
 import type { BookState } from "../book-state.ts";
 import { RecordTable, type TableDeclaration } from "./record-table.ts";
 
-/** A row is a fixture that was created under the rule `pendingMoney`. Anybody may have priced one that has no row. */
+/** A row is a fixture that was created under `pendingMoney` or `reviewGains`. Anybody may have priced one that has no row. */
 export const HANDS: TableDeclaration = { tag: 151, section: 151, digestPart: "games" };
 export const WATCH: TableDeclaration = { tag: 152, section: 152, digestPart: "counters" };
 

@@ -38,6 +38,7 @@ export async function liveDensely(stage: Stage): Promise<void> {
     for (let step = 0; step < STEPS; step++) {
       if (step === raiseAt) raise(stage);
       followRisk(stage, step);
+      followGains(stage);
       if (step === restartAt) await stage.restart();
       stage.wait(stage.dice.pick([0, 1, 1, MINUTE]));
       stage.dice.weighted(MOVES)(stage);
@@ -87,6 +88,16 @@ function followRisk(stage: Stage, step: number): void {
   if (step === 20) stage.send("linkAccounts", { userId, otherId, by: "staff", reason });
   if (step >= 45 && stage.book.persons.of(userId).accounts.length > 0)
     stage.send("partAccounts", { userIds: [userId], reason });
+}
+
+/** A quarter of the lives review gains, under a default limit that a few of them fill. */
+function followGains(stage: Stage): void {
+  if (stage.version < 5 || stage.seed % 8 > 1) return;
+  if (stage.book.rules().reviewGains === undefined)
+    stage.send("setRules", { reviewGains: true, pricing: { margin: 100, marginMax: 300 }, reason });
+  for (const { wins, waits, betId } of stage.book.gains.unapproved().customers.flatMap(({ gains }) => gains))
+    if (waits && wins > 0)
+      stage.met.add(betId === undefined ? "a multiple's win that waits" : "a single's win that waits");
 }
 
 function notePendingMoney(stage: Stage, userId: UserId): void {

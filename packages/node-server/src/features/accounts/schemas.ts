@@ -48,7 +48,7 @@ export const PendingMoney = closed({
       reason: Type.Enum(["result", "review", "approval"], {
         description:
           "result: the matches have no results yet. review: the cash-out waits in the inbox. " +
-          "approval: the gain waits for a second person, and cannot be staked either",
+          "approval: the gain waits for an admin, and cannot be staked either",
       }),
       amount: Count,
       until: Type.Optional(Time),

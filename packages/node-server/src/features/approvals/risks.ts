@@ -35,7 +35,14 @@ type RisksByRoute = {
     : never]: (request: RequestOf<Declared[Name]>, situation: Situation) => Risks;
 };
 
-const PAYMENT_RULES = ["payments", "allowance", "holdSaleGains", "pendingMoney", "payoutsByClaim"];
+const PAYMENT_RULES = [
+  "payments",
+  "allowance",
+  "holdSaleGains",
+  "pendingMoney",
+  "reviewGains",
+  "payoutsByClaim",
+];
 const HIGH_LIMIT = "A limit is above the default.";
 const OLD_PRICES = "Old prices would return to a market whose limit is above the default.";
 
@@ -57,6 +64,8 @@ export const RISKS: RisksByRoute = {
   "POST /api/admin/gains/approve"({ body: { userIds, upTo } }, { book, actor }) {
     // Otherwise it would cover a cash-out that comes between this test and the command.
     if (upTo > book.index) throw invalidField("/upTo", "must be the log index of an earlier entry");
+    if (book.gains.hasUnusual(userIds as UserId[], upTo))
+      return { bankroll: "An unusual gain would be paid." };
     const isOwn = book.gains.mayHaveCaused(actor, userIds as UserId[], upTo);
     return { bankroll: isOwn && "Whoever asks may have had a hand in the prices behind these gains." };
   },

@@ -12,7 +12,8 @@ export async function keepWatch(
   { reply, deadline }: Pick<WriteCall, "reply" | "deadline">,
 ): Promise<void> {
   const { book } = machine;
-  if (book.rules().pendingMoney !== true) return;
+  const { pendingMoney, reviewGains } = book.rules();
+  if (pendingMoney !== true && reviewGains !== true) return;
   const known = book.gains.watch();
   const needsApproval = secondPerson.isRequiredFor("bankroll");
   const own = ownFeedOf(reply.request.identity);

@@ -78,6 +78,11 @@ export const openingRuleFields = {
         "while it waits in the inbox. It takes the place of holdSaleGains",
     }),
   ),
+  reviewGains: Type.Optional(
+    Type.Boolean({
+      description: "An unusual gain can be neither staked nor withdrawn until an admin approves it",
+    }),
+  ),
   confirmResults: Type.Optional(
     Type.Enum(["oneSource", "twoSources", "person"], {
       description: "Who must confirm a result or a real start before a feed records it; absent is oneSource",

@@ -51,7 +51,7 @@ const InboxAnswer = closed({
   ),
   gains: Type.Optional(
     Type.Array(CustomerGains, {
-      description: "Unapproved gains of cash-outs, once one waits or they have taken half of their limit",
+      description: "Unapproved gains, once one waits or they have taken half of their limit",
     }),
   ),
 });

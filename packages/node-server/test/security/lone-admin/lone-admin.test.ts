@@ -38,7 +38,7 @@ describe("he rigs one leg of a double, and the other gets a true result", { time
   const setting = { hasResults: true, routes: /^(?:POST \/api\/multiples|PUT \/api\/games\/:id\/prices)$/ };
 
   it("without pending money, each result renews the bound", async () => {
-    const rules = { ...RECOMMENDED_RULES, pendingMoney: false, holdSaleGains: true };
+    const rules = { ...RECOMMENDED_RULES, pendingMoney: false, reviewGains: false, holdSaleGains: true };
     const { best, gainedBy } = await search(1, 400, { ...setting, rules });
     expect(best.gain).toBeGreaterThan(DEFAULT_LIMIT);
     expect(gainedBy).toContain("POST /api/multiples/:id/cash-out");

@@ -11,7 +11,7 @@ type Customers = NonNullable<Inbox["gains"]>;
 
 const words = inbox.gains;
 
-/** The gains of cash-outs that need a second person. One press approves exactly those that are shown. */
+/** The gains that need approval. One press approves exactly those that are shown. */
 export function UnapprovedGains({ customers }: { customers: Customers }) {
   const sum = customers.flatMap(({ gains }) => gains).reduce((total, { gain }) => total + gain, 0);
   const waiting = customers.reduce((total, customer) => total + customer.waiting, 0);
@@ -38,11 +38,13 @@ export function UnapprovedGains({ customers }: { customers: Customers }) {
 }
 
 function GainLine({ userId, gain }: { userId: string; gain: Customers[number]["gains"][number] }) {
-  const { betId, multipleId = 0, cashOuts, at, pricedBy } = gain;
+  const { betId, multipleId = 0, cashOuts, wins, at, pricedBy, movedOdds, streak } = gain;
   const facts = [
-    words.item(formatMoney(gain.gain), formatMoney(gain.stake)),
-    cashOuts > 1 && words.earlier(cashOuts - 1),
+    (wins > 0 ? words.win : words.cashOut)(formatMoney(gain.gain), formatMoney(gain.stake)),
+    cashOuts + wins > 1 && words.earlier(cashOuts + wins - 1),
     formatTime(at),
+    movedOdds && words.movedOdds(movedOdds.odds, movedOdds.usual),
+    streak && words.streak(formatMoney(streak)),
     pricedBy && words.pricedBy(pricedBy.map(userName).join(", ")),
     gain.waits && words.waits,
   ];

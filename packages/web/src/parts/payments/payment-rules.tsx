@@ -20,12 +20,13 @@ export function PaymentRules() {
   const rules = knownRules.value;
   if (!rules) return null;
   const { payments = "self", verifiedOnly = false, table = false, holdSaleGains = false, allowance } = rules;
-  const { payoutsByClaim = false, pendingMoney = false } = rules;
+  const { payoutsByClaim = false, pendingMoney = false, reviewGains = false } = rules;
   const canHold = rules.version >= HOLDS_SINCE;
   const ofWithdrawals: [string, string][] = [
     pendingMoney
       ? [words.pendingMoney, words.yes]
       : [words.holdSaleGains, holdSaleGains ? words.yes : words.no],
+    [words.reviewGains, reviewGains ? words.yes : words.no],
     [words.payoutsByClaim, payoutsByClaim ? words.yes : words.no],
   ];
   return (
@@ -42,7 +43,10 @@ export function PaymentRules() {
           <Choice name="payments" label={words.payments} choices={words.modes} initial={payments} />
           <Checkbox name="verifiedOnly" label={words.verifiedOnly} initial={verifiedOnly} />
           {rules.version >= PENDING_SINCE && (
-            <Checkbox name="pendingMoney" label={words.pendingMoney} initial={pendingMoney} />
+            <>
+              <Checkbox name="pendingMoney" label={words.pendingMoney} initial={pendingMoney} />
+              <Checkbox name="reviewGains" label={words.reviewGains} initial={reviewGains} />
+            </>
           )}
           {canHold && <Checkbox name="holdSaleGains" label={words.holdSaleGains} initial={holdSaleGains} />}
           {canHold && (
@@ -93,11 +97,13 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
   const table = form.has("table");
   const holdSaleGains = form.has("holdSaleGains");
   const pendingMoney = form.has("pendingMoney");
+  const reviewGains = form.has("reviewGains");
   const payoutsByClaim = form.has("payoutsByClaim");
   // These may need a second admin, so they are sent only when they change.
   const guarded = {
     ...(holdSaleGains !== (before.holdSaleGains ?? false) && { holdSaleGains }),
     ...(pendingMoney !== (before.pendingMoney ?? false) && { pendingMoney }),
+    ...(reviewGains !== (before.reviewGains ?? false) && { reviewGains }),
     ...(payoutsByClaim !== (before.payoutsByClaim ?? false) && { payoutsByClaim }),
     ...(payments !== (before.payments ?? "self") && { payments }),
     ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),

@@ -1,0 +1,90 @@
+// Finds odds that were far above the market's own other prices. The book cannot know a true price, but it has these.
+
+import { ODDS_SCALE } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { type GameRecord, NONE } from "../../state/tables/game-record.ts";
+import { peopleBehind } from "../../state/tables/hands-table.ts";
+import { DAY_MS } from "./limit-windows.ts";
+
+/** A bet took `odds` on an outcome of this market, which also stood at `usual`. Both are in ten-thousandths. */
+export interface MovedOdds {
+  readonly game: number;
+  readonly odds: number;
+  readonly usual: number;
+}
+
+/** Longer spans would take the slow drift of an outright for a move. */
+const BEFORE_MS = 7 * DAY_MS;
+const AFTER_MS = DAY_MS;
+/** In play, goals and the clock move prices far. So only odds count that rose and fell back, each within this time. */
+const IN_PLAY_MS = 5 * 60_000;
+
+/**
+ * Returns the move behind a pick, if a person had a hand in its market. It reads no file.
+ *
+ * @param taken the agreed odds. A builder's pick has none, and counts with those of its market
+ */
+export function movedOddsOf(
+  state: BookState,
+  { game: id, position }: { readonly game: number; readonly position: number },
+  placed: { readonly at: number; readonly index: number },
+  taken?: number,
+): MovedOdds | undefined {
+  const game = state.games.isArchived(id) ? undefined : state.games.get(id);
+  if (!game?.quotes?.changes) return undefined;
+  const { at, index } = placed;
+  const start = game.text.startsAt === NONE ? Infinity : game.text.startsAt;
+  const isInPlay = at >= start;
+  const from = at - (isInPlay ? IN_PLAY_MS : BEFORE_MS);
+  const until = isInPlay ? at + IN_PLAY_MS : Math.min(at + AFTER_MS, start - 1);
+  // A non-runner shortens the other prices, and a deduction answers for that.
+  const lastIndex = game.withdrawn.find((each) => each.index > index)?.index ?? Infinity;
+  let [before, shown, after] = [Infinity, 0, Infinity];
+  eachPrice(game, position, (price, setAt, setIndex) => {
+    if (setIndex <= index) {
+      before = setAt < from ? price : Math.min(before, price);
+      shown = price;
+    } else if (setAt <= until && setIndex < lastIndex) after = Math.min(after, price);
+  });
+  const odds = taken ?? shown;
+  const usual = isInPlay ? Math.max(before, after) : Math.min(before, after);
+  return isFarAbove(odds, usual) && peopleBehind(state, [id])?.length !== 0
+    ? { game: id, odds, usual }
+    : undefined;
+}
+
+export function movedOddsOfBet(state: BookState, bet: number): MovedOdds | undefined {
+  const { game, outcome, at, index, odds } = state.bets;
+  const pick = { game: game.get(bet), position: outcome.get(bet) };
+  return movedOddsOf(state, pick, { at: at.get(bet), index: index.get(bet) }, odds.get(bet));
+}
+
+/** The outcome's highest and lowest price, if they are far apart. @param taken odds that the history may have left out */
+export function widestMoveOf(game: GameRecord, position: number, taken = 0): MovedOdds | undefined {
+  if (game.quotes === null) return undefined;
+  let [usual, odds] = [Infinity, taken];
+  eachPrice(game, position, (price) => {
+    usual = Math.min(usual, price);
+    odds = Math.max(odds, price);
+  });
+  return isFarAbove(odds, usual) ? { game: game.text.id, odds, usual } : undefined;
+}
+
+/** Twice the odds, or a chance that is lower by a tenth. */
+function isFarAbove(odds: number, usual: number): boolean {
+  return odds >= 2 * usual || 10 * ODDS_SCALE * (odds - usual) >= odds * usual;
+}
+
+/** Visits the prices at which the outcome was offered, oldest first. The history may lack the present one. */
+function eachPrice(
+  { quotes, text }: GameRecord,
+  position: number,
+  visit: (price: number, at: number, index: number) => void,
+): void {
+  const { points, at, index } = quotes!;
+  for (let point = 0; point < points.length; point += 2 + text.labels.length) {
+    const price = points[point + 2 + position]!;
+    if (price > 0) visit(price, points[point + 1]!, points[point]!);
+  }
+  if (text.virtual[position]! > 0) visit(text.virtual[position]!, at, index);
+}

@@ -206,6 +206,17 @@ describe("a stake", () => {
     expect(moneyOf(purse)).toEqual([100, PRICE - 2 * PENDING_STAKES_MAX]);
   });
 
+  test("beyond those bets frees no winnings either, until the cash-out has its result", () => {
+    const purse = afterCashOut();
+    for (let count = 0; count < PENDING_STAKES_MAX; count++) purse.bet(2, 2);
+    purse.bet(3, 1_000);
+    purse.settle(3);
+    const pending = PRICE - 2 * PENDING_STAKES_MAX + 900;
+    expect(moneyOf(purse)).toEqual([2_000, pending]);
+    purse.settle(1);
+    expect(purse.free).toBe(2_000 + pending);
+  });
+
   test("makes room for itself among bets that have ended", () => {
     const purse = afterCashOut();
     for (let count = 0; count < PENDING_STAKES_MAX; count++) purse.bet(2, 10);

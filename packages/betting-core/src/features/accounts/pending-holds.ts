@@ -45,6 +45,7 @@ export function isInInbox(state: BookState, hold: Hold, at: number): boolean {
 
 /** How much of the balance has come from a hold: what was not staked, and what its stakes have returned. */
 export function moneyOf(state: BookState, hold: Hold, all: readonly Hold[]): number {
+  if (hold.hasOverflowed) return Number.POSITIVE_INFINITY;
   return Math.max(0, hold.amount + hold.result + resultOf(state, hold.stakes, all));
 }
 
@@ -101,8 +102,7 @@ export function withoutPrice(holds: readonly Hold[], bet: Staked, lost: number):
 }
 
 /**
- * Takes a stake from the holds, oldest first. A hold that has no room for the bet is not used up, so whatever the bet
- * returns fills it again.
+ * Takes a stake from the holds, oldest first.
  *
  * @param needed the part of the stake that the gift does not cover
  * @returns the holds, and how much of the stake was pending money
@@ -117,11 +117,11 @@ export function withStake(
   const before = isFull ? holds.map((hold) => withoutEnded(state, hold, holds)) : holds;
   let room = PENDING_STAKES_MAX - countStakes(before);
   let taken = 0;
-  const after = before.map((hold) => {
+  const after = before.map((hold): Hold => {
     const part = Math.min(needed - taken, moneyOf(state, hold, before) - hold.waiting);
     if (part <= 0) return hold;
     taken += part;
-    if (room-- <= 0) return hold;
+    if (room-- <= 0) return { ...hold, hasOverflowed: true };
     return { ...hold, stakes: [...hold.stakes, { of, part, stake }] };
   });
   return { holds: after, taken };
@@ -148,13 +148,14 @@ function handedBack(ended: Hold, holds: readonly Hold[]): Hold[] {
     const paid = sum(hold.stakes.map(({ of, part, stake }) => mulDivCeil(priceIn(ended, of), part, stake)));
     if (paid === 0) return hold;
     const shareOf = (amount: number): number => mulDiv(amount, paid, Math.max(paid, ended.amount));
-    const stakes = ended.stakes
+    const shares = ended.stakes
       .map(({ of, part, stake }) => ({ of, part: shareOf(part), stake }))
-      .filter(({ part }) => part > 0)
-      .slice(0, room);
+      .filter(({ part }) => part > 0);
+    const stakes = shares.slice(0, room);
+    const hasOverflowed = ended.hasOverflowed ?? shares.length > room;
     room -= stakes.length;
     const result = hold.result + Math.sign(ended.result) * shareOf(Math.abs(ended.result));
-    return { ...hold, result, stakes: [...hold.stakes, ...stakes] };
+    return { ...hold, result, stakes: [...hold.stakes, ...stakes], ...(hasOverflowed && { hasOverflowed }) };
   });
 }
 
@@ -224,6 +225,7 @@ function joined(older: Hold, newer: Hold, all: readonly Hold[]): Hold {
     games: games !== null && games.length <= GAMES_MAX ? games : null,
     fixtures: [...new Set([...older.fixtures, ...newer.fixtures])].slice(-GAMES_MAX),
     stakes: [...older.stakes, ...newer.stakes],
+    ...((older.hasOverflowed ?? newer.hasOverflowed) && { hasOverflowed: true }),
   };
 }
 

@@ -33,6 +33,8 @@ export interface Hold {
   readonly games: readonly number[] | null;
   readonly fixtures: readonly number[];
   readonly stakes: readonly PendingStake[];
+  /** Its money has gone into a bet for which `stakes` had no room. So whatever any bet returns may have come from it. */
+  readonly hasOverflowed?: true;
 }
 
 /** Why a gain is unusual: the bet took moved odds, or the person had made this profit in the days before. */

@@ -8,7 +8,7 @@ import { stateOf } from "../../src/state/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { KICK_OFF, market, prices, reason } from "../contract/desk.ts";
 import { ALICE, DAY } from "../fixtures.ts";
-import { finish, fundedDesk, MARKETS, numberedMatch, payAll, place } from "../multiples/multiples-desk.ts";
+import { finish, fundedDesk, MARKETS, numberedMatch, place } from "../multiples/multiples-desk.ts";
 import { alice, refused, restored } from "../rules/edges.ts";
 import { PENDING, Purse } from "./purse-desk.ts";
 
@@ -36,9 +36,12 @@ const waitingIn = ({ account }: Purse): number =>
   account.pending?.parts.find((part) => part.reason === "approval")?.amount ?? 0;
 const approve = ({ desk }: Purse) =>
   desk.accept("approveGains", { userIds: ["alice"], upTo: desk.book.index });
+function writeAll({ desk }: Pick<Purse, "desk">): void {
+  while (desk.book.tickDue(unixMillis(desk.now))) desk.tick(desk.now);
+}
 function correct({ desk }: Purse, winner: string): void {
   desk.accept("resettleGame", { gameId: 1, winner, reason });
-  payAll(desk);
+  writeAll({ desk });
 }
 const DOUBLE: [number, number][] = [
   [1, 1],
@@ -167,6 +170,7 @@ test("small bets from many accounts free at most the default limit", () => {
     for (let count = 0; count < 3; count++) rig(purse, { stake: 2_000, actor });
   }
   purse.settle(1);
+  writeAll(purse);
   const { gains } = purse.desk.book;
   expect([gains.unapproved().allowed, gains.customersWaiting()]).toEqual([200_000, 12]);
 });
@@ -228,6 +232,7 @@ test("a correction takes back more wins than a reader reviews", () => {
   purse.move(1, 6);
   for (let count = 0; count < REVIEWED_AT_ONCE + 20; count++) purse.bet(1, 100);
   purse.settle(1);
+  writeAll(purse);
   expect(waitingIn(purse)).toBeGreaterThan(0);
   purse.desk.accept("resettleGame", { gameId: 1, winner: "opt2", reason });
   purse.deposit(1);

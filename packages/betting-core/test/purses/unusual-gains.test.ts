@@ -8,7 +8,7 @@ import { stateOf } from "../../src/state/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { KICK_OFF, market, prices, reason } from "../contract/desk.ts";
 import { ALICE, DAY } from "../fixtures.ts";
-import { finish, fundedDesk, MARKETS, numberedMatch, place } from "../multiples/multiples-desk.ts";
+import { finish, fundedDesk, legOf, MARKETS, numberedMatch, place } from "../multiples/multiples-desk.ts";
 import { alice, refused, restored } from "../rules/edges.ts";
 import { PENDING, Purse } from "./purse-desk.ts";
 
@@ -344,4 +344,15 @@ describe("a multiple with a moved leg", () => {
       expect(desk.book.account(ALICE)?.pending?.amount).toBe(odds === 6 ? 44_000 : undefined);
     },
   );
+});
+
+test.each([3, 1.9])("a builder counts with the odds of its picks' markets (%f)", (odds) => {
+  const desk = fundedDesk(1);
+  desk.accept("setRules", { reviewGains: true, reason });
+  desk.accept("setPrices", { gameId: 2, odds: prices(odds, 1.4) });
+  const legs = [legOf(desk, [1, 1], [2, 1])];
+  const builders = desk.book.multiples.priceBuilders({ legs } as never, unixMillis(desk.now));
+  place(desk, 1_000, [], { legs, builders, accept: "any" });
+  finish(desk, 1, 3, 0);
+  expect(gainsOf({ desk })).toMatchObject(odds === 3 ? [{ movedOdds: { gameId: 2, odds: 30_000 } }] : []);
 });

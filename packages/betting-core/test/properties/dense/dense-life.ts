@@ -48,6 +48,7 @@ export async function liveDensely(stage: Stage): Promise<void> {
     }
     for (const { index } of stage.book.freezes()) release(stage, index);
     tellTheTruth(stage);
+    followGains(stage);
     if (stage.dice.percent(30)) correctWeeksLater(stage);
     if (restartAt >= STEPS) await stage.restart();
     for (const watcher of stage.watchers) await watcher.atEnd?.();
@@ -94,7 +95,7 @@ function followRisk(stage: Stage, step: number): void {
 function followGains(stage: Stage): void {
   if (stage.version < 5 || stage.seed % 8 > 1) return;
   if (stage.book.rules().reviewGains === undefined)
-    stage.send("setRules", { reviewGains: true, pricing: { margin: 100, marginMax: 300 }, reason });
+    stage.send("setRules", { reviewGains: true, pricing: { margin: 10, marginMax: 10 }, reason });
   for (const { wins, waits, betId } of stage.book.gains.unapproved().customers.flatMap(({ gains }) => gains))
     if (waits && wins > 0)
       stage.met.add(betId === undefined ? "a multiple's win that waits" : "a single's win that waits");

@@ -94,11 +94,18 @@ function followRisk(stage: Stage, step: number): void {
 /** A quarter of the lives review gains, under a default limit that a few of them fill. */
 function followGains(stage: Stage): void {
   if (stage.version < 5 || stage.seed % 8 > 1) return;
-  if (stage.book.rules().reviewGains === undefined)
+  if (stage.book.rules().reviewGains === undefined) {
     stage.send("setRules", { reviewGains: true, pricing: { margin: 10, marginMax: 10 }, reason });
-  for (const { wins, waits, betId } of stage.book.gains.unapproved().customers.flatMap(({ gains }) => gains))
-    if (waits && wins > 0)
-      stage.met.add(betId === undefined ? "a multiple's win that waits" : "a single's win that waits");
+    // A dip of the prices gives later bets moved odds.
+    for (const { id: gameId, pricing } of stage.book.games({}).items) {
+      const { odds } = pricing;
+      if (odds === undefined) continue;
+      stage.send("setPrices", { gameId, odds: odds.map(() => 10_100) });
+      stage.send("setPrices", { gameId, odds });
+    }
+  }
+  for (const { wins, waits } of stage.book.gains.unapproved().customers.flatMap(({ gains }) => gains))
+    if (waits && wins > 0) stage.met.add("a win that waits");
 }
 
 function notePendingMoney(stage: Stage, userId: UserId): void {

@@ -27,7 +27,7 @@ const MUST_HAPPEN = [
 const MUST_HAPPEN_FROM_5 = [
   "a raise",
   "pending money",
-  "a single's win that waits",
+  "a win that waits",
   "a single above a limit of risk",
   "a single of linked accounts",
   "a single that wins after a part was sold",

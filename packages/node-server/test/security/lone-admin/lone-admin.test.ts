@@ -45,7 +45,9 @@ describe("he rigs one leg of a double, and the other gets a true result", { time
   });
 
   it("with it, the same search gains at most the default limit", async () => {
-    const { best, met } = await search(1, budget(30, 400, 30), { ...setting, rules: RECOMMENDED_RULES });
+    // `reviewGains` would stop the search far below the bound that is tested here.
+    const rules = { ...RECOMMENDED_RULES, reviewGains: false };
+    const { best, met } = await search(1, budget(30, 400, 30), { ...setting, rules });
     expect(best.gain, best.requests.join("\n")).toBeLessThanOrEqual(DEFAULT_LIMIT);
     expect(best.gain).toBeGreaterThan(DEFAULT_LIMIT / 2);
     expect(Math.min(met.results, met.parts)).toBeGreaterThan(0);

@@ -8,7 +8,7 @@ import { diagnose } from "./diagnose.ts";
 import { SimulationFailure } from "./simulation-failure.ts";
 
 /** A machine, its commands, and the runs to make. */
-export interface SimulationOptions<Machine extends StateMachine<unknown, unknown>>
+export interface SimulationOptions<Machine extends StateMachine<never, unknown>>
   extends Subject<Parameters<Machine["apply"]>[0]["command"], unknown, Machine> {
   /** The seed of the first run. Each further run takes the next number. The default is 1. */
   readonly seed?: number;
@@ -36,7 +36,7 @@ const SHORT_AND_BUSY: PlanChange = { busy: true, troubledMs: 5000, without: ["ba
  * @throws SimulationFailure if the machine is not deterministic, or its snapshot loses something
  * @throws TypeError that names a wrong option
  */
-export async function simulateMachine<Machine extends StateMachine<unknown, unknown>>(
+export async function simulateMachine<Machine extends StateMachine<never, unknown>>(
   options: SimulationOptions<Machine>,
 ): Promise<SimulationSummary> {
   checkOptions(options);

@@ -149,6 +149,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
       printed[page] = (await run(process.execPath, ["example.ts"], options)).stdout;
     }
     expect(printed).toEqual({
+      "docs/guides/chat-game.md": "cat 1500\nann 500\nbob -2000\n",
       "docs/rules/match-model.md": expect.stringContaining("[ [ 17400, 20900 ] ]"),
       "packages/betting-core/README.md": expect.stringMatching(
         /^6100\n.*accepted.*true\ntrue\n1250\n.*halfWon/s,
@@ -230,6 +231,7 @@ async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Pro
   await run("npm", [...INSTALL, "--prefer-offline", "standardwebhooks"], { cwd: home, env });
   // The last two lack their key, and must get as far as saying so.
   const expected = {
+    "chat-game": /1\. ann \+/,
     "place-a-bet": /^accepted/,
     "price-a-book": /the house may lose/,
     "replay-season": /the same with a snapshot in between/,

@@ -146,7 +146,7 @@ function invalid(detail: string): Problem {
   return { code: "invalid_request", status: 400, detail, facts: {} };
 }
 
-function wrong(name: string, wanted: string, value: unknown): TypeError {
+export function wrong(name: string, wanted: string, value: unknown): TypeError {
   return new TypeError(mustBe(name, wanted, value));
 }
 
@@ -162,6 +162,6 @@ function shown(value: unknown): string {
   return Array.isArray(value) ? "a list" : "an object";
 }
 
-function isRecord(value: unknown): value is Record<string, unknown> {
+export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Promise);
 }

@@ -3,7 +3,14 @@
 import { wrong } from "../base/arguments.ts";
 import { present } from "../base/present.ts";
 import { isRefusal } from "../base/rejected.ts";
-import { type LogIndex, type MinorUnits, SYSTEM, trusted, type UnixMillis } from "../base/units.ts";
+import {
+  type GameId,
+  type LogIndex,
+  type MinorUnits,
+  SYSTEM,
+  trusted,
+  type UnixMillis,
+} from "../base/units.ts";
 import { BOOK_VERSION } from "../base/versions.ts";
 import type { Book } from "../book.ts";
 import type { CommandOf, CommandType, Entry } from "../commands.ts";
@@ -11,8 +18,9 @@ import { checkCommand } from "../dispatch/check-command.ts";
 import { decodeCommand, encodeCommand } from "../dispatch/command-codec.ts";
 import type { Facts } from "../markets/facts.ts";
 import type { AcceptedOutcome, Outcome, RejectedOutcome } from "../outcomes.ts";
-import type { FixtureView, Page } from "../views.ts";
+import type { BetDetailView, FixtureView, GameView, Page } from "../views.ts";
 import { fixtureNamed, matchOf, offerCommand, outcomeNamed, startCommand } from "./matches.ts";
+import { payoutsOf } from "./payouts.ts";
 import type {
   CombinedOrder,
   CustomerAccount,
@@ -23,9 +31,29 @@ import type {
   MatchResult,
   MoneyOrder,
   SaleOrder,
+  SettledMatch,
   SingleOrder,
   Ticket,
 } from "./plain-values.ts";
+import type {
+  AnswerOrder,
+  LeaderboardRow,
+  Question,
+  QuestionName,
+  QuestionOffer,
+  QuestionResult,
+  SettledQuestion,
+} from "./question-values.ts";
+import {
+  answerBetCommand,
+  askCommand,
+  findGame,
+  gameNamed,
+  namesQuestion,
+  questionOf,
+  readAnswers,
+  verdictOf,
+} from "./questions.ts";
 import * as read from "./readers.ts";
 import { Refusal, refusedAgain } from "./refusal.ts";
 import { partNamed, ticketNamed, ticketOf } from "./tickets.ts";
@@ -68,8 +96,27 @@ export class Bookmaker {
     return this.#match(command.ref, now);
   }
 
+  /**
+   * Opens a question with any answers. Without `odds` it is a pool, in which the winners share all stakes.
+   *
+   * @example
+   * const book = openBookmaker({ welcomeCents: 1000 });
+   * const question = book.ask({ text: "Who is late?", answers: ["Dan", "Eve", "Nobody"] });
+   * book.bet({ customer: "ann", question, pick: "Dan", stakeCents: 200 });
+   * book.bet({ customer: "bob", question, pick: "Eve", stakeCents: 500 });
+   * console.log(book.settle({ question, answer: "Dan" }).payouts[0]?.payoutCents); // 700
+   */
+  ask(offer: QuestionOffer): Question {
+    const now = this.#now();
+    return this.#question(this.#accept<"createGame">(askCommand(this.core, offer), now).gameId, now);
+  }
+
+  /** Ends all betting on a question. */
+  closeBetting(order: { readonly question: QuestionName }): Question;
   /** Ends all betting and selling on a match, because it begins now. */
-  closeBetting(order: { readonly match: MatchName }): Match {
+  closeBetting(order: { readonly match: MatchName }): Match;
+  closeBetting(order: object): Match | Question {
+    if (namesQuestion(order)) return this.#closeQuestion(this.#gameIn("closeBetting", order), this.#now());
     const { match } = read.argumentOf("closeBetting", order, { match: read.id });
     const now = this.#now();
     this.#start(fixtureNamed(this.core, match), now);
@@ -86,28 +133,27 @@ export class Bookmaker {
     return this.#moveMoney("withdraw", order);
   }
 
+  /** Takes a bet on an answer to a question. The stake leaves the customer's balance. */
+  bet(order: AnswerOrder): Ticket;
   /** Takes a bet on one pick. The stake leaves the customer's balance. */
-  bet(order: SingleOrder): Ticket {
+  bet(order: SingleOrder): Ticket;
+  bet(order: SingleOrder | AnswerOrder): Ticket {
+    if (namesQuestion(order)) return this.#placeBet(answerBetCommand(this.core, order));
     const { customer, key, stakeCents, odds, ...pick } = read.argumentOf("bet", order, {
       customer: read.customer,
       ...pickReaders(),
       stakeCents: read.cents,
       key: read.key,
     });
-    const now = this.#now();
-    const { bet } = this.#accept<"placeBet">(
-      {
-        type: "placeBet",
-        actor: customer,
-        ...present("key", key),
-        ...outcomeNamed(this.core, pick),
-        stake: stakeCents,
-        odds: odds ?? read.LOWEST_ODDS,
-        accept: "better",
-      },
-      now,
-    );
-    return ticketOf(this.core, this.core.bet(bet.id)!, now);
+    return this.#placeBet({
+      type: "placeBet",
+      actor: customer,
+      ...present("key", key),
+      ...outcomeNamed(this.core, pick),
+      stake: stakeCents,
+      odds: odds ?? read.LOWEST_ODDS,
+      accept: "better",
+    });
   }
 
   /**
@@ -184,22 +230,36 @@ export class Bookmaker {
     return ticketNamed(this.core, bet, now)!;
   }
 
+  /** Pays the bets on a question, and says who won what. Another answer with a `reason` corrects the result. */
+  settle(result: QuestionResult): SettledQuestion;
   /**
    * Decides all markets of a match by its score, and pays the bets. The same score again changes nothing. Another
    * score with a `reason` corrects the result, and takes back what was paid wrongly.
    */
-  settle(result: MatchResult): Match {
+  settle(result: MatchResult): SettledMatch;
+  settle(result: MatchResult | QuestionResult): SettledMatch | SettledQuestion {
+    if (namesQuestion(result)) return this.#settleQuestion(result);
     const { match, score, halfTime, reason } = read.argumentOf("settle", result, {
       match: read.id,
       score: read.score,
       halfTime: read.optional(read.score),
       reason: readReason,
     });
-    return this.#record(match, { state: "final", score, ...present("halfTime", halfTime) }, reason);
+    const settled = this.#record(match, { state: "final", score, ...present("halfTime", halfTime) }, reason);
+    return { ...settled, payouts: payoutsOf(this.#singlesOn(fixtureNamed(this.core, match).gameIds)) };
   }
 
+  /** Returns the stakes on a question that has no result yet. */
+  callOff(order: { readonly question: QuestionName }): Question;
   /** Returns the stakes on a match that is not played. A combined bet goes on without it. After a result it needs a `reason`. */
-  callOff(order: { readonly match: MatchName; readonly reason?: string }): Match {
+  callOff(order: { readonly match: MatchName; readonly reason?: string }): Match;
+  callOff(order: object): Match | Question {
+    if (namesQuestion(order)) {
+      const gameId = this.#gameIn("callOff", order).id;
+      const now = this.#now();
+      this.#accept({ type: "voidGame", actor: SYSTEM, gameId }, now);
+      return this.#question(gameId, now);
+    }
     const { match, reason } = read.argumentOf("callOff", order, { match: read.id, reason: readReason });
     return this.#record(match, { state: "abandoned" }, reason);
   }
@@ -231,6 +291,47 @@ export class Bookmaker {
   matches(): Match[] {
     const now = this.#now();
     return allOf((page) => this.core.fixtures(page)).map((fixture) => matchOf(this.core, fixture, now));
+  }
+
+  /** Returns undefined if there is no such question. */
+  findQuestion(question: QuestionName): Question | undefined {
+    const game = findGame(this.core, read.id(question, "findQuestion: question"));
+    return game && questionOf(game, this.#now());
+  }
+
+  /** Lists all questions, newest first. */
+  questions(): Question[] {
+    const now = this.#now();
+    return allOf((page) => this.core.games({ standalone: true, ...page })).map((game) =>
+      questionOf(game, now),
+    );
+  }
+
+  /** Lists the names of all customers, sorted. */
+  customers(): string[] {
+    return [...this.core.userIds()].sort();
+  }
+
+  /** Ranks the customers by their profit. A customer appears once one of their bets is decided. */
+  leaderboard(): LeaderboardRow[] {
+    return this.core.results.table().map(({ rank, userId, result, staked, bets }) => ({
+      rank: rank!,
+      customer: userId,
+      profitCents: result,
+      stakeCents: staked,
+      bets,
+    }));
+  }
+
+  /** Lists the single bets on a question or a match, newest first. */
+  betsOn(subject: { readonly question: QuestionName } | { readonly match: MatchName }): Ticket[] {
+    const gameIds = namesQuestion(subject)
+      ? [this.#gameIn("betsOn", subject).id]
+      : fixtureNamed(this.core, read.argumentOf("betsOn", subject, { match: read.id }).match).gameIds;
+    const now = this.#now();
+    return this.#singlesOn(gameIds)
+      .sort((one, other) => other.id - one.id)
+      .map((bet) => ticketOf(this.core, bet, now));
   }
 
   /** Shows what has become of a bet. It returns undefined if there is none. */
@@ -283,6 +384,45 @@ export class Bookmaker {
     const { customer, amountCents, key } = read.argumentOf(type, order, readers);
     this.#accept({ type, actor: customer, ...present("key", key), amount: amountCents }, this.#now());
     return this.account(customer);
+  }
+
+  #placeBet(command: CommandOf<"placeBet">): Ticket {
+    const now = this.#now();
+    const { bet } = this.#accept<"placeBet">(command, now);
+    return ticketOf(this.core, this.core.bet(bet.id)!, now);
+  }
+
+  #singlesOn(gameIds: readonly GameId[]): BetDetailView[] {
+    return gameIds.flatMap((gameId) => allOf((page) => this.core.bets({ gameId, ...page })));
+  }
+
+  #gameIn(method: string, order: object): GameView {
+    return gameNamed(this.core, read.argumentOf(method, order, { question: read.id }).question);
+  }
+
+  #closeQuestion({ id: gameId, status }: GameView, now: UnixMillis): Question {
+    if (status === "open" || status === "suspended")
+      this.#accept({ type: "closeGame", actor: SYSTEM, gameId }, now);
+    return this.#question(gameId, now);
+  }
+
+  #settleQuestion(result: QuestionResult): SettledQuestion {
+    const { question, answer, reason } = read.argumentOf("settle", result, {
+      question: read.id,
+      answer: readAnswers,
+      reason: readReason,
+    });
+    const game = gameNamed(this.core, question);
+    const verdict = { actor: SYSTEM, gameId: game.id, ...verdictOf(game, answer) };
+    const now = this.#now();
+    const { status } = this.#closeQuestion(game, now);
+    if (reason === undefined || status === "closed") this.#accept({ type: "settleGame", ...verdict }, now);
+    else this.#accept({ type: "resettleGame", ...verdict, reason, voided: status === "calledOff" }, now);
+    return { ...this.#question(game.id, now), payouts: payoutsOf(this.#singlesOn([game.id])) };
+  }
+
+  #question(gameId: GameId, now: UnixMillis): Question {
+    return questionOf(this.core.game(gameId)!, now);
   }
 
   #record(match: string, facts: Facts, reason: string | undefined): Match {

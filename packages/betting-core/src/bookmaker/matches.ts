@@ -138,15 +138,23 @@ function marketRequest(
   participants: readonly string[],
   prefix: string,
 ): MarketRequest {
-  const outcomes = outcomeNames(kind, participants);
+  checkOdds(odds, outcomeNames(kind, participants), placesOf(kind), prefix);
+  return { ...kind, pricing: { odds } };
+}
+
+export function checkOdds(
+  odds: readonly number[],
+  outcomes: readonly string[],
+  places: number,
+  prefix: string,
+): void {
   if (odds.length !== outcomes.length)
     throw new RangeError(`${prefix}odds must have ${outcomes.length} numbers, for ${outcomes.join(", ")}.`);
-  if (isArbitrage(odds, placesOf(kind))) {
+  if (isArbitrage(odds, places)) {
     throw new RangeError(
-      `${prefix}odds ${odds.map((each) => each / ODDS_SCALE).join(", ")} give a sure win to whoever backs all outcomes. Lower them until their inverses add up to ${placesOf(kind)} or more.`,
+      `${prefix}odds ${odds.map((each) => each / ODDS_SCALE).join(", ")} give a sure win to whoever backs all outcomes. Lower them until their inverses add up to ${places} or more.`,
     );
   }
-  return { ...kind, pricing: { odds } };
 }
 
 function freeId(book: Book): string {
@@ -238,10 +246,10 @@ function gamesOf(book: Book, { gameIds }: FixtureView): GameView[] {
   return gameIds.map((id) => book.game(id)!);
 }
 
-function isSame(one: string, other: string): boolean {
+export function isSame(one: string, other: string): boolean {
   return one.trim().toLowerCase() === other.trim().toLowerCase();
 }
 
-function quoted(names: readonly string[]): string {
+export function quoted(names: readonly string[]): string {
   return names.map((name) => `"${name}"`).join(", ");
 }

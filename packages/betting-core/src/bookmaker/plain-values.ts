@@ -64,7 +64,7 @@ export interface PickOrder {
 
 /** Who acts. */
 export interface CustomerOrder {
-  /** Your name or id for the customer. His account opens by itself. */
+  /** Your name or id for the customer. Their account opens by itself. */
   readonly customer: string;
   /** Makes a repeat safe: a second call with this key does nothing more, and repeats a refusal. It has 1 to 64 characters. */
   readonly key?: string;
@@ -125,6 +125,22 @@ export interface Match {
   readonly markets: readonly MatchMarket[];
 }
 
+/** A match with its result, and who won what. */
+export interface SettledMatch extends Match {
+  /** The largest profit comes first. Accumulators are left out, because they depend on other matches too. */
+  readonly payouts: readonly Payout[];
+}
+
+/** What one customer has won or lost on a question or a match. */
+export interface Payout {
+  readonly customer: string;
+  readonly stakeCents: number;
+  /** This includes stakes that came back, and cash-outs. */
+  readonly payoutCents: number;
+  /** A loss is negative. */
+  readonly profitCents: number;
+}
+
 /** A question about a match, with its outcomes. */
 export interface MatchMarket {
   /** Such as `Result` or `Total 2.5`. */
@@ -144,7 +160,10 @@ export interface Ticket {
   readonly id: string;
   readonly customer: string;
   readonly picks: readonly {
+    /** This is empty for a bet on a question. */
     readonly match: string;
+    /** The id of the question, if the bet is on one. `market` is then its text. */
+    readonly question?: string;
     readonly market: string;
     readonly pick: string;
     /** The agreed odds. Picks of one match that are priced together each show their common odds. */
@@ -152,7 +171,7 @@ export interface Ticket {
   }[];
   /** The customer has paid this much, for all lines together. */
   readonly stakeCents: number;
-  /** The bet pays this much if all picks win, stake included. */
+  /** The bet pays this much if all picks win, stake included. In a pool, this and the odds are estimates. */
   readonly potentialPayoutCents: number;
   /** Once a part is sold, only this much of the stake follows the result. */
   readonly stakeLeftCents?: number;
@@ -172,7 +191,7 @@ export interface CustomerAccount {
   readonly balanceCents: number;
   /** The balance without a welcome gift that is not yet free. */
   readonly withdrawableCents: number;
-  /** The stakes of his open bets. */
+  /** The stakes of their open bets. */
   readonly openStakeCents: number;
 }
 

@@ -16,6 +16,7 @@ import type { MultipleView } from "../features/multiples/views.ts";
 import type { BetDetailView } from "../views.ts";
 import { marketName } from "./matches.ts";
 import type { Ticket } from "./plain-values.ts";
+import { questionIdOf } from "./questions.ts";
 import { dateOf } from "./times.ts";
 
 export function ticketNamed(book: Book, id: string, now: UnixMillis): Ticket | undefined {
@@ -83,6 +84,7 @@ function pickOf(
   const fixture = game.fixtureId === undefined ? undefined : book.fixture(game.fixtureId);
   return {
     match: fixture?.ref ?? "",
+    ...(fixture === undefined && { question: questionIdOf(gameId) }),
     market: marketName(fixture, game),
     pick: label,
     odds: odds / ODDS_SCALE,

@@ -1,0 +1,56 @@
+// A chat's betting game. It plays a short chat, and in a terminal it then reads your own lines.
+// Run it: node examples/chat-game/main.ts, or add the address of a server (see ../README.md)
+import { createInterface } from "node:readline";
+import { openBookmaker } from "quorumbook/betting-core";
+import { connect } from "./connect.ts";
+
+const [url] = process.argv.slice(2);
+const book = url ? await connect(url, ["ann", "bob", "cat"]) : openBookmaker({ welcomeCents: 10_000 });
+
+const CHAT = [
+  "ann /pool Who is late? Dan, Eve, Nobody",
+  "ann /bet 10 Dan",
+  "bob /bet 20 Eve",
+  "cat /bet 5 Fred",
+  "cat /bet 30 Dan",
+  "ann /answer Dan",
+  "bob /moving Will it rain? Yes, No",
+  "ann /bet 20 yes",
+  "bob /bet 20 yes",
+  "cat /bet 10 no",
+  "bob /answer Yes",
+  "cat /top",
+];
+const signed = (cents: number) => `${cents > 0 ? "+" : ""}${(cents / 100).toFixed(2)}`;
+
+async function reply(line: string): Promise<string> {
+  const [customer = "", verb, ...words] = line.trim().split(/\s+/);
+  if (verb === "/pool" || verb === "/moving") {
+    const [text = "", list = ""] = words.join(" ").split(/(?<=\?) /);
+    await book.ask({ text, answers: list.split(/, ?/), odds: verb === "/pool" ? "pool" : "moving" });
+    return "Place your bets.";
+  }
+  if (verb === "/top") {
+    const rows = await book.leaderboard();
+    return rows.map((row) => `${row.rank}. ${row.customer} ${signed(row.profitCents)}`).join(", ");
+  }
+  const [question] = await book.questions();
+  if (question && verb === "/bet") {
+    const stakeCents = Math.round(Number(words.shift()) * 100);
+    const { picks } = await book.bet({ customer, question, pick: words.join(" "), stakeCents });
+    const isPool = question.answers.every(({ odds }) => odds === null);
+    return isPool ? `${customer} is in.` : `${customer} gets odds of ${picks[0]?.odds}.`;
+  }
+  if (question && verb === "/answer") {
+    const { payouts } = await book.settle({ question, answer: words.join(" ") });
+    return payouts.map((payout) => `${payout.customer} ${signed(payout.profitCents)}`).join(", ");
+  }
+  return "Write your name, and then /pool, /moving, /bet, /answer or /top.";
+}
+
+const replyOrError = (line: string) => reply(line).catch((error: Error) => error.message);
+for (const line of CHAT) console.log(`${line}\n  ${await replyOrError(line)}`);
+if (process.stdin.isTTY) {
+  console.log("Your turn. Ctrl-D ends the game.");
+  for await (const line of createInterface(process.stdin)) console.log(`  ${await replyOrError(line)}`);
+}

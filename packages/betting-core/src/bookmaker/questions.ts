@@ -1,0 +1,171 @@
+// Questions of the front door: games without a fixture. The client's `RemoteBookmaker` gives them the same terms.
+
+import { isRecord, wrong } from "../base/arguments.ts";
+import { present } from "../base/present.ts";
+import {
+  type GameId,
+  ODDS_SCALE,
+  type OutcomeKey,
+  OUTCOMES_MAX,
+  OUTCOMES_MIN,
+  SYSTEM,
+  trusted,
+  type UnixMillis,
+} from "../base/units.ts";
+import type { Pricing } from "../base/values.ts";
+import type { Book } from "../book.ts";
+import type { CommandOf } from "../commands.ts";
+import type { GameView } from "../views.ts";
+import { checkOdds, isSame, quoted } from "./matches.ts";
+import type { AnswerOrder, Question, QuestionOffer } from "./question-values.ts";
+import * as read from "./readers.ts";
+import { Refusal } from "./refusal.ts";
+import { dateOf, moment, NO_START } from "./times.ts";
+
+const TEXT_MAX = 200;
+/** The house loses at most this much on moving odds. It is small enough for a stake of 1.00 to move them. */
+const MOVING_LIABILITY_CENTS = 10_000;
+/** A pool's estimates begin with this much on each answer. It is never paid. */
+const POOL_OPENING_CENTS = 1000;
+
+/** Whether an argument names a question rather than a match. */
+export function namesQuestion(order: unknown): order is { readonly question: unknown } {
+  return isRecord(order) && "question" in order;
+}
+
+export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createGame"> {
+  const { text, answers, odds, closesAt } = read.argumentOf("ask", offer, {
+    text: readText,
+    answers: read.list(readText, 'a list, such as ["Yes", "No"]'),
+    odds: (value = "pool", name) =>
+      value === "pool" || value === "moving"
+        ? value
+        : read.list(read.decimalOdds, '"pool", "moving", or a list of decimal odds')(value, name),
+    closesAt: read.optional(moment),
+  });
+  if (answers.length < OUTCOMES_MIN || answers.length > OUTCOMES_MAX)
+    throw new RangeError(`ask: give ${OUTCOMES_MIN} to ${OUTCOMES_MAX} answers, not ${answers.length}.`);
+  const twice = answers.find((answer, at) => answers.findIndex((other) => isSame(answer, other)) < at);
+  if (twice !== undefined)
+    throw new RangeError(`ask: the answers must differ, but "${twice}" is there twice.`);
+  if (typeof odds !== "string") checkOdds(odds, answers, 1, "ask: ");
+  return {
+    type: "createGame",
+    actor: SYSTEM,
+    question: text,
+    category: "real",
+    outcomes: answers,
+    ...(closesAt !== undefined && { closesAt: trusted<UnixMillis>(closesAt) }),
+    pricing: pricingOf(odds, book.rules().pricing),
+  };
+}
+
+function pricingOf(
+  odds: NonNullable<QuestionOffer["odds"]>,
+  { margin, marginMax = margin }: Pricing,
+): Partial<Pricing> {
+  if (odds === "pool")
+    return {
+      strategy: "tote",
+      virtualStake: trusted(POOL_OPENING_CENTS),
+      commissionBp: 0,
+      margin: trusted(0),
+      tick: 1,
+    };
+  if (odds !== "moving") return { odds, marginMax };
+  // Unlike the ratio strategies, this one never allows a sure win.
+  const liability = Math.min(MOVING_LIABILITY_CENTS, marginMax);
+  return { strategy: "lmsr", virtualStake: trusted(liability), margin: trusted(liability) };
+}
+
+export function answerBetCommand(book: Book, order: AnswerOrder): CommandOf<"placeBet"> {
+  const { customer, question, pick, stakeCents, odds, key } = read.argumentOf("bet", order, {
+    customer: read.customer,
+    question: read.id,
+    pick: readText,
+    stakeCents: read.cents,
+    odds: read.optional(read.decimalOdds),
+    key: read.key,
+  });
+  const game = gameNamed(book, question);
+  if (odds !== undefined && game.pricing.strategy === "tote")
+    throw new RangeError("bet: a pool cannot promise odds. Leave odds out.");
+  return {
+    type: "placeBet",
+    actor: customer,
+    ...present("key", key),
+    gameId: game.id,
+    outcome: answerNamed(game, pick),
+    stake: stakeCents,
+    // Odds of 2 are on every tick, and `any` ignores them.
+    odds: odds ?? trusted(2 * ODDS_SCALE),
+    accept: odds === undefined ? "any" : "better",
+  };
+}
+
+/** Reads one answer, or those of a dead heat. */
+export function readAnswers(value: unknown, name: string): string[] {
+  if (!Array.isArray(value)) return [readText(value, name)];
+  if (value.length === 0) throw wrong(name, "an answer, or a list with at least one", value);
+  return read.list(readText, "a list")(value, name);
+}
+
+export function verdictOf(
+  game: GameView,
+  answers: readonly string[],
+): { winner: OutcomeKey } | { winners: OutcomeKey[] } {
+  const winners = [...new Set(answers.map((answer) => answerNamed(game, answer)))];
+  return winners.length === 1 ? { winner: winners[0]! } : { winners };
+}
+
+export function questionIdOf(gameId: GameId): string {
+  return `question-${gameId}`;
+}
+
+export function findGame(book: Book, id: string): GameView | undefined {
+  const digits = /^question-([1-9]\d{0,8})$/.exec(id)?.[1];
+  const game = digits === undefined ? undefined : book.game(trusted(Number(digits)));
+  return game?.fixtureId === undefined ? game : undefined;
+}
+
+/** @throws Refusal if there is no such question */
+export function gameNamed(book: Book, id: string): GameView {
+  const game = findGame(book, id);
+  if (game !== undefined) return game;
+  throw new Refusal(
+    { code: "game_not_found", gameId: trusted(0) },
+    `There is no question "${id}". Give the id that ask returned.`,
+  );
+}
+
+export function questionOf(game: GameView, now: number): Question {
+  const { status, closesAt, winners = [game.winner] } = game;
+  const takesBets = status === "open" && now < (closesAt ?? NO_START);
+  return {
+    id: questionIdOf(game.id),
+    text: game.question,
+    status: status === "settled" ? status : status === "voided" ? "calledOff" : takesBets ? "open" : "closed",
+    closesAt: closesAt === undefined ? null : dateOf(closesAt),
+    answers: game.outcomes.map(({ key, label, odds, staked }) => ({
+      pick: label,
+      odds: odds === null || game.pricing.strategy === "tote" ? null : odds / ODDS_SCALE,
+      stakedCents: staked,
+      hasWon: winners.includes(key),
+    })),
+  };
+}
+
+function answerNamed({ question, outcomes }: GameView, pick: string): OutcomeKey {
+  // A game that `ask` did not make may have answers that differ only in case.
+  const outcome =
+    outcomes.find(({ label }) => label === pick) ?? outcomes.find(({ label }) => isSame(label, pick));
+  if (outcome !== undefined) return outcome.key;
+  throw new Refusal(
+    { code: "unknown_outcome", outcome: pick },
+    `"${question}" has no answer "${pick}". It has ${quoted(outcomes.map(({ label }) => label))}.`,
+  );
+}
+
+function readText(value: unknown, name: string): string {
+  return read.text(value, name, TEXT_MAX);
+}

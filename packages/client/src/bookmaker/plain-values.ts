@@ -1,0 +1,129 @@
+// What `RemoteBookmaker` takes and gives. The client depends on no package, so it declares betting-core's shapes again.
+// A test plays one game on both, and the compiler compares them there.
+import type { BetStatus } from "../types.ts";
+
+/** Who acts. */
+export interface CustomerOrder {
+  /** The customer's user name. */
+  readonly customer: string;
+  /** Makes a repeat safe: a second call with this key does nothing more. It has 8 to 64 URL-safe characters. */
+  readonly key?: string;
+}
+
+/** Money that comes in or goes out. */
+export interface MoneyOrder extends CustomerOrder {
+  readonly amountCents: number;
+}
+
+/** A customer's money. */
+export interface CustomerAccount {
+  readonly customer: string;
+  readonly balanceCents: number;
+  /** The balance without a welcome gift that is not yet free. */
+  readonly withdrawableCents: number;
+  /** The stakes of their open bets. */
+  readonly openStakeCents: number;
+}
+
+/** A question to bet on. */
+export interface QuestionOffer {
+  /** Such as `Who is late?`. */
+  readonly text: string;
+  /** From 2 to 32 answers. */
+  readonly answers: readonly string[];
+  /**
+   * In a `pool`, which is the default, the winners share all stakes. `moving` odds follow the stakes. A list has fixed
+   * decimal odds, one for each answer.
+   */
+  readonly odds?: "pool" | "moving" | readonly number[];
+  /** Betting closes then: a date, or a text such as `2030-05-01T15:00Z`. */
+  readonly closesAt?: Date | string;
+}
+
+/** Names a question: by its id, or as `ask` returned it. */
+export type QuestionName = string | { readonly id: string };
+
+/** A bet on an answer. */
+export interface AnswerOrder extends CustomerOrder {
+  readonly question: QuestionName;
+  /** One of the answers, in upper or lower case. */
+  readonly pick: string;
+  readonly stakeCents: number;
+  /** The lowest odds that the customer takes. By default any odds will do. A pool takes none. */
+  readonly odds?: number;
+}
+
+/** How a question ended. */
+export interface QuestionResult {
+  readonly question: QuestionName;
+  /** The right answer. Several answers are a dead heat. */
+  readonly answer: string | readonly string[];
+  /** Only a correction of an earlier result needs one. */
+  readonly reason?: string;
+}
+
+/** A question as it is now. */
+export interface Question {
+  /** Such as `question-1`. */
+  readonly id: string;
+  readonly text: string;
+  /** A question is `open` while it takes bets. */
+  readonly status: "open" | "closed" | "settled" | "calledOff";
+  readonly closesAt: Date | null;
+  readonly answers: readonly {
+    readonly pick: string;
+    /** The odds are null in a pool, and if the answer is not offered. */
+    readonly odds: number | null;
+    /** The stakes on this answer. After a cash-out, it also includes the house's hedge. */
+    readonly stakedCents: number;
+    readonly hasWon: boolean;
+  }[];
+}
+
+/** A question with its result, and who won what. */
+export interface SettledQuestion extends Question {
+  /** The largest profit comes first. */
+  readonly payouts: readonly Payout[];
+}
+
+/** A customer's bets that were won, lost or cashed out. */
+export interface LeaderboardRow {
+  /** Equal profits share a rank. */
+  readonly rank: number;
+  readonly customer: string;
+  /** A loss is negative. */
+  readonly profitCents: number;
+  readonly stakeCents: number;
+  readonly bets: number;
+}
+
+/** What one customer has won or lost on a question. */
+export interface Payout {
+  readonly customer: string;
+  readonly stakeCents: number;
+  /** This includes stakes that came back, and cash-outs. */
+  readonly payoutCents: number;
+  /** A loss is negative. */
+  readonly profitCents: number;
+}
+
+/** A bet on a question, as it is now. */
+export interface Ticket {
+  /** Such as `single-1`. */
+  readonly id: string;
+  readonly customer: string;
+  /** The one pick, with the id of its `question`. `market` is the question's text. */
+  readonly picks: readonly {
+    readonly question?: string;
+    readonly market: string;
+    readonly pick: string;
+    readonly odds: number;
+  }[];
+  readonly stakeCents: number;
+  /** The bet pays this much if it wins, stake included. In a pool, this and the odds are estimates. */
+  readonly potentialPayoutCents: number;
+  readonly status: BetStatus;
+  /** This is null while the bet is open. */
+  readonly payoutCents: number | null;
+  readonly placedAt: Date;
+}

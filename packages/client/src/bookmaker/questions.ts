@@ -1,0 +1,98 @@
+// Translates between questions and the server's games, with the terms of betting-core's `openBookmaker`.
+import type { Bet, Game, NewGame, Rules } from "../types.ts";
+import type { Payout, Question, QuestionOffer, Ticket } from "./plain-values.ts";
+import { refusal } from "./refusal.ts";
+
+const MOVING_LIABILITY_CENTS = 10_000;
+const POOL = { strategy: "tote", virtualStake: 1000, commissionBp: 0, margin: 0, tick: 1 } as const;
+/** The inverses of fair odds may add up to a little less than 1 in floating point. */
+const ROUNDING = 1e-12;
+
+export function newGameOf({ text, answers, odds = "pool", closesAt }: QuestionOffer, rules: Rules): NewGame {
+  const twice = answers.find((answer, at) => answers.findIndex((other) => isSame(answer, other)) < at);
+  if (twice !== undefined)
+    throw new RangeError(`ask: the answers must differ, but "${twice}" is there twice.`);
+  if (typeof odds !== "string") checkOdds(odds, answers);
+  const { margin, marginMax = margin } = rules.pricing;
+  const liability = Math.min(MOVING_LIABILITY_CENTS, marginMax);
+  const moving = { strategy: "lmsr", virtualStake: liability, margin: liability } as const;
+  return {
+    question: text,
+    category: "real",
+    outcomes: answers,
+    ...(closesAt !== undefined && { closesAt: new Date(closesAt).toJSON() }),
+    pricing: odds === "pool" ? POOL : odds === "moving" ? moving : { odds, marginMax },
+  };
+}
+
+/** The server would only warn of a sure win. */
+function checkOdds(odds: readonly number[], answers: readonly string[]): void {
+  if (odds.length !== answers.length)
+    throw new RangeError(`ask: odds must have ${answers.length} numbers, for ${answers.join(", ")}.`);
+  if (odds.reduce((sum, each) => sum + 1 / each, 0) < 1 - ROUNDING)
+    throw new RangeError(
+      `ask: odds ${odds.join(", ")} give a sure win to whoever backs all outcomes. Lower them until their inverses add up to 1 or more.`,
+    );
+}
+
+export function gameIdOf(questionId: string): number | undefined {
+  const digits = /^question-([1-9]\d{0,8})$/.exec(questionId)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+/** Returns the key of an answer, in upper or lower case. @throws Refusal that lists the answers */
+export function answerNamed({ question, outcomes }: Game, pick: string): string {
+  const outcome =
+    outcomes.find(({ label }) => label === pick) ?? outcomes.find(({ label }) => isSame(label, pick));
+  if (outcome !== undefined) return outcome.key;
+  const labels = outcomes.map(({ label }) => `"${label}"`).join(", ");
+  throw refusal("unknown_outcome", `"${question}" has no answer "${pick}". It has ${labels}.`);
+}
+
+export function questionOf(game: Game): Question {
+  const { status, closesAt, winners = [game.winner] } = game;
+  return {
+    id: `question-${game.id}`,
+    text: game.question,
+    status: status === "voided" ? "calledOff" : status === "suspended" ? "closed" : status,
+    closesAt: closesAt === undefined ? null : new Date(closesAt),
+    answers: game.outcomes.map(({ key, label, odds, staked }) => ({
+      pick: label,
+      odds: game.strategy === "tote" ? null : odds,
+      stakedCents: staked,
+      hasWon: winners.some((winner) => winner === key),
+    })),
+  };
+}
+
+export function ticketOf(bet: Bet, game: Game, customer: string): Ticket {
+  const { label } = game.outcomes.find(({ key }) => key === bet.outcome)!;
+  return {
+    id: `single-${bet.id}`,
+    customer,
+    picks: [{ question: `question-${game.id}`, market: game.question, pick: label, odds: bet.odds }],
+    stakeCents: bet.stake,
+    potentialPayoutCents: bet.potentialPayout,
+    status: bet.status,
+    payoutCents: bet.payout,
+    placedAt: new Date(bet.placedAt),
+  };
+}
+
+/** Sums the decided bets of each customer. The largest profit comes first, and equal ones go by name. */
+export function payoutsOf(tickets: readonly Ticket[]): Payout[] {
+  const sums = new Map<string, Payout>();
+  for (const { customer, ...ticket } of tickets) {
+    if (ticket.payoutCents === null) continue;
+    const stakeCents = (sums.get(customer)?.stakeCents ?? 0) + ticket.stakeCents;
+    const payoutCents = (sums.get(customer)?.payoutCents ?? 0) + ticket.payoutCents;
+    sums.set(customer, { customer, stakeCents, payoutCents, profitCents: payoutCents - stakeCents });
+  }
+  return [...sums.values()].sort(
+    (one, other) => other.profitCents - one.profitCents || (one.customer < other.customer ? -1 : 1),
+  );
+}
+
+function isSame(one: string, other: string): boolean {
+  return one.trim().toLowerCase() === other.trim().toLowerCase();
+}

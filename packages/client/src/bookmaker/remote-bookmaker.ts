@@ -1,0 +1,300 @@
+import { wrong } from "../check-arguments.ts";
+import type { Commands } from "../commands.ts";
+import type { Answer } from "../http-client.ts";
+import type { QuorumbookClient } from "../quorumbook-client.ts";
+import type { Balance, Game, Page, User } from "../types.ts";
+import * as check from "./check-order.ts";
+import type {
+  AnswerOrder,
+  CustomerAccount,
+  LeaderboardRow,
+  MoneyOrder,
+  Question,
+  QuestionName,
+  QuestionOffer,
+  QuestionResult,
+  SettledQuestion,
+  Ticket,
+} from "./plain-values.ts";
+import { answerNamed, gameIdOf, newGameOf, payoutsOf, questionOf, ticketOf } from "./questions.ts";
+import { refusal, valueOf, written } from "./refusal.ts";
+
+/** Each login may reach another node, and must still see what the other logins have just done. */
+const FRESH = { consistency: "linearizable" } as const;
+/** The most that the routes take at once. */
+const PAGE_SIZE = 200;
+const NAMES_MAX = 50;
+
+/**
+ * Runs a game of questions on a server, with the methods of betting-core's `openBookmaker`. An admin asks, settles and
+ * reads the lists. Each customer bets with their own login.
+ *
+ * A method rejects with a `TypeError` or a `RangeError` for a wrong argument, and with a `Refusal` if the server says no.
+ * A write is repeated until its outcome is known.
+ */
+export class RemoteBookmaker {
+  readonly #admin: Commands;
+  readonly #customers = new Map<string, QuorumbookClient>();
+
+  /** @param admin a client that has signed in as an admin */
+  constructor(admin: QuorumbookClient) {
+    const { username, role } = userOf("RemoteBookmaker", admin);
+    // A trader could settle, but would then be refused the names of the winners.
+    if (role !== "admin")
+      throw new RangeError(`RemoteBookmaker needs an admin, but ${username} has the role ${role}.`);
+    this.#admin = admin.commands;
+  }
+
+  /** Lets a customer bet and pay under their user name. @param client a client that has signed in as that customer */
+  addCustomer(client: QuorumbookClient): void {
+    this.#customers.set(userOf("addCustomer", client).username, client);
+  }
+
+  /** Opens a question with any answers. Without `odds` it is a pool, in which the winners share all stakes. */
+  async ask(offer: QuestionOffer): Promise<Question> {
+    check.order(
+      "ask",
+      offer,
+      { text: check.text, answers: check.texts },
+      { odds: check.pricing, closesAt: check.moment },
+    );
+    const game = newGameOf(offer, valueOf(await this.#admin.rules()));
+    return questionOf(await written((key) => this.#admin.createGame(game, key)));
+  }
+
+  /** Places a bet with the customer's own login. */
+  async bet(order: AnswerOrder): Promise<Ticket> {
+    const needed = { customer: check.text, question: check.id, pick: check.text, stakeCents: check.cents };
+    check.order("bet", order, needed, { odds: check.odds, key: check.key });
+    const { customer, odds } = order;
+    const own = this.#loginOf(customer);
+    const game = await gameNamed(own, order.question);
+    if (odds !== undefined && game.strategy === "tote")
+      throw new RangeError("bet: a pool cannot promise odds. Leave odds out.");
+    const request = {
+      gameId: game.id,
+      outcome: answerNamed(game, order.pick),
+      stake: order.stakeCents,
+      // Odds of 2 are on every tick, and `any` ignores them.
+      odds: odds ?? 2,
+      accept: odds === undefined ? "any" : "better",
+    } as const;
+    const { bet } = await written((key) => own.placeBet(request, key), order.key);
+    return ticketOf(bet, game, customer);
+  }
+
+  /** Ends all betting on a question. */
+  async closeBetting(order: { readonly question: QuestionName }): Promise<Question> {
+    return questionOf(await this.#close(await this.#gameIn("closeBetting", order)));
+  }
+
+  /** Pays the bets on a question, and says who won what. Another answer with a `reason` corrects the result. */
+  async settle(result: QuestionResult): Promise<SettledQuestion> {
+    check.order("settle", result, { question: check.id, answer: check.answer }, { reason: check.text });
+    const { question, answer, reason } = result;
+    const before = await gameNamed(this.#admin, question);
+    const winners = [...new Set([answer].flat().map((each) => answerNamed(before, each)))];
+    const verdict = winners.length === 1 ? { winner: winners[0]! } : { winners };
+    const { id, status } = await this.#close(before);
+    const { game } = await written((key) =>
+      reason === undefined || status === "closed"
+        ? this.#admin.call("POST /api/games/:id/settle", { params: { id }, body: verdict }, key)
+        : this.#admin.resettle(id, verdict, reason, key, { voided: status === "voided" }),
+    );
+    const tickets = await this.#ticketsOn(game).catch(unread("The question is settled, but its payouts"));
+    return { ...questionOf(game), payouts: payoutsOf(tickets) };
+  }
+
+  /** Returns the stakes on a question that has no result yet. */
+  async callOff(order: { readonly question: QuestionName }): Promise<Question> {
+    const { id } = await this.#gameIn("callOff", order);
+    return questionOf(
+      await written((key) => this.#admin.call("POST /api/games/:id/void", { params: { id }, body: {} }, key)),
+    );
+  }
+
+  /** Pays in with the customer's own login. In a book with a cashier, the money arrives once the cashier confirms it. */
+  deposit(order: MoneyOrder): Promise<CustomerAccount> {
+    return this.#moveMoney("deposit", order);
+  }
+
+  /** Pays out with the customer's own login. */
+  withdraw(order: MoneyOrder): Promise<CustomerAccount> {
+    return this.#moveMoney("withdraw", order);
+  }
+
+  /** Shows a customer's money. Somebody who has done nothing yet has none. */
+  async account(customer: string): Promise<CustomerAccount> {
+    return accountOf(customer, await this.#balanceOf("account", customer));
+  }
+
+  /** Resolves to undefined if there is no such question. */
+  async findQuestion(question: QuestionName): Promise<Question | undefined> {
+    check.order("findQuestion", { question }, { question: check.id });
+    const game = await findGame(this.#admin, gameIdOf(idOf(question)));
+    return game && questionOf(game);
+  }
+
+  /** Lists all questions, newest first. */
+  async questions(): Promise<Question[]> {
+    return (await this.#games()).map(questionOf);
+  }
+
+  /** Lists the names of all users with the role `bettor`, sorted. */
+  async customers(): Promise<string[]> {
+    const users = await allOf((query) => this.#admin.call("GET /api/auth/users", { query }));
+    return users
+      .filter(({ role }) => role === "bettor")
+      .map(({ username }) => username)
+      .sort();
+  }
+
+  /** Ranks the customers by their profit. The book must have the rule `table`. */
+  async leaderboard(): Promise<LeaderboardRow[]> {
+    const rows = await allOf((page) => this.#admin.call("GET /api/table", { query: { ...page, ...FRESH } }));
+    const nameOf = await this.#namesIn(rows);
+    return rows.map(({ rank, userId, result, staked, bets }) => ({
+      rank: rank!,
+      customer: nameOf(userId),
+      profitCents: result,
+      stakeCents: staked,
+      bets,
+    }));
+  }
+
+  /** Lists the single bets on a question, newest first. */
+  async betsOn(subject: { readonly question: QuestionName }): Promise<Ticket[]> {
+    return this.#ticketsOn(await this.#gameIn("betsOn", subject));
+  }
+
+  /** Lists a customer's single bets on questions, newest first. */
+  async bets(customer: string): Promise<Ticket[]> {
+    const id = (await this.#balanceOf("bets", customer))?.userId;
+    if (id === undefined) return [];
+    const bets = await allOf((query) =>
+      this.#admin.call("GET /api/admin/users/:id/bets", { params: { id }, query }),
+    );
+    const games = new Map((await this.#games()).map((game) => [game.id, game]));
+    return bets
+      .filter(({ gameId }) => games.has(gameId))
+      .map((bet) => ticketOf(bet, games.get(bet.gameId)!, customer));
+  }
+
+  #loginOf(customer: string): Commands {
+    const client = this.#customers.get(customer);
+    // The client may have signed in as somebody else since it was added.
+    if (client?.user?.username === customer) return client.commands;
+    throw refusal(
+      "unauthenticated",
+      `"${customer}" has not signed in. Give their own client to addCustomer.`,
+    );
+  }
+
+  async #moveMoney(type: "deposit" | "withdraw", order: MoneyOrder): Promise<CustomerAccount> {
+    check.order(type, order, { customer: check.text, amountCents: check.cents }, { key: check.key });
+    const own = this.#loginOf(order.customer);
+    await written((key) => own[type](order.amountCents, key), order.key);
+    return accountOf(
+      order.customer,
+      await own.balance().then(valueOf).catch(unread("The payment is accepted, but the balance")),
+    );
+  }
+
+  async #balanceOf(method: string, customer: string): Promise<Balance | undefined> {
+    check.order(method, { customer }, { customer: check.text });
+    const user = valueOf(await this.#admin.userNamed(customer));
+    if (user === null) return undefined;
+    const answer = await this.#admin.call("GET /api/admin/users/:id", {
+      params: { id: user.id },
+      query: FRESH,
+    });
+    return !answer.ok && answer.problem.code === "not_found" ? undefined : valueOf(answer);
+  }
+
+  #games(): Promise<Game[]> {
+    return allOf((page) =>
+      this.#admin.call("GET /api/games", { query: { standalone: "true", ...page, ...FRESH } }),
+    );
+  }
+
+  #gameIn(method: string, order: { readonly question: QuestionName }): Promise<Game> {
+    check.order(method, order, { question: check.id });
+    return gameNamed(this.#admin, order.question);
+  }
+
+  async #close(game: Game): Promise<Game> {
+    const { id, status } = game;
+    if (status !== "open" && status !== "suspended") return game;
+    return await written((key) =>
+      this.#admin.call("POST /api/games/:id/close", { params: { id }, body: {} }, key),
+    );
+  }
+
+  async #ticketsOn(game: Game): Promise<Ticket[]> {
+    const bets = await allOf((query) =>
+      this.#admin.call("GET /api/admin/games/:id/bets", { params: { id: game.id }, query }),
+    );
+    const nameOf = await this.#namesIn(bets);
+    return bets.map((bet) => ticketOf(bet, game, nameOf(bet.userId)));
+  }
+
+  /** The book has only ids. One without a user stands for itself. */
+  async #namesIn(rows: readonly { readonly userId: string }[]): Promise<(id: string) => string> {
+    const ids = [...new Set(rows.map(({ userId }) => userId))];
+    const names = new Map<string, string>();
+    for (let at = 0; at < ids.length; at += NAMES_MAX) {
+      const query = { ids: ids.slice(at, at + NAMES_MAX).join(",") };
+      for (const { id, username } of valueOf(await this.#admin.call("GET /api/auth/users", { query })).items)
+        names.set(id, username);
+    }
+    return (id) => names.get(id) ?? id;
+  }
+}
+
+function userOf(method: string, client: QuorumbookClient | undefined): User {
+  if (client?.user !== undefined) return client.user;
+  throw wrong(`The argument of ${method}`, "a QuorumbookClient that has signed in", client);
+}
+
+/** A read that fails after a write must not look like a refusal of that write. */
+function unread(what: string): (cause: unknown) => never {
+  return (cause) => {
+    throw new Error(`${what} could not be read.`, { cause });
+  };
+}
+
+function accountOf(customer: string, money: Balance | undefined): CustomerAccount {
+  const { balance = 0, withdrawable = balance, openStake = 0 } = money ?? {};
+  return { customer, balanceCents: balance, withdrawableCents: withdrawable, openStakeCents: openStake };
+}
+
+function idOf(question: QuestionName): string {
+  return typeof question === "string" ? question : question.id;
+}
+
+async function findGame(commands: Commands, id: number | undefined): Promise<Game | undefined> {
+  if (id === undefined) return undefined;
+  const answer = await commands.call("GET /api/games/:id", { params: { id }, query: FRESH });
+  if (!answer.ok && answer.problem.code === "game_not_found") return undefined;
+  const game = valueOf(answer);
+  return game.fixtureId === undefined ? game : undefined;
+}
+
+async function gameNamed(commands: Commands, question: QuestionName): Promise<Game> {
+  const game = await findGame(commands, gameIdOf(idOf(question)));
+  if (game !== undefined) return game;
+  throw refusal("game_not_found", `There is no question "${idOf(question)}". Give the id that ask returned.`);
+}
+
+async function allOf<Item>(
+  pageAt: (page: { limit: number; cursor?: string }) => Promise<Answer<Page<Item>>>,
+): Promise<Item[]> {
+  const all: Item[] = [];
+  let cursor: string | null = null;
+  do {
+    const page: Page<Item> = valueOf(await pageAt({ limit: PAGE_SIZE, ...(cursor !== null && { cursor }) }));
+    all.push(...page.items);
+    cursor = page.nextCursor;
+  } while (cursor !== null);
+  return all;
+}

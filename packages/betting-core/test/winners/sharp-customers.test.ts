@@ -10,7 +10,7 @@ import { Random } from "../support/random.ts";
 
 const BETS_EACH = 20;
 const STAKES = [200, 500, 500, 1_000, 1_000, 1_000, 2_000, 2_000, 5_000];
-const SEEDS = Array.from({ length: budget(1, 3) }, (_, seed) => seed + 1);
+const SEEDS = Array.from({ length: budget(1, 6) }, (_, seed) => seed + 1);
 
 it.each(SEEDS)(
   "at least 8 of 10 sharp customers are in the first 15 after 20 bets each (seed %i)",

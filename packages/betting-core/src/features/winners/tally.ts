@@ -18,15 +18,15 @@ export class Tally {
   beforeMove = 0;
   beforeGoal = 0;
 
-  /** The stakes that have a closing price, and their sums of edges and of usual moves. */
+  /** The stakes that have a closing price, and their sum of edges. */
   #compared = 0;
   #edges = 0;
+  /** The weighted moves of the earlier matches. */
   #moves = 0;
-  /** The sum of the squares of each match's compared stakes. */
-  #squares = 0;
   /** The rest is about the match that is being counted. */
   #match = 0;
   #onMatch = 0;
+  #movesOnMatch = 0;
   #hadMove = false;
   #hadGoal = false;
 
@@ -38,9 +38,12 @@ export class Tally {
     return this.#compared === 0 ? null : Math.round((BASIS_POINTS * this.#edges) / this.#compared);
   }
 
-  /** The edge in standard errors. It is weighted by stake, so small bets at bad prices hide nothing. */
+  /**
+   * The edge in standard errors. A match weighs as much as the square root of its stakes. With equal weights, tiny bets
+   * at bad prices would hide an edge, and with the whole stakes a few large bets would drown all others.
+   */
   get score(): number {
-    return this.#compared === 0 ? 0 : this.#moves / Math.sqrt(this.#squares);
+    return this.#compared === 0 ? 0 : this.#allMoves() / Math.sqrt(this.#compared);
   }
 
   /** The picks of a match must come one after another. */
@@ -56,12 +59,17 @@ export class Tally {
     const moves = edge / (USUAL_MOVE * Math.sqrt(odds / ODDS_SCALE - 1));
     this.#compared += stake;
     this.#edges += stake * edge;
-    this.#moves += stake * Math.max(-MOVES_MAX, Math.min(MOVES_MAX, moves));
-    this.#squares += stake * (2 * this.#onMatch + stake);
+    this.#movesOnMatch += stake * Math.max(-MOVES_MAX, Math.min(MOVES_MAX, moves));
     this.#onMatch += stake;
   }
 
+  #allMoves(): number {
+    return this.#moves + (this.#onMatch === 0 ? 0 : this.#movesOnMatch / Math.sqrt(this.#onMatch));
+  }
+
   #begin(match: number): void {
+    this.#moves = this.#allMoves();
+    this.#movesOnMatch = 0;
     this.matches++;
     this.#match = match;
     this.#onMatch = 0;

@@ -1,101 +1,142 @@
-// `risk`: what the rule `risk` costs a single bet, in the book alone. Two books get the same bets in turns.
+// `risk`: what the rule `risk` costs a single bet. In one process, a book with the rule and one without get the same bets in turns.
 import {
   BOOK_VERSION,
-  type Book,
   type Command,
   createBook,
   fitMatch,
   logIndex,
   minorUnits,
-  type PlaceBet,
+  priceMarkets,
   type RulesChange,
   standardMarkets,
   unixMillis,
 } from "@quorumbook/betting-core";
 import { userOf } from "./core/bets.ts";
+import { startKeyServer } from "./lib/key-server.ts";
+import { type OneNode, startOneNode } from "./lib/one-node.ts";
 import { type Row, rowOf } from "./lib/report.ts";
-import { cpuMsOf, START } from "./multiples/desk.ts";
+import { betRequest } from "./load/bets.ts";
+import { HttpConnection } from "./load/http-connection.ts";
 
-const [MATCHES, MARKETS, CUSTOMERS] = [200, 20, 20_000];
-const [PAIRS, BETS_A_ROUND] = [40, 2_000];
+const [MATCHES, MARKETS, CUSTOMERS] = [30, 20, 400];
+const [WARM_UP, PAIRS, BETS_A_ROUND, CONNECTIONS] = [8, 16, 250, 16];
 const STAKES = [200, 500, 500, 1_000, 1_000, 1_000, 2_000, 2_000, 5_000];
 /** Old prices have the lowest limits, so they need the exact count most often. */
 const AGE_MS = 2 * 86_400_000;
-const MODEL = { expectedGoals: [1.5, 1.2] } as const;
+const BANKROLL = 1e12;
+const SETTINGS: RulesChange[] = [{ risk: {} }, {}];
 
-type Apply = (book: Book, bets: PlaceBet[]) => readonly { outcome: { status: string } }[];
+/** Prepares a round of bets. The function that it returns places them, and says how many were taken. */
+type Bookmaker = (numbers: number[]) => Promise<() => Promise<number>>;
 
-/** A node applies its log in batches. A program that embeds the book has each command checked, and gets its events. */
-const WAYS: Record<string, Apply> = {
-  batch: (book, bets) => book.applyAll(bets, nextEntry(book)),
-  alone: (book, bets) => bets.map((bet) => book.apply(bet, nextEntry(book))),
-};
-
-export function benchRisk(): Row[] {
-  return Object.entries(WAYS).flatMap(([way, apply]) => {
-    const books = [saturday({ risk: {} }), saturday({})];
-    const pairs = Array.from({ length: PAIRS + 2 }, (_, pair) => {
-      const usOf = (book: Book): number => round(book, pair, apply);
-      // They take turns to go first, because the second one meets the garbage of the first.
-      return pair % 2 === 0 ? books.map(usOf) : books.toReversed().map(usOf).toReversed();
-    }).slice(2) as [number, number][];
-    const [withRule, without] = [pairs.map(([us]) => us), pairs.map(([, us]) => us)];
-    const ratios = pairs.map(([us, other]) => us / other);
-    return [
-      rowOf(`risk.bet_us.${way}`, "µs", withRule, without),
-      rowOf(`risk.pair_ratio.${way}`, "1", ratios),
-    ];
-  });
+export async function benchRisk(): Promise<Row[]> {
+  const alone = await compare("book", SETTINGS.map(inBook));
+  const keys = await startKeyServer();
+  const tokens = await Promise.all(Array.from({ length: CUSTOMERS }, (_, at) => keys.issuer.token(`${at}`)));
+  const options = { sockets: "ws", jwksUrl: keys.jwksUrl, bankroll: BANKROLL } as const;
+  const nodes = await Promise.all(SETTINGS.map(() => startOneNode(options)));
+  try {
+    const served = await Promise.all(nodes.map((node, at) => overHttp(node, SETTINGS[at]!, tokens)));
+    return [...alone, ...(await compare("node", served))];
+  } finally {
+    await Promise.all(nodes.map((node) => node.close()));
+    keys.close();
+  }
 }
 
-/** @returns the CPU time of one bet, in microseconds */
-function round(book: Book, pair: number, apply: Apply): number {
-  const bets = Array.from({ length: BETS_A_ROUND }, (_, at) => betOf(pair * BETS_A_ROUND + at));
-  let taken = 0;
-  const ms = cpuMsOf(() => {
-    taken = apply(book, bets).filter(({ outcome }) => outcome.status === "accepted").length;
-  });
-  if (taken < 0.95 * bets.length) throw new Error(`the book took only ${taken} of ${bets.length} bets`);
-  return (1_000 * ms) / bets.length;
+async function compare(name: string, bookmakers: Bookmaker[]): Promise<Row[]> {
+  const times: [number[], number[]] = [[], []];
+  for (let pair = 0; pair < WARM_UP + PAIRS; pair++) {
+    const numbers = Array.from({ length: BETS_A_ROUND }, (_, at) => pair * BETS_A_ROUND + at);
+    // They take turns to go first, because the second one meets the garbage of the first.
+    for (const side of pair % 2 === 0 ? [0, 1] : [1, 0]) {
+      const place = await bookmakers[side]!(numbers);
+      const before = process.threadCpuUsage();
+      const taken = await place();
+      const { user, system } = process.threadCpuUsage(before);
+      if (taken < 0.95 * BETS_A_ROUND)
+        throw new Error(`the ${name} took only ${taken} of ${BETS_A_ROUND} bets`);
+      if (pair >= WARM_UP) times[side]!.push((user + system) / BETS_A_ROUND);
+    }
+  }
+  // Means include the rounds in which a table grows, which a median would hide.
+  const [withRule, without] = times.map((each) => each.reduce((sum, us) => sum + us) / PAIRS);
+  return [rowOf(`risk.bet_us.${name}`, "µs", [withRule!], [without!])];
 }
 
-function betOf(number: number): PlaceBet {
+function inBook(rules: RulesChange): Bookmaker {
+  const book = createBook({ openingBankroll: minorUnits(BANKROLL), version: BOOK_VERSION, rules: {} });
+  const at = unixMillis(Date.now());
+  const apply = (commands: Command[]) => book.applyAll(commands, { index: logIndex(book.index + 1), at });
+  for (const command of saturday(rules)) apply([command]);
+  return async (numbers) => {
+    const bets = numbers.map((number) => {
+      const sender = { actor: `${customerOf(number)}`, key: `single-${number}` };
+      return { type: "placeBet", ...sender, ...slipOf(number), odds: 10_100 } as Command;
+    });
+    return async () => apply(bets).filter(({ outcome }) => outcome.status === "accepted").length;
+  };
+}
+
+async function overHttp({ log, port }: OneNode, rules: RulesChange, tokens: string[]): Promise<Bookmaker> {
+  for (const command of saturday(rules)) {
+    const { outcome } = (await log.submit(command)).applied;
+    if (outcome.status !== "accepted") throw new Error(`the node refused: ${JSON.stringify(outcome)}`);
+  }
+  return async (numbers) => {
+    // The node closes a connection that stays idle for long, so each round has its own.
+    const connections = await Promise.all(
+      Array.from({ length: CONNECTIONS }, () => HttpConnection.open(port)),
+    );
+    const requests = numbers.map((number) =>
+      betRequest(tokens[customerOf(number)]!, JSON.stringify({ ...slipOf(number), odds: 1.01 })),
+    );
+    let taken = 0;
+    const send = async (connection: HttpConnection): Promise<void> => {
+      while (requests.length > 0) {
+        const status = await new Promise((resolve) => {
+          connection.ask(requests.pop()!, resolve);
+        });
+        if (status === 201) taken++;
+        if (status === 0) throw new Error("the node closed a connection");
+      }
+      connection.close();
+    };
+    return () => Promise.all(connections.map(send)).then(() => taken);
+  };
+}
+
+function customerOf(number: number): number {
+  return userOf(number) % CUSTOMERS;
+}
+
+function slipOf(number: number) {
   return {
-    type: "placeBet",
-    actor: `${userOf(number) % CUSTOMERS}`,
-    key: `single-${number}`,
     gameId: 1 + (userOf(number + 1e7) % (MATCHES * MARKETS)),
     outcome: `opt${1 + (userOf(number + 2e7) % 2)}`,
     stake: STAKES[number % STAKES.length],
-    odds: 10_100,
     accept: "any",
-  } as PlaceBet;
+  };
 }
 
-function saturday(rules: RulesChange): Book {
-  const welcome = { amount: minorUnits(1_000_000), stakeFirst: false };
-  const book = createBook({
-    openingBankroll: minorUnits(1e12),
-    version: BOOK_VERSION,
-    rules: { ...rules, welcome },
-  });
-  const apply = (fields: object): unknown =>
-    book.apply({ actor: "admin", ...fields } as Command, nextEntry(book));
-  for (let match = 1; match <= MATCHES; match++) {
-    const names = {
+function saturday(rules: RulesChange): Command[] {
+  const model = fitMatch({ expectedGoals: [1.5, 1.2] })!;
+  const kinds = standardMarkets(model);
+  const markets = priceMarkets(model, kinds, { overroundBp: 600 }).map((odds, at) =>
+    Object.assign({ pricing: { odds } }, kinds[at]),
+  );
+  const welcome = { amount: 1_000_000, stakeFirst: false };
+  return [
+    { type: "setRules", actor: "admin", ...rules, welcome, reason: "Bench" },
+    ...Array.from({ length: MATCHES }, (_, match) => ({
+      type: "putFixture",
+      actor: "admin",
       ref: `match-${match}`,
       competition: "Bench",
       participants: [`Home ${match}`, `Away ${match}`],
-    };
-    const markets = { markets: [], model: MODEL, standardMarkets: standardMarkets(fitMatch(MODEL)!) };
-    apply({ type: "putFixture", ...names, startsAt: START + AGE_MS, ...markets });
-  }
-  for (const prices of book.modelPrices(unixMillis(START))) apply(prices);
-  for (let customer = 0; customer < CUSTOMERS; customer++)
-    apply({ type: "openAccount", actor: `${customer}` });
-  return book;
-}
-
-function nextEntry(book: Book) {
-  return { index: logIndex(book.index + 1), at: unixMillis(START) };
+      startsAt: Date.now() + AGE_MS,
+      markets,
+    })),
+    ...Array.from({ length: CUSTOMERS }, (_, customer) => ({ type: "openAccount", actor: `${customer}` })),
+  ] as Command[];
 }

@@ -35,7 +35,7 @@ export class MatchOwners {
   }
 
   accounts(): number[] {
-    return [...this.#slots.filter((value, place) => place % WIDTH === ACCOUNT && value !== FREE)];
+    return [...this.#slots].filter((value, place) => place % WIDTH === ACCOUNT && value !== FREE);
   }
 
   /** Returns the account's slot, or the free one that it would get. */

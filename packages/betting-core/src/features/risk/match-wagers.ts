@@ -5,7 +5,11 @@ import { MatchOwners } from "./match-owners.ts";
 import type { Wager } from "./wagers.ts";
 
 /** A row is the sum of an owner's wagers on one outcome. It links to the owner's row before, and to everybody's on that outcome. */
-const [NEXT, OUTCOME, OF_ALL, WIN, STAKE, COST, GAIN, WIDTH] = [0, 1, 2, 3, 4, 5, 6, 7];
+const [NEXT, OUTCOME, OF_ALL, WIN, STAKE, COST, GAIN, WIDTH] = [0, 1, 2, 3, 4, 5, 6, 8];
+/** Only the first page grows by copying, so no bet has to copy the rows of a large match. */
+const PAGE_BITS = 15;
+const PAGE = 1 << PAGE_BITS;
+const IN_PAGE = PAGE - 1;
 const NO_ROW = 0;
 /** No account has this number. */
 export const EVERYBODY = -1;
@@ -15,7 +19,7 @@ export class MatchWagers {
   worstAtMost = 0;
   readonly owners = new MatchOwners();
   /** Plain numbers take a fifth of the memory that objects would, and a bet allocates nothing. */
-  #rows = new Float64Array(8 * WIDTH);
+  readonly #pages = [new Float64Array(8 * WIDTH)];
   #length = WIDTH;
   #newestOfAll = NO_ROW;
   readonly #ofAll = new Map<number, number>();
@@ -26,24 +30,23 @@ export class MatchWagers {
     const newest = this.owners.newestOf(account);
     const row = this.#rowOf(newest, wager.game * OUTCOMES_MAX + wager.position);
     this.#add(row, wager, sign);
-    this.#add(this.#rows[row + OF_ALL]!, wager, sign);
+    this.#add(this.#read(row, OF_ALL), wager, sign);
     this.owners.add(account, Math.max(newest, row), sign * (win + Math.max(0, gain)), sign * cost);
     this.worstAtMost += Math.max(0, sign * win, 0 - sign * stake) + Math.max(0, sign * gain);
   }
 
   /** @param owner an account, or `EVERYBODY` */
   of(owner: number): Wager[] {
-    const rows = this.#rows;
     const wagers: Wager[] = [];
-    for (let row = this.#newestOf(owner); row !== NO_ROW; row = rows[row + NEXT]!) {
-      const outcome = rows[row + OUTCOME]!;
+    for (let row = this.#newestOf(owner); row !== NO_ROW; row = this.#read(row, NEXT)) {
+      const outcome = this.#read(row, OUTCOME);
       wagers.push({
         game: Math.floor(outcome / OUTCOMES_MAX),
         position: outcome % OUTCOMES_MAX,
-        win: rows[row + WIN]!,
-        stake: rows[row + STAKE]!,
-        cost: rows[row + COST]!,
-        gain: rows[row + GAIN]!,
+        win: this.#read(row, WIN),
+        stake: this.#read(row, STAKE),
+        cost: this.#read(row, COST),
+        gain: this.#read(row, GAIN),
       });
     }
     return wagers;
@@ -54,16 +57,25 @@ export class MatchWagers {
   }
 
   #add(row: number, { win, stake, cost, gain }: Wager, sign: 1 | -1): void {
-    const rows = this.#rows;
-    rows[row + WIN]! += sign * win;
-    rows[row + STAKE]! += sign * stake;
-    rows[row + COST]! += sign * cost;
-    rows[row + GAIN]! += sign * gain;
+    const page = this.#pageOf(row);
+    const at = row & IN_PAGE;
+    page[at + WIN]! += sign * win;
+    page[at + STAKE]! += sign * stake;
+    page[at + COST]! += sign * cost;
+    page[at + GAIN]! += sign * gain;
+  }
+
+  #read(row: number, field: number): number {
+    return this.#pageOf(row)[(row & IN_PAGE) + field]!;
+  }
+
+  #pageOf(row: number): Float64Array {
+    return this.#pages[row >>> PAGE_BITS]!;
   }
 
   #rowOf(newest: number, outcome: number): number {
-    for (let row = newest; row !== NO_ROW; row = this.#rows[row + NEXT]!)
-      if (this.#rows[row + OUTCOME] === outcome) return row;
+    for (let row = newest; row !== NO_ROW; row = this.#read(row, NEXT))
+      if (this.#read(row, OUTCOME) === outcome) return row;
     let ofAll = this.#ofAll.get(outcome);
     if (ofAll === undefined) {
       ofAll = this.#newestOfAll = this.#newRow(this.#newestOfAll, outcome, NO_ROW);
@@ -74,15 +86,15 @@ export class MatchWagers {
 
   #newRow(next: number, outcome: number, ofAll: number): number {
     const row = this.#length;
-    if (row === this.#rows.length) {
-      const larger = new Float64Array(2 * row);
-      larger.set(this.#rows);
-      this.#rows = larger;
-    }
+    const first = this.#pages[0]!;
+    if ((row & IN_PAGE) === 0) this.#pages.push(new Float64Array(PAGE));
+    else if (row === first.length) (this.#pages[0] = new Float64Array(2 * row)).set(first);
     this.#length += WIDTH;
-    this.#rows[row + NEXT] = next;
-    this.#rows[row + OUTCOME] = outcome;
-    this.#rows[row + OF_ALL] = ofAll;
+    const page = this.#pageOf(row);
+    const at = row & IN_PAGE;
+    page[at + NEXT] = next;
+    page[at + OUTCOME] = outcome;
+    page[at + OF_ALL] = ofAll;
     return row;
   }
 }

@@ -420,14 +420,98 @@ const STRANGERS = {
       Mutatiesoort: "ignore",
     },
   },
+  Rabobank: {
+    statement: csv(
+      "IBAN/BBAN,Munt,BIC,Volgnr,Datum,Rentedatum,Bedrag,Saldo na trn,Tegenrekening IBAN/BBAN,Naam tegenpartij,Naam uiteindelijke partij,Naam initiërende partij,BIC tegenpartij,Code,Batch ID,Transactiereferentie,Machtigingskenmerk,Incassant ID,Betalingskenmerk,Omschrijving-1,Omschrijving-2,Omschrijving-3,Reden retour,Oorspr bedrag,Oorspr munt,Koers",
+      { Datum: "2026-11-22", BIC: "RABONL2U", Code: "cb", "Naam tegenpartij": "B" },
+      ...rows(
+        "Volgnr|Munt|Bedrag|Saldo na trn|Omschrijving-1",
+        "in-2|EUR|+50,00|+150,00|#2",
+        "in-4|EUR|+20,00|+170,00|#4",
+        "x|USD|+40,00|+40,00|#6 id:bob",
+        "y|EUR|-50,00|+120,00|Terug #2",
+      ),
+    ),
+    meanings: { Volgnr: "reference", Munt: "currency", "Saldo na trn": "ignore" },
+  },
+  Starling: {
+    statement: csv(
+      "Date,Counter Party,Reference,Type,Amount (EUR),Balance (EUR),Spending Category,Notes",
+      { Date: "22/11/2026", "Counter Party": "B" },
+      ...rows(
+        "Reference|Type|Amount (EUR)|Balance (EUR)|Spending Category|Notes",
+        "in-2|FASTER PAYMENT|50.00|150.00|INCOME|#2",
+        "in-4|FASTER PAYMENT|20.00|170.00|REVENUE|#4",
+        "x|FASTER PAYMENT REVERSAL|40.00|210.00|GENERAL|#6 id:bob",
+        "y|FASTER PAYMENT|-50.00|160.00|GENERAL|#2",
+      ),
+    ),
+    meanings: {},
+  },
+  "Shopify Payments": {
+    statement: csv(
+      "Transaction Date,Type,Order,Card Brand,Card Source,Payout Status,Payout Date,Payout ID,Available On,Amount,Fee,Net,Checkout,Payment Method Name,Presentment Amount,Presentment Currency,Currency",
+      { "Card Source": "online", "Payout Status": "paid", "Payout ID": "7001", Fee: "1.00", Currency: "EUR" },
+      ...rows(
+        "Order|Type|Amount|Net|Presentment Amount|Presentment Currency|Checkout",
+        "in-2|charge|50.00|49.00|50.00|EUR|#2",
+        "in-4|charge|20.00|19.00|500.00|CZK|#4",
+        "x|adjustment|40.00|39.00|40.00|EUR|#6 id:bob",
+        "y|refund|-70.00|-71.00|70.00|EUR|#7 id:bob",
+      ),
+    ),
+    meanings: { Order: "reference", "Presentment Amount": "ignore", "Presentment Currency": "ignore" },
+  },
+  "Cash App": {
+    statement: csv(
+      "Transaction ID,Date,Transaction Type,Currency,Amount,Fee,Net Amount,Asset Type,Asset Price,Asset Amount,Status,Notes,Name of sender/receiver,Account",
+      { Date: "2026-11-22 12:10:00 EST", "Transaction Type": "P2P", Fee: "0", Account: "Your Cash" },
+      ...rows(
+        "Transaction ID|Currency|Amount|Status|Notes|Name of sender/receiver",
+        "in-2|EUR|€50.00|COMPLETE|#2|Bob",
+        "in-4|EUR|€20.00|COMPLETE|#4|Robert",
+        "x|USD|$40.00|COMPLETE|#6 id:bob|Bob",
+        "y|EUR|€70.00|PAYMENT REFUNDED|#7 id:bob|Bob",
+      ),
+    ),
+    meanings: { "Transaction Type": "ignore" },
+  },
+  "M-Pesa": {
+    statement: csv(
+      "Receipt No.,Completion Time,Initiation Time,Details,Transaction Status,Paid In,Withdrawn,Balance,Balance Confirmed,Reason Type,Other Party Info,Linked Transaction ID,A/C No.",
+      { "Completion Time": "2026-11-22 12:10:00", "Balance Confirmed": "true", "Reason Type": "Pay Bill" },
+      ...rows(
+        "Receipt No.|Transaction Status|Paid In|Withdrawn|A/C No.",
+        "in-2|Completed|50.00||#2",
+        "in-4|Completed|20.00||#4",
+        "x|Cancelled|40.00||#6 id:bob",
+        "y|Completed||-50.00|#2",
+      ),
+    ),
+    meanings: { "Receipt No.": "reference", Withdrawn: "debit" },
+  },
+  Fio: {
+    statement: csv(
+      "ID pohybu,Datum,Objem,Měna,Protiúčet,Název protiúčtu,Kód banky,KS,VS,SS,Poznámka,Zpráva pro příjemce",
+      { Datum: "22.11.2026", Protiúčet: "1234567", "Kód banky": "0800" },
+      ...rows(
+        "ID pohybu|Objem|Měna|VS|Zpráva pro příjemce",
+        "in-2|50,00|EUR|2|#2",
+        "in-4|20,00|EUR|4|#4",
+        "x|500,00|CZK|6|#6 id:bob",
+        "y|-50,00|EUR|2|#2",
+      ),
+    ).replaceAll('","', '";"'),
+    meanings: { "ID pohybu": "reference", Objem: "amount", Měna: "currency", VS: "ignore" },
+  },
 };
 
 it.each(Object.entries(STRANGERS))(
-  "%s's export moves nothing until its columns are named, and then only the right amount",
+  "%s's export moves no wrong amount, and the right one once its columns are named",
   async (_name, { statement, meanings }) => {
     const { enter, preview, reconcile, balances } = await restored();
     await reconcile(statement);
-    expect(balances()).toEqual([7_000, 5_000]);
+    expect(balances()).toEqual([7_000, Object.keys(meanings).length === 0 ? 7_000 : 5_000]);
     // Whichever answer is left out, nothing else moves.
     for (const left of Object.keys(meanings)) {
       const others = Object.fromEntries(Object.entries(meanings).filter(([name]) => name !== left));

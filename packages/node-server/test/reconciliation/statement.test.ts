@@ -150,6 +150,11 @@ describe("withdrawals go on waiting", () => {
       ["Unit", "EUR", "CZK"],
       ["Note", "paid", "declined"],
       ["", "", "x"],
+      ["Paid", "true", "false"],
+      ["Stav", "Provedeno", "Čeká"],
+      ["Outcome", "refunded", "refunded"],
+      ["Category", "Income", "Customer refund"],
+      ["Refund ID", "", "re_123456"],
     ] as const;
     for (const [title, known, cell] of unclear)
       expect(await reconcile(withColumn(title, known, cell)), title).toMatchObject({
@@ -162,9 +167,19 @@ describe("withdrawals go on waiting", () => {
       ["When", "2026-11-22", "22.11.2026 12:10"],
       ["Batch", "b-20261122", "8815302345678901"],
       ["Note", "Thanks", "For the cup"],
+      ["Stav", "Provedeno", "Provedeno"],
+      ["Exchange rate", "1.00", "1.00"],
+      ["Is refunded", "no", "no"],
+      ["Card type", "credit", "debit"],
+      ["Sales channel", "web", "app"],
+      ["orderId", "1041", "1042"],
+      ["Contact", "ann@example.org", "bob@example.org"],
     ] as const;
     for (const [title, known, cell] of harmless)
       expect(verdictsOf(await preview(withColumn(title, known, cell))), title).toEqual(["in-4 confirmed"]);
+
+    const payoutApart = "id,paid in,withdrawn\nin-2,50.00,\nout-5,,30.00\n";
+    expect((await preview(payoutApart)).warning).toContain('"withdrawn" (30.00)');
 
     const statement = withColumn("Paid back", "0.00", "15.00");
     expect(await enter(statement, { accept: "Checked" })).toMatchObject({

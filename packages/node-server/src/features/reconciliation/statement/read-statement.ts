@@ -16,8 +16,8 @@ import type { StatementColumn } from "../schemas.ts";
 import { conventionsOf } from "./conventions.ts";
 import { type Answers, type Header, headerOf, isHeader, PARTS } from "./header.ts";
 import { cellOf, type Chosen, chooseColumns, lineOf } from "./lines.ts";
-import { amountText, type Line, type Reading, readRow } from "./read-row.ts";
-import { isUnclear } from "./unclear-columns.ts";
+import { amountOf, amountText, type Line, type Reading, readRow } from "./read-row.ts";
+import { type Evidence, isUnclear } from "./unclear-columns.ts";
 
 /** So many rows are compared with the book to choose the columns. */
 const SAMPLE_ROWS = 200;
@@ -80,6 +80,7 @@ export async function readStatement(file: string, answers: Answers, read: Read):
   const conventions = conventionsOf({ header, chosen, above: grid.above, lines }, currency, answers.units);
   const isCut = endsAmidRow(text, grid.separator, header, lines);
   const rows: (MovementRow | DoubtfulRow)[] = [];
+  const evidence = new Map<GridRow, Evidence>();
   let [known, contradicting] = [0, 0];
   for await (const line of inSlices(lines)) {
     const { source, cells, lastingId, userId, payment } = line;
@@ -88,6 +89,9 @@ export async function readStatement(file: string, answers: Answers, read: Read):
         "It has more cells than the header, so they may have shifted.") ||
       (isCut && source === below.at(-1) && "The file ends in the middle of this row. Export it again.") ||
       readRow(line, conventions);
+    // Its amount may stand in a column that is not read.
+    if (amountOf(cells, conventions.decimals) === 0)
+      evidence.set(source, { kind: undefined, isConfirmed: false });
     if (reading === undefined) continue;
     const named = {
       row: source.number,
@@ -97,16 +101,15 @@ export async function readStatement(file: string, answers: Answers, read: Read):
       userId,
     };
     rows.push(typeof reading === "string" ? { ...named, doubt: reading } : { ...named, ...reading });
-    if (
-      typeof reading === "string" ||
-      payment?.reference !== cells.reference ||
-      reading.kind === "chargeback"
-    )
-      continue;
-    known++;
-    if (reading.amount !== payment.amount || (reading.kind ?? payment.kind) !== payment.kind) contradicting++;
+    if (typeof reading === "string") continue;
+    const { kind, amount, status } = reading;
+    const isKnown = payment?.reference === cells.reference && kind !== "chargeback";
+    const agrees = isKnown && amount === payment.amount && (kind ?? payment.kind) === payment.kind;
+    evidence.set(source, { kind, isConfirmed: agrees && status === "done" && payment.state === "confirmed" });
+    if (isKnown) known++;
+    if (isKnown && !agrees) contradicting++;
   }
-  const columns = await columnsOf(header, chosen, body);
+  const columns = await columnsOf(header, chosen, body, evidence);
   const doubt = unclearInWords(columns) ?? (2 * contradicting > known ? MISREAD : undefined);
   return { format: header.known?.name ?? null, columns, rows, skipped: body.length - rows.length, doubt };
 }
@@ -147,6 +150,7 @@ async function columnsOf(
   header: Header,
   chosen: Chosen,
   rows: readonly GridRow[],
+  evidence: ReadonlyMap<GridRow, Evidence> = new Map(),
 ): Promise<StatementColumn[]> {
   const { keys, known, places, ignored } = header;
   const readPlaces = PARTS.flatMap((part) => chosen[part]);
@@ -159,7 +163,16 @@ async function columnsOf(
       ignored.has(at) ||
       // Another id of the movement, or the provider's own id of the customer.
       [...places.reference, ...places.original, ...places.customer].includes(at) ||
-      !isUnclear({ key: keys[at] ?? "", cells, isCopy: readPlaces.some(isSameAs) }, known);
+      !isUnclear(
+        {
+          title: header.titles[at] ?? "",
+          key: keys[at] ?? "",
+          cells,
+          isCopy: readPlaces.some(isSameAs),
+          movements: Array.from(evidence, ([row, its]) => ({ ...its, cell: cellOf(row.cells, at) })),
+        },
+        known,
+      );
     const example = (cells.find((cell) => /[\p{L}1-9]/u.test(cell)) ?? "").slice(0, 100);
     columns.push({ name: name.slice(0, 100), example, meaning: meaning ?? (isHarmless() ? "ignore" : null) });
   }

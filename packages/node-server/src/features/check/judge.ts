@@ -182,7 +182,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
         "backup",
         "ended",
         ended,
-        "Send all customers to the book that has replaced this one, and stop this one.",
+        "Send all customers to the book that has replaced this one. Run quorumbook carry-over there, and then stop this one.",
       ),
     ];
   if (saidBy(nodes, "trial"))

@@ -2,7 +2,7 @@
 import { tmpdir } from "node:os";
 import type { Command } from "commander";
 import { lackingAccounts, revoke } from "@quorumbook/auth-server";
-import type { Book, PaymentView } from "@quorumbook/betting-core";
+import type { Book, PaymentView, UserId } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { BookNotes, placeOf } from "@quorumbook/node-server/operations";
 import { CommandError } from "../../lib/command-error.ts";
@@ -18,7 +18,7 @@ import type { Connection } from "../online/connection.ts";
 import { Refused } from "../online/refused.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
-import { compareBooks, type OwnAction, partingOf, type Restriction } from "./compare-books.ts";
+import { compareBooks, hasOtherMoney, type OwnAction, partingOf, type Restriction } from "./compare-books.ts";
 import { lackingLines, limitsWords, restrictionWords, revocationWords, timeOf } from "./difference-words.ts";
 
 interface Options extends PreviewOptions {
@@ -88,7 +88,14 @@ async function carryOver(context: Context, ended: Restorable, living: Book, opti
   const books = { ...compared, payments: await stillLacking(desk, compared.payments) };
   const store = storeOf(context);
   const accounts = ended.accounts && (await lackingAccounts(store, ended.accounts()));
-  const revocations = accounts?.revocations ?? [];
+  const wanted = accounts?.revocations ?? [];
+  // After an erasure nobody could tell whose money that is.
+  const unerased = wanted.filter(
+    ({ kind, userId }) => kind === "erase" && hasOtherMoney(ended.book, living, userId as UserId),
+  );
+  const revocations = wanted.map((one) =>
+    unerased.includes(one) ? { ...one, kind: "disable" as const } : one,
+  );
   const decisions = [
     ...books.restrictions.map((one) => ({
       kind: one.kind,
@@ -112,6 +119,10 @@ async function carryOver(context: Context, ended: Restorable, living: Book, opti
       ({ userId, limits }) =>
         `Ask id:${userId} to set these limits again, because nobody else can: ${limitsWords(limits, money)}`,
     ),
+    ...unerased.map(
+      ({ username }) =>
+        `${username} was erased there, but has another balance or other open bets here, and is only disabled. Settle that money, and then erase the account.`,
+    ),
     ...(decisions.length === 0
       ? ["There is nothing to carry over."]
       : ["To be carried over:", ...decisions.map((one) => `  ${one.words}`)]),
@@ -134,6 +145,7 @@ async function carryOver(context: Context, ended: Restorable, living: Book, opti
     actions: books.actions.map(dated),
     accounts: accounts?.lacking.map(dated) ?? null,
     lowerLimits: books.lowerLimits,
+    unerased: unerased.map(({ userId }) => userId),
     decisions,
   };
   if (decisions.length === 0) return output.answer(json, words);
@@ -232,7 +244,7 @@ async function restrict(desk: Desk, one: Restriction): Promise<string | undefine
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     return error.code === "not_found"
-      ? "this book has no such customer. See quorumbook recreate-user --help, and repeat this command once he has signed in"
+      ? `this book has no such customer. Run quorumbook recreate-user ${one.userId} NAME, sign in once on the page with its password, and repeat this command. Only then give the customer that password`
       : error.message;
   }
 }

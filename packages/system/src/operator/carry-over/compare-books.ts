@@ -179,6 +179,14 @@ export function compareBooks(
   };
 }
 
+/** Whether the customer has money or a debt in the living book of which the ended site did not know. */
+export function hasOtherMoney(ended: Book, living: Book, userId: UserId): boolean {
+  const [there, here] = [ended.account(userId), living.account(userId)];
+  return (["balance", "openStake"] as const).some(
+    (sum) => here !== undefined && here[sum] !== 0 && here[sum] !== there?.[sum],
+  );
+}
+
 /** Returns the living terms with each stricter one of the ended site, or undefined if it has none. */
 function stricterTerms(
   there: CustomerTerms,

@@ -51,6 +51,7 @@ test("an ended site changes no account, and carry-over repeats only what took ri
     return { token, id: user.id };
   };
   const [ann, bob, cyd] = [await customer("ann"), await customer("bob"), await customer("cyd")];
+  const fay = await customer("fay");
   const chief = (await there.signIn("login", "chief")).json.accessToken;
   const key = (await there.call("POST", "auth/keys", chief, { name: "Bot", scope: "read" })).json;
   const file = ["early.backup", "--key", "backup.key"];
@@ -71,6 +72,8 @@ test("an ended site changes no account, and carry-over repeats only what took ri
     }),
     await there.call("PATCH", `auth/users/${cyd.id}`, chief, { disabled: true }),
     await there.call("DELETE", `auth/users/${cyd.id}`, chief),
+    await there.call("PATCH", `auth/users/${fay.id}`, chief, { disabled: true }),
+    await there.call("DELETE", `auth/users/${fay.id}`, chief),
     await there.call("DELETE", `auth/keys/${key.id}`, chief),
     await there.signIn("register", "dan"),
   ];
@@ -81,6 +84,7 @@ test("an ended site changes no account, and carry-over repeats only what took ri
   await next.run("restore", ...file);
   const here = clientOf(next);
   expect((await here.call("GET", "admin/book", key.key)).status).toBe(200);
+  await here.call("POST", "deposits", (await here.signIn("login", "fay")).json.accessToken, { amount: 900 });
 
   expect((await old.run("start")).text).toContain("a restore has replaced this book");
   const refused = { status: 503, json: { code: "book_ended" } };
@@ -101,21 +105,28 @@ test("an ended site changes no account, and carry-over repeats only what took ri
     const { out } = await next.run("carry-over", ...source, "--dry-run", "--json");
     return JSON.parse(out || "{}").decisions?.map(({ kind }: { kind: string }) => kind);
   };
-  await expect.poll(kinds, PATIENT).toEqual(["break", "terms", "endKey", "endPassword", "erase"]);
+  await expect.poll(kinds, PATIENT).toEqual(["break", "terms", "endKey", "endPassword", "erase", "disable"]);
   const unasked = await next.run("carry-over", ...source);
   expect([unasked.code, (await here.signIn("login", "cyd")).status]).toEqual([1, 200]);
-  for (const words of ["add --yes", "dan  user_created", "deposit 5.00 a day", "deposit  7.00"])
+  for (const words of [
+    "add --yes",
+    "dan  user_created",
+    "deposit 5.00 a day",
+    "deposit  7.00",
+    "fay was erased there",
+  ])
     expect(unasked.text.replaceAll(/ {2,}/g, "  ")).toContain(words);
 
   expect(await next.run("carry-over", ...source, "--yes")).toMatchObject({
     code: 0,
-    out: "Carried over: 5 of 5.\n",
+    out: "Carried over: 6 of 6.\n",
   });
   const logins = [["bob"], ["bob", NEW_PASSWORD], ["cyd"], ["dan"]] as const;
   for (const [name, password] of logins)
     expect((await here.signIn("login", name, password)).status).toBe(401);
+  expect((await here.signIn("login", "fay")).json.accessToken).toBeUndefined();
   const annHere = (await here.signIn("login", "ann")).json.accessToken;
   expect((await here.call("GET", "limits", annHere)).json.excludedUntil).toBe(until);
   await expect.poll(async () => (await here.call("GET", "admin/book", key.key)).status, PATIENT).toBe(401);
-  expect(await kinds()).toEqual([]);
+  expect(await kinds()).toEqual(["disable"]);
 }, 400_000);

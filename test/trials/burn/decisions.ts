@@ -28,17 +28,20 @@ export class Decisions {
     this.#leaverId = (await entry.accepted("/api/auth/me", { token })).body["id"] as string;
   }
 
-  /** Ends the key and erases one user. The other excludes himself, and changes his password. */
+  /** One user changes their password. Then they exclude themselves, while the key is ended and the other user erased. */
   async take(entry: Entry, admin: string): Promise<void> {
     const token = await entry.signIn("login", this.#names.player, PASSWORD);
     const limits = { deposit: {}, stake: {}, loss: {}, excludedUntil: this.#excludedUntil };
     const passwords = { currentPassword: PASSWORD, newPassword: NEW_PASSWORD };
     const leaver = `/api/auth/users/${this.#leaverId}`;
-    await entry.accepted("/api/limits", { token, method: "PUT", body: limits });
-    await entry.accepted("/api/auth/password", { token, method: "PUT", body: passwords });
     await entry.accepted(leaver, { token: admin, method: "PATCH", body: { disabled: true } });
-    await entry.accepted(leaver, { token: admin, method: "DELETE" });
-    await entry.accepted(`/api/auth/keys/${this.#key.id}`, { token: admin, method: "DELETE" });
+    await entry.accepted("/api/auth/password", { token, method: "PUT", body: passwords });
+    const player = await entry.signIn("login", this.#names.player, NEW_PASSWORD);
+    await Promise.all([
+      entry.accepted("/api/limits", { token: player, method: "PUT", body: limits }),
+      entry.accepted(leaver, { token: admin, method: "DELETE" }),
+      entry.accepted(`/api/auth/keys/${this.#key.id}`, { token: admin, method: "DELETE" }),
+    ]);
   }
 
   /** @returns a sentence for each decision that the restored system has forgotten */

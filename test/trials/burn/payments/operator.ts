@@ -128,8 +128,8 @@ export class Operator {
 
   async #fire(seed: number, decisions: Decisions): Promise<string> {
     const { home } = this.#plan;
-    const [burnsAfterMs, goesBack, isCashierFirst] = [
-      BEFORE_FIRE_MS + 1_500 * this.#random(),
+    const [decidesAfterMs, goesBack, isCashierFirst] = [
+      1_500 * this.#random(),
       this.#random() < 0.4,
       this.#random() < 0.5,
     ];
@@ -143,10 +143,9 @@ export class Operator {
     const customers = tokens.map((token, place) =>
       this.#beCustomer(old, token, randomFrom(seed * 10 + place), fire.signal),
     );
-    await sleep(burnsAfterMs - BEFORE_FIRE_MS);
+    await Promise.all([sleep(decidesAfterMs), need("a withdrawal is sent", () => payouts() > before)]);
     await decisions.take(old.entry, this.#admin);
-    await Promise.all([sleep(BEFORE_FIRE_MS), this.#awaitSafety(old)]);
-    await need("a withdrawal is sent", () => payouts() > before);
+    await sleep(BEFORE_FIRE_MS);
     const burntAt = Date.now();
     fire.abort();
     await old.burn();
@@ -179,7 +178,7 @@ export class Operator {
 
   async #beCustomer(site: Premises, token: string, random: () => number, signal: AbortSignal): Promise<void> {
     for (let turn = 0; turn < REQUESTS_MAX && !signal.aborted; turn++) {
-      await sleep(50 + 100 * random());
+      await sleep(50 + 150 * random());
       if (turn > 2 && random() < 0.5) {
         await this.#withdraw(site, token);
         continue;
@@ -245,20 +244,6 @@ export class Operator {
       ...this.#cashier,
       PROVIDER_URL: `${this.#providerUrl}/${hasReturned ? RETURNED : "present"}`,
       CASHIER_PORT: String(this.#plan.cashierPorts[hasReturned ? 1 : 0]),
-    });
-  }
-
-  /**
-   * Operators share the machine, which can stall for seconds. So this fire also waits until the leader reports a complete backup.
-   * The fire under load has the machine alone, and waits for no report.
-   */
-  async #awaitSafety({ entry }: Premises): Promise<void> {
-    const decidedAt = performance.now();
-    await need("the leader reports that the backup has the decisions", async () => {
-      const agoMs = performance.now() - decidedAt;
-      const { nodes } = (await entry.accepted("/api/cluster", { headers: { "book-details": "1" } })).body;
-      const ages = (nodes as { backup?: { ageMs: Record<"book" | "accounts", number> } }[])[0]?.backup?.ageMs;
-      return ages !== undefined && Math.max(ages.book, ages.accounts) < agoMs;
     });
   }
 

@@ -6,7 +6,7 @@ import { Forwarding } from "./forward.ts";
 import { GuestAnswers } from "./guest-answers.ts";
 import { clientOf, forwardedHeaders, requestIdOf } from "./headers.ts";
 import { NodePool } from "./node-pool.ts";
-import { isOrdinaryBet } from "./outgoing.ts";
+import { asksForPayouts, isOrdinaryBet } from "./outgoing.ts";
 import { incomingOf } from "./port/node-exchange.ts";
 import { Port } from "./port/port.ts";
 import { headReader } from "./port/read-head.ts";
@@ -107,6 +107,7 @@ export class Gateway {
       return;
     }
     const onEnded = kindOf(incoming) === "read" ? this.#guests.keeperOf(incoming) : this.#guests.onWrite;
-    new Forwarding(reply, outgoing, isBet ? this.#pool.forBets : this.#pool, onEnded).start();
+    const isForLeader = isBet || asksForPayouts(incoming);
+    new Forwarding(reply, outgoing, isForLeader ? this.#pool.leaderFirst : this.#pool, onEnded).start();
   }
 }

@@ -81,7 +81,7 @@ export class NodePool implements Targets {
   }
 
   /** Bets go to the leader, which saves them a way between the nodes, and shares the cost of a commit among more. */
-  readonly forBets: Targets = {
+  readonly leaderFirst: Targets = {
     whenNone: "no_leader",
     pick: (tried) => this.#leader(tried) ?? this.pick(tried),
   };

@@ -25,3 +25,8 @@ export function isOrdinaryBet(incoming: Incoming, body: Buffer): boolean {
   for (const name of STREAMED_HEADERS) length += incoming.header(name)?.length ?? 0;
   return length <= BET_LENGTH_MAX;
 }
+
+/** A node reads the store of the backup before it offers a payout. The leader does so anyway, so asking it costs no request. */
+export function asksForPayouts({ method, url }: Incoming): boolean {
+  return method === "GET" && /^\/api\/admin\/pay(?:outs|ments)\b/.test(url);
+}

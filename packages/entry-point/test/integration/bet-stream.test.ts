@@ -24,6 +24,12 @@ describe("the way of a bet", () => {
     expect([leader.streams.length, follower.streams.length]).toEqual([1, 0]);
   });
 
+  it("leads to the same node as a cashier's question for payouts", async () => {
+    const { bet } = await leaderAndFollower();
+    for (const path of ["payouts", "payouts?limit=5", "payments?state=requested", "payments/3"])
+      expect(await bet("", `/api/admin/${path}`, { method: "GET", body: null })).toContain("leader alone");
+  });
+
   it("follows the leader of the highest term", async () => {
     const { leader, follower, bet } = await leaderAndFollower();
     follower.term = 3;

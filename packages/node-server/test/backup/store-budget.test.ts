@@ -59,6 +59,10 @@ class CountingPlace extends MemoryPlace {
   }
 }
 
+class Bucket extends CountingPlace {
+  readonly failsIfGone = true;
+}
+
 function restoredFrom(from: string) {
   const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-budget-"));
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
@@ -107,7 +111,7 @@ async function idleBackup(place: MemoryPlace, role: () => string): Promise<Conti
 
 test("an idle book of three machines makes at most 2 500 reads and 2 500 writes a day, and rewrites no key", async () => {
   const time = simulateTime(5_000);
-  const place = new CountingPlace();
+  const place = new Bucket();
   const { nodes } = simulatedSite(place, A);
   const [backup] = await Promise.all(nodes.map(({ role }) => idleBackup(place, role)));
   // Encryption takes real time.
@@ -115,7 +119,12 @@ test("an idle book of three machines makes at most 2 500 reads and 2 500 writes 
     await time.pass(5_000);
   await time.pass(HOUR);
   const before = new Map(place.versions);
-  const { reads, writes } = await place.counted(() => time.pass(DAY));
+  // A cashier that asks the leader for an unsent withdrawal all day never finds a lapsed lease, and so causes no read.
+  const holds = new Set<string | undefined>();
+  const { reads, writes } = await place.counted(() =>
+    time.pass(DAY, () => holds.add(nodes[0]!.standing.hold)),
+  );
+  expect([...holds]).toEqual([undefined]);
   expect(reads).toBeLessThanOrEqual(2_500);
   expect(writes).toBeLessThanOrEqual(2_500);
   expect([...place.versions].filter(([name, count]) => count > (before.get(name) ?? 1))).toEqual([]);
@@ -135,7 +144,7 @@ test("a book whose mark was once lifted is as quiet as any other", async () => {
   await time.pass(MINUTE);
   await liftMark(own, { at: 2, replaced: [] });
   await time.pass(MINUTE);
-  expect((await place.counted(() => time.pass(HOUR))).reads).toBeLessThan(70);
+  expect((await place.counted(() => time.pass(HOUR))).reads).toBeLessThan(75);
 });
 
 test("an idle node lets its lease lapse, which is no fault, and reads the mark before it offers a payout", async () => {
@@ -195,15 +204,18 @@ test("all nodes of an idle book see a mark within a minute, and a lift when they
 });
 
 const RHYTHMS = [
-  ["idle", {}],
-  ["of release 0.3.0", OLD_RHYTHM],
+  ["idle at a folder", {}, MemoryPlace],
+  ["idle at a bucket", {}, Bucket],
+  ["of release 0.3.0", OLD_RHYTHM, MemoryPlace],
 ] as const;
 
-test.each(RHYTHMS.flatMap((rhythm) => [0, 20_000, 59_000].map((ms) => [rhythm[0], ms, rhythm[1]] as const)))(
+test.each(
+  RHYTHMS.flatMap(([name, ...rest]) => [0, 20_000, 59_000].map((ms) => [name, ms, ...rest] as const)),
+)(
   "a book that is %s and its successor never both pay, if its last read was %i ms before the restore",
-  async (_, readAgoMs, rhythm) => {
+  async (_, readAgoMs, rhythm, Store) => {
     const time = simulateTime(1_000);
-    const place = new MemoryPlace();
+    const place: MemoryPlace = new Store();
     const old = simulatedSite(place, A, rhythm);
     await time.pass(3 * MINUTE);
     expect(await old.pays()).toBe(true);

@@ -61,6 +61,7 @@ export function simulatedSite(store: Place, id: string, { nodes: count = 3, ...o
       return store;
     };
     const place: Place = {
+      failsIfGone: store.failsIfGone,
       put: async (name, data) => await reach().put(name, data),
       get: async (name) => await reach().get(name),
       list: (folder, after) => reach().list(folder, after),

@@ -1,5 +1,7 @@
 /** Named objects somewhere else. Names have slashes, like paths. */
 export interface Place {
+  /** A read fails if the place itself is gone, as with a bucket. An unmounted folder only looks empty. */
+  readonly failsIfGone?: boolean | undefined;
   /** The object appears whole or not at all, and is durable on return. */
   put(name: string, data: AsyncIterable<Uint8Array>): Promise<void>;
   /** Returns undefined if there is no such object. */

@@ -12,6 +12,7 @@ const OWN_SUFFIX = ".age";
 
 /** A bucket of S3, or of a server that speaks its protocol. */
 export class S3Place implements Place {
+  readonly failsIfGone = true;
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #access: S3Access;

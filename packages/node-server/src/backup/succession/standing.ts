@@ -2,7 +2,7 @@
 //
 // A node has a lease on payouts for a minute from the start of its last read that found no mark. A successor offers none
 // until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
-// Released successors wait just that minute, so the lease cannot grow. An idle book lets it lapse, and renews it for a payout.
+// Released successors wait just that minute, so the lease cannot grow. An idle node may let it lapse, and renews it for a payout.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
@@ -30,7 +30,7 @@ const LEASE_MS = 60_000;
 /** A node reads this often while the book takes writes. */
 const BUSY_READ_MS = 5_000;
 /** The leader of an idle book reads this often, and the others watch its report. A free bucket allows 2 500 reads a day. */
-const IDLE_READ_MS = 60_000;
+const IDLE_READ_MS = LEASE_MS - BUSY_READ_MS;
 /** Every node reads all notes at least this often. */
 const FULL_READ_MS = 3_600_000;
 const RETRY_MS = 1_000;
@@ -65,9 +65,10 @@ export class Standing {
   #paysFrom = 0;
   #grewAt = 0;
   #commitIndex = -1;
-  /** The last read began then, and the last that found the anchor. */
+  /** The last read began then, the last that gave the lease, and the last that found the anchor. */
   #asked: Moment | undefined;
   #leased: Moment | undefined;
+  #anchored: Moment | undefined;
   /** A write was logged or refused since the last read began. */
   #isWritten = false;
   #readFails = false;
@@ -191,7 +192,7 @@ export class Standing {
     this.#stopping.abort();
   }
 
-  /** Reads the book's notes once. Without the anchor it costs one request, and gives no lease. */
+  /** Reads the book's notes once. Without the anchor it costs one request, and gives no lease at a folder. */
   async look(notes: BookNotes, { withAnchor = true } = {}): Promise<void> {
     const asked = { at: performance.now(), wallAt: Date.now() };
     if (this.#firstAskedAt === undefined) this.#recallMark(notes);
@@ -209,8 +210,9 @@ export class Standing {
       if ((mark !== undefined && !isLifted()) || this.#leased === undefined || this.#isTakingOver)
         this.#noteBeginning((await this.#own(notes, "began"))?.says);
       await this.#noteMark(mark === undefined ? this.#mark : isLifted() ? undefined : mark);
-      // A folder that is not there has no mark either. So a read counts only if it finds the book's own anchor.
-      if (anchor !== undefined) this.#leased = asked;
+      // A folder that is not there has no mark either. So a read of it counts only if it finds the book's own anchor.
+      if (anchor !== undefined) this.#leased = this.#anchored = asked;
+      else if (!this.#lacksAnchor && notes.place.failsIfGone === true) this.#leased = asked;
       this.#readFails = false;
     } catch (error) {
       this.#readFails = true;
@@ -279,10 +281,10 @@ export class Standing {
     if (this.#leads && agoMs >= idleMs) await this.look(notes, { withAnchor: false });
   }
 
-  /** Says how long the node may go without a read that renews its lease. */
+  /** Says how long the node may go without a read of all its notes. */
   #fullReadMs(): number {
     if (this.#leased === undefined || this.#isTroubled || this.#isTakingOver) return RETRY_MS;
-    if (msSince(this.#leased) >= FULL_READ_MS) return 0;
+    if (msSince(this.#anchored) >= FULL_READ_MS) return 0;
     const { keepsOldRhythm, peers } = this.#options;
     const heard = peers().filter(({ reachable }) => reachable);
     const hasEnded = this.#mark !== undefined;

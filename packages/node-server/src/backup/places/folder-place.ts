@@ -6,10 +6,14 @@ import type { Place } from "./port.ts";
 
 /** A large file is synced in steps, so that no single call keeps the others waiting for long. */
 const SYNC_EVERY_BYTES = 8 << 20;
+const WRITE_BYTES_MIN = 64 << 10;
 /** Unfinished objects share one folder, so that `sweep` need not read the others. */
 const DRAFTS = ".drafts";
 
-/** A folder, usually on another machine's disk. */
+/**
+ * A folder, usually on another machine's disk. Each call to it waits for a turn of the event loop, and a busy node has few. So a
+ * small object, which may hold a safety decision, takes as few calls as it can.
+ */
 export class FolderPlace implements Place {
   readonly #root: string;
   #turn: Promise<unknown> = Promise.resolve();
@@ -21,12 +25,11 @@ export class FolderPlace implements Place {
   async put(name: string, data: AsyncIterable<Uint8Array>): Promise<void> {
     const path = join(this.#root, name);
     const draft = join(this.#root, DRAFTS, randomUUID());
-    for (const file of [path, draft]) await this.#inTurn(() => makeFolder(dirname(file)));
     try {
       await this.#write(draft, data);
-      await this.#inTurn(() => renameFile(draft, path));
+      await this.#inTurn(() => inFolderOf(path, () => renameFile(draft, path)));
     } catch (error) {
-      await this.#inTurn(() => rm(draft, { force: true }));
+      await this.#inTurn(() => rm(draft, { force: true })).catch(() => undefined);
       throw error;
     }
     await this.#inTurn(() => syncFolder(dirname(path)));
@@ -74,7 +77,7 @@ export class FolderPlace implements Place {
   /** @returns the number of bytes */
   async #fill(file: FileHandle, data: AsyncIterable<Uint8Array>): Promise<number> {
     let [bytes, unsynced] = [0, 0];
-    for await (const chunk of data) {
+    for await (const chunk of gathered(data)) {
       bytes += chunk.length;
       await this.#inTurn(() => file.appendFile(chunk));
       if ((unsynced += chunk.length) < SYNC_EVERY_BYTES) continue;
@@ -85,7 +88,7 @@ export class FolderPlace implements Place {
   }
 
   async #write(path: string, data: AsyncIterable<Uint8Array>): Promise<void> {
-    const file = await this.#inTurn(() => open(path, "wx", 0o600));
+    const file = await this.#inTurn(() => inFolderOf(path, () => open(path, "wx", 0o600)));
     try {
       const bytes = await this.#fill(file, data);
       await this.#inTurn(() => file.sync());
@@ -103,6 +106,27 @@ export class FolderPlace implements Place {
     this.#turn = done.catch(() => undefined);
     return done;
   }
+}
+
+/** Makes the file's folder only if the call misses it. */
+async function inFolderOf<Result>(file: string, call: () => Promise<Result>): Promise<Result> {
+  return await call().catch(async (error: NodeJS.ErrnoException) => {
+    unlessMissing(error);
+    await makeFolder(dirname(file));
+    return await call();
+  });
+}
+
+/** Even the smallest encrypted object comes in three chunks. */
+async function* gathered(data: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let waiting = Buffer.alloc(0);
+  for await (const chunk of data) {
+    waiting = Buffer.concat([waiting, chunk]);
+    if (waiting.length < WRITE_BYTES_MIN) continue;
+    yield waiting;
+    waiting = Buffer.alloc(0);
+  }
+  if (waiting.length > 0) yield waiting;
 }
 
 function unlessMissing(error: NodeJS.ErrnoException): undefined {

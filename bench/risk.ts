@@ -1,4 +1,4 @@
-// `risk`: what the rule `risk` costs a single bet. In one process, a book with the rule and one without get the same bets in turns.
+// `risk`: what the rules against winners cost a single bet. In one process, a book with them and one without get the same bets in turns.
 import {
   BOOK_VERSION,
   type Command,
@@ -12,6 +12,7 @@ import {
   unixMillis,
 } from "@quorumbook/betting-core";
 import { userOf } from "./core/bets.ts";
+import { threadUs } from "./lib/cpu-time.ts";
 import { startKeyServer } from "./lib/key-server.ts";
 import { type OneNode, startOneNode } from "./lib/one-node.ts";
 import { type Row, rowOf } from "./lib/report.ts";
@@ -24,44 +25,52 @@ const STAKES = [200, 500, 500, 1_000, 1_000, 1_000, 2_000, 2_000, 5_000];
 /** Old prices have the lowest limits, so they need the exact count most often. */
 const AGE_MS = 2 * 86_400_000;
 const BANKROLL = 1e12;
-const SETTINGS: RulesChange[] = [{ risk: {} }, {}];
+const SETTINGS: RulesChange[] = [{ risk: {}, inPlay: {}, pendingMoney: true, reviewGains: true }, {}];
+/** One Saturday is over before V8 has compiled the book, so the first ones are not counted. */
+const [COLD_SATURDAYS, SATURDAYS] = [10, 20];
 
 /** Prepares a round of bets. The function that it returns places them, and says how many were taken. */
 type Bookmaker = (numbers: number[]) => Promise<() => Promise<number>>;
 
 export async function benchRisk(): Promise<Row[]> {
-  const alone = await compare("book", SETTINGS.map(inBook));
+  const alone: number[][] = [];
+  while (alone.length < COLD_SATURDAYS + SATURDAYS) alone.push(await compare("book", SETTINGS.map(inBook)));
   const keys = await startKeyServer();
   const tokens = await Promise.all(Array.from({ length: CUSTOMERS }, (_, at) => keys.issuer.token(`${at}`)));
   const options = { sockets: "ws", jwksUrl: keys.jwksUrl, bankroll: BANKROLL } as const;
   const nodes = await Promise.all(SETTINGS.map(() => startOneNode(options)));
   try {
     const served = await Promise.all(nodes.map((node, at) => overHttp(node, SETTINGS[at]!, tokens)));
-    return [...alone, ...(await compare("node", served))];
+    return [rowFor("book", alone.slice(COLD_SATURDAYS)), rowFor("node", [await compare("node", served)])];
   } finally {
     await Promise.all(nodes.map((node) => node.close()));
     keys.close();
   }
 }
 
-async function compare(name: string, bookmakers: Bookmaker[]): Promise<Row[]> {
+function rowFor(name: string, saturdays: number[][]): Row {
+  const [withRules, without] = [0, 1].map((side) => saturdays.map((times) => times[side]!));
+  return rowOf(`risk.bet_us.${name}`, "µs", withRules!, without);
+}
+
+/** Plays one Saturday, and returns what a bet has cost each bookmaker. */
+async function compare(name: string, bookmakers: Bookmaker[]): Promise<number[]> {
   const times: [number[], number[]] = [[], []];
   for (let pair = 0; pair < WARM_UP + PAIRS; pair++) {
     const numbers = Array.from({ length: BETS_A_ROUND }, (_, at) => pair * BETS_A_ROUND + at);
     // They take turns to go first, because the second one meets the garbage of the first.
     for (const side of pair % 2 === 0 ? [0, 1] : [1, 0]) {
       const place = await bookmakers[side]!(numbers);
-      const before = process.threadCpuUsage();
+      const before = threadUs();
       const taken = await place();
-      const { user, system } = process.threadCpuUsage(before);
+      const tookUs = threadUs() - before;
       if (taken < 0.95 * BETS_A_ROUND)
         throw new Error(`the ${name} took only ${taken} of ${BETS_A_ROUND} bets`);
-      if (pair >= WARM_UP) times[side]!.push((user + system) / BETS_A_ROUND);
+      if (pair >= WARM_UP) times[side]!.push(tookUs / BETS_A_ROUND);
     }
   }
   // Means include the rounds in which a table grows, which a median would hide.
-  const [withRule, without] = times.map((each) => each.reduce((sum, us) => sum + us) / PAIRS);
-  return [rowOf(`risk.bet_us.${name}`, "µs", [withRule!], [without!])];
+  return times.map((each) => each.reduce((sum, us) => sum + us) / PAIRS);
 }
 
 function inBook(rules: RulesChange): Bookmaker {

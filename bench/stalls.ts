@@ -12,6 +12,7 @@ import {
   unixMillis,
   userId,
 } from "@quorumbook/betting-core";
+import { threadUs } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 
 const DAY_MS = 86_400_000;
@@ -26,6 +27,7 @@ export async function benchStalls(): Promise<Row[]> {
     recalling(new TimedBook(longest), pricing);
   naming(new TimedBook(longest, 3));
   limiting(new TimedBook(longest));
+  reviewing(new TimedBook(longest));
   return Array.from(longest, ([name, ms]) => rowOf(`stalls.${name}_ms`, "ms", [ms]));
 }
 
@@ -124,6 +126,21 @@ function limiting(timed: TimedBook): void {
   for (let bet = 500_001; bet < 550_000; bet++) timed.time("risk_bet", () => place(bet));
 }
 
+/** 20 000 customers have 100 000 bets at odds that a trader then halves, so every win is unusual. One has a tenth of them. */
+function reviewing(timed: TimedBook): void {
+  timed.apply({ type: "setRules", pendingMoney: true, reviewGains: true, reason: "Bench" });
+  const [id, open] = [timed.game({ odds: [40_000, 12_000] }), timed.game({ odds: [19_000, 19_000] })];
+  for (let bet = 0; bet < 100_000; bet++)
+    timed.bet(bet % 10 === 0 ? REGULAR : `user-${bet % 20_001}`, id, bet);
+  timed.apply({ type: "setPrices", gameId: id, odds: [19_000, 19_000] });
+  timed.apply({ type: "closeGame", gameId: id });
+  timed.apply({ type: "settleGame", gameId: id, winner: "opt1" }, "unusual_result");
+  timed.time("unusual_bet", () => timed.bet(REGULAR, open, 0));
+  timed.tick("unusual_tick");
+  const { customers } = timed.time("unusual_list", () => timed.book.gains.unapproved());
+  if (customers.length === 0) throw new Error("no gain was found unusual");
+}
+
 class TimedBook {
   /** By segment. */
   readonly files: Uint8Array[][] = [];
@@ -146,10 +163,9 @@ class TimedBook {
 
   /** Counts the time of this thread, without the collector's helpers. */
   time<Result>(name: string, work: () => Result): Result {
-    const before = process.threadCpuUsage();
+    const before = threadUs();
     const result = work();
-    const { user, system } = process.threadCpuUsage(before);
-    this.#longest.set(name, Math.max(this.#longest.get(name) ?? 0, (user + system) / 1_000));
+    this.#longest.set(name, Math.max(this.#longest.get(name) ?? 0, (threadUs() - before) / 1_000));
     return result;
   }
 

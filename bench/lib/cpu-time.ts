@@ -12,3 +12,11 @@ export function cpuUsOf(processes: readonly { readonly pid?: number | null | und
   });
   return (ticks.reduce((sum, each) => sum + each, 0) * 1_000_000) / TICKS_PER_SECOND;
 }
+
+/** The CPU time that this thread has used, in microseconds. */
+export function threadUs(): number {
+  // Linux brings a running thread's time up to date only at a tick, or when it is asked for that of the process.
+  process.cpuUsage();
+  const { user, system } = process.threadCpuUsage();
+  return user + system;
+}

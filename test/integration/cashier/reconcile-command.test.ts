@@ -49,7 +49,7 @@ it("a script is not asked, and names the columns of a workbook in either order",
   const { reconcile, balances } = await desk(
     workbook([
       ["Statement of November"],
-      ["Nr", "Total, in all", "Channel", "Text"],
+      ["Nr", "Total, in all", "Route", "Text"],
       ["in-2", 50, "web", ""],
       ["in-4", 20.5, "web", `${OLD}-4`],
       ["po-3", -30, "bank", `${OLD}-3`],
@@ -61,7 +61,7 @@ it("a script is not asked, and names the columns of a workbook in either order",
   expect((await reconcile(["--column", "Nr=number"])).err).toContain("Choose from: reference, amount");
   const named = ["--column", "reference=Nr", "--column", "Total, in all=amount"];
   expect([await reconcile(named), balances()]).toMatchObject([
-    { error: { exitCode: 3, message: expect.stringContaining('--column "Channel=ignore"') } },
+    { error: { exitCode: 3, message: expect.stringContaining('--column "Route=ignore"') } },
     [7_000, 5_000],
   ]);
   expect([await reconcile([...named, "--column", "#3=ignore", "--json"]), balances()]).toMatchObject([

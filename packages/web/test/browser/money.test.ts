@@ -212,9 +212,9 @@ test("after a recovery the desk compares the book with a statement, and an admin
 
   await press(admin, "Compare with a statement");
   const rows = [
-    "id,type,amount,userId,Channel,Note",
+    "id,type,amount,userId,Route,Note",
     `in-1,deposit,50.00,${userId},web,`,
-    `po-1,payout,25.00,${userId},web,0123456789abcdef-99`,
+    `po-1,payout,25.00,${userId},bank,0123456789abcdef-99`,
     "x,riddle,1.00,,web,",
   ];
   const file = { name: "statement.csv", mimeType: "text/csv", buffer: Buffer.from(rows.join("\n")) };
@@ -223,7 +223,7 @@ test("after a recovery the desk compares the book with a statement, and an admin
   expect(await admin.getByRole("dialog").getByRole("button", { name: "Confirm" }).isDisabled()).toBe(true);
   await admin
     .getByRole("dialog")
-    .getByLabel(/^Channel/)
+    .getByLabel(/^Route/)
     .selectOption("ignore");
   await textOf(admin, "statement-preview").toMatch(/po-1.*25\.00.*To enter/);
   expect(await inAllLooks(admin)).toEqual([]);

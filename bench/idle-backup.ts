@@ -74,11 +74,7 @@ export async function benchIdleBackup(): Promise<Row[]> {
     };
     const settled = await watch(SETTLE_S);
     const idle = (await watch(WATCH_S)) - settled;
-    const copies = [...uploads].flatMap(([name, bytes]) => (name.includes("accounts") ? bytes : []));
-    return [
-      rowOf("idle-backup.per_day", "MB", [(idle * DAY_S) / WATCH_S / 1e6]),
-      rowOf("idle-backup.accounts", "MB", [Math.max(...copies) / 1e6]),
-    ];
+    return [rowOf("idle-backup.per_day", "MB", [(idle * DAY_S) / WATCH_S / 1e6])];
   } finally {
     system.kill();
     await ended;

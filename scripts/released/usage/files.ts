@@ -89,7 +89,12 @@ export const MATCH_FILES: Uses = {
       ),
       "latin1",
     ),
-    ...["--zone", "UTC", "--dates", "dmy", "--competition", "Beta"],
+    "--zone",
+    "UTC",
+    "--dates",
+    "dmy",
+    "--competition",
+    "Beta",
   ),
   "Excel's Unicode text": offers(
     "Gamma",
@@ -149,7 +154,12 @@ export const MATCH_FILES: Uses = {
     "Iota",
     "iota.csv",
     lines("league,When,Hosts,Guests,1,X,2", `Iota,${SOON} 16:00Z,Lake,Pond,2,3.4,3.6`),
-    ...["--column", "Hosts=home", "--column", "Guests=away", "--column", "#2=startsAt"],
+    "--column",
+    "Hosts=home",
+    "--column",
+    "Guests=away",
+    "--column",
+    "#2=startsAt",
   ),
   "a second import with new prices, as JSON": async (site) => {
     const sheet = lines(

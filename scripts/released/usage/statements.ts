@@ -51,17 +51,16 @@ export const STATEMENTS: Uses = {
   ),
   "a statement in cents, whose columns are named": reconciles(
     ["Code,Kind,Total,Who", "in-1,deposit,20000,ANN", "in-4,deposit,725,ANN"],
-    ...[
-      "--column",
-      "reference=Code",
-      "--column",
-      "amount=Total",
-      "--column",
-      "customer=Who",
-      "--units",
-      "minor",
-      "--dry-run",
-    ],
+
+    "--column",
+    "reference=Code",
+    "--column",
+    "amount=Total",
+    "--column",
+    "customer=Who",
+    "--units",
+    "minor",
+    "--dry-run",
   ),
   "a statement with fees and net amounts in columns": reconciles(
     [

@@ -39,7 +39,7 @@ test.each<[string, (readonly [CommandType, object])[], string[][]]>([
   ],
 ])("the hand of a trader who %s", (_, steps, expected) => {
   const { desk, people } = offered();
-  for (const [type, fields] of steps) desk.accept(type, { actor: "tina", ...fields } as never);
+  for (const [type, fields] of steps) desk.accept(type, { actor: "tina", ...fields });
   expect(people()).toEqual(expected);
 });
 

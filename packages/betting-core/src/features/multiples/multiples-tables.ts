@@ -30,7 +30,11 @@ export class MultiplesTable extends ArchivedTable<MultipleRow> {
       createdAt: ({ numbers }) => numbers[HEAD.placedAt]!,
       endedAt: ({ numbers }) => (numbers[HEAD.status] === BET.open ? undefined : numbers[HEAD.changedAt]),
       finalAfterMs: FINAL_AFTER_MS,
-      onLeave: ({ multiplesIndex }, id, row) => multiplesIndex.remove(id, recordOf(row)),
+      onLeave({ multiplesIndex, risk }, id, row) {
+        const multiple = recordOf(row);
+        multiplesIndex.remove(id, multiple);
+        risk.countMultiple(id, multiple, -1);
+      },
       hash(to, { numbers, corrections, sale, cashOuts, partRows }) {
         for (let at = 0; at < numbers.length; at++) scratch[at] = numbers[at]!;
         const { low, high } = rowHasher.row(0, 0, words, 0, 2 * numbers.length);

@@ -8,7 +8,7 @@ import { SWEEP, type SweepRow } from "../../state/tables/sweeps-table.ts";
 import { gamesOfWaiting, type WaitingRecord } from "../../state/tables/waiting-table.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { MatchWagers } from "./match-wagers.ts";
-import { type Wager, wagerOfBet, wagersOfOpen, wagersOfWaiting } from "./wagers.ts";
+import { type Wager, wagerOfBet, wagersOfMultiple, wagersOfWaiting } from "./wagers.ts";
 
 /** A match is known by the id of its fixture. A game without one is a match of its own, with the negative of its id. */
 export function matchOf({ desk, text }: GameRecord): number {
@@ -75,7 +75,7 @@ export class RiskIndex {
       for (const id of multiplesIndex.byGame.get(text.id)?.ids ?? []) {
         const multiple = multiples.held(id);
         if (multiple !== undefined && this.#counts(SWEEP.multiplesAtRisk, id))
-          add(multiple.account, wagersOfOpen(multiple));
+          add(multiple.account, wagersOfMultiple(multiple));
       }
       for (const record of waiting.all()) add(record.account, wagersOfWaiting(record));
     }
@@ -97,7 +97,8 @@ export class RiskIndex {
   }
 
   countMultiple(id: number, multiple: MultipleRecord, sign: 1 | -1): void {
-    if (this.#counts(SWEEP.multiplesAtRisk, id)) this.count(multiple.account, wagersOfOpen(multiple), sign);
+    if (this.#counts(SWEEP.multiplesAtRisk, id))
+      this.count(multiple.account, wagersOfMultiple(multiple), sign);
   }
 
   countWaiting(record: WaitingRecord, sign: 1 | -1): void {

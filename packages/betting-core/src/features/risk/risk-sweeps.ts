@@ -5,7 +5,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { SWEEP } from "../../state/tables/sweeps-table.ts";
 import { beginSweep, MARKETS_PER_SLICE, type Sweep } from "../games/sweep.ts";
 import { gameAtRisk } from "./risk-index.ts";
-import { wagerOfBet, wagersOfOpen } from "./wagers.ts";
+import { wagerOfBet, wagersOfMultiple } from "./wagers.ts";
 
 export const SINGLES_PER_SLICE = 2_048;
 export const MULTIPLES_PER_SLICE = 256;
@@ -25,8 +25,8 @@ export const MULTIPLES_AT_RISK: Sweep = {
   row: SWEEP.multiplesAtRisk,
   visit(state, step, last) {
     const multiple = state.multiples.held(last + 1 - step);
-    if (multiple?.status !== "open") return 0;
-    state.risk.count(multiple.account, wagersOfOpen(multiple), 1);
+    if (multiple === undefined || (multiple.status !== "open" && multiple.cashOuts.length === 0)) return 0;
+    state.risk.count(multiple.account, wagersOfMultiple(multiple), 1);
     return MARKETS_PER_SLICE / MULTIPLES_PER_SLICE;
   },
 };

@@ -1,13 +1,24 @@
 // What a single, a leg or a waiting request counts for on its match.
 
 import { payoutOf } from "../../base/money.ts";
-import { ODDS_SCALE, trusted } from "../../base/units.ts";
+import { CERTAIN, ODDS_SCALE, trusted } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { type Fraction, type Leg, linesOf, paidOn, type StakedLegs } from "../../state/due/lines.ts";
+import {
+  factorOf,
+  type Fraction,
+  type Leg,
+  linesOf,
+  oddsFactor,
+  ONE,
+  paidOn,
+  priceAfterCut,
+  returnOf,
+  type StakedLegs,
+} from "../../state/due/lines.ts";
 import { unsoldOf } from "../../state/due/unsold.ts";
 import { postedCashOutsOf, standingStakeOf } from "../../state/payouts/standing.ts";
 import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
-import type { MultipleRecord } from "../multiples/multiple-record.ts";
+import type { MultipleCashOut, MultipleRecord } from "../multiples/multiple-record.ts";
 
 /** Money on one outcome, as its owner sees it. */
 export interface Wager {
@@ -41,27 +52,67 @@ export function wagerOfBet(state: BookState, bet: number): Wager {
   return { game: bets.game.get(bet), position: bets.outcome.get(bet), win, stake, cost, gain };
 }
 
-export function wagersOfOpen(multiple: MultipleRecord): Wager[] {
-  return multiple.status === "open" ? wagersOfMultiple(unsoldOf(multiple)) : [];
+export function wagersOfMultiple(multiple: MultipleRecord): Wager[] {
+  const wagers = multiple.status === "open" ? wagersOfLegs(unsoldOf(multiple)) : [];
+  for (const cashOut of multiple.cashOuts) wagers.push(...wagersOfCashOut(multiple, cashOut));
+  return wagers;
 }
 
 /**
- * A leg counts with its load. Another leg may lose first, so the house cannot count on the stake. A builder wins only if
- * its first open pick does, and counts there.
+ * An open leg counts like a single of the money that rides on it. Another leg may lose first, so the house cannot count on
+ * the stake. A builder wins only if its first open pick does, and counts there.
  */
-function wagersOfMultiple(multiple: StakedLegs): Wager[] {
-  return multiple.parts.flat().flatMap((leg) => {
-    const pick = leg.picks.find(({ grade }) => grade === undefined);
-    if (pick === undefined) return [];
-    const win = paidOn(multiple.stake, loadPerStake(multiple, leg));
-    const cost = multiple.stake * linesWithLeg(multiple);
-    return { game: pick.game, position: pick.position, win, stake: 0, cost, gain: 0 };
+function wagersOfLegs({ stake, folds, parts }: StakedLegs): Wager[] {
+  return parts.flatMap((legs) => {
+    const cost = ridingOnOpenLeg(stake, folds, legs.map(factorOf));
+    return legs.flatMap(({ odds, picks }) => {
+      const pick = picks.find(({ grade }) => grade === undefined);
+      if (pick === undefined) return [];
+      const win = paidOn(cost, oddsFactor(odds)) - cost;
+      return { game: pick.game, position: pick.position, win, stake: 0, cost, gain: 0 };
+    });
   });
+}
+
+/** Each leg that was open counts like a single that was cashed out. So a match answers only for the move of its own price. */
+function wagersOfCashOut({ folds, parts }: Shape, { stake, price, worths, cutBp }: MultipleCashOut): Wager[] {
+  if (price === null) return [];
+  return parts.flatMap((legs, part) => {
+    const factors = legs.map((leg, at) =>
+      typeof worths[part]![at] === "number" ? undefined : (factorOf(leg) ?? ONE),
+    );
+    const cost = ridingOnOpenLeg(stake, folds, factors);
+    return legs.flatMap(({ picks }, at) => {
+      const { game, position, isVoided } = picks[0]!;
+      const worth = worths[part]![at];
+      if (typeof worth !== "number" || isVoided === true) return [];
+      const gain = Math.max(0, priceAfterCut(cost, [BigInt(worth), BigInt(CERTAIN)], cutBp) - cost);
+      return { game, position, win: 0, stake: 0, cost, gain };
+    });
+  });
+}
+
+/**
+ * Sums the stakes of the lines with one open leg, each multiplied by its settled legs. Counting the bare stake would let a
+ * customer back both sides of an earlier match, and get the room of the losing side again.
+ *
+ * @param factors undefined for each open leg
+ */
+function ridingOnOpenLeg(
+  stake: number,
+  folds: readonly number[],
+  factors: readonly (Fraction | undefined)[],
+): number {
+  const open = factors.indexOf(undefined);
+  if (open < 0) return 0;
+  const others = factors.toSpliced(open, 1).map((factor) => factor ?? ONE);
+  const shorter = folds.map((fold) => fold - 1);
+  return paidOn(stake, returnOf(shorter, [others]));
 }
 
 /** A request that waits may go either way. So the house can count neither on a new stake nor on one that is being cashed out. */
 export function wagersOfWaiting(record: WaitingRecord): Wager[] {
-  if (record.type === "placeMultiple") return wagersOfMultiple(record.claim);
+  if (record.type === "placeMultiple") return wagersOfLegs(record.claim);
   if (record.type === "requestCashOut") {
     if (record.counted === undefined) return [];
     const { position, stake } = record.counted;

@@ -143,6 +143,28 @@ describe("odds count as moved", () => {
     expect(isListed(purse)).toBe(false);
   });
 
+  test("not when they fall in a match that began before its listed start", () => {
+    const purse = opened(20, { inPlay: true });
+    purse.bet(5, 10_000);
+    purse.desk.accept("setLive", {
+      fixtureId: 5,
+      live: { phase: "firstHalf", minute: 5, score: [1, 0] },
+    });
+    purse.desk.now += 1_000;
+    purse.move(5, 2);
+    expect(isListed(purse)).toBe(false);
+  });
+
+  test.each([true, false])("although the start is then moved before the bet (in play: %s)", (inPlay) => {
+    const purse = opened(2, { inPlay });
+    purse.move(5, 6);
+    purse.desk.now += 1_000;
+    purse.bet(5, 10_000);
+    const markets = [market("bothScore", [6, 1.13], undefined, 10_000_000)];
+    purse.desk.accept("putFixture", numberedMatch(5, markets, { inPlay, startsAt: purse.desk.now - 1 }));
+    expect(isListed(purse)).toBe(true);
+  });
+
   test("not when the server's own feed has moved them", () => {
     const feed = { actor: "feeds", byKey: true };
     const purse = opened(6, feed);

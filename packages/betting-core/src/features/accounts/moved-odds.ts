@@ -33,7 +33,7 @@ export function movedOddsOf(
   const game = state.games.isArchived(id) ? undefined : state.games.get(id);
   if (!game?.quotes?.changes) return undefined;
   const { at, index } = placed;
-  const start = game.text.startsAt === NONE ? Infinity : game.text.startsAt;
+  const start = playFrom(state, game);
   const isInPlay = at >= start;
   const from = at - (isInPlay ? IN_PLAY_MS : BEFORE_MS);
   const until = isInPlay ? at + IN_PLAY_MS : Math.min(at + AFTER_MS, start - 1);
@@ -68,6 +68,13 @@ export function widestMoveOf(game: GameRecord, position: number, taken = 0): Mov
     odds = Math.max(odds, price);
   });
   return isFarAbove(odds, usual) ? { game: game.text.id, odds, usual } : undefined;
+}
+
+/** When the market's prices began to follow the play. The listed start will not do, because a trader can move it afterwards. */
+function playFrom({ fixtures }: BookState, game: GameRecord): number {
+  const fixture = fixtures.of(game);
+  if (fixture?.inPlay === false || game.text.startsAt === NONE) return Infinity;
+  return fixture?.noticedAt ?? game.text.startsAt;
 }
 
 /** Twice the odds, or a chance that is lower by a tenth. */

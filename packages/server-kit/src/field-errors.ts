@@ -36,6 +36,9 @@ export function fieldErrors(schema: TSchema, raw: readonly RawError[]): readonly
     if (errors.size >= ERRORS_MAX) break;
     // A refused extra field is reported twice: at its own path as "boolean", and at its parent.
     if (keyword === "additionalProperties" || errors.has(instancePath)) continue;
+    // An object with a wrong field also fails the other choices of its union, such as null. Only the field matters.
+    const isOtherChoice = keyword === "type" || keyword === "anyOf" || keyword === "const";
+    if (isOtherChoice && raw.some((other) => other.instancePath.startsWith(`${instancePath}/`))) continue;
     errors.set(instancePath, messageOf(schema, error));
   }
   return [...errors].map(([path, message]) => ({ path, message }));

@@ -24,3 +24,13 @@ test("an invalid field says what to write instead", () => {
     { path: "/odds", message: "must be >= 1" },
   ]);
 });
+
+test.each([
+  [{ risk: { mx: 1 } }, "/risk/mx", "is not a known field"],
+  [{ risk: { max: "1" } }, "/risk/max", "must be a whole number"],
+  [{ risk: 1 }, "/risk", "must be an object"],
+])("a mistake in %j is not blamed on an object that may also be null", (body, path, message) => {
+  const risk = Type.Object({ max: Type.Optional(Type.Integer()) }, { additionalProperties: false });
+  const rules = Type.Union([Type.Object({ risk: Type.Union([risk, Type.Null()]) }), Type.Null()]);
+  expect(fieldErrors(rules, Compile(rules).Errors(body))).toEqual([{ path, message }]);
+});

@@ -95,7 +95,7 @@ function problemOf(rejection: Rejection): Refusal {
       };
     case "insufficient_balance": {
       const { balance, withdrawable, held, unapproved } = rejection;
-      const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0);
+      const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0) - (unapproved ?? 0);
       const waits = held === undefined ? "" : ` Waiting bets hold ${held} of it.`;
       const blocked = unapproved === undefined ? "" : ` Gains of ${unapproved} wait for approval.`;
       const why = isLocked

@@ -99,3 +99,16 @@ it.each([1, 2])("a win at odds that a trader has moved waits for %i of the admin
     });
   expect(await pending()).toBeUndefined();
 });
+
+it("a withdrawal that only a waiting gain stops is given no other reason", async () => {
+  const node = await startMemoryNode({ rules: { reviewGains: true } });
+  onTestFinished(() => node.close());
+  const day = new MatchDay(node);
+  const { result } = await day.open({ markets: [{ type: "bothScore", pricing: { odds: [6, 1.1] } }] });
+  await day.bet("cy", result, "opt1", 10_000);
+  await day.admin("PUT", `/api/games/${result}/prices`, { odds: [1.9, 1.9] });
+  await day.admin("POST", `/api/games/${result}/close`, {});
+  await day.admin("POST", `/api/games/${result}/settle`, { winner: "opt1" });
+  const { body } = await node.post("/api/withdrawals", { amount: 10_001 }, { as: "cy" });
+  expect(body["detail"]).toBe("The balance is 60000. Gains of 50000 wait for approval.");
+});

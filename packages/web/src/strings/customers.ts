@@ -22,7 +22,7 @@ export const customers = {
   notWithdrawable: (amount: string) => `${amount} of the balance cannot be withdrawn yet.`,
   heldUntil: (amount: string, time: string) =>
     `${amount} are gains of cash-outs, held until their results or ${time}.`,
-  pending: "Pending from cash-outs",
+  pending: "Pending",
   pendingFor: {
     result: (amount: string, time: string) => `${amount} from cash-outs waits for results, or until ${time}.`,
     review: (amount: string) => `${amount} from cash-outs waits for a decision in the inbox.`,

@@ -1,6 +1,7 @@
 import type { Balance } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { account, commands, limits, rules, session } from "../client.ts";
+import { hasLockedGift } from "../format/has-locked-gift.ts";
 import { formatMoney } from "../format/money.ts";
 import { formatTime } from "../format/time.ts";
 import { BreakForm } from "../parts/account/break-form.tsx";
@@ -125,11 +126,9 @@ function Figures() {
         </div>
       )}
       {net && <p data-testid="net-deposits">{care.net(formatMoney(net.amount), formatTime(net.since))}</p>}
-      {canWithdraw &&
-        read?.withdrawable !== undefined &&
-        read.withdrawable + (held?.amount ?? 0) + (pending?.amount ?? 0) < read.balance && (
-          <p class="quiet">{strings.account.locked}</p>
-        )}
+      {canWithdraw && read && hasLockedGift(read, rules.value?.welcome.amount) && (
+        <p class="quiet">{strings.account.locked}</p>
+      )}
       {canWithdraw && held && (
         <p class="quiet" data-testid="held-gains">
           {strings.account.heldGains(formatMoney(held.amount), formatTime(held.until))}

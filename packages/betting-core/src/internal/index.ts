@@ -8,6 +8,7 @@ export type { MarketTab } from "../markets/market-declaration.ts";
 export { marketNamed, MARKETS } from "../markets/market-types.ts";
 export { implausibleOdds } from "../markets/implausible-odds.ts";
 export { GUESSED_OVERROUND_BP, isGuessed } from "../match-model/fixture-model.ts";
+export { canAllowFor, lowestQuotes } from "../match-model/red-card.ts";
 export { placesOf } from "../markets/market-kind.ts";
 export { competitionKeyOf, seasonOf, teamKeyOf } from "../markets/name-keys.ts";
 export { isPlaceholder } from "../markets/placeholders.ts";

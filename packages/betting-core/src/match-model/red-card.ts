@@ -1,6 +1,8 @@
 // What a red card does to the rest of a match. docs/internals/performance.md says how it was measured.
 
 import type { Score } from "../markets/facts.ts";
+import type { MarketKind } from "../markets/market-kind.ts";
+import { lowerQuote, type MarketQuote, type PriceOptions, quoteMarkets } from "./price-markets.ts";
 import type { MatchModel } from "./scores.ts";
 
 /**
@@ -26,4 +28,16 @@ export function modelsAfter(model: MatchModel, [home, away]: Score = [0, 0]): Ma
     away: model.away * (home > away ? eleven : ten),
     closeness: model.closeness,
   }));
+}
+
+/** Each market's lowest quote among all models that may be right after these cards, at any of these moments. */
+export function lowestQuotes(
+  model: MatchModel,
+  redCards: Score | undefined,
+  kinds: readonly MarketKind[],
+  moments: readonly PriceOptions[],
+): MarketQuote[] {
+  return modelsAfter(model, redCards)
+    .flatMap((rates) => moments.map((options) => quoteMarkets(rates, kinds, options)))
+    .reduce((lowest, quotes) => lowest.map((quote, place) => lowerQuote(quote, quotes[place]!)));
 }

@@ -136,7 +136,18 @@ describe("the match model", () => {
     await day.open({ markets: body["markets"] });
   });
 
+  it("lengthens the odds of the side that has a red card", async () => {
+    const homeOdds = async (...redCards: number[]) => {
+      const { body } = await ask({ now: { minute: 20, score: [0, 0], redCards } });
+      return (body["markets"] as [{ pricing: { odds: [number] } }])[0].pricing.odds[0];
+    };
+    const level = await homeOdds(0, 0);
+    expect(await homeOdds(1, 0)).toBeGreaterThan(level);
+    expect(await homeOdds(0, 1)).toBeLessThan(level);
+  });
+
   it.each([
+    ["/now/redCards", { now: { minute: 30, score: [0, 0], redCards: [1, 1] } }],
     ["/from", { from: [FROM[1]] }],
     ["/from/0/odds", { from: [{ type: "1x2", odds: [2, 3] }] }],
     ["/markets/0/line", { markets: [{ type: "total" }] }],

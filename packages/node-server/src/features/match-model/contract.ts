@@ -30,6 +30,13 @@ export const MATCH_MODEL_ROUTES = {
           score: Score,
           halfTime: Type.Optional(Score),
           added: Type.Optional(AddedMinutes),
+          redCards: Type.Optional(
+            Type.Array(Type.Integer({ minimum: 0 }), {
+              minItems: 2,
+              maxItems: 2,
+              description: "The players sent off, home side first. The model allows for one in all",
+            }),
+          ),
         }),
       ),
     }),

@@ -7,9 +7,9 @@ import {
   type MarketKind,
   type MatchMoment,
   momentFault,
-  priceMarkets,
   sourceFault,
 } from "@quorumbook/betting-core";
+import { canAllowFor, lowestQuotes } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { priceToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
@@ -34,6 +34,12 @@ export function matchModelRoutes(app: App, services: Services): void {
       refuseIf(sourceFault({ from }), "");
       const kinds = body.markets.map((market, at) => modelledKindOf(market, at));
       const now = body.now && momentOf(body.now);
+      const redCards = body.now?.redCards && pair(body.now.redCards);
+      if (!canAllowFor(redCards))
+        throw invalidField(
+          "/now/redCards",
+          "must add up to 0 or 1, because the model cannot price a second red card",
+        );
       refuseImplausible(from);
       const model = fitMatch({ from });
       if (model === undefined) {
@@ -42,12 +48,14 @@ export function matchModelRoutes(app: App, services: Services): void {
           detail: "No football match has these prices. Check the order of the odds, and the line.",
         });
       }
-      const prices = priceMarkets(model, kinds, { overroundBp: body.overroundBp, ...(now && { now }) });
+      const quotes = lowestQuotes(model, redCards, kinds, [
+        { overroundBp: body.overroundBp, ...(now && { now }) },
+      ]);
       return {
         model,
         markets: body.markets.map((market, at) => ({
           ...market,
-          pricing: { odds: prices[at]!.map(priceToWire) },
+          pricing: { odds: quotes[at]!.odds.map(priceToWire) },
         })),
       };
     },

@@ -6,7 +6,7 @@ import { GAINS_MAX } from "../../src/features/accounts/unapproved-gains.ts";
 import { BOOK_VERSION, gameId, unixMillis } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
-import { KICK_OFF, market, prices, reason } from "../contract/desk.ts";
+import { command, KICK_OFF, market, prices, reason } from "../contract/desk.ts";
 import { ALICE, DAY } from "../fixtures.ts";
 import { finish, fundedDesk, legOf, MARKETS, numberedMatch, place } from "../multiples/multiples-desk.ts";
 import { alice, refused, restored } from "../rules/edges.ts";
@@ -125,14 +125,39 @@ describe("odds count as moved", () => {
     expect(isListed(purse)).toBe(true);
   });
 
-  test.each([0, 1])("in play only if they come back within five minutes (%i ms late)", (late) => {
+  test.each([0, 1])(
+    "in a match without a live score only if they come back within five minutes (%i ms late)",
+    (late) => {
+      const purse = opened(2, { inPlay: true, delayMs: 0 });
+      purse.desk.kickOff(KICK_OFF, 5);
+      purse.move(5, 6);
+      purse.bet(5, 100);
+      purse.desk.now += 300_000 + late;
+      purse.move(5, 2);
+      expect(isListed(purse)).toBe(late === 0);
+    },
+  );
+
+  test.each([
+    [4, {}, true],
+    [3.99, {}, false],
+    [6, { score: [1, 0] }, false],
+    [6, { redCards: [1, 0] }, false],
+  ])("in play from 2 to %f for good, after %o: %s", (odds, news, isMoved) => {
     const purse = opened(2, { inPlay: true, delayMs: 0 });
+    const report = (more: object, price: number): void => {
+      const live = { phase: "firstHalf", minute: 5, score: [0, 0], ...more } as const;
+      purse.desk.accept("setLive", { fixtureId: 5, live });
+      purse.desk.now += 1_000;
+      purse.move(5, price);
+      purse.desk.kickOff(purse.desk.now + 1_000, 5);
+    };
     purse.desk.kickOff(KICK_OFF, 5);
-    purse.move(5, 6);
-    purse.bet(5, 100);
-    purse.desk.now += 300_000 + late;
-    purse.move(5, 2);
-    expect(isListed(purse)).toBe(late === 0);
+    report({}, 2);
+    report(news, odds);
+    purse.desk.apply(command("placeBet", purse.desk.slip(5, 1, 10_000)));
+    purse.desk.tick(purse.desk.now + 5_000);
+    expect(isListed(purse)).toBe(isMoved);
   });
 
   test("not when an outsider's odds fall in play", () => {

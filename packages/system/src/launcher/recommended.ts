@@ -57,7 +57,7 @@ export const RECOMMENDED: readonly Habit[] = [
   {
     kinds: ["operator"],
     rules: { inPlay: {} },
-    does: "A bet in play waits until a goal or red card would have arrived: 90 seconds with a feed, and 10 with a trader.",
+    does: "A bet in play waits until a goal or red card would have arrived: 90 seconds, or 10 in a match that a trader has taken over.",
   },
   {
     kinds: ["operator"],

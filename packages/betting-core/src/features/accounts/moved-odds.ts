@@ -16,7 +16,7 @@ export interface MovedOdds {
 /** Longer spans would take the slow drift of an outright for a move. */
 const BEFORE_MS = 7 * DAY_MS;
 const AFTER_MS = DAY_MS;
-/** In play, goals and the clock move prices far. So only odds count that rose and fell back, each within this time. */
+/** In play, goals and the clock move prices far. So a rise counts only within this time, if it fell back as fast or nothing explains it. */
 const IN_PLAY_MS = 5 * 60_000;
 
 /**
@@ -39,15 +39,18 @@ export function movedOddsOf(
   const until = isInPlay ? at + IN_PLAY_MS : Math.min(at + AFTER_MS, start - 1);
   // A non-runner shortens the other prices, and a deduction answers for that.
   const lastIndex = game.withdrawn.find((each) => each.index > index)?.index ?? Infinity;
-  let [before, shown, after] = [Infinity, 0, Infinity];
+  const quietFrom = isInPlay ? lastIncidentBefore(state, game, at) : Infinity;
+  let [before, whileQuiet, shown, after] = [Infinity, Infinity, 0, Infinity];
   eachPrice(game, position, (price, setAt, setIndex) => {
     if (setIndex <= index) {
       before = setAt < from ? price : Math.min(before, price);
+      if (setAt > quietFrom) whileQuiet = setAt < from ? price : Math.min(whileQuiet, price);
       shown = price;
     } else if (setAt <= until && setIndex < lastIndex) after = Math.min(after, price);
   });
   const odds = taken ?? shown;
-  const usual = isInPlay ? Math.max(before, after) : Math.min(before, after);
+  const inPlay = outrunsClock(odds, whileQuiet) ? whileQuiet : Math.max(before, after);
+  const usual = isInPlay ? inPlay : Math.min(before, after);
   return isFarAbove(odds, usual) && peopleBehind(state, [id])?.length !== 0
     ? { game: id, odds, usual }
     : undefined;
@@ -75,6 +78,19 @@ function playFrom({ fixtures }: BookState, game: GameRecord): number {
   const fixture = fixtures.of(game);
   if (fixture?.inPlay === false || game.text.startsAt === NONE) return Infinity;
   return fixture?.noticedAt ?? game.text.startsAt;
+}
+
+/** When the book last heard of a goal or a red card. Where it does not know them all, any price may have followed one. */
+function lastIncidentBefore({ fixtures }: BookState, game: GameRecord, at: number): number {
+  const { live, sport = "football", goals = [], cards = [] } = fixtures.of(game) ?? {};
+  if (live === undefined || sport !== "football") return Infinity;
+  const times = [live.scoredAt ?? 0, ...[...goals, ...cards].map(({ reportedAt = 0 }) => reportedAt)];
+  return Math.max(0, ...times.filter((time) => time <= at));
+}
+
+/** A chance that is lower by a quarter. Five minutes without a goal take less than that from any outcome. */
+function outrunsClock(odds: number, usual: number): boolean {
+  return 4 * ODDS_SCALE * (odds - usual) >= odds * usual;
 }
 
 /** Twice the odds, or a chance that is lower by a tenth. */

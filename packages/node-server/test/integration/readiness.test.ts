@@ -46,11 +46,15 @@ it("a node that has slept is not ready before it has caught up", async () => {
     index = answer.commandIndex;
   }
   await slept;
-  const first = sleeper.ask("GET", "/readyz");
-  // The request must be waiting when the node wakes up.
-  await new Promise((resolve) => setTimeout(resolve, 200));
-  sleeper.signal("SIGCONT");
-  expect((await first).status).toBe(503);
+  // The others wait, or it could catch up before it reads the request.
+  const others = [leader, ...followers.slice(1)];
+  for (const node of others) node.signal("SIGSTOP");
+  try {
+    sleeper.signal("SIGCONT");
+    expect((await sleeper.ask("GET", "/readyz")).status).toBe(503);
+  } finally {
+    for (const node of others) node.signal("SIGCONT");
+  }
   await waitFor("it is ready", async () => (await sleeper.ask("GET", "/readyz")).status === 200);
   const { bookIndex } = await sleeper.ask("GET", "/api/games");
   expect(bookIndex).toBeGreaterThanOrEqual(index);

@@ -1,4 +1,5 @@
 // The `approval` of a `second_person_required` refusal: one admin's request, for another admin to confirm.
+import { GUARDED_ROUTES } from "./guarded-routes.ts";
 import type { Problem } from "./problem.ts";
 
 /** A request that waits for a second admin. */
@@ -31,14 +32,11 @@ interface Effect {
 }
 
 /** A link can make an admin send only these requests. */
-const GUARDED = [
-  /^POST \/api\/(games|fixtures|admin)\/((bets\/|multiples\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|void-sale|withdraw|bankroll|fund|write-off|lift-break|unlink|seasons|forget|resume|start|reschedule)$/,
-  /^POST \/api\/(games|fixtures|facts|admin\/gains\/approve|admin\/payments(\/\d+\/(claim|confirm|fail|release)|\/report|\/reconcile)?)$/,
-  /^PUT \/api\/(prices|admin\/rules|admin\/users\/[\w-]+\/terms|games\/\d+\/(prices|limit)|fixtures\/\d+\/(model|limit))$/,
-  /^(POST \/api\/teams\/\d+\/(join|part)|PUT \/api\/competitions)$/,
-  /^POST \/api\/admin\/freezes\/\d+\/unfreeze$/,
-  /^PATCH \/api\/fixtures\/\d+$/,
-];
+function isGuarded(request: string): boolean {
+  return GUARDED_ROUTES.some((route) =>
+    new RegExp(`^${route.replaceAll(/:\w+/g, "[\\w-]+")}(\\?[\\w=&]*)?$`).test(request),
+  );
+}
 
 /** The request in an approval, or null if the text is not one. Only a node can check the signature. */
 export function readApproval(text: string): Approval | null {
@@ -55,7 +53,7 @@ export function readApproval(text: string): Approval | null {
     const { by, byKey, why, method, path, digest, expiresAt } = asked;
     const body: unknown = longBody === undefined ? asked.body : JSON.parse(decodeURIComponent(longBody));
     if (typeof path !== "string" || method === undefined) return null;
-    if (!GUARDED.some((route) => route.test(`${method} ${path.replace(/\?[\w=&]*$/, "")}`))) return null;
+    if (!isGuarded(`${method} ${path}`)) return null;
     const lacksBody = body === undefined && typeof digest === "string";
     if (typeof by !== "string" || !(lacksBody || (typeof body === "object" && body !== null))) return null;
     if (typeof expiresAt !== "string" || Number.isNaN(Date.parse(expiresAt))) return null;

@@ -266,13 +266,13 @@ it("the void of a game that names no time lasts 15 minutes", async () => {
   expect(minutesOf(await first())).toBe(15);
 });
 
-it("a route that nobody has listed ends with the match in its path, or after 15 minutes", async () => {
+it("a route that does not say how long it waits ends with the match in its path, or after 15 minutes", async () => {
   const { book } = (await start()).node.node.services.machine;
   const nothing = { fixtureIds: [], gameIds: [] };
   expect([
-    lifeOf("POST /api/fixtures/:id/new", { params: { id: 7 } }, book),
-    lifeOf("POST /api/admin/new", {}, book),
-    lifeOf("POST /api/admin/seasons", { body: { voidOpen: true } }, book),
+    lifeOf("POST /api/fixtures/:id/new", {}, { params: { id: 7 } }, book),
+    lifeOf("POST /api/admin/new", {}, {}, book),
+    lifeOf("POST /api/admin/seasons", { waits: "byRequest" }, { body: { voidOpen: true } }, book),
   ]).toEqual([
     { watched: { ...nothing, fixtureIds: [7] }, forADay: true },
     { watched: nothing },

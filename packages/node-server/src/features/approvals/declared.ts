@@ -6,3 +6,8 @@ type Merged<Union> = (Union extends unknown ? (one: Union) => void : never) exte
   : never;
 
 export type Declared = Merged<(typeof ROUTE_LIST)[number]>;
+
+/** The names of the routes whose declaration has these fields. */
+export type Declaring<Fields> = {
+  [Name in keyof Declared]: Declared[Name] extends Fields ? Name : never;
+}[keyof Declared];

@@ -13,7 +13,7 @@ import { previewResult } from "../games/preview-result.ts";
 import { previewVoids } from "../positions/preview-voids.ts";
 import { spanOf } from "../positions/span.ts";
 import { previewStart, startOf } from "../starts/preview-start.ts";
-import type { Declared } from "./declared.ts";
+import type { Declared, Declaring } from "./declared.ts";
 
 export type EffectOf<Request> = (
   request: Request,
@@ -24,8 +24,10 @@ export type EffectOf<Request> = (
 /** No preview has this hash. A request whose effect nobody can have seen is bound to it. */
 const UNSEEN = "0".repeat(16);
 
-/** A route that is not listed takes nothing from the book that one person can change, or has its bound in docs/rules/security.md. */
-export const EFFECTS: { readonly [Name in keyof Declared]?: EffectOf<RequestOf<Declared[Name]>> } = {
+/** Any other route takes nothing from the book that one person can change, or has its bound in docs/rules/security.md. */
+export const EFFECTS: {
+  readonly [Name in Declaring<{ bindsEffect: true }>]: EffectOf<RequestOf<Declared[Name]>>;
+} = {
   "POST /api/games/:id/settle": (request, services, call) =>
     asPreviewed(request.body, previewResult(services, call, "settleGame", request)),
   "POST /api/games/:id/resettle": (request, services, call) =>

@@ -16,7 +16,7 @@ import { fixtureCommand } from "../fixtures/fixture-command.ts";
 import type { FixtureRequest } from "../fixtures/schemas.ts";
 import { freezeAnswers } from "../freezes/freeze-answers.ts";
 import { gameNotFound } from "../games/game-now.ts";
-import type { Declared } from "./declared.ts";
+import type { Declared, Declaring } from "./declared.ts";
 import { hasRaisedMarket, isRaised, limitOf } from "./limits.ts";
 import { openingRisk, priceRisk } from "./price-risks.ts";
 
@@ -30,9 +30,10 @@ export interface Situation {
 }
 
 type RisksByRoute = {
-  readonly [Name in keyof Declared as Declared[Name] extends { readonly secondPerson: "ifRisky" }
-    ? Name
-    : never]: (request: RequestOf<Declared[Name]>, situation: Situation) => Risks;
+  readonly [Name in Declaring<{ secondPerson: "ifRisky" }>]: (
+    request: RequestOf<Declared[Name]>,
+    situation: Situation,
+  ) => Risks;
 };
 
 const PAYMENT_RULES = [

@@ -30,5 +30,6 @@ export const ARCHIVE_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "void",
+    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -145,5 +145,6 @@ export const SEASON_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "bankroll",
+    waits: "byRequest",
   },
 } as const satisfies Routes;

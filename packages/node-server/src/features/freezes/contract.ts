@@ -48,5 +48,6 @@ export const FREEZE_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
+    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -67,5 +67,6 @@ export const GAINS_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
+    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -95,6 +95,7 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
+    waits: "briefly",
   },
   "POST /api/games/:id/close": {
     summary: "Ends betting",
@@ -133,6 +134,7 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "void",
+    bindsEffect: true,
   },
   "POST /api/games/:id/settle/preview": {
     summary: "What settling would pay; changes nothing",
@@ -169,6 +171,8 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "settle",
+    waits: "byRequest",
+    bindsEffect: true,
   },
   "POST /api/games/:id/resettle": {
     summary: "Corrects the result of a game",
@@ -180,6 +184,7 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "settle",
+    bindsEffect: true,
   },
   "PUT /api/games/:id/prices": {
     summary: "Sets the odds of a quoted game",
@@ -197,6 +202,7 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
+    waits: "briefly",
   },
   "DELETE /api/games/:id/prices": {
     summary: "Gives a market back to its fixture's model",
@@ -217,6 +223,7 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
+    waits: "byRequest",
   },
   "POST /api/games/:id/reschedule": {
     summary: "Gives a game new times, and opens it if it is closed",
@@ -229,6 +236,7 @@ export const GAME_ROUTES = {
     staff: ["trader"],
     key: "optional",
     secondPerson: "ifRisky",
+    waits: "briefly",
   },
   "GET /api/admin/games/:id/exposure": {
     summary: "What the house may lose on a game",

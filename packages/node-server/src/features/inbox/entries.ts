@@ -26,7 +26,9 @@ export async function fileRequest(
 ): Promise<Proposal> {
   const text = JSON.stringify(proposal);
   if (machine.version < SINCE.inbox || scope === "feed" || text.length > REQUEST_LENGTH_MAX) return proposal;
-  const life = await archiveAccess.read(() => lifeOf(routeOf(request), request, machine.book));
+  const life = await archiveAccess.read(() =>
+    lifeOf(routeOf(request), request.routeOptions.config, request, machine.book),
+  );
   const command = {
     type: "askApproval",
     actor: userId,

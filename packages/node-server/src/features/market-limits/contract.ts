@@ -21,6 +21,7 @@ const limit = {
   staff: ["trader"],
   key: "optional",
   secondPerson: "ifRisky",
+  waits: "briefly",
 } as const;
 
 export const MARKET_LIMIT_ROUTES = {

@@ -185,5 +185,6 @@ export const MULTIPLE_ROUTES = {
     body: closed({ amount: { ...Amount, minimum: -100_000_000_000 }, reason: Text }),
     answer: BookAnswer,
     secondPerson: "bankroll",
+    waits: "aDay",
   },
 } as const satisfies Routes;

@@ -91,6 +91,7 @@ export const PAYMENT_ROUTES = {
       reason: Type.Optional(Text),
     }),
     status: 201,
+    waits: "aDay",
   },
   "POST /api/admin/payments/:id/confirm": {
     ...cashierWrite,
@@ -104,6 +105,7 @@ export const PAYMENT_ROUTES = {
       "admins, the role `cashier` always needs an approval for it, and a cashier's key never does.",
     params: IdParams,
     body: closed({ reference: Reference, amount: Type.Optional(Amount) }),
+    waits: "aDay",
   },
   "POST /api/admin/payments/:id/fail": {
     ...cashierWrite,
@@ -123,6 +125,8 @@ export const PAYMENT_ROUTES = {
         Type.Boolean({ description: "The provider has said that it will not pay this claimed withdrawal" }),
       ),
     }),
+    waits: "aDay",
+    bindsEffect: true,
   },
   "GET /api/admin/payouts": {
     ...cashierRead,
@@ -155,6 +159,7 @@ export const PAYMENT_ROUTES = {
     body: closed({ providerReference: Type.Optional(Reference) }),
     answer: PaymentClaimedAnswer,
     secondPerson: "ifRisky",
+    waits: "aDay",
   },
   "POST /api/admin/payments/:id/release": {
     ...cashierWrite,
@@ -165,5 +170,6 @@ export const PAYMENT_ROUTES = {
     params: IdParams,
     body: closed({ reason: Text }),
     answer: PaymentClaimedAnswer,
+    waits: "aDay",
   },
 } as const satisfies Routes;

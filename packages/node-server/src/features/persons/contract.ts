@@ -48,6 +48,7 @@ export const PERSON_ROUTES = {
       keepUntil: Type.Optional(Type.With(Time, { description: "The break is only shortened to this time" })),
       reason: Text,
     }),
+    waits: "aDay",
   },
   "POST /api/admin/users/:id/link": {
     ...byOne,
@@ -72,6 +73,7 @@ export const PERSON_ROUTES = {
       ),
       reason: Text,
     }),
+    waits: "aDay",
   },
   "POST /api/limits/confirm": {
     summary: "Confirms looser limits, the return from a long break, or a review",

@@ -31,6 +31,7 @@ export const POSITION_ROUTES = {
       "void or final. With the `previewHash` of a dry run, the request gets `preview_stale` if it would " +
       "void something else.",
     ...VOIDING,
+    bindsEffect: true,
   },
   "POST /api/fixtures/:id/void-bets": {
     summary: "Voids the bets, legs, waiting requests and sales of a span of time, in all markets",
@@ -38,6 +39,7 @@ export const POSITION_ROUTES = {
       "It works like `POST /api/games/{id}/void-bets`, and changes all markets or none. It passes over " +
       "void markets.",
     ...VOIDING,
+    bindsEffect: true,
   },
   "GET /api/admin/fixtures/:id/positions": {
     summary: "What a fixture took in a span of time, as the dry run of its void-bets lists it",

@@ -20,6 +20,7 @@ export const REPORT_ROUTES = {
       "knows. A cashier's key never needs an approval.",
     body: ReportBody,
     answer: ReportAnswer,
+    waits: "aDay",
   },
   "GET /api/admin/restore": {
     access: "admin",
@@ -46,5 +47,6 @@ export const STATEMENT_ROUTES = {
     query: DryRunQuery,
     body: ReconcileBody,
     answer: ReconcileAnswer,
+    waits: "aDay",
   },
 } as const satisfies Routes;

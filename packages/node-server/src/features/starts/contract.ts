@@ -40,5 +40,7 @@ export const START_ROUTES = {
     staff: [],
     key: "optional",
     secondPerson: "ifRisky",
+    waits: "briefly",
+    bindsEffect: true,
   },
 } as const satisfies Routes;

@@ -45,6 +45,7 @@ export const TEAM_ROUTES = {
     description: "Send `otherId` or `name`. Two teams that have met cannot be joined.",
     body: closed({ otherId: Type.Optional(Id), name: Type.Optional(Text), reason: Text }),
     secondPerson: "ifRisky",
+    waits: "aDay",
   },
   "POST /api/teams/:id/part": {
     ...ofTeam,
@@ -53,6 +54,7 @@ export const TEAM_ROUTES = {
     description: "Send the alias as `name`, or the `competitionId`.",
     body: closed({ name: Type.Optional(Text), competitionId: Type.Optional(Id), reason: Text }),
     secondPerson: "ifRisky",
+    waits: "aDay",
   },
   "PUT /api/competitions": {
     ...write,
@@ -67,5 +69,6 @@ export const TEAM_ROUTES = {
     }),
     answer: CompetitionAnswer,
     secondPerson: "ifRisky",
+    waits: "aDay",
   },
 } as const satisfies Routes;

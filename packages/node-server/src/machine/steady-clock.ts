@@ -1,9 +1,14 @@
 // The book's time never goes back, so a jump of the machine's clock must not reach the log unconfirmed. This clock follows
-// the machine's in small steps. At a jump it runs on by the monotonic clock, until somebody vouches for the new time.
+// the machine's through small corrections. At a jump it runs on by the monotonic clock, until somebody vouches for the new
+// time.
 import { uptime } from "node:os";
 
-/** A time service moves a running clock by less than this, and a game's closing time can bear it. */
+/** Two times that differ by no more than this count as the same. A market's closing time can bear it. */
 export const STEP_MS_MAX = 1_000;
+/** Some time services let a clock drift for days, and then correct it in one step. A larger step is a jump. */
+export const CORRECTION_MS_MAX = 10_000;
+/** After a backward correction, this clock runs at this share of its speed until the machine's has caught up. */
+const SLOW_SPEED = 0.9;
 
 export interface MachineClocks {
   wallMs(): number;
@@ -28,6 +33,8 @@ export class SteadyClock {
   #jumpMs = 0;
   /** The other nodes have shown that this jump is wrong. */
   #dismissedMs = 0;
+  /** What this clock and the monotonic one showed at the last backward correction. */
+  #slowSince: { readonly ms: number; readonly monotonicMs: number } | undefined;
 
   constructor(machine: MachineClocks = THIS_MACHINE) {
     this.#machine = machine;
@@ -41,14 +48,22 @@ export class SteadyClock {
     const monotonicMs = this.#machine.monotonicMs();
     if (!isSame(wallMs - monotonicMs - this.#baseMs, this.#jumpMs)) this.addSleep();
     const offMs = wallMs - monotonicMs - this.#baseMs;
-    if (!isSame(offMs, 0)) {
+    const oldTimeMs = Math.max(Math.floor(monotonicMs + this.#baseMs), this.#slowMs(monotonicMs));
+    if (Math.abs(offMs) > CORRECTION_MS_MAX) {
       this.#jumpMs = offMs;
-      return Math.floor(monotonicMs + this.#baseMs);
+      return oldTimeMs;
     }
+    // The later of the two times counts, so a market that has closed by either takes no bet.
+    if (offMs < -STEP_MS_MAX) this.#slowSince = { ms: oldTimeMs, monotonicMs };
     this.#baseMs += offMs;
     this.#jumpMs = this.#dismissedMs = 0;
-    return wallMs;
+    return Math.max(wallMs, this.#slowMs(monotonicMs));
   };
+
+  #slowMs(monotonicMs: number): number {
+    const since = this.#slowSince;
+    return since === undefined ? 0 : Math.floor(since.ms + SLOW_SPEED * (monotonicMs - since.monotonicMs));
+  }
 
   /** How far the machine's clock is ahead of this one; 0 while they agree. */
   get jumpMs(): number {
@@ -72,7 +87,9 @@ export class SteadyClock {
 
   /** Takes the machine's time, unless its clock has moved again since `jumpMs` was read. */
   confirm(jumpMs: number): void {
-    if (isSame(this.jumpMs, jumpMs)) this.#baseMs += this.#jumpMs;
+    if (jumpMs === 0 || !isSame(this.jumpMs, jumpMs)) return;
+    this.#baseMs += this.#jumpMs;
+    this.#slowSince = undefined;
   }
 
   /** Keeps the old time, and ends the doubt until the machine's clock moves again. */

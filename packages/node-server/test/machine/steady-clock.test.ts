@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { settleJump, type Witness } from "../../src/machine/settle-jumps.ts";
-import { STEP_MS_MAX, SteadyClock } from "../../src/machine/steady-clock.ts";
+import { CORRECTION_MS_MAX, STEP_MS_MAX, SteadyClock } from "../../src/machine/steady-clock.ts";
 
 const START = 1_800_000_000_000;
 const HOUR = 3_600_000;
@@ -33,7 +33,35 @@ it("follows any number of small steps", () => {
   }
 });
 
-it.each([STEP_MS_MAX + 1, -STEP_MS_MAX - 1, 9_000 * HOUR])(
+it.each([2_000, CORRECTION_MS_MAX])("takes a forward correction of %i ms at once", (step) => {
+  const { is, state } = machine();
+  is.wall += step;
+  expect(state()).toEqual([step, false]);
+});
+
+it("never goes back for a correction, but runs slower until the machine's clock has caught up", () => {
+  const { is, run, state } = machine();
+  is.wall -= 2_000;
+  expect(state()).toEqual([0, false]);
+  run(10_000);
+  expect(state()).toEqual([9_000, false]);
+  is.wall -= 3_000;
+  expect(state()).toEqual([9_000, false]);
+  run(50_000);
+  expect(state()).toEqual([55_000, false]);
+});
+
+it("takes a confirmed jump back, although a correction came before it", async () => {
+  const { is, settle, state } = machine();
+  is.wall -= 2_000;
+  await settle([]);
+  is.wall -= HOUR;
+  expect(state()).toEqual([0, true]);
+  await settle([], true);
+  expect(state()).toEqual([-HOUR - 2_000, false]);
+});
+
+it.each([CORRECTION_MS_MAX + 1, -CORRECTION_MS_MAX - 1, 9_000 * HOUR])(
   "runs on through a jump of %i ms and back",
   (jump) => {
     const { is, clock, run, state } = machine();

@@ -13,7 +13,7 @@ import { createPool, type Pool, type PoolConnection, type PoolOptions } from "my
 import { StoreError } from "../errors.ts";
 import { guarded } from "./guard.ts";
 import { journaled } from "./journal/journaled.ts";
-import { codeOf, DEADLOCK, DUPLICATE, numberOf, toStoreError } from "./mysql-errors.ts";
+import { codeOf, DEADLOCK, DUPLICATE, numberOf, READ_ONLY, toStoreError } from "./mysql-errors.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 
 /** The server answers in a fraction of a millisecond, so ten carry more logins than the processors can hash. */
@@ -92,7 +92,7 @@ function poolOptions(url: URL): PoolOptions {
   };
 }
 
-/** Whoever can forge a fetched key can also take over the connection, which has no TLS. A named key keeps the password from him. */
+/** Whoever can forge a fetched key can also take over the connection, which has no TLS. A named key keeps the password from them. */
 function serverKeyOptions(url: URL): PoolOptions {
   const file = url.searchParams.get("server-key");
   return file === null
@@ -145,6 +145,17 @@ function isThisMachine(host: string): boolean {
 /** Adapts the pool to Kysely. Queries with values use prepared statements. */
 function prepared(pool: Pool): MysqlPool {
   const adapted = new WeakMap<PoolConnection, MysqlPoolConnection>();
+  // After a switch-over, open connections stay with the old primary, and only new ones reach its successor. So a refused
+  // write retires all connections. Each is closed when its turn comes, which disturbs no running query.
+  let current = new WeakSet<PoolConnection>();
+  const retireAll = (): void => void (current = new WeakSet());
+  const take: Pool["getConnection"] = (callback) =>
+    pool.getConnection((error, connection) => {
+      if (error !== null || !adapted.has(connection) || current.has(connection))
+        return callback(error, connection);
+      connection.destroy();
+      take(callback);
+    });
   return {
     end: (callback) => pool.end(callback),
     getConnection(callback) {
@@ -154,12 +165,13 @@ function prepared(pool: Pool): MysqlPool {
         const message = `no database connection became free within ${WAIT_TIMEOUT_MS / 1000} s`;
         callback(new StoreError("STORE_UNAVAILABLE", message), undefined as never);
       }, WAIT_TIMEOUT_MS);
-      pool.getConnection((error, connection) => {
+      take((error, connection) => {
         clearTimeout(timer);
         if (isLate) return error === null ? connection.release() : undefined;
         // On failure Kysely looks at the error alone.
         if (error !== null) return callback(error, connection);
-        const known = adapted.get(connection) ?? adapt(connection);
+        const known = adapted.get(connection) ?? adapt(connection, retireAll);
+        current.add(connection);
         adapted.set(connection, known);
         callback(null, known);
       });
@@ -167,7 +179,7 @@ function prepared(pool: Pool): MysqlPool {
   };
 }
 
-function adapt(connection: PoolConnection): MysqlPoolConnection {
+function adapt(connection: PoolConnection, onReadOnly: () => void): MysqlPoolConnection {
   return {
     config: connection.config,
     threadId: connection.threadId ?? 0,
@@ -179,6 +191,7 @@ function adapt(connection: PoolConnection): MysqlPoolConnection {
       const settle = (error: unknown, result: unknown) => {
         // A late answer would be mistaken for that of the next query.
         if (error !== null && codeOf(error) === "PROTOCOL_SEQUENCE_TIMEOUT") connection.destroy();
+        if (READ_ONLY.has(numberOf(error) ?? 0)) onReadOnly();
         callback?.(error, result as never);
       };
       const options = { sql, values, timeout: MIGRATION.test(sql) ? MIGRATION_TIMEOUT_MS : QUERY_TIMEOUT_MS };

@@ -5,9 +5,13 @@ export const DUPLICATE = 1062;
 /** The server has rolled the whole transaction back, so it may run again at once. */
 export const DEADLOCK = 1213;
 
+/** The server takes no writes, as a primary that has become a replica. */
+export const READ_ONLY: ReadonlySet<number> = new Set([1290, 1792, 1836]);
+
 /** Error numbers of temporary failures. */
 const UNAVAILABLE = new Set([
   DEADLOCK,
+  ...READ_ONLY,
   1021, // disk full
   1037, // out of memory
   1040, // too many connections
@@ -19,10 +23,8 @@ const UNAVAILABLE = new Set([
   1203, // too many connections of this user
   1205, // lock wait time-out
   1226, // a limit of this user
-  1290, // read-only
   1317, // query interrupted
   1461, // too many prepared statements
-  1836, // read-only
   1927, // connection killed (MariaDB)
   1969, // statement time-out (MariaDB)
   3024, // statement time-out (MySQL)

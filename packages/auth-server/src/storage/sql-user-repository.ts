@@ -190,7 +190,10 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
 
     ping: () =>
       guarded(database, async () => {
-        await sql`select 1`.execute(queries);
+        // A read-only server refuses this write, although it changes no row. SQLite would wait for its one lock.
+        const trial =
+          database.kind === "mysql" ? sql`delete from journal_entries where false` : sql`select 1`;
+        await trial.execute(queries);
       }),
   };
 }

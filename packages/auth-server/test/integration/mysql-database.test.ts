@@ -127,6 +127,15 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
     expect((await after.execute(living.queries)).rows).toEqual([{ n: 1, patient: 1 }]);
   });
 
+  it("leaves all its connections once one of them has become read-only", async () => {
+    const database = await openEmpty();
+    const users = sqlUserRepository(database);
+    const demote = () => sql`set session transaction read only`.execute(database.queries);
+    await Promise.all(Array.from({ length: 10 }, demote));
+    await expect(users.ping()).rejects.toMatchObject({ code: "STORE_UNAVAILABLE" });
+    await Promise.all(Array.from({ length: 10 }, () => users.ping()));
+  });
+
   it("migrates once when two servers start together", async () => {
     const url = new URL(await sqlServer.newDatabase());
     const databases = [openMysqlDatabase(url), openMysqlDatabase(url)];

@@ -2,7 +2,7 @@
 // link that was lost in a restart is asked for again.
 import { setTimeout as pause } from "node:timers/promises";
 import { messageOf } from "../errors.ts";
-import { type Delivery, wasNeverConnected } from "../news/message.ts";
+import type { Delivery } from "../news/message.ts";
 import { workQueue } from "../passwords/work-queue.ts";
 
 export interface MailSettings {
@@ -26,6 +26,8 @@ export interface Outbox {
   post(mail: Mail, onFailure: (reason: string) => void): void;
   /** Makes one attempt. `post` may send a mail twice, if the server's answer was lost. */
   sendOnce(mail: Mail): Promise<Delivery>;
+  /** Connects and signs in, but sends nothing. Returns the reason if that fails. */
+  verify(): Promise<string | undefined>;
   /** Gives up the mail that waits. */
   close(): void;
 }
@@ -43,11 +45,22 @@ export function smtpOutbox({ url, from }: MailSettings): Outbox {
   const closing = new AbortController();
   let pending = 0;
 
-  async function send({ to, siteName, subject, text, stopUrl }: Mail): Promise<void> {
+  /** @param onHandOver is called once the server is ready for the mail. Before that, it surely has not arrived */
+  async function send(
+    { to, siteName, subject, text, stopUrl }: Mail,
+    onHandOver?: () => void,
+  ): Promise<void> {
     closing.signal.throwIfAborted();
-    const { createTransport } = await import("nodemailer");
+    const transport = await transportTo(url);
+    transport.use("stream", ({ message }, done) => {
+      message.processFunc((content) => {
+        onHandOver?.();
+        return content;
+      });
+      done();
+    });
     const sender = from.includes("<") ? from : { name: siteName, address: from };
-    await createTransport(withDefaults(url)).sendMail({
+    await transport.sendMail({
       from: sender,
       to: { name: "", address: to },
       subject,
@@ -85,19 +98,27 @@ export function smtpOutbox({ url, from }: MailSettings): Outbox {
       });
     },
     async sendOnce(mail) {
+      let mayHaveArrived = false;
       try {
-        const outcome = await queue.run(() => send(mail));
+        const outcome = await queue.run(() => send(mail, () => (mayHaveArrived = true)));
         return outcome === "full"
           ? { type: "later", reason: "too many mails are waiting" }
           : { type: "sent" };
       } catch (error) {
-        const isDeferred = error instanceof Error && "responseCode" in error && !isFinal(error);
+        const isRefused = error instanceof Error && "responseCode" in error;
+        const mayRepeat = isRefused ? !isFinal(error) : !mayHaveArrived;
         const reason = messageOf(error).replaceAll(mail.to, "the recipient");
-        return { type: isDeferred || wasNeverConnected(error) ? "later" : "failed", reason };
+        return { type: mayRepeat ? "later" : "failed", reason };
       }
     },
+    verify: async () => await (await transportTo(url)).verify().then(() => undefined, messageOf),
     close: () => closing.abort(),
   };
+}
+
+async function transportTo(url: URL) {
+  const { createTransport } = await import("nodemailer");
+  return createTransport(withDefaults(url));
 }
 
 /** A link opens an account, so mail leaves this machine only over TLS. The URL's own parameters win. */

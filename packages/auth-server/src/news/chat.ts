@@ -41,12 +41,17 @@ export function chatPost(service: Chat, url: URL, message: Message, pageOrigin: 
       link_preview_options: { is_disabled: true },
     },
   };
-  return {
-    service,
-    url,
-    headers: { "content-type": "application/json" },
-    body: JSON.stringify(bodies[service]),
+  const headers = { "content-type": "application/json" };
+  const post = { service, url, headers, body: JSON.stringify(bodies[service]) };
+  // A group that becomes a supergroup gets a new id, which Telegram names in its refusal.
+  const follow = (refusal: string): Post | undefined => {
+    const id = /"migrate_to_chat_id":\s*(-?\d+)/.exec(refusal)?.[1];
+    if (id === undefined) return undefined;
+    const moved = new URL(url);
+    moved.searchParams.set("chat_id", id);
+    return { ...post, url: moved, body: JSON.stringify({ ...bodies.telegram, chat_id: id }) };
   };
+  return service === "telegram" ? { ...post, follow } : post;
 }
 
 /** Chats find `@ann`, `/ban` and `bets.example` in plain text too. A blank without width parts them. */

@@ -22,16 +22,3 @@ export type Delivery =
   | { readonly type: "failed"; readonly reason: string }
   /** The receiver does not exist any more. */
   | { readonly type: "gone"; readonly reason: string };
-
-/** Whether an error arose before a connection existed. */
-export function wasNeverConnected(error: unknown): boolean {
-  if (error instanceof AggregateError) return error.errors.every(wasNeverConnected);
-  if (!(error instanceof Error)) return false;
-  const { syscall, code } = error as NodeJS.ErrnoException;
-  return (
-    syscall === "connect" ||
-    syscall === "getaddrinfo" ||
-    code === "EDNS" ||
-    code === "UND_ERR_CONNECT_TIMEOUT"
-  );
-}

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { build as buildWeb } from "vite";
 import { bundleLibrary, copyTypes, LIBRARIES } from "./bundle-libraries.mjs";
 import { bundlePrograms } from "./bundle-programs.mjs";
-import { thirdPartyLicenses } from "./third-party-licenses.mjs";
+import { billOfMaterials, thirdPartyLicenses } from "./third-party-licenses.mjs";
 
 // With any other value, vite builds the page for debugging.
 process.env.NODE_ENV = "production";
@@ -26,3 +26,4 @@ for (const name of LIBRARIES) await bundleLibrary(name, join(dist, `${name}.js`)
 copyTypes(LIBRARIES, join(dist, "types"));
 const modules = [built, web].flatMap(({ output }) => output.flatMap(({ moduleIds = [] }) => moduleIds));
 writeFileSync(join(dist, "third-party-licenses.txt"), thirdPartyLicenses(modules));
+writeFileSync(join(dist, "sbom.cdx.json"), billOfMaterials(root, modules));

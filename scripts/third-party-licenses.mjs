@@ -1,4 +1,4 @@
-// The licence notices of the libraries that a bundle contains.
+// The libraries that a bundle contains, with their licences.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 
@@ -22,13 +22,43 @@ COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER LIABILITY, WHETHER I
 OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE SOFTWARE.`;
 
 /**
- * Lists name, version and licence text of each library that one of the modules belongs to. It also lists all that those
- * depend on, because a library may come as a bundle with its dependencies inside.
+ * Lists name, version and licence text of each library in a bundle.
  *
  * @param {string[]} modules the paths of the bundled files
  * @throws Error if a library has no licence text
  */
 export function thirdPartyLicenses(modules) {
+  const entries = new Set(libraryFolders(modules).map(entryOf));
+  return `${SOURCES}\n\n${[...entries].toSorted((a, b) => a.localeCompare(b)).join("\n\n")}\n`;
+}
+
+/**
+ * Lists the same libraries in CycloneDX, which scanners for known vulnerabilities read. It has no date, so that two
+ * builds of one commit agree.
+ *
+ * @param {string} root the folder of the package that bundles them
+ * @param {string[]} modules the paths of the bundled files
+ */
+export function billOfMaterials(root, modules) {
+  const byUrl = new Map(
+    libraryFolders(modules)
+      .map(componentOf)
+      .map((one) => [one.purl, one]),
+  );
+  const components = [...byUrl.values()].toSorted((a, b) => a.purl.localeCompare(b.purl));
+  const metadata = { component: { ...componentOf(root), type: "application" } };
+  return `${JSON.stringify({ bomFormat: "CycloneDX", specVersion: "1.5", version: 1, metadata, components }, null, 1)}\n`;
+}
+
+function componentOf(folder) {
+  const { name, version, license } = manifestOf(folder);
+  const purl = `pkg:npm/${name.replace("@", "%40")}@${encodeURIComponent(version)}`;
+  const licenses = typeof license === "string" ? [{ expression: license }] : undefined;
+  return { type: "library", "bom-ref": purl, name, version, purl, licenses };
+}
+
+/** The modules' libraries, and all that those depend on: a library may come as a bundle with its dependencies inside. */
+function libraryFolders(modules) {
   const bundled = modules.flatMap(
     (path) => /^[^\0].*[/\\]node_modules[/\\](@[^/\\]+[/\\])?[^/\\]+/.exec(path)?.[0] ?? [],
   );
@@ -39,8 +69,7 @@ export function thirdPartyLicenses(modules) {
       if (!name.startsWith("@types/")) folders.add(installedFor(folder, name));
     }
   }
-  const entries = new Set([...folders].map(entryOf));
-  return `${SOURCES}\n\n${[...entries].toSorted((a, b) => a.localeCompare(b)).join("\n\n")}\n`;
+  return [...folders];
 }
 
 function manifestOf(folder) {

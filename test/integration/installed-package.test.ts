@@ -71,6 +71,14 @@ test("is one small package, with no native module but argon2's", async () => {
   // minimatch comes inside glob's own bundle, abstract-logging has no licence file, and Argon2's C code has its own.
   for (const words of ["== minimatch ", "== abstract-logging ", "== preact ", "Argon2 reference source code"])
     expect(notices).toContain(words);
+  const { components } = JSON.parse(
+    await readFile(join(home, "node_modules/quorumbook/dist/sbom.cdx.json"), "utf8"),
+  );
+  expect(new Set(components.map(({ purl }: { purl: string }) => decodeURIComponent(purl)))).toEqual(
+    new Set(
+      [...notices.matchAll(/^== (\S+) (\S+) \(/gm)].map(([, name, version]) => `pkg:npm/${name}@${version}`),
+    ),
+  );
   expect(
     notices
       .split(/^== /m)

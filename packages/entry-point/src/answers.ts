@@ -54,6 +54,16 @@ export function outageAnswer(requestId: string): Answer {
   );
 }
 
+/** The answer to a load balancer's probe. It is public, so it gives no reason. */
+export function probeAnswer(isReady: boolean, requestId: string): Answer {
+  return ownAnswer(
+    isReady ? 200 : 503,
+    "content-type: text/plain\r\n",
+    isReady ? "yes\n" : "no\n",
+    requestId,
+  );
+}
+
 /** The answer is not problem+json: that tells a client to repeat with the same key. */
 export function unknownOutcomeAnswer(status: 502 | 504, requestId: string): Answer {
   const body = `${status === 502 ? "Bad gateway: the server gave no final answer" : "Gateway time-out: the server did not answer in time"}; whether the request took effect is not known.\n`;

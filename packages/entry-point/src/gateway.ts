@@ -1,5 +1,5 @@
 import { networksOf } from "@quorumbook/server-kit";
-import { problemAnswer } from "./answers.ts";
+import { probeAnswer, problemAnswer } from "./answers.ts";
 import { AuthPool } from "./auth-pool.ts";
 import type { Incoming, Reply } from "./exchange.ts";
 import { Forwarding } from "./forward.ts";
@@ -16,6 +16,9 @@ import type { GatewaySettings } from "./settings.ts";
 import { passUpgrade } from "./upgrade.ts";
 import { only, type Targets, Upstream } from "./upstream.ts";
 
+/** A load balancer asks here whether this machine should get traffic. */
+const PROBE = /^\/api\/ready(?:\?|$)/;
+
 /** The single entry point: `/api` and `/ws` to game nodes, everything else to auth-server. */
 export class Gateway {
   readonly #port: Port;
@@ -27,7 +30,7 @@ export class Gateway {
   readonly #targets: Readonly<Record<"auth" | "demo", Targets>>;
 
   private constructor(settings: GatewaySettings, warn?: (message: string) => void) {
-    this.#pool = new NodePool(settings.silentMs, warn);
+    this.#pool = new NodePool(settings.silentMs, warn, settings.spareNode);
     this.#auth = new AuthPool([settings.auth, ...(settings.otherAuths ?? [])], settings.silentMs, this.#pool);
     this.#demo = settings.demo && new Upstream(settings.demo);
     // Without --demo, the nodes answer 404 for its paths.
@@ -42,6 +45,7 @@ export class Gateway {
       warn?.(`the parser of Node ${process.versions.node} is not known, so each request costs more CPU time`);
     this.#port = new Port({
       readHead,
+      idleMs: settings.idleMs,
       handle: (incoming, body, reply) => this.#handle(incoming, body, reply),
       upgrade: (request, client, head) => {
         const incoming = incomingOf(request);
@@ -94,6 +98,11 @@ export class Gateway {
       return;
     }
     const isBet = body !== "too large" && isOrdinaryBet(incoming, body);
+    if (!isBet && PROBE.test(incoming.url) && kindOf(incoming) === "read") {
+      // The accounts do not count, because bets go on without them.
+      reply.send(probeAnswer(this.#pool.canServe(), requestId));
+      return;
+    }
     const route = isBet ? "node" : routeOf(incoming.url);
     if (route === "nowhere" || body === "too large") {
       reply.send(problemAnswer(route === "nowhere" ? "not_found" : "payload_too_large", requestId));

@@ -79,7 +79,9 @@ export function forwardedHeaders(
   const kept = endToEndHeaders(incoming.rawHeaders, incoming.header("connection"), SET_BY_GATEWAY);
   kept.push("X-Forwarded-For", address, "X-Forwarded-Proto", protocol, "X-Request-Id", requestId);
   const host = incoming.header("host");
-  if (host !== undefined) kept.push("X-Forwarded-Host", host);
+  // A balancer's check may come in HTTP/1.0, which needs no Host. It goes on in HTTP/1.1, which does.
+  if (host === undefined) kept.push("Host", "localhost");
+  else kept.push("X-Forwarded-Host", host);
   return kept;
 }
 

@@ -15,8 +15,12 @@ export class NodePool implements Targets {
   readonly #refused = new WeakSet<WatchedNode>();
   #lastLeader: WatchedNode | undefined;
   #isOpen = false;
+  readonly #spare: WatchedNode | undefined;
+  /** Whether a node besides the spare one has ever been ready. */
+  #hasStarted = false;
 
-  constructor(silentAfterMs: number, warn: (message: string) => void = () => undefined) {
+  constructor(silentAfterMs: number, warn: (message: string) => void = () => undefined, spare?: Address) {
+    this.#spare = spare && new WatchedNode(spare, silentAfterMs, () => this.#onProbed());
     this.#warn = warn;
     this.#silentAfterMs = silentAfterMs;
   }
@@ -24,11 +28,12 @@ export class NodePool implements Targets {
   /** Uses these nodes from now on; running requests continue. Resolves when each new node was probed once. */
   async replace(addresses: readonly Address[]): Promise<void> {
     const before = this.#nodes;
-    this.#nodes = addresses.map(
+    const listed = addresses.map(
       ({ host, port }) =>
         before.find(({ address }) => address.host === host && address.port === port) ??
         new WatchedNode({ host, port }, this.#silentAfterMs, () => this.#onProbed()),
     );
+    this.#nodes = this.#spare === undefined ? listed : [...listed, this.#spare];
     for (const node of before) if (!this.#nodes.includes(node)) node.stop();
     await Promise.all(this.#nodes.filter((node) => !before.includes(node)).map((node) => node.watch()));
     this.#isOpen = true;
@@ -40,6 +45,25 @@ export class NodePool implements Targets {
     if (!this.#isOpen) return;
     this.#compareBooks();
     this.#followLeader();
+    this.#hasStarted ||= this.#readyNodes().some((node) => node !== this.#spare);
+    if (this.#spare?.health !== "ready") return;
+    // An impaired node would show old odds, and refuse the bets that come over its sockets.
+    for (const node of this.#nodes) if (node.health === "impaired") node.shedSockets();
+  }
+
+  /** Whether a bet would reach a ready node. While somebody keeps asking, the nodes are probed more often. */
+  canServe(): boolean {
+    for (const node of this.#nodes) node.probeSoon();
+    return this.#hasStarted && this.#readyNodes().length > 0;
+  }
+
+  #readyNodes(): readonly WatchedNode[] {
+    return this.#nodes.filter((node) => node.health === "ready" && this.#book.admits(node));
+  }
+
+  /** Lower is better. Impaired nodes come last: without a majority they still serve reads. */
+  #rankOf(node: WatchedNode): number {
+    return (node.health === "ready" ? 0 : 4) + (node.isSilent ? 2 : 0) + Number(node === this.#spare);
   }
 
   /** A leader that is cut off from the others still answers probes, and would keep its bets for seconds. */
@@ -74,7 +98,8 @@ export class NodePool implements Targets {
       const node = this.#nodes[(this.#next + step) % this.#nodes.length];
       if (node === undefined || node.health === "out" || tried.has(node) || !this.#book.admits(node))
         continue;
-      if (best === undefined || (rankOf(node) - rankOf(best) || node.waiting - best.waiting) < 0) best = node;
+      if (best === undefined || (this.#rankOf(node) - this.#rankOf(best) || node.waiting - best.waiting) < 0)
+        best = node;
     }
     if (best !== undefined) this.#next = this.#nodes.indexOf(best) + 1;
     return best;
@@ -90,7 +115,7 @@ export class NodePool implements Targets {
   #leader(tried: ReadonlySet<Upstream>): WatchedNode | undefined {
     let leader: WatchedNode | undefined;
     for (const node of this.#nodes) {
-      const isFit = rankOf(node) === 0 && !tried.has(node) && this.#book.admits(node);
+      const isFit = this.#rankOf(node) === 0 && !tried.has(node) && this.#book.admits(node);
       if (isFit && node.leadsIn > (leader?.leadsIn ?? 0)) leader = node;
     }
     return leader;
@@ -102,9 +127,4 @@ export class NodePool implements Targets {
       node.agent.destroy();
     }
   }
-}
-
-/** Lower is better. Impaired nodes come last: without a majority they still serve reads. */
-function rankOf({ health, isSilent }: WatchedNode): number {
-  return (health === "ready" ? 0 : 2) + Number(isSilent);
 }

@@ -11,6 +11,7 @@ import {
   type Variables,
   variablesHelp,
 } from "@quorumbook/server-kit";
+import { IDLE_TIMEOUT_MS } from "./port/limits.ts";
 
 /** Where a server listens. */
 export interface Address {
@@ -25,6 +26,8 @@ export interface GatewaySettings {
   /** They take over in this order while `auth` is not ready. */
   readonly otherAuths?: readonly Address[];
   readonly nodes: readonly Address[];
+  /** It gets requests only while none of `nodes` is ready. */
+  readonly spareNode?: Address | undefined;
   /** The control server of --demo, if there is one. */
   readonly demo: Address | undefined;
   /** Addresses and networks of the load balancers in front. */
@@ -33,6 +36,7 @@ export interface GatewaySettings {
   readonly silentMs: number;
   /** With `false`, Node's own server reads every request, at a higher cost. */
   readonly plainReader?: boolean;
+  readonly idleMs?: number | undefined;
 }
 
 export const VARIABLES: Variables = [
@@ -49,11 +53,21 @@ export const VARIABLES: Variables = [
     "",
     "file with one game node a line, instead of the list; SIGHUP reads it again",
   ],
+  [
+    "QUORUMBOOK_GATEWAY_SPARE_NODE",
+    "",
+    "a game node, `host:port`, that is used only while no other is ready",
+  ],
   ["QUORUMBOOK_GATEWAY_DEMO", "", "the control server of `--demo`, `host:port`"],
   [
     "QUORUMBOOK_GATEWAY_BALANCERS",
     "",
     "[load balancers in front](docs/operate/install.md#behind-a-load-balancer), whose `X-Forwarded-For` is used: `10.0.0.20,10.1.0.0/16`",
+  ],
+  [
+    "QUORUMBOOK_GATEWAY_IDLE_SECONDS",
+    String(IDLE_TIMEOUT_MS / 1_000),
+    "an idle connection is closed after so long; set it above the time-out of a load balancer in front",
   ],
   // A healthy Node.js process can pause for 100 ms.
   [
@@ -90,8 +104,12 @@ export function readGatewaySettings(env: Environment): GatewaySettings {
     nodes: env["QUORUMBOOK_GATEWAY_NODES_FILE"]
       ? read("QUORUMBOOK_GATEWAY_NODES_FILE", (name, path) => readNodes(name, readTextFile(name, path)))
       : read("QUORUMBOOK_GATEWAY_NODES", readNodes),
+    spareNode: env["QUORUMBOOK_GATEWAY_SPARE_NODE"]
+      ? read("QUORUMBOOK_GATEWAY_SPARE_NODE", readAddress)
+      : undefined,
+    idleMs: 1_000 * read("QUORUMBOOK_GATEWAY_IDLE_SECONDS", numberOf("seconds", 5, 7_200)),
     balancers: readProxies("QUORUMBOOK_GATEWAY_BALANCERS", optional(env, "QUORUMBOOK_GATEWAY_BALANCERS")),
-    silentMs: read("QUORUMBOOK_GATEWAY_SILENT_MS", readMilliseconds),
+    silentMs: read("QUORUMBOOK_GATEWAY_SILENT_MS", numberOf("milliseconds", 50, 5_000)),
     plainReader: read("QUORUMBOOK_GATEWAY_PLAIN", readSwitch),
   };
 }
@@ -126,7 +144,9 @@ function readPort(name: string, text: string): number {
   throw new ConfigError(name, `"${text}" must be a port from 1 to 65535`);
 }
 
-function readMilliseconds(name: string, text: string): number {
-  if (/^\d+$/.test(text) && Number(text) >= 50 && Number(text) <= 5_000) return Number(text);
-  throw new ConfigError(name, `"${text}" must be a number of milliseconds from 50 to 5000`);
+function numberOf(unit: string, min: number, max: number): (name: string, text: string) => number {
+  return (name, text) => {
+    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+    throw new ConfigError(name, `"${text}" must be a number of ${unit} from ${min} to ${max}`);
+  };
 }

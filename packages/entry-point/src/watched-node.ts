@@ -137,6 +137,11 @@ export class WatchedNode extends Upstream {
     this.reportStuck();
     if (this.#silenceMs < OUT_AFTER_MS) return;
     giveUp.abort();
+    this.shedSockets();
+  }
+
+  /** Sends the clients of its WebSockets to another node, if there is one. */
+  shedSockets(): void {
     for (const onHung of this.#sockets) onHung();
   }
 }

@@ -4,25 +4,23 @@ import type { Socket } from "node:net";
 import type { Readable } from "node:stream";
 import type { Answer, Reply } from "../exchange.ts";
 import { linesOf } from "../headers.ts";
-import { IDLE_TIMEOUT_MS } from "./limits.ts";
 
-const STAYS_OPEN = `Connection: keep-alive\r\nKeep-Alive: timeout=${IDLE_TIMEOUT_MS / 1_000}\r\n`;
 const CLOSES = "Connection: close\r\n";
+
+interface PortState {
+  readonly isStopping: boolean;
+  readonly idleMs: number;
+}
 
 export class PlainReply implements Reply {
   readonly #socket: Socket;
   readonly #method: string;
-  readonly #port: { readonly isStopping: boolean };
+  readonly #port: PortState;
   readonly #onAnswered: () => void;
   /** The connection calls this if it closes before the answer has ended. */
   onGone: () => void = () => undefined;
 
-  constructor(
-    socket: Socket,
-    method: string,
-    port: { readonly isStopping: boolean },
-    onAnswered: () => void,
-  ) {
+  constructor(socket: Socket, method: string, port: PortState, onAnswered: () => void) {
     this.#socket = socket;
     this.#method = method;
     this.#port = port;
@@ -75,7 +73,10 @@ export class PlainReply implements Reply {
   }
 
   #head(status: number, lines: string, framing = ""): string {
-    const connection = this.#port.isStopping ? CLOSES : STAYS_OPEN;
+    const { isStopping, idleMs } = this.#port;
+    const connection = isStopping
+      ? CLOSES
+      : `Connection: keep-alive\r\nKeep-Alive: timeout=${Math.floor(idleMs / 1_000)}\r\n`;
     return `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? "unknown"}\r\n${lines}${dateLine()}${connection}${framing}\r\n`;
   }
 

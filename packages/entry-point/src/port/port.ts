@@ -18,7 +18,7 @@ export interface PortOptions {
   readonly upgrade: (request: IncomingMessage, socket: Socket, head: Buffer) => void;
   /** Without it, Node's server reads every request. */
   readonly readHead: ReadHead | undefined;
-  readonly idleMs?: number;
+  readonly idleMs?: number | undefined;
 }
 
 export class Port {

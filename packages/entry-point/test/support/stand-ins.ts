@@ -23,6 +23,7 @@ export class StandIn {
   term: number | undefined;
   /** Like a process under SIGSTOP: it accepts connections but never responds. */
   isHung = false;
+  unready: "starting" | "cut-off" | undefined;
   readonly streams: Socket[] = [];
   readonly bets: SeenBet[] = [];
   onBet = (bet: SeenBet): unknown => bet.answer(201);
@@ -32,6 +33,7 @@ export class StandIn {
   readonly server = createServer((request, response) => {
     if (this.isHung) return;
     if (request.url !== "/readyz") this.onRequest(request, response);
+    else if (this.unready !== undefined) response.writeHead(503).end(JSON.stringify(this.unready));
     else response.writeHead(200, this.term === undefined ? {} : { [BET_STREAM.header]: this.term }).end();
   }).on("connect", (_request, socket: Socket) => this.#accept(socket));
 
@@ -58,12 +60,15 @@ export class StandIn {
   }
 }
 
+/** The stand-in with the name `spare` is the spare node. */
 export async function gatewayTo(nodes: readonly StandIn[], silentMs = 5_000) {
   const at = (port: number) => ({ host: "127.0.0.1", port });
   await Promise.all(nodes.map(({ server }) => once(server.listen(0, "127.0.0.1"), "listening")));
+  const addressOf = ({ server }: StandIn) => at((server.address() as AddressInfo).port);
   const gateway = await Gateway.open({
     ...at(0),
-    nodes: nodes.map(({ server }) => at((server.address() as AddressInfo).port)),
+    nodes: nodes.filter(({ name }) => name !== "spare").map(addressOf),
+    spareNode: nodes.filter(({ name }) => name === "spare").map(addressOf)[0],
     auth: at(1),
     demo: undefined,
     balancers: ["127.0.0.1"],

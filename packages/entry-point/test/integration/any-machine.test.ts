@@ -1,0 +1,34 @@
+import { connect } from "node:net";
+import { text } from "node:stream/consumers";
+import { expect, it } from "vitest";
+import { gatewayTo, StandIn } from "../support/stand-ins.ts";
+
+it("uses the spare node only while its own is not ready, and tells a balancer when neither is", async () => {
+  const [own, spare] = [new StandIn("own", 0), new StandIn("spare", 7)];
+  own.unready = "starting";
+  const { url, bet } = await gatewayTo([own, spare]);
+  const probe = () =>
+    fetch(`${url}/api/ready`).then(async (answer) => `${answer.status} ${await answer.text()}`);
+  expect([await probe(), await bet("a")]).toEqual(["503 no\n", "201 spare a"]);
+
+  own.unready = undefined;
+  await expect.poll(probe).toBe("200 yes\n");
+  expect([await bet("b"), await bet("c")]).toEqual(["201 own b", "201 own c"]);
+
+  own.unready = "cut-off";
+  await expect.poll(() => bet("d")).toBe("201 spare d");
+  expect(await probe()).toBe("200 yes\n");
+
+  spare.unready = "cut-off";
+  await expect.poll(probe).toBe("503 no\n");
+});
+
+it.each([
+  ["OPTIONS /api/ready", 200],
+  ["GET /api/games", 201],
+])("answers %s in HTTP/1.0 without a Host", async (request, status) => {
+  const { gateway } = await gatewayTo([new StandIn("own", 0)]);
+  const socket = connect(gateway.port, "127.0.0.1");
+  socket.write(`${request} HTTP/1.0\r\n\r\n`);
+  expect(await text(socket)).toMatch(`HTTP/1.1 ${status}`);
+});

@@ -60,7 +60,7 @@ const REQUESTS_MAX = 3_000;
 
 export interface AppOptions {
   readonly config: Pick<AuthConfig, "rateLimit" | "registrations" | "webRoot" | "trustedProxies" | "hsts"> &
-    Pick<AuthConfig, "misspelt"> &
+    Pick<AuthConfig, "misspelt" | "caddyHost"> &
     BackupConfig;
   readonly services: Services;
   /** Without it, the app serves no backups. */
@@ -109,7 +109,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   guard?.addTo(app);
   operationsRoutes(app, services);
   nodeReportRoutes(app, services);
-  findingsRoute(app, services, config.dataDir, config.misspelt);
+  findingsRoute(app, services, config);
   if (database !== undefined) backupRoutes(app, config, database, guard);
   membersRoute(app, keyRing);
   await app.register(async (api) => addApi(api as Server, config, services, guard), { prefix: PREFIX });

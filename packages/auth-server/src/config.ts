@@ -61,6 +61,8 @@ export interface AuthConfig extends WaysInConfig {
   readonly passwordLengthMin: number;
   /** The value of Strict-Transport-Security. */
   readonly hsts: string;
+  /** The address at which this machine's own Caddy serves the page. */
+  readonly caddyHost?: string | undefined;
   /** New accounts of one address a minute. */
   readonly registrations: number;
   readonly news: NewsConfig;
@@ -132,6 +134,11 @@ export const VARIABLES: Variables = [
     `fewest characters of a new password, ${PASSWORD_LENGTH_MIN} to ${GENERATED_PASSWORD_LENGTH}`,
   ],
   [
+    "QUORUMBOOK_CADDY_HOST",
+    "",
+    "the address at which `check` reads the page's certificate, instead of the public name; `start --domain` sets it",
+  ],
+  [
     "QUORUMBOOK_HSTS",
     "subdomains",
     "where browsers must use HTTPS for two years: `off`, `host`, `subdomains`, or `preload` for the browsers' lists",
@@ -189,6 +196,7 @@ export function readConfig(env: Environment): AuthConfig {
     ),
     adminsMayPromote: optional(env, "QUORUMBOOK_SECOND_PERSON") === "",
     paymentsNeedTwo: /payments|bankroll/i.test(optional(env, "QUORUMBOOK_SECOND_PERSON")),
+    caddyHost: optional(env, "QUORUMBOOK_CADDY_HOST") || undefined,
     hsts: readHsts(optional(env, "QUORUMBOOK_HSTS")),
     registrations: readInteger(
       "QUORUMBOOK_REGISTRATIONS",

@@ -185,7 +185,8 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const urls = () => peerUrls(options.peerUrls, log.status());
   const peers = new PeerReporter(urls, log);
   const hasBackup = options.backup?.place !== undefined;
-  const machines = new Machines({ own: options.ownMachine, log, urls, hasBackup });
+  const postToAuth = post ?? authLink(new URL("/internal/", options.jwksUrl));
+  const machines = new Machines({ own: options.ownMachine, log, urls, hasBackup, postToAuth });
   const readiness = new ReadinessWatch({
     log,
     opened: () => machine.opened && isNamed() && standing.hasLooked && !tokens.awaitsKeys,
@@ -293,7 +294,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     isRevoked: (identity) => tokens.isRevoked(identity),
     programKeys,
     machines,
-    postToAuth: post ?? authLink(new URL("/internal/", options.jwksUrl)),
+    postToAuth,
     hasEmbeddedAccounts: () => accountsWatch?.isEmbedded === true,
     webRoot: options.webRoot,
     brakeKey: newBrakeKey(),

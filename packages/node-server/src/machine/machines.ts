@@ -2,15 +2,18 @@
 import { hash, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { Finding, freeBytesIn, type Validity } from "@quorumbook/server-kit";
+import { Finding, freeBytesIn, problemOf, type Validity } from "@quorumbook/server-kit";
 import { type Static, Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
+import type { PostToAuth } from "../security/auth-link.ts";
 import type { Witness } from "./settle-jumps.ts";
 import type { SteadyClock } from "./steady-clock.ts";
 
 const ANSWER_MS_MAX = 800;
-/** The time that an operator names may be this far from the clock that he means. */
+/** A node waits four seconds for its auth-server. */
+const ACCOUNTS_MS_MAX = 4_500;
+/** The time that an operator names may be this far from the clock that is meant. */
 const NAMED_TIME_MS = 60_000;
 
 const MachineReport = Type.Object({
@@ -29,6 +32,14 @@ const MachineReport = Type.Object({
 });
 export type MachineReport = Static<typeof MachineReport>;
 const isReport = compileGuard(MachineReport).accepts;
+const isFindings = compileGuard(Type.Object({ findings: Type.Array(Finding) })).accepts;
+
+const NO_ACCOUNTS = problemOf(
+  "accounts",
+  "no answer",
+  "auth-server does not answer. Nobody can log in, and bets end with their tokens.",
+  "Read its log, and start it.",
+);
 
 /** The parts of a node that `main.ts` takes from the real machine. */
 export interface OwnMachine {
@@ -46,12 +57,15 @@ export interface MachinesOptions {
   readonly log: Pick<ReplicatedLog, "ask" | "status">;
   readonly urls: () => ReadonlyMap<string, URL>;
   readonly hasBackup: boolean;
+  readonly postToAuth: PostToAuth;
 }
 
 interface Question {
   readonly ask: "machine";
   /** An operator says that it is this time. */
   readonly confirmedMs?: number | undefined;
+  /** Asks for the findings of the node's auth-server instead. A node of release 0.3.0 sends its usual report. */
+  readonly about?: "accounts";
 }
 
 const QUESTION_START = '{"ask":"machine"';
@@ -68,7 +82,29 @@ export class Machines {
   async answer(question: Uint8Array): Promise<Uint8Array | undefined> {
     const text = Buffer.from(question).toString();
     if (!text.startsWith(QUESTION_START)) return undefined;
-    return Buffer.from(JSON.stringify(await this.own((JSON.parse(text) as Question).confirmedMs)));
+    const { about, confirmedMs } = JSON.parse(text) as Question;
+    const answer =
+      about === "accounts" ? { findings: await this.#ownAccounts() } : await this.own(confirmedMs);
+    return Buffer.from(JSON.stringify(answer));
+  }
+
+  /** Returns what each of these members hears from its auth-server. Those that do not say are left out. */
+  async accountsAt(nodeIds: readonly string[]): Promise<ReadonlyMap<string, readonly Finding[]>> {
+    const { log } = this.#options;
+    const { nodeId: ownId } = log.status();
+    const ask = async (nodeId: string) => {
+      if (nodeId === ownId) return [[nodeId, await this.#ownAccounts()] as const];
+      const question = { ask: "machine", about: "accounts" } as const;
+      const said = await this.#send(nodeId, question, ACCOUNTS_MS_MAX).catch(() => undefined);
+      return isFindings(said) ? [[nodeId, said.findings] as const] : [];
+    };
+    const asked = new Set(log.ask === undefined ? [ownId] : [...nodeIds, ownId]);
+    return new Map((await Promise.all([...asked].map(ask))).flat());
+  }
+
+  async #ownAccounts(): Promise<readonly Finding[]> {
+    const answer = await this.#options.postToAuth("check", {}).catch(() => undefined);
+    return isFindings(answer) ? answer.findings : [NO_ACCOUNTS];
   }
 
   /** @param confirmedMs if the machine's clock has jumped to this time, the node takes it */
@@ -120,14 +156,14 @@ export class Machines {
     return isReport(said) ? said : undefined;
   }
 
-  async #send(nodeId: string, question: Question): Promise<unknown> {
+  async #send(nodeId: string, question: Question, waitMs = ANSWER_MS_MAX): Promise<unknown> {
     const { log, urls } = this.#options;
     if (log.ask !== undefined) {
-      const answer = await log.ask(nodeId, Buffer.from(JSON.stringify(question)), ANSWER_MS_MAX);
+      const answer = await log.ask(nodeId, Buffer.from(JSON.stringify(question)), waitMs);
       return JSON.parse(Buffer.from(answer).toString());
     }
     const url = urls().get(nodeId);
-    const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+    const signal = AbortSignal.timeout(waitMs);
     return url && (await (await fetch(new URL("/machinez", url), { signal })).json());
   }
 }

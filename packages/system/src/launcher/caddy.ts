@@ -2,6 +2,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "@quorumbook/raft-store/platform";
+import { ConfigError, readProxies } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { writeFileAtomically } from "./data-folder.ts";
@@ -53,7 +54,7 @@ export function planCaddy(
   const folder = join(dataDir, "caddy");
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, "Caddyfile");
-  writeFileAtomically(file, caddyfile(domain, settings, ports, sharesName));
+  writeFileAtomically(file, caddyfile(domain, settings, ports, sharesName, balancersIn(env)));
   const network = Object.entries(env).flatMap(([name, value = ""]) =>
     NETWORK_SETTINGS.test(name) ? [[name, value] as const] : [],
   );
@@ -70,8 +71,29 @@ export function planCaddy(
   };
 }
 
-/** Caddy drops a client's own X-Forwarded-For and writes the real address. Its admin API stays off. */
-function caddyfile(domain: Domain, { host, acmeUrl }: Settings, ports: Ports, sharesName: boolean): string {
+/** The address at which this machine reaches its own Caddy. */
+export function caddyHost({ host = HOST }: Settings): string {
+  return host === "0.0.0.0" || host === "::" ? HOST : host;
+}
+
+/** The CDN or the balancers in front of Caddy. @throws CommandError (exit 78) */
+export function balancersIn(env: NodeJS.ProcessEnv): readonly string[] {
+  try {
+    return readProxies("QUORUMBOOK_GATEWAY_BALANCERS", env["QUORUMBOOK_GATEWAY_BALANCERS"]?.trim() ?? "");
+  } catch (error) {
+    throw error instanceof ConfigError ? new CommandError(error.message, exitCodes.config) : error;
+  }
+}
+
+/** Caddy keeps X-Forwarded-For only from a balancer, and adds the real address. Its admin API stays off. */
+function caddyfile(
+  domain: Domain,
+  { host, acmeUrl }: Settings,
+  ports: Ports,
+  sharesName: boolean,
+  balancers: readonly string[],
+): string {
+  const trusted = balancers.length === 0 ? "" : `\t\ttrusted_proxies ${balancers.join(" ")}\n`;
   const bind = host === undefined ? "" : `\tbind ${host.includes(":") ? `[${host}]` : host}\n`;
   const relays = sharesName && asksAuthority(domain, acmeUrl);
   return `{
@@ -88,7 +110,7 @@ ${domain.port === 443 ? "" : "\tauto_https disable_redirects\n"}\tservers {
 
 ${domain.origin} {
 ${bind}${relays ? relayedIssuerLines(acmeUrl) : issuerLines(domain, acmeUrl)}\treverse_proxy ${HOST}:${ports.entry} {
-\t\ttransport http {
+${trusted}\t\ttransport http {
 \t\t\tkeepalive 4s
 \t\t}
 \t}

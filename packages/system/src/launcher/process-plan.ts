@@ -2,7 +2,7 @@ import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { sourceFlags } from "../lib/program-files.ts";
-import { planCaddy } from "./caddy.ts";
+import { balancersIn, caddyHost, planCaddy } from "./caddy.ts";
 import type { AuthCommand } from "./create-admin.ts";
 import { type Marker, RECEIPT_KEY_FILE } from "./data-folder.ts";
 import type { ProcessSpec } from "./managed-process.ts";
@@ -80,7 +80,10 @@ export function planProcesses(
     // The owner of this name may have other servers below it that need plain HTTP.
     ...(domain !== undefined && { QUORUMBOOK_HSTS: "host" }),
     ...shared,
-    ...(domain !== undefined && { QUORUMBOOK_ORIGIN: domain.origin }),
+    ...(domain !== undefined && {
+      QUORUMBOOK_ORIGIN: domain.origin,
+      QUORUMBOOK_CADDY_HOST: caddyHost(settings),
+    }),
     QUORUMBOOK_AUTH_PORT: String(ports.auth),
     QUORUMBOOK_AUTH_DATA: folder(dataDir, "auth"),
     QUORUMBOOK_BOOK_URL: `http://${HOST}:${ports.entry}`,
@@ -156,7 +159,9 @@ export function planProcesses(
         ...nodeShared,
         QUORUMBOOK_HOST: entryHostOf(settings),
         // Limits then count by the address that Caddy reports, and not by its own.
-        ...(domain !== undefined && { QUORUMBOOK_GATEWAY_BALANCERS: HOST }),
+        ...(domain !== undefined && {
+          QUORUMBOOK_GATEWAY_BALANCERS: [HOST, ...balancersIn(inherited)].join(","),
+        }),
         QUORUMBOOK_GATEWAY_DATA: folder(dataDir, "gateway"),
         QUORUMBOOK_GATEWAY_PORT: String(ports.entry),
         QUORUMBOOK_GATEWAY_AUTH: `${HOST}:${ports.auth}`,

@@ -83,7 +83,7 @@ function otherReport(member: LogMember, status: LogStatus, said: NodeAnswer | un
   return {
     ...said,
     nodeId: member.nodeId,
-    role: reachable ? roleOf(member, status, said) : "unknown",
+    role: reachable || !member.voter ? roleOf(member, status, said) : "unknown",
     reachable,
     lastIndex: said?.lastIndex ?? member.matchIndex ?? null,
     commitIndex: said?.commitIndex ?? null,

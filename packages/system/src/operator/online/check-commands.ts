@@ -21,7 +21,9 @@ A key with the scope read is enough. The exit code is 0 if all is well. These ar
                A book without a continuous backup gets only a note.
   payments     Withdrawals wait after a restore, or because the node cannot read the backup's store.
   accounts     auth-server or its database does not answer, or it lacks customers of the book.
+               The database takes no writes, or the mail server no mail. Every machine is asked.
   certificate  That of a node, its authority or QUORUMBOOK_ORIGIN ends within 14 days, and within a sixth of its life.
+               A machine's own Caddy has none.
   feeds        A feed fails, or is five minutes late with its report.
   keys         A key of the staff that was used ends within 14 days.
   settings     The name of a setting is misspelt.`;

@@ -29,6 +29,7 @@ const FLOORS = [
   "features/freezes",
   "features/receipts",
   "features/house",
+  "features/competitions",
   "features/results",
   "features/accounts",
   "features/customers",

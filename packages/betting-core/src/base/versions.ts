@@ -149,6 +149,8 @@ export const SINCE = {
   lagAndCards: 5,
   /** A restore or a rule that concerns all markets reaches them in slices, so no entry takes long. */
   sweeps: 5,
+  /** A fixture can have a stage, a group and neutral ground. */
+  stages: 5,
   /** A market keeps its prices from before the start, however often they change in play. */
   closingPrices: 5,
   /** No rule changes. Release 0.3.0 can neither run nor restore such a book, so its backup may be quiet while it is idle. */

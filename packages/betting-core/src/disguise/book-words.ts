@@ -19,10 +19,10 @@ import type { AuditFacts, AuditView } from "../views.ts";
 const WORDS = `1x2 abandoned account accounts addition address americanFootball any approve approved basketball
 better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm done
 doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final finish firstHalf football graded
-growMargin halfFull halfLost halfTime halfWon hand handicap history iceHockey identity import keys limits lmsr lost
+growMargin halfFull halfLost halfTime halfWon hand handicap history iceHockey identity import keys knockOut league limits lmsr lost
 market match matches multiple none oneSource open other outright own payment payouts person playing postponed push
 quoted racing ratio/post ratio/pre real reference refuse refused register requested restore result return review
-rule4 seasons secondHalf self setAside sets settled settlements shared staff start suspended system task teams tennis
+rule4 seasons secondHalf self series setAside sets settled settlements shared staff start suspended system task teams tennis
 tick total tote twoSources undoCashOuts virtual void voided winner withOvertime withdrawal withdrawn won`;
 
 /** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */

@@ -83,7 +83,7 @@ function afterGames(bestOf: number, partOf: (leg: number) => TiePart | undefined
   return ([1, 2] as const).find(hasWon) ?? "open";
 }
 
-function winnerOf(part: TiePart | undefined, sport: Sport): 1 | 2 | undefined {
+export function winnerOf(part: TiePart | undefined, sport: Sport): 1 | 2 | undefined {
   if (!part?.facts) return undefined;
   const { winner, order, sets } = part.facts;
   const first = order?.[0]?.length === 1 ? order[0][0] : undefined;

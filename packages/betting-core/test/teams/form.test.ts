@@ -99,3 +99,21 @@ test("a race has no form, and a competition of more than 64 teams no standings",
   put(desk, "Home 0 v One more", { season: "2030" });
   expect([table(desk, 1), desk.book.form(99)]).toEqual([[], undefined]);
 });
+
+test("a knock-out match names who went through once the facts do, and follows a correction", () => {
+  const desk = deskWith();
+  const fixtureId = play(desk, "A v B", { score: [1, 1] }, { stage: "knockOut" });
+  const after = (facts: Facts) => {
+    desk.accept("recordFacts", { fixtureId, facts: { state: "final", ...facts }, reason });
+    return desk.book.fixture(fixtureId)?.knockOut;
+  };
+  expect(desk.book.fixture(fixtureId)?.knockOut).toEqual({});
+  expect(after({ score: [1, 1], winner: 2 })).toEqual({ through: 2 });
+  expect(after({ score: [1, 1], scoreAfterOvertime: [2, 1] })).toEqual({ through: 1 });
+  const others = [
+    play(desk, "C v D", { score: [3, 0] }),
+    play(desk, "E v F", { score: [3, 0] }, { tie: { ref: "semi", leg: 1 } }),
+    play(desk, "F v E", { score: [1, 0] }, { tie: { ref: "semi", leg: 2 } }),
+  ];
+  expect(others.map((id) => desk.book.fixture(id)?.knockOut)).toEqual([undefined, undefined, { through: 2 }]);
+});

@@ -4,6 +4,7 @@ import type { GameId, UnixMillis } from "../../base/units.ts";
 import type { Facts, ReplacedFacts } from "../../markets/facts.ts";
 import type { LiveScore, ReportedCard, ReportedGoal } from "../../markets/live-score.ts";
 import type { Sport } from "../../markets/sport.ts";
+import type { Stage } from "../../markets/stage.ts";
 import type { Tie } from "../../markets/tie.ts";
 import type { FixtureModel } from "../../match-model/fixture-model.ts";
 import type { FixtureState } from "../../views.ts";
@@ -62,6 +63,11 @@ export interface FixtureRecord {
   /** Only a season that was given is stored: see `seasonOf`. Teams and competition are looked up: see `teamIdsOf`. */
   readonly season?: string;
   readonly round?: string;
+  readonly stage?: Stage;
+  /** The group whose table the match counts for, such as `A`. */
+  readonly group?: string;
+  /** Neither side is at home. */
+  readonly neutral?: true;
   readonly sourceIds?: readonly SourceId[];
   /** Its start is not confirmed, so betting closes early: see `timesOf`. */
   readonly provisional?: true;

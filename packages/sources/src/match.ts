@@ -1,9 +1,9 @@
 // The one shape that every source makes, and that the sync compares with a book. A source knows nothing of the book.
+import type { Sport } from "@quorumbook/betting-core";
 import type { FileForm } from "./file-form.ts";
 import type { OpenQuestion } from "./open-question.ts";
 
-export type Sport =
-  "football" | "basketball" | "americanFootball" | "iceHockey" | "tennis" | "racing" | "other";
+export type { Sport };
 
 /** Home, away. */
 export type Score = readonly [number, number];

@@ -5,6 +5,7 @@ import type { Command } from "../commands.ts";
 import { COMMAND_TYPES } from "../dispatch/declared.ts";
 import { FEED_SILENT, OUT_OF_DATE } from "../features/games/stops.ts";
 import { AFTER_RESTORE } from "../features/restores/restore-sweep.ts";
+import { type Sport, SPORTS } from "../markets/sport.ts";
 import type { SnapshotHeader } from "../snapshot/snapshot-header.ts";
 import type { ArchivedTable } from "../state/archive/archived-table.ts";
 import type { StoredGame } from "../state/archive/snapshot-rows.ts";
@@ -16,13 +17,13 @@ import type { RecordTable } from "../state/tables/record-table.ts";
 import type { WaitingRecord } from "../state/tables/waiting-table.ts";
 import type { AuditFacts, AuditView } from "../views.ts";
 
-const WORDS = `1x2 abandoned account accounts addition address americanFootball any approve approved basketball
+const WORDS = `1x2 abandoned account accounts addition address any approve approved
 better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm done
-doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final finish firstHalf football graded
-growMargin halfFull halfLost halfTime halfWon hand handicap history iceHockey identity import keys knockOut league limits lmsr lost
+doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final finish firstHalf graded
+growMargin halfFull halfLost halfTime halfWon hand handicap history identity import keys knockOut league limits lmsr lost
 market match matches multiple none oneSource open other outright own payment payouts person playing postponed push
-quoted racing ratio/post ratio/pre real reference refuse refused register requested restore result return review
-rule4 seasons secondHalf self series setAside sets settled settlements shared staff start suspended system task teams tennis
+quoted ratio/post ratio/pre real reference refuse refused register requested restore result return review
+rule4 seasons secondHalf self series setAside sets settled settlements shared staff start suspended system task teams
 tick total tote twoSources undoCashOuts virtual void voided winner withOvertime withdrawal withdrawn won`;
 
 /** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */
@@ -30,11 +31,11 @@ export function bookWords(): ReadonlySet<string> {
   const words: Complete<Exclude<WordsIn<Stored>, Listed>> = WORDS;
   // The book gives these reasons itself, and its rules recognise some of them.
   const reasons = [AFTER_RESTORE, AFTER_START, FEED_SILENT, OUT_OF_DATE, START_CORRECTED];
-  return new Set([...words.split(/\s/), ...COMMAND_TYPES, ...REQUEST_RESULTS, ...reasons]);
+  return new Set([...words.split(/\s/), ...COMMAND_TYPES, ...SPORTS, ...REQUEST_RESULTS, ...reasons]);
 }
 
 type Complete<Missing> = [Missing] extends [never] ? string : { readonly missing: Missing };
-type Listed = Split<typeof WORDS> | Command["type"] | (typeof REQUEST_RESULTS)[number];
+type Listed = Split<typeof WORDS> | Sport | Command["type"] | (typeof REQUEST_RESULTS)[number];
 type Split<Text, Found = never> = Text extends `${infer Line}\n${infer Rest}`
   ? Split<Rest, Found | Split<Line>>
   : Text extends `${infer Word} ${infer Rest}`

@@ -6,6 +6,7 @@ export { SINCE } from "../base/versions.ts";
 export { encodeCommand } from "../dispatch/command-codec.ts";
 export type { MarketTab } from "../markets/market-declaration.ts";
 export { marketNamed, MARKETS } from "../markets/market-types.ts";
+export { SPORT, sportAtVersion, sportNames } from "../markets/sport.ts";
 export { implausibleOdds } from "../markets/implausible-odds.ts";
 export { GUESSED_OVERROUND_BP, isGuessed } from "../match-model/fixture-model.ts";
 export { canAllowFor, lowestQuotes } from "../match-model/red-card.ts";

@@ -2,7 +2,7 @@
 
 import type { MarketDeclaration } from "./market-declaration.ts";
 import { allGraded, gradeLead, oneWinner, resultPosition } from "./score-grades.ts";
-import type { Sport } from "./sport.ts";
+import { SPORT } from "./sport.ts";
 
 /** All types of market. Commands store a type by its position: append, never reorder. */
 export const MARKET_TYPES = [
@@ -26,13 +26,6 @@ const one = (): number => 1;
 const notBeforeTheEnd = (): boolean => false;
 const eachParticipant = (participants: readonly string[]): string[] => [...participants];
 
-const WINNER_TITLES: Partial<Record<Sport, string>> = {
-  football: "To qualify",
-  basketball: "Moneyline",
-  americanFootball: "Moneyline",
-  iceHockey: "Moneyline",
-};
-
 /** The page shows the types of one card in this order. */
 export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
   "1x2": {
@@ -53,7 +46,7 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
   winner: {
     since: 3,
     lines: "none",
-    title: (_, sport) => WINNER_TITLES[sport] ?? "Winner",
+    title: (_, sport) => SPORT[sport].winnerTitle,
     outcomes: eachParticipant,
     winners: one,
     gradedBy: "winner",

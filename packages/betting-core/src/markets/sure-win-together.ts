@@ -11,7 +11,7 @@ import { type Facts, isAbove, type Score } from "./facts.ts";
 import { gradeMarket } from "./grade-market.ts";
 import { paidFor } from "./grade.ts";
 import { asksWhoWon, lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
-import type { Sport } from "./sport.ts";
+import { SPORT, type Sport } from "./sport.ts";
 import type { Lines } from "./market-declaration.ts";
 import { MARKETS } from "./market-types.ts";
 
@@ -43,7 +43,7 @@ export function allowsSureWin(
   const onWinner = offers.filter(({ kind }) => asksWhoWon(kind));
   if (onWinner.some(({ odds }) => odds.length > 2)) return winsAtEveryOrder(onWinner);
   const bySets = onWinner.map(({ odds }): Offer => ({ kind: { type: "winner" }, odds }));
-  const byScore = sport === "tennis" ? [] : bySets;
+  const byScore = SPORT[sport].score.decidedBy === "sets" ? [] : bySets;
   const of = (period: MarketKind["period"]): Offer[] =>
     graded
       .filter(({ kind }) => kind.period === period)

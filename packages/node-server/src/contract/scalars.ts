@@ -1,4 +1,5 @@
 // The small schemas that requests and answers are made of.
+import { SPORTS } from "@quorumbook/betting-core";
 import { Type } from "typebox";
 
 /** Largest single amount, in minor units (1e11). */
@@ -90,10 +91,7 @@ export const Line = Type.Number({ description: "Goals, a head start, or the numb
 export const Period = Type.Enum(["firstHalf", "withOvertime", "sets"], {
   description: `The score that counts; absent for regular time. ${OPEN_LIST}`,
 });
-export const Sport = Type.Enum(
-  ["football", "basketball", "americanFootball", "iceHockey", "tennis", "racing", "other"],
-  { description: OPEN_LIST },
-);
+export const Sport = Type.Enum(SPORTS, { description: OPEN_LIST });
 export const Phase = Type.Enum(["firstHalf", "halfTime", "secondHalf", "ended", "playing", "break"]);
 export const PricedBy = Type.Enum(["model", "hand"], {
   description: "Of a market whose fixture has a model",

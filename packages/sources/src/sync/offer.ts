@@ -1,5 +1,5 @@
 // A match as the fixture that the book is asked to offer.
-import { isGuessed, isShortName, SINCE } from "@quorumbook/betting-core/internal";
+import { isGuessed, isShortName, SINCE, sportAtVersion } from "@quorumbook/betting-core/internal";
 import type { FixtureToImport, Rules } from "@quorumbook/client";
 import type { Listing, Match, Start } from "../match.ts";
 import { isSameDay } from "../pairing/evidence.ts";
@@ -115,7 +115,10 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
     tie: match.tie,
     inPlay: match.inPlay,
     delayMs: match.delayMs,
-    ...(rules.version >= LIVE_VERSION && { sport: match.sport, numbers: match.numbers }),
+    ...(rules.version >= LIVE_VERSION && {
+      sport: match.sport && sportAtVersion(match.sport, rules.version),
+      numbers: match.numbers,
+    }),
     ...(rules.version >= TEAMS_VERSION && marksOf(match, pair, listing)),
   };
 }

@@ -1,26 +1,16 @@
 // What a source's row says about the time at which its match was played.
+import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Commands } from "@quorumbook/client";
-import type { Match, Sport } from "../match.ts";
+import type { Match } from "../match.ts";
 import { ask, type Fixture, wireTime } from "./book.ts";
 
 /** The book's version that has provisional and real starts, and the proposals of feeds. */
 export const STARTS_VERSION = 4;
 const DAY_MS = 86_400_000;
 
-/** The playing time and the shortest breaks. A race, or a match that a player gives up, can end at once. */
-const SHORTEST_MINUTES: Readonly<Record<Sport, number>> = {
-  football: 100,
-  basketball: 60,
-  americanFootball: 90,
-  iceHockey: 80,
-  tennis: 0,
-  racing: 0,
-  other: 0,
-};
-
 /** Whether the row has a final result, although its match cannot have ended yet by the row's own start. */
 export function isTooEarly({ result, start, sport }: Match, fixture: Fixture, now: number): boolean {
-  const shortestMs = SHORTEST_MINUTES[sport ?? fixture.sport ?? "other"] * 60_000;
+  const shortestMs = SPORT[sport ?? fixture.sport ?? "other"].shortestMinutes * 60_000;
   return result?.state === "final" && start !== undefined && now < start.at + shortestMs;
 }
 

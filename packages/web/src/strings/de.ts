@@ -1,4 +1,5 @@
 // German, translated by a model.
+import { sportNames } from "@quorumbook/betting-core/internal";
 import type { strings } from "../strings.ts";
 
 export const de: typeof strings = {
@@ -85,15 +86,7 @@ export const de: typeof strings = {
     live: "Live",
     results: "Ergebnisse",
     latestGoals: "Letzte Tore",
-    sports: {
-      football: "Fußball",
-      basketball: "Basketball",
-      americanFootball: "American Football",
-      iceHockey: "Eishockey",
-      tennis: "Tennis",
-      racing: "Rennen",
-      other: "Sonstiges",
-    },
+    sports: sportNames("de"),
   },
   match: {
     closed: "Die Wettannahme ist beendet.",

@@ -1,4 +1,5 @@
 // Spanish, translated by a model.
+import { sportNames } from "@quorumbook/betting-core/internal";
 import type { strings } from "../strings.ts";
 
 export const es: typeof strings = {
@@ -84,15 +85,7 @@ export const es: typeof strings = {
     live: "En vivo",
     results: "Resultados",
     latestGoals: "Últimos goles",
-    sports: {
-      football: "Fútbol",
-      basketball: "Baloncesto",
-      americanFootball: "Fútbol americano",
-      iceHockey: "Hockey hielo",
-      tennis: "Tenis",
-      racing: "Carreras",
-      other: "Otros",
-    },
+    sports: sportNames("es"),
   },
   match: {
     closed: "Las apuestas están cerradas.",

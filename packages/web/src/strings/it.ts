@@ -1,4 +1,5 @@
 // Italian, translated by a model.
+import { sportNames } from "@quorumbook/betting-core/internal";
 import type { strings } from "../strings.ts";
 
 export const it: typeof strings = {
@@ -84,15 +85,7 @@ export const it: typeof strings = {
     live: "Live",
     results: "Risultati",
     latestGoals: "Ultimi gol",
-    sports: {
-      football: "Calcio",
-      basketball: "Basket",
-      americanFootball: "Football americano",
-      iceHockey: "Hockey",
-      tennis: "Tennis",
-      racing: "Corse",
-      other: "Altro",
-    },
+    sports: sportNames("it"),
   },
   match: {
     closed: "Le scommesse sono chiuse.",

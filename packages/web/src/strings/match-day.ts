@@ -1,4 +1,5 @@
 // The texts of the match day, and of what stands around it.
+import { sportNames } from "@quorumbook/betting-core/internal";
 import type { MarketType } from "@quorumbook/client";
 
 export const matchDay = {
@@ -24,15 +25,7 @@ export const matchDay = {
     live: "Live",
     results: "Results",
     latestGoals: "Latest goals",
-    sports: {
-      football: "Football",
-      basketball: "Basketball",
-      americanFootball: "American football",
-      iceHockey: "Ice hockey",
-      tennis: "Tennis",
-      racing: "Racing",
-      other: "Other",
-    },
+    sports: sportNames("en"),
   },
   match: {
     closed: "Betting has closed.",

@@ -1,3 +1,4 @@
+import { SPORT } from "@quorumbook/betting-core/internal";
 import { computed } from "@preact/signals";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { games, offer, serverClock, session } from "../client.ts";
@@ -22,7 +23,6 @@ import {
   listedLines,
   search,
   searchFor,
-  SPORT_ICONS,
   today,
 } from "../parts/day/listing.ts";
 import { columnsOf, FeaturedMatch, GameLine, MatchLine } from "../parts/day/match-line.tsx";
@@ -186,7 +186,7 @@ function Competition({ group: { day, sport, competition, lines } }: { group: Gro
     <section>
       <div class="match-group">
         <h2>
-          <Icon name={SPORT_ICONS[sport]} />
+          <Icon name={SPORT[sport].icon} />
           {day === today.value ? <span>{strings.day.sports[sport]} ·</span> : <time>{dayName(day)} ·</time>}{" "}
           <b class="cut">{competition}</b>
         </h2>

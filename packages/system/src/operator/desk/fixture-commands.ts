@@ -1,5 +1,6 @@
 // The commands of a match day: import, list, stop and settle fixtures.
 import { type Command, Option } from "commander";
+import { SPORTS } from "@quorumbook/betting-core";
 import type { Fixture, FixtureFilter } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Shell } from "../shell.ts";
@@ -47,7 +48,6 @@ In a sheet, a row finds its fixture by ref, or by home, away and date. Scores ar
 Other columns: score (2-1), halfTime (1-0), overtime, sets, winner, order, state. A row without a result is skipped.
   ref,homeGoals,awayGoals
   cup-1,2,1`;
-const SPORTS = ["football", "basketball", "americanFootball", "iceHockey", "tennis", "racing", "other"];
 
 export function fixtureCommands(program: Command, shell: Shell): void {
   const onDesk = onDeskOf(shell);

@@ -1,4 +1,5 @@
 // Days, sports and competitions: a column next to the list, or one row in the header.
+import { SPORT } from "@quorumbook/betting-core/internal";
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { ANY_TIME, groupBy, type Line } from "../../format/match-day.ts";
@@ -14,7 +15,6 @@ import {
   foundLines,
   reach,
   search,
-  SPORT_ICONS,
 } from "./listing.ts";
 
 /** A whole season would push the sports out of sight. */
@@ -45,7 +45,7 @@ export function SideFilters() {
         days.map((when) => row(String(when), { when }, [<Icon key="icon" name="day" />, dayName(when)]))}
       <hr />
       {bySize(counted.value, (line) => line.sport).flatMap(([sport, lines]) => [
-        row(sport, { sport }, [<Icon key="icon" name={SPORT_ICONS[sport]} />, words.sports[sport]]),
+        row(sport, { sport }, [<Icon key="icon" name={SPORT[sport].icon} />, words.sports[sport]]),
         ...bySize(lines, (line) => line.competition).map(([competition]) =>
           row(
             `${sport} ${competition}`,
@@ -84,7 +84,7 @@ export function FilterRow({ isReady }: { isReady: boolean }) {
       </FilterButton>
       {bySize(counted.value, (line) => line.sport).map(([sport]) => (
         <FilterButton key={sport} wanted={{ sport }}>
-          <Icon name={SPORT_ICONS[sport]} />
+          <Icon name={SPORT[sport].icon} />
           {words.sports[sport]}
         </FilterButton>
       ))}

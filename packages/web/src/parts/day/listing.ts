@@ -6,7 +6,6 @@ import { ANY_TIME, dayOf, type Line, linesOf } from "../../format/match-day.ts";
 import { matchesWords } from "../../format/search.ts";
 import { formatDay, startOfDay } from "../../format/time.ts";
 import { strings } from "../../strings/first-load.ts";
-import type { IconName } from "../look/icons.ts";
 
 export interface Filter {
   /** A day, or a stage. */
@@ -14,16 +13,6 @@ export interface Filter {
   readonly sport?: Sport | undefined;
   readonly competition?: string | undefined;
 }
-
-export const SPORT_ICONS: Record<Sport, IconName> = {
-  football: "ball",
-  basketball: "basket",
-  americanFootball: "oval",
-  iceHockey: "stick",
-  tennis: "racket",
-  racing: "horseshoe",
-  other: "cup",
-};
 
 export const search = signal("");
 export const filter = signal<Filter>({});

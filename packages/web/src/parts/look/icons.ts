@@ -62,6 +62,9 @@ export const ICONS = {
   ],
   stick: ["M19 3 12 17.5q-.8 1.5-2.5 1.5H3v-3h6.5M16 19h5"],
   oval: ["M4 20C2.5 10 10 2.5 20 4c1.5 10-6 17.5-16 16zM9 15l6-6m-5.5 2.5 3 3m-1-5 3 3"],
+  bat: ["m3 21 5-5m-1.5-1.5L17 3.5 20.5 7l-11 10.5zM16 19a2 2 0 1 0 4 0 2 2 0 1 0-4 0"],
+  net: ["M3 21V11h18v10M3 17h18M9 11v6m6-6v6M12 5a2.5 2.5 0 1 0 5 0 2.5 2.5 0 1 0-5 0"],
+  gamepad: ["M7 7h10a5 5 0 0 1 0 10H7A5 5 0 0 1 7 7M6 12h4m-2-2v4m7-1h.1m2.4-2h.1"],
 } satisfies Record<string, [line: string, filled?: string]>;
 
 export type IconName = keyof typeof ICONS;

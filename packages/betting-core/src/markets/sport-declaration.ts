@@ -1,0 +1,53 @@
+// The questions that each sport must answer.
+
+/** The languages of the page. */
+export type SportLanguage = "en" | "de" | "es" | "it";
+
+/** What the score of a match looks like. */
+interface ScoreDeclaration {
+  readonly counts: "goals" | "points" | "runs" | "games" | "sets" | "maps";
+  /** The book refuses a result in which a side has more. */
+  readonly most: number;
+  /** What tells who won. In tennis the loser may have won more games, and in cricket made more runs. */
+  readonly decidedBy: "score" | "sets" | "winner";
+  /** Whether a level league match goes on, so that a published score includes overtime. */
+  readonly withOvertime: boolean;
+}
+
+/**
+ * All that the book, the importers and the page know of a sport. No decision has a default. The book reads `since`,
+ * `score` and `winnerTitle` when it applies its log, so those of a released sport never change.
+ */
+export interface SportDeclaration {
+  /** The first version of the book that knows the sport. An importer gives an older book `other`. */
+  readonly since: number;
+  readonly names: Readonly<Record<SportLanguage, string>>;
+  /** Further words by which a file shows the sport, such as its leagues. They have small letters and no accents. */
+  readonly words: readonly string[];
+  readonly icon:
+    | "ball"
+    | "basket"
+    | "oval"
+    | "stick"
+    | "racket"
+    | "horseshoe"
+    | "bat"
+    | "net"
+    | "gamepad"
+    | "cup";
+
+  /** Whether a match can end without a winner. */
+  readonly draws: "usual" | "rare" | "never";
+  readonly score: ScoreDeclaration;
+  /** The playing time and the shortest breaks. A race, or a match that a player gives up, can end at once. */
+  readonly shortestMinutes: number;
+
+  /** What a match without odds opens, with the main market first. */
+  readonly markets: "goalModel" | readonly ("1x2" | "winner")[];
+  /** The chance that equal sides are level after regular time. Only a guessed `1x2` uses it. */
+  readonly drawChance: number;
+  /** The name of the market `winner` in English, as the book stores it. */
+  readonly winnerTitle: string;
+  /** The points in the standings. Without points, teams are ranked by their wins less their losses. */
+  readonly table: { readonly win: number; readonly draw: number } | "byWins";
+}

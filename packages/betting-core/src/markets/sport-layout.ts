@@ -1,0 +1,9 @@
+// How a command stores a sport.
+
+import { type Layout, oneOf } from "../base/bytes/layout.ts";
+import { ofEachSport, type Sport, SPORTS } from "./sport.ts";
+
+export const sportLayout: Layout<Sport> = oneOf(
+  SPORTS,
+  ofEachSport(({ since }) => since),
+);

@@ -52,6 +52,7 @@ const FLOORS = [
   "features/gains",
   "features/winners",
   "features/restores",
+  "features/records",
   "features/archive",
   // What joins all features. The files at the top come last.
   "dispatch",

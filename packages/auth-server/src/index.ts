@@ -10,6 +10,8 @@ export { replaceKeysNow, rotateKeys, describeRotation } from "./rotate-keys.ts";
 export { SCOPES } from "./keys/program-key.ts";
 export { makeKey, makeResetLink, resetPasskeys, setDisabled } from "./server-commands.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";
+export { tryDatabase } from "./try-database.ts";
+export { tryMailServer } from "./mail/outbox.ts";
 export { terminalCode } from "./terminal/terminal-code.ts";
 export { recreateUser } from "./backup/recreate-user.ts";
 export { checkAccounts, type CopiedAccounts, restoreAccounts } from "./backup/restore-accounts.ts";

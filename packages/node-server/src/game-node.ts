@@ -299,6 +299,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     webRoot: options.webRoot,
     brakeKey: newBrakeKey(),
     saleGainMax: options.saleGainMax,
+    clusterId: options.clusterId,
     payUrl: options.payUrl,
     memberKey: options.memberKey,
     secondPerson: new SecondPerson(options.secondPerson ?? [], options.receiptKey, options.clusterId, now),

@@ -48,6 +48,7 @@ export interface Services {
   readonly saleGainMax?: number | undefined;
   readonly payUrl?: string | undefined;
   readonly memberKey?: string | undefined;
+  readonly clusterId: string;
   readonly accessLog: AccessLog;
   readonly notary: Notary;
   readonly secrets: Secrets;

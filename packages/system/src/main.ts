@@ -1,14 +1,17 @@
 // The command `quorumbook`.
 import { loadEnvFile } from "./launcher/env-file.ts";
 import { runCommand } from "./lib/run-command.ts";
+import { loadSettings } from "./settings/load-settings.ts";
 import { partCommands, systemCommands } from "./system-commands.ts";
 
 const [name, ...words] = process.argv.slice(2);
 const command = [...systemCommands, ...partCommands].find((one) => one.name === name);
 await runCommand("quorumbook", async () => {
+  // These tell the machine's own settings from the cluster's.
+  if (name === "start" || name === "service" || name === "settings") loadEnvFile(process.env);
   // A part has the settings of its unit or image, a demonstration has its own, and `init` may replace the file.
-  if (name !== "init" && name !== "demo" && !partCommands.some((part) => part === command))
-    loadEnvFile(process.env);
+  else if (name !== "init" && name !== "demo" && !partCommands.some((part) => part === command))
+    loadSettings(process.env);
   if (command !== undefined) return await command.run(words);
   await import("./operator/main.ts");
   return Number(process.exitCode ?? 0);

@@ -71,6 +71,15 @@ export const systemCommands: readonly SystemCommand[] = [
     },
   },
   {
+    name: "settings",
+    usage: "[show|set|unset|release|save]",
+    description: "show the settings, or change them on every machine",
+    run: async (words) => {
+      const { settingsCommand } = await import("./settings/settings-command.ts");
+      return settingsCommand(words, process.env, { input: process.stdin, write: toOutput });
+    },
+  },
+  {
     name: "service",
     usage: "[--help]",
     description: "print a systemd unit that starts it with the machine",

@@ -121,6 +121,12 @@ async function transportTo(url: URL) {
   return createTransport(withDefaults(url));
 }
 
+/** Connects and logs in, but sends nothing. @throws Error with the server's refusal */
+export async function tryMailServer({ url }: MailSettings): Promise<void> {
+  const { createTransport } = await import("nodemailer");
+  await createTransport(withDefaults(url)).verify();
+}
+
 /** A link opens an account, so mail leaves this machine only over TLS. The URL's own parameters win. */
 function withDefaults(given: URL): string {
   const url = new URL(given);

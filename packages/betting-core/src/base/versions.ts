@@ -155,6 +155,8 @@ export const SINCE = {
   closingPrices: 5,
   /** No rule changes. Release 0.3.0 can neither run nor restore such a book, so its backup may be quiet while it is idle. */
   storeBudget: 5,
+  /** The machines of a cluster keep their sealed settings in the book. */
+  clusterRecords: 5,
   /** The rule `risk`. */
   risk: 5,
 } as const;

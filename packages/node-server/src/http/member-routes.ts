@@ -5,6 +5,7 @@ import { invalidField } from "../contract/invalid-field.ts";
 import { compileGuard } from "../contract/validation.ts";
 import { changeMembers } from "../features/cluster/change-members.ts";
 import { LeaderBody, LearnerBody } from "../features/cluster/schemas.ts";
+import { readRecords, writeRecord } from "../features/records/own-records.ts";
 import type { MemberChange } from "../replication/log/log-administration.ts";
 import { unauthenticated } from "../security/identity.ts";
 import type { Services } from "../services.ts";
@@ -33,6 +34,12 @@ export function memberRoutes(app: App, services: Services, memberKey: string): v
     };
   };
   app.get("/memberz", options, (_request, reply) => reply.send(members()));
+  app.get("/memberz/records", options, async ({ deadline }, reply) =>
+    reply.send({ records: await readRecords(services, deadline), ...members() }),
+  );
+  app.post("/memberz/records", options, async ({ body, deadline }, reply) =>
+    reply.send(await writeRecord(services, body, deadline)),
+  );
   app.post("/memberz", options, async ({ body, deadline }, reply) => {
     await changeMembers(services, changeIn(body), deadline);
     return reply.send(members());

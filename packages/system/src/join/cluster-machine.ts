@@ -28,7 +28,7 @@ export class ClusterMachine {
   #machine: Machine;
   readonly #settings: Settings;
   readonly #marker: Marker;
-  readonly #env: NodeJS.ProcessEnv;
+  #env: NodeJS.ProcessEnv;
   readonly #node: OwnNode;
   readonly #closing = new AbortController();
   readonly #closers: (() => void)[] = [];
@@ -60,6 +60,11 @@ export class ClusterMachine {
         `${join(settings.dataDir, name)} has lost its files. ${this.#advice}`,
         exitCodes.damaged,
       );
+  }
+
+  /** A machine that joins from now on gets these settings. */
+  useSettings(env: NodeJS.ProcessEnv): void {
+    this.#env = { ...env, QUORUMBOOK_DOMAIN: this.#env["QUORUMBOOK_DOMAIN"] };
   }
 
   /** Whether all machines serve the accounts. */

@@ -98,7 +98,7 @@ function keepSettings(env: NodeJS.ProcessEnv, file: string): string[] {
     value && isSetting(name) && !isPersonal(name) && written[name] !== value ? [[name, value] as const] : [],
   );
   const heading =
-    "# `join` copies the settings to a new machine. Afterwards, make a change on every machine.";
+    "# `join` copies the settings to a new machine. `quorumbook settings` changes them on all, and wins over this file.";
   const lines = added.map((line) => envLine(...line));
   writeFileDurably(file, [decodeText(readFileSync(file)).trimEnd(), "", heading, ...lines, ""].join("\n"));
   return added.map(([name]) => name);

@@ -28,7 +28,7 @@ It reads the token from standard input, where you can also paste it. It gets cer
 TLS, and writes ${ENV_FILE}. The machine votes once it has started and caught up. If it fails, run it again.
 `;
 
-const HEADING = "# The cluster's settings. Make a change on every machine.";
+const HEADING = "# The cluster's settings.";
 
 interface Terminal {
   readonly input: AsyncIterable<Buffer | string> & { readonly isTTY?: boolean };
@@ -79,7 +79,14 @@ export async function joinCommand(
   if (env["QUORUMBOOK_DATA"]) variables["QUORUMBOOK_DATA"] = dataDir;
   writeMachine(dataDir, { format: 1, nodeId, host, peers, replaces, accountsAt });
   const lines = Object.entries(variables).map((line) => envLine(...line));
-  writeFileDurably(file, [HEADING, ...lines, ""].join("\n"));
+  writeFileDurably(
+    file,
+    [
+      `${HEADING} \`quorumbook settings\` changes them on every machine, and wins over this copy.`,
+      ...lines,
+      "",
+    ].join("\n"),
+  );
   // The marker comes last, so that a join that was interrupted cannot be started.
   markJoined(dataDir, grant);
 

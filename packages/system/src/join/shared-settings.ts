@@ -56,7 +56,7 @@ export function adoptSettings({ variables, files }: SharedSettings, dataDir: str
 }
 
 /** @param map gets each path that a setting names, and the place of its copy in a data folder */
-function mapPaths(
+export function mapPaths(
   variables: SharedSettings["variables"],
   map: (path: string, name: string) => string,
 ): Record<string, string> {

@@ -70,6 +70,15 @@ export class ControlClient {
     return (await this.#call("POST", path, ACTION_MS)) as AdminCredentials;
   }
 
+  /** Returns the settings that the system was started with, without those of the cluster. */
+  async ownSettings(): Promise<NodeJS.ProcessEnv> {
+    return (await this.#call("GET", "settings", REPORT_MS)) as NodeJS.ProcessEnv;
+  }
+
+  async keepValues(): Promise<void> {
+    await this.#call("POST", "values", REPORT_MS);
+  }
+
   async #call(method: string, path: string, timeoutMs: number): Promise<unknown> {
     const headers = { authorization: `Bearer ${this.#token}` };
     let answer: Awaited<ReturnType<typeof httpJson>>;

@@ -7,6 +7,11 @@ import { nodeActions, type Supervisor } from "./supervisor.ts";
 
 export const DEMO_PREFIX = "/api/demo";
 
+interface ValueRoutes {
+  readonly ownSettings: NodeJS.ProcessEnv;
+  readonly keepValues: () => void;
+}
+
 interface DemoRoutes {
   handle(request: IncomingMessage, response: ServerResponse): Promise<void>;
 }
@@ -20,9 +25,16 @@ interface DemoRoutes {
  * - `POST /members/{voter|learner}` → `{message}` once one more node serves
  * - `DELETE /members` → `{message}` once the first node is the only one
  * - `POST /admins/{username}` → `{username, password}` of a new admin
+ * - `GET /settings` → the machine's own settings at the start
+ * - `POST /values` → `{}`; from now on, the machine follows the values in its book
  * - `/api/demo…`, with --demo: see demo-server.ts, which uses the users' tokens
  */
-export async function serveControl(supervisor: Supervisor, port: number, demo?: DemoRoutes): Promise<Server> {
+export async function serveControl(
+  supervisor: Supervisor,
+  port: number,
+  demo?: DemoRoutes,
+  values?: ValueRoutes,
+): Promise<Server> {
   const server = createServer((request, response) => {
     if (demo !== undefined && isDemo(request.url ?? "")) {
       demo.handle(request, response).catch((error: unknown) => {
@@ -30,7 +42,7 @@ export async function serveControl(supervisor: Supervisor, port: number, demo?: 
       });
       return;
     }
-    answer(supervisor, request).then(
+    answer(supervisor, values, request).then(
       ({ status, body }) => send(response, status, body),
       (error: unknown) => {
         if (error instanceof CommandError) return send(response, 409, { message: error.message });
@@ -48,7 +60,11 @@ interface Answer {
   readonly body: unknown;
 }
 
-async function answer(supervisor: Supervisor, request: IncomingMessage): Promise<Answer> {
+async function answer(
+  supervisor: Supervisor,
+  values: ValueRoutes | undefined,
+  request: IncomingMessage,
+): Promise<Answer> {
   request.resume();
   if (!isAuthorised(request, supervisor.token))
     return { status: 401, body: { message: "the token is wrong" } };
@@ -56,6 +72,12 @@ async function answer(supervisor: Supervisor, request: IncomingMessage): Promise
   if (rest.length === 0 && kind !== undefined) {
     if (request.method === "GET" && kind === "system" && name === undefined) {
       return { status: 200, body: supervisor.report() };
+    }
+    if (request.method === "GET" && kind === "settings" && values)
+      return { status: 200, body: values.ownSettings };
+    if (request.method === "POST" && kind === "values" && values) {
+      values.keepValues();
+      return { status: 200, body: {} };
     }
     const action = nodeActions.find((one) => one === verb);
     if (request.method === "POST" && kind === "nodes" && name !== undefined && action !== undefined) {

@@ -50,7 +50,7 @@ const JOINING = "join.unfinished";
 export const RECEIPT_KEY_FILE = "receipts.key";
 /** Everything that a system puts into its data folder. `--fresh` deletes these names and no others. */
 const OWN_ENTRIES =
-  /^(node[1-9](\.aside-[\dTZ-]+)?|nats[1-9]|auth|machine|gateway|logs|cluster\.json|control\.token|receipts\.key)$/;
+  /^(node[1-9](\.aside-[\dTZ-]+)?|nats[1-9]|auth|machine|held|gateway|logs|cluster\.json|control\.token|receipts\.key)$/;
 
 /** One system's data folder, held by this process until `release`. */
 export class DataFolder {
@@ -242,7 +242,7 @@ function refuseOtherLog(path: string, { log = "raft-store" }: Marker, wanted: Lo
   );
 }
 
-function readMarker(path: string): Marker | undefined {
+export function readMarker(path: string): Marker | undefined {
   const file = join(path, MARKER);
   if (!existsSync(file)) return undefined;
   const text = readFileSync(file, "utf8");

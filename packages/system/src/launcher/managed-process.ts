@@ -64,7 +64,8 @@ const READY_PROBE_MS = 1_000;
 
 /** One supervised process, which is restarted when it crashes. */
 export class ManagedProcess {
-  readonly spec: ProcessSpec;
+  /** A new one counts from the next start. */
+  spec: ProcessSpec;
   readonly #events: ProcessEvents;
   #child: ChildProcess | undefined;
   #identity: ProcessIdentity | null = null;

@@ -40,15 +40,21 @@ export class OwnNode {
 
   /** Returns undefined while the node does not answer. */
   async members(): Promise<Membership | undefined> {
-    const answer = await httpJson(this.#url, { headers: this.#headers }).catch(() => undefined);
-    return answer?.status === 200 ? (answer.json as Membership) : undefined;
+    const answer = await this.call("");
+    return "json" in answer ? (answer.json as Membership) : undefined;
   }
 
   /** Returns undefined once the change is committed, or else why it is not. */
   async change(body: MemberChange): Promise<ChangeRefusal | undefined> {
-    const call = { method: "POST", headers: this.#headers, body };
-    const answer = await httpJson(this.#url, call).catch(() => undefined);
-    if (answer?.status === 200) return undefined;
+    const answer = await this.call("", body);
+    return "json" in answer ? undefined : answer;
+  }
+
+  /** Reads a path below `/memberz`, or posts the body to it. */
+  async call(path: string, body?: object): Promise<{ readonly json: unknown } | ChangeRefusal> {
+    const call = { method: body === undefined ? "GET" : "POST", headers: this.#headers, body };
+    const answer = await httpJson(this.#url + path, call).catch(() => undefined);
+    if (answer?.status === 200) return { json: answer.json };
     const { code = "outcome_unknown", detail = "The node does not answer." } = (answer?.json ??
       {}) as Partial<ChangeRefusal>;
     return { code, detail };

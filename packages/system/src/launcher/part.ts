@@ -25,7 +25,7 @@ export interface PartEvents extends Pick<ProcessEvents, "changed" | "said"> {
 }
 
 export class Part implements Managed {
-  readonly spec: ProcessSpec;
+  spec: ProcessSpec;
   restarts = 0;
   crashesInARow = 0;
   readonly #load: () => Promise<RunPart>;

@@ -22,7 +22,7 @@ import { identityOf, isAlive, signalIfAlive } from "./process-identity.ts";
 import type { ProcessPlan } from "./process-plan.ts";
 import type { Parts } from "./programs.ts";
 import { removeRunningSystem, readRunningSystem, tokenFile, writeRunningSystem } from "./running-system.ts";
-import { waitForStart } from "./wait-for-start.ts";
+import { hasFailed, READY_MS, waitForStart } from "./wait-for-start.ts";
 
 /** One process, as the control interface reports it. */
 export interface ProcessReport {
@@ -63,7 +63,7 @@ export interface Together extends Pick<PartEvents, "collapsed"> {
 export class Supervisor {
   readonly token = randomBytes(32).toString("base64url");
   readonly #identity = identityOf(process.pid);
-  readonly #plan: ProcessPlan;
+  #plan: ProcessPlan;
   readonly #folder: DataFolder;
   readonly #ports: { readonly entry: number; readonly control: number };
   readonly #log: (line: string) => void;
@@ -76,6 +76,8 @@ export class Supervisor {
   readonly #caddy: readonly Managed[];
   /** Actions on a node, one at a time and in order. */
   readonly #pending = new Map<Managed, Promise<unknown>>();
+  /** This server did not start with the last plan. */
+  #failed: Managed | undefined;
   readonly #stop = new AbortController();
 
   /** @param together without it, each server is a child process */
@@ -122,7 +124,16 @@ export class Supervisor {
       stop,
     });
     this.#nodes = nodes;
-    this.#changes = plan.joining && new MemberChanges({ folder, nodes, plan: plan.joining, say, stop });
+    const { joining } = plan;
+    this.#changes =
+      joining &&
+      new MemberChanges({
+        folder,
+        nodes,
+        plan: (...node) => (this.#plan.joining ?? joining)(...node),
+        say,
+        stop,
+      });
   }
 
   get #stopping(): boolean {
@@ -165,6 +176,36 @@ export class Supervisor {
       },
       signal,
     );
+  }
+
+  /**
+   * Gives every server its new settings, and restarts those of these kinds, each when the one before it is ready.
+   *
+   * @throws CommandError if one of them does not start
+   */
+  async replan(plan: ProcessPlan, kinds: ReadonlySet<string>): Promise<void> {
+    this.#plan = plan;
+    const specs = [plan.auth, ...plan.nodes, plan.gateway];
+    for (const one of this.#all()) one.spec = specs.find((spec) => spec?.name === one.spec.name) ?? one.spec;
+    for (const one of this.#all().filter(({ spec }) => kinds.has(spec.name.replace(/\d+$/, "")))) {
+      // A node that is down or paused has its reason, and stays so.
+      if (
+        one.state !== "up" &&
+        this.#nodes.all.length > 1 &&
+        one !== this.#failed &&
+        one.spec.name.startsWith("node")
+      )
+        continue;
+      await this.#perform("restart", one);
+      const { lastExit } = one;
+      const outcome = async () => {
+        if (await one.isReady()) return "ready";
+        return (this.#stopping || (one.lastExit !== lastExit && hasFailed(one))) && "failed";
+      };
+      this.#failed = (await until(outcome, READY_MS)) === "ready" ? undefined : one;
+      if (this.#failed !== undefined)
+        throw new CommandError(`${one.spec.name} does not start; its log: ${one.spec.logFile}`);
+    }
   }
 
   #launch(one: Managed): void {

@@ -87,7 +87,7 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
   }
 }
 
-function hasFailed(one: Managed): boolean {
+export function hasFailed(one: Managed): boolean {
   return (one.state === "down" && one.lastExit !== undefined) || one.crashesInARow >= CRASHES_AT_START_MAX;
 }
 

@@ -2,6 +2,8 @@
 export const exitCodes = {
   ok: 0,
   failed: 1,
+  /** The arguments are wrong. */
+  usage: 2,
   /** A backup was kept, but a part of it is missing. */
   incomplete: 3,
   /** Data that were read are damaged, or contradict themselves (EX_DATAERR). */

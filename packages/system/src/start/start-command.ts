@@ -3,18 +3,22 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ConfigError, readClockWait, variablesHelp, waitForClock } from "@quorumbook/server-kit";
+import { ClusterValues } from "../held/cluster-values.ts";
+import { readHeld, readMemberKey, type Values } from "../held/held-files.ts";
+import { Keeper, type Taker } from "../held/keeper.ts";
 import type { ClusterMachine } from "../join/cluster-machine.ts";
 import { readMachine, refuseSecondBook } from "../join/machine.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
+import { until } from "../lib/until.ts";
 import { findNats, requireNats } from "../nats/find-nats.ts";
 import { requireNginx } from "../nginx/nginx.ts";
 import { requireCaddy } from "../launcher/caddy.ts";
 import type { AdminCredentials } from "../launcher/create-admin.ts";
 import { serveControl } from "../launcher/control-server.ts";
 import { DataFolder, hasEndedBook, isTrialFolder } from "../launcher/data-folder.ts";
-import { ENV_FILE, warningsOnNames } from "../launcher/env-file.ts";
+import { ENV_FILE, isSetting, warningsOnNames } from "../launcher/env-file.ts";
 import { announceStop, waitForStoppingSystem } from "../launcher/folder-lock.ts";
 import { membersEver, membersOf } from "../launcher/members.ts";
 import { giveMemoryBack } from "../launcher/memory.ts";
@@ -26,6 +30,8 @@ import type { Programs } from "../launcher/programs.ts";
 import { DEFAULT_NODES, readDataDir, readSettings, type Settings } from "../launcher/settings.ts";
 import { stopOrphans, Supervisor, type Together } from "../launcher/supervisor.ts";
 import { asTrial, TRIAL_WORDS } from "../launcher/trial.ts";
+import { withHeld } from "../settings/held-settings.ts";
+import { OwnServers } from "./own-servers.ts";
 import { START_VARIABLES } from "./start-variables.ts";
 
 const START_HELP = `Runs the whole system on ${HOST}: game nodes, auth-server and the entry point.
@@ -51,6 +57,17 @@ restart single nodes.
 /** The first admin's name where QUORUMBOOK_ADMIN does not give one. */
 const ADMIN_NAME = "admin";
 const LEFTOVERS_MS = 200;
+/** A machine that cannot start with its settings waits so long for newer ones from its cluster. */
+const CATCH_UP_MS = 30_000;
+
+/** Where a run of the servers gets its settings. */
+interface Sources {
+  /** The machine's own file and environment. */
+  readonly given: NodeJS.ProcessEnv;
+  readonly envWith: (values: Values) => NodeJS.ProcessEnv;
+  /** @throws CommandError for a wrong setting */
+  readonly settingsOf: (env: NodeJS.ProcessEnv) => Settings;
+}
 
 /** `quorumbook start`: runs until it is told to stop. Returns the exit code. */
 export async function startCommand(
@@ -67,7 +84,11 @@ export async function startCommand(
     return exitCodes.ok;
   }
   const isTrial = options.fresh !== true && isTrialFolder(readDataDir(given));
-  const env = isTrial ? asTrial(given) : given;
+  const envWith = (values: Values): NodeJS.ProcessEnv => {
+    const all = withHeld(given, values, readDataDir(given));
+    return isTrial ? asTrial(all) : all;
+  };
+  const env = envWith(options.fresh === true ? {} : readHeld(readDataDir(given)).values);
   // From here on, any number of signals causes one orderly stop.
   const stop = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
@@ -77,14 +98,18 @@ export async function startCommand(
   if (options.nginx === true && options.demo === true) {
     throw new CommandError("--demo cannot be combined with --nginx", exitCodes.config);
   }
-  const settings = readSettings(env, {
-    entryPoint: options.nginx === true ? "nginx" : "gateway",
-    demo: options.demo === true,
-    nats: options.nats === true,
-    domain: options.domain,
-    host: options.host,
-  });
-  if (settings.domain !== undefined) requireCaddy(env["PATH"] ?? "");
+  const settingsOf = (from: NodeJS.ProcessEnv): Settings => {
+    const read = readSettings(from, {
+      entryPoint: options.nginx === true ? "nginx" : "gateway",
+      demo: options.demo === true,
+      nats: options.nats === true,
+      domain: options.domain,
+      host: options.host,
+    });
+    if (read.domain !== undefined) requireCaddy(env["PATH"] ?? "");
+    return read;
+  };
+  const settings = settingsOf(env);
   const isInCluster = readMachine(settings.dataDir) !== undefined;
   if (isInCluster && (options.fresh || options.demo)) {
     const message = `a machine of a cluster cannot start with --${options.fresh ? "fresh" : "demo"}. For another book, use another folder`;
@@ -116,7 +141,9 @@ export async function startCommand(
     if (isTrial) print(TRIAL_WORDS);
     for (const warning of warningsOnNames(given)) print(warning);
     giveMemoryBack();
-    return await runSystem(settings, folder, run, env, stop.signal, together);
+    do await runSystem({ given, envWith, settingsOf }, folder, run, stop.signal, together);
+    while (!stop.signal.aborted);
+    return exitCodes.ok;
   } finally {
     folder.release();
     // A server that has failed to start or to stop may have left a socket or a timer in this process.
@@ -124,18 +151,23 @@ export async function startCommand(
   }
 }
 
+/** Runs the servers until they are told to stop, or a new setting needs all of them to start again. */
 async function runSystem(
-  settings: Settings,
+  { given, envWith, settingsOf }: Sources,
   folder: DataFolder,
   run: Programs,
-  env: NodeJS.ProcessEnv,
-  stop: AbortSignal,
+  end: AbortSignal,
   together: Together | undefined,
-): Promise<number> {
+): Promise<void> {
+  const again = new AbortController();
+  const stop = AbortSignal.any([end, again.signal]);
+  const env = envWith(folder.marker.emptying === true ? {} : readHeld(folder.path).values);
+  const settings = settingsOf(env);
   const ports = portsFrom(settings.port);
   const clockWaitSeconds = clockWaitOf(env);
   const machine = await clusterMachineOf(settings, folder, env);
-  const feeds = await feedsOf(env, together !== undefined, machine);
+  // A wrong feed is refused before anything starts.
+  await feedsOf(env, together !== undefined, machine);
   await stopOrphans(folder.path, print);
   const nats = settings.log === "nats" ? findNats(env["PATH"] ?? "") : undefined;
   const nodes = membersOf(folder.marker).length;
@@ -143,10 +175,27 @@ async function runSystem(
   folder.begin();
   // The nodes would wait too, but they would say so only in their logs.
   await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say: print, signal: stop });
-  if (stop.aborted) return exitCodes.ok;
-  const ownPlan = planProcesses(settings, folder.marker, ports, run, env, nats);
-  const plan = machine?.plan(ownPlan) ?? ownPlan;
-  const supervisor = new Supervisor(plan, folder, ports, print, together);
+  if (stop.aborted) return;
+  const planOf = (from: NodeJS.ProcessEnv) => {
+    const ownPlan = planProcesses(settingsOf(from), folder.marker, ports, run, from, nats);
+    return machine?.plan(ownPlan) ?? ownPlan;
+  };
+  const supervisor = new Supervisor(planOf(env), folder, ports, print, together);
+  const servers = new OwnServers({
+    supervisor,
+    dataDir: folder.path,
+    entryUrl: `http://${HOST}:${ports.entry}`,
+    env,
+    envWith,
+    planOf,
+    feedsOf: (from) => feedsOf(from, together !== undefined, machine),
+    onChanged: (from) => machine?.useSettings(from),
+    restartAll: () => again.abort(),
+    say: print,
+  });
+  const takers: Taker[] = [];
+  const keeper = new Keeper({ cluster: ClusterValues.at(folder.path), servers, takers, say: print });
+  stop.addEventListener("abort", () => keeper.stop());
   const demo = settings.demo
     ? new (await import("../demo/demonstration.ts")).Demonstration(supervisor, ports, {
         isOpen: false,
@@ -154,7 +203,11 @@ async function runSystem(
       })
     : undefined;
   const relay = (await relayLoopback(settings))?.unref();
-  const control = await serveControl(supervisor, ports.control, demo?.server);
+  const ownSettings = Object.fromEntries(Object.entries(given).filter(([name]) => isSetting(name)));
+  const control = await serveControl(supervisor, ports.control, demo?.server, {
+    ownSettings,
+    keepValues: () => keeper.start(),
+  });
   try {
     supervisor.announce();
     await machine?.open(print);
@@ -163,11 +216,17 @@ async function runSystem(
         ? "starting the game node, auth-server and the entry point in one process …"
         : `starting ${nodes} game nodes, auth-server and the entry point${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
     );
-    await supervisor.start(stop);
+    if (machine !== undefined || readMemberKey(folder.path) !== undefined) keeper.start();
+    await supervisor.start(stop).catch(async (error: unknown) => {
+      const isWrongSetting = error instanceof CommandError && error.exitCode === exitCodes.config;
+      const mayLearn = () =>
+        machine !== undefined && supervisor.report().nodes.some(({ state }) => state === "up");
+      if (isWrongSetting) await until(() => stop.aborted || keeper.hasCaughtUp || !mayLearn(), CATCH_UP_MS);
+      if (!again.signal.aborted) throw error;
+    });
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
-    // An ended book takes nothing from feeds, and could not give them a new key.
-    if (!stop.aborted && !hasEndedBook(folder.path))
-      await feeds?.start(`http://${HOST}:${ports.entry}`, folder.path, plan.authCommand, print);
+    if (!stop.aborted) await servers.startFeeds();
+    servers.haveStarted = !stop.aborted;
     if (!stop.aborted) {
       if (hasEndedBook(folder.path))
         print(
@@ -178,13 +237,13 @@ async function runSystem(
     }
     if (!stop.aborted) await once(stop, "abort");
     print("stopping …");
-    return exitCodes.ok;
   } finally {
+    keeper.stop();
     demo?.close();
     relay?.close();
     control.close();
     control.closeAllConnections();
-    await feeds?.stop();
+    await servers.stop();
     await supervisor.stop();
     machine?.close();
     print(`stopped; the data are in ${folder.path}`);

@@ -121,6 +121,15 @@ export const HOUSE_MOVES: Moves = {
       return { userIds: [first?.userId ?? "nobody"], upTo: first?.upTo ?? 1 };
     },
   ],
+  putRecord: [
+    0.2,
+    ({ book, dice }) => ({
+      cluster: dice.pick(["ours", "ours", "restored"]),
+      name: dice.pick(["values", "turn"]),
+      ifIndex: dice.pick(book.clusterRecords())?.index ?? 0,
+      text: dice.pick(["", "{}", "[]"]),
+    }),
+  ],
   stopPayouts: [0.1, () => ({ reason })],
   releaseFreeze: [0.6, ({ book, dice }) => ({ index: dice.pick(book.freezes())?.index ?? 1, reason })],
   startSeason: [0.2, ({ book }) => ({ season: book.club.nextSeason().number })],

@@ -4,6 +4,7 @@ import type { App } from "../../http/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../cluster/cluster-answer.ts";
+import { judgeRecords } from "../records/judge-records.ts";
 import { CHECK_ROUTES } from "./contract.ts";
 import { merged, withAddresses } from "./by-machine.ts";
 import { judge } from "./judge.ts";
@@ -21,6 +22,7 @@ async function check(services: Services, confirmedMs?: number) {
   const ofAccounts = merged(await services.machines.accountsAt([...machines.keys()]));
   const { book } = services.machine;
   const found = [
+    ...judgeRecords(book.clusterRecords(), services.clusterId),
     ...judgeFreezes(book, services.moneyFault()),
     ...judge({
       cluster: clusterNow(services),

@@ -1,0 +1,44 @@
+// Compare-and-set on one record of the cluster.
+
+import { fieldsOf, number, text, word } from "../../base/bytes/layout.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { RECORD_LENGTH_MAX, RECORDS_MAX } from "./records-table.ts";
+
+/** Writes a record unless somebody else has changed it. It drops the records of any other cluster. */
+export interface PutRecord extends Envelope {
+  readonly type: "putRecord";
+  readonly cluster: string;
+  readonly name: string;
+  /** The `index` that the record must have, or 0 if it must not exist. */
+  readonly ifIndex: number;
+  /** An empty text removes the record. */
+  readonly text: string;
+}
+
+export const putRecord: Declaration<PutRecord, Changed, false> = {
+  type: "putRecord",
+  since: SINCE.clusterRecords,
+  actor: "any",
+  body: fieldsOf({ cluster: word, name: word, ifIndex: number, text: text(RECORD_LENGTH_MAX) }),
+  keyLifetime: "hour",
+  isLeaf: false,
+  audited: false,
+  houseCause: null,
+  subjects: null,
+
+  decide({ clusterRecords, index }, { cluster, name, ifIndex, text }) {
+    const own = (clusterRecords.get(1) ?? []).filter((record) => record.cluster === cluster);
+    if ((own.find((record) => record.name === name)?.index ?? 0) !== ifIndex) return 0;
+    const next = own.filter((record) => record.name !== name);
+    if (text !== "") next.push({ cluster, name, index, text });
+    if (next.length > RECORDS_MAX) return invalid("name", `The book has ${RECORDS_MAX} records already.`);
+    clusterRecords.put(1, next);
+    return 1;
+  },
+
+  answer: changedOrNot,
+};

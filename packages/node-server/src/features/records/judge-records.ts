@@ -1,0 +1,67 @@
+// What the check says about the settings of the machines, from their reports in the book.
+import type { ClusterRecord } from "@quorumbook/betting-core";
+import {
+  type ClusterRecords,
+  type Finding,
+  type MemberReport,
+  noteOf,
+  problemOf,
+  recordIn,
+} from "@quorumbook/server-kit";
+
+type Report = MemberReport & { readonly id: string };
+
+export function judgeRecords(records: readonly ClusterRecord[], clusterId: string): Finding[] {
+  const values = recordIn(records, "values");
+  if (values === undefined) return [];
+  if (records.some(({ cluster }) => cluster !== clusterId)) return judgeRestore(values.settings);
+  const reports = Object.keys(values.keys).flatMap((id) => {
+    const report = recordIn(records, `member/${id}`);
+    return report === undefined ? [] : [{ ...report, id }];
+  });
+  return [
+    ...reports.flatMap(judgeFailure),
+    // The others are down, or await their turn.
+    ...judgeDifferences(reports.filter(({ taken }) => taken === values.revision)),
+    ...judgeLeaks(reports, recordIn(records, "leaked") ?? {}),
+  ];
+}
+
+function judgeRestore(names: readonly string[]): Finding[] {
+  if (names.length === 0) return [];
+  const text = `Before its restore, the cluster held ${names.join(", ")}. Now this machine's own values count.`;
+  return [noteOf("settings", "restored", text, "Set them again with: quorumbook settings set")];
+}
+
+function judgeFailure({ id, failure }: Report): Finding[] {
+  if (failure === undefined) return [];
+  const text = `The last change of the cluster's settings has failed on ${id}: ${failure.reason}`;
+  const remedy = "The machine keeps trying. Remove the cause, or set another value.";
+  return [problemOf("settings", `${id} fails`, text, remedy)];
+}
+
+function judgeDifferences(reports: readonly Report[]): Finding[] {
+  const names = new Set(reports.flatMap(({ settings = {} }) => Object.keys(settings)));
+  return [...names].flatMap((name) => {
+    const groups = [...Map.groupBy(reports, ({ settings }) => settings?.[name])];
+    if (groups.length === 1) return [];
+    const sides = groups
+      .toSorted(([a], [b]) => Number(a === undefined) - Number(b === undefined))
+      .map(([digest, members], at) => {
+        const value = digest === undefined ? "none" : at === 0 ? "one value" : "another";
+        return `${value} on ${members.map(({ id }) => id).join(" and ")}`;
+      });
+    const remedy = `Give all machines the same value: quorumbook settings set ${name}`;
+    return [problemOf("settings", `${name} differs`, `${name} has ${sides.join(", and ")}.`, remedy)];
+  });
+}
+
+function judgeLeaks(reports: readonly Report[], leaked: ClusterRecords["leaked"]): Finding[] {
+  return Object.entries(leaked).flatMap(([name, leaks]) => {
+    const leak = leaks.find(({ digest }) => reports.some(({ passwords }) => passwords?.[name] === digest));
+    if (leak === undefined) return [];
+    const text = `The removed machine ${leak.knownTo} knows the password in ${name}, which is still in use.`;
+    const remedy = `Get a new one from its provider, run quorumbook settings set ${name}, and then revoke the old one.`;
+    return [problemOf("settings", `${name} is known`, text, remedy)];
+  });
+}

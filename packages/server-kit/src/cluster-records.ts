@@ -1,0 +1,45 @@
+// What the launchers of a cluster write into the book's records, as JSON. The nodes read them for the check.
+
+type Texts = Readonly<Record<string, string>>;
+
+export interface ClusterRecords {
+  readonly values: SealedValues;
+  /** A change that every machine is asked to try. */
+  readonly trial: { readonly id: string; readonly sealed: string };
+  /** Only this member may restart a server. */
+  readonly turn: { readonly holder: string };
+  /** Maps a setting to the digests of those of its passwords that a removed machine knows. */
+  readonly leaked: Readonly<Record<string, readonly { readonly digest: string; readonly knownTo: string }[]>>;
+  readonly [member: `member/${string}`]: MemberReport;
+}
+
+export interface SealedValues {
+  readonly revision: number;
+  /** Maps each member to the public key that the values are sealed to. A member's key never changes. */
+  readonly keys: Texts;
+  /** The names of the settings among the values. */
+  readonly settings: readonly string[];
+  readonly sealed: string;
+}
+
+/** What a machine says about itself. Digests have a secret salt, so they help nobody to guess a value. */
+export interface MemberReport {
+  readonly key: string;
+  /** Its servers run with this revision of the values. */
+  readonly taken: number;
+  readonly failure?: { readonly revision: number; readonly reason: string } | undefined;
+  readonly tried?: { readonly id: string; readonly failure?: string | undefined } | undefined;
+  /** The digests of the settings that must be the same everywhere. */
+  readonly settings?: Texts;
+  /** The digests of the passwords that only the operator can change. */
+  readonly passwords?: Texts;
+  readonly facts: Texts;
+}
+
+export function recordIn<Name extends keyof ClusterRecords>(
+  records: readonly { readonly name: string; readonly text: string }[],
+  name: Name,
+): ClusterRecords[Name] | undefined {
+  const text = records.find((record) => record.name === name)?.text;
+  return text === undefined ? undefined : (JSON.parse(text) as ClusterRecords[Name]);
+}

@@ -1,0 +1,57 @@
+// A machine's own key, and its copy of the cluster's values. A start needs the values before its node runs.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { writeFileDurably } from "../launcher/data-folder.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+
+/** A name in upper case is a setting. */
+export type Values = Readonly<Record<string, string>>;
+
+export interface Held {
+  readonly revision: number;
+  readonly values: Values;
+  /** The record as the log has it. Only members can open it. */
+  readonly sealed: string;
+}
+
+/** It is made on its machine, and never leaves it. */
+export interface MemberKey {
+  readonly publicKey: string;
+  readonly privateKey: string;
+}
+
+export function heldFile(dataDir: string, name: string): string {
+  return join(dataDir, "held", name);
+}
+
+/** @throws CommandError (exit 65) */
+export function readHeld(dataDir: string): Held {
+  const advice = "Delete it, and the machine takes the values from its log again";
+  return (
+    (read(dataDir, "values.json", advice) as Held | undefined) ?? { revision: 0, values: {}, sealed: "" }
+  );
+}
+
+/** @throws CommandError (exit 65) */
+export function readMemberKey(dataDir: string): MemberKey | undefined {
+  return read(dataDir, "member.key", "Replace this machine, or restore a backup") as MemberKey | undefined;
+}
+
+export function writeHeldFile(dataDir: string, name: string, content: string | Uint8Array): void {
+  makeFolderSync(heldFile(dataDir, ""));
+  writeFileDurably(heldFile(dataDir, name), content);
+}
+
+function read(dataDir: string, name: string, advice: string): unknown {
+  const file = heldFile(dataDir, name);
+  if (!existsSync(file)) return undefined;
+  const text = readFileSync(file, "utf8");
+  try {
+    return JSON.parse(text);
+  } catch {
+    // The parser's message would quote a secret.
+    throw new CommandError(`${file} is damaged. ${advice}`, exitCodes.damaged);
+  }
+}

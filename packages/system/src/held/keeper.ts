@@ -1,0 +1,220 @@
+// Runs inside `start`, and brings this machine to the cluster's values. Every step follows from the records and from what
+// runs here, so a machine that was down or interrupted needs nothing special.
+import { randomBytes } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { createBackupKey, type MemberReport, recordIn } from "@quorumbook/server-kit";
+import { type ClusterValues, isOpen, isSealedToMembers, type View } from "./cluster-values.ts";
+import {
+  type Held,
+  type MemberKey,
+  readHeld,
+  readMemberKey,
+  type Values,
+  writeHeldFile,
+} from "./held-files.ts";
+import { unseal } from "./seal.ts";
+import { Turn } from "./turn.ts";
+
+export type Server = "node" | "auth" | "gateway" | "feeds" | "all";
+
+export interface Taker {
+  /** It is called after each start, for each revision, and again after a failure. @returns what must restart */
+  take(values: Values, view?: View): Promise<readonly Server[]>;
+  /** They are published in this member's report, unsealed. */
+  facts?(): Record<string, string>;
+}
+
+/** The servers of this machine. */
+export interface Servers extends Taker {
+  /** While they do not serve yet, a restart needs no turn. */
+  readonly haveStarted: boolean;
+  /** @throws Error if they run with the earlier values again */
+  restart(servers: ReadonlySet<Server>, values: Values): Promise<void>;
+  /** Says why the servers could not run with these values. */
+  try(values: Values): Promise<string | undefined>;
+  digests(salt: string): Pick<MemberReport, "settings" | "passwords">;
+  withoutSecrets(text: string, values: Values): string;
+}
+
+export interface KeeperOptions {
+  readonly cluster: ClusterValues;
+  readonly servers: Servers;
+  readonly takers: readonly Taker[];
+  readonly say: (line: string) => void;
+}
+
+/** While nothing changes, the keeper looks so many times less often than a command does. */
+const IDLE_FACTOR = 5;
+const RETRY_MS_MAX = 300_000;
+
+export class Keeper {
+  /** Whether it has seen the present values since the start. */
+  hasCaughtUp = false;
+  readonly #options: KeeperOptions;
+  readonly #turn: Turn;
+  readonly #due = new Set<Server>();
+  #isStopped = false;
+  #running: Promise<void> | undefined;
+  #offered: string | undefined;
+  /** The takers have seen this record. */
+  #given: string | undefined;
+  #taken = 0;
+  #tried: MemberReport["tried"];
+  #trialId: string | undefined;
+  #failure: MemberReport["failure"];
+  #retry = { at: 0, afterMs: 0 };
+
+  constructor(options: KeeperOptions) {
+    this.#options = options;
+    this.#turn = new Turn(options.cluster);
+  }
+
+  start(): void {
+    this.#running ??= this.#run();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Takes a record of values that has come another way than by the log. The caller must trust its sender. */
+  offer(sealed: string): void {
+    this.#offered = sealed;
+  }
+
+  async #run(): Promise<void> {
+    const { cluster, say } = this.#options;
+    let lastError = "";
+    while (!this.#isStopped) {
+      const isBusy = await this.step().catch(({ message }: Error) => {
+        if (message !== lastError) say(`the cluster's settings cannot be followed: ${message}`);
+        lastError = message;
+        return false;
+      });
+      await sleep(cluster.pace.lookMs * (isBusy ? 1 : IDLE_FACTOR), undefined, { ref: false });
+    }
+  }
+
+  /** Returns whether more is about to happen. */
+  async step(): Promise<boolean> {
+    const { cluster, servers } = this.#options;
+    const key = await this.#ownKey();
+    const view = await cluster.look();
+    const offered = this.#offered;
+    this.#offered = undefined;
+    const held = view ?? (await cluster.newest(offered));
+    if (held.revision > 0 && !this.#isStopped) await this.#takeOrFail(held, view);
+    if (view === undefined || this.#isStopped) return false;
+    this.hasCaughtUp ||= isOpen(view);
+    this.#beginTrial(view, key);
+    const hasWritten = (await this.#report(view, key)) || (await this.#followMembers(view));
+    if (servers.haveStarted && (this.#due.size === 0 || this.#failure !== undefined))
+      await this.#turn.leave(view);
+    return hasWritten || this.#due.size > 0 || this.#trialId !== this.#tried?.id;
+  }
+
+  async #ownKey(): Promise<MemberKey> {
+    const { dataDir } = this.#options.cluster;
+    const found = readMemberKey(dataDir);
+    if (found !== undefined) return found;
+    const key = await createBackupKey();
+    writeHeldFile(dataDir, "member.key", JSON.stringify(key));
+    return key;
+  }
+
+  async #takeOrFail(held: Held, view: View | undefined): Promise<void> {
+    const { cluster, servers, say } = this.#options;
+    if (this.#failure?.revision !== held.revision)
+      [this.#failure, this.#retry] = [undefined, { at: 0, afterMs: 0 }];
+    if (performance.now() < this.#retry.at) return;
+    try {
+      await this.#take(held, view);
+    } catch (error) {
+      if (this.#isStopped) return;
+      const reason = servers.withoutSecrets((error as Error).message, held.values);
+      if (reason !== this.#failure?.reason) say(`a change of the cluster's settings fails here: ${reason}`);
+      const afterMs = Math.min(2 * (this.#retry.afterMs || IDLE_FACTOR * cluster.pace.lookMs), RETRY_MS_MAX);
+      this.#retry = { at: performance.now() + afterMs, afterMs };
+      this.#failure = { revision: held.revision, reason };
+    }
+  }
+
+  async #take({ revision, values, sealed }: Held, view: View | undefined): Promise<void> {
+    const { cluster, servers, takers } = this.#options;
+    if (sealed !== this.#given) {
+      if (sealed !== readHeld(cluster.dataDir).sealed)
+        writeHeldFile(cluster.dataDir, "values.json", JSON.stringify({ revision, values, sealed }));
+      for (const taker of [...takers, servers])
+        for (const server of await taker.take(values, view)) this.#due.add(server);
+      this.#given = sealed;
+    }
+    if (this.#due.size > 0) {
+      if (servers.haveStarted && !(await this.#turn.ask(view))) return;
+      await servers.restart(this.#due, values);
+      this.#due.clear();
+    }
+    if (servers.haveStarted) [this.#taken, this.#failure] = [revision, undefined];
+  }
+
+  /** A server that does not answer must not hold up the keeper. */
+  #beginTrial({ records }: View, key: MemberKey): void {
+    const trial = recordIn(records, "trial");
+    if (trial === undefined || trial.id === this.#trialId) return;
+    const { id, sealed } = trial;
+    this.#trialId = id;
+    const attempt = async (): Promise<void> => {
+      const values = await unseal(sealed, key);
+      const failure =
+        values === undefined ? "it has only just joined. Try again" : await this.#options.servers.try(values);
+      if (id === this.#trialId) this.#tried = { id, failure };
+    };
+    void attempt();
+  }
+
+  async #report(view: View, { publicKey }: MemberKey): Promise<boolean> {
+    const { cluster, servers, takers } = this.#options;
+    const own = view.members.find(({ id }) => id === view.self);
+    if (own?.key !== undefined && own.key !== publicKey)
+      throw new Error(
+        "they are sealed to a key that this machine has lost. Replace this machine, or restore a backup",
+      );
+    // Until its servers run, the last report of a machine stands.
+    if (
+      own?.report !== undefined &&
+      this.#taken === 0 &&
+      this.#failure === undefined &&
+      this.#tried === undefined
+    )
+      return false;
+    const { salt } = view.values;
+    const report: MemberReport = {
+      key: publicKey,
+      taken: this.#taken,
+      failure: this.#failure,
+      tried: this.#tried,
+      ...(salt !== undefined && servers.digests(salt)),
+      facts: Object.fromEntries(takers.flatMap((taker) => Object.entries(taker.facts?.() ?? {}))),
+    };
+    return (
+      JSON.stringify(report) !== JSON.stringify(own?.report) &&
+      (await cluster.put(view, `member/${view.self}`, report))
+    );
+  }
+
+  /** Seals the values again when members have come or gone, and drops the reports of those that have gone. */
+  async #followMembers(view: View): Promise<boolean> {
+    const { cluster } = this.#options;
+    if (lacksOwnKey(view)) return false;
+    const logged = recordIn(view.records, "values");
+    if (logged === undefined || logged.revision < view.revision || (isOpen(view) && !isSealedToMembers(view)))
+      return await cluster.sealFor(view, { salt: randomBytes(32).toString("base64url"), ...view.values });
+    const gone = view.records
+      .map(({ name }) => /^member\/(.+)/.exec(name)?.[1])
+      .find((id) => id !== undefined && !view.members.some((member) => member.id === id));
+    return gone !== undefined && (await cluster.put(view, `member/${gone}`, undefined));
+  }
+}
+
+function lacksOwnKey({ self, members }: View): boolean {
+  return members.find(({ id }) => id === self)?.key === undefined;
+}

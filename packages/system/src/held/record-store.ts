@@ -1,0 +1,64 @@
+// The cluster's records, through a node of this machine.
+import { readMachine } from "../join/machine.ts";
+import { ControlClient } from "../launcher/control-client.ts";
+import { readMarker } from "../launcher/data-folder.ts";
+import { membersOf } from "../launcher/members.ts";
+import { type ChangeRefusal, type Membership, OwnNode } from "../launcher/own-node.ts";
+import { portsFrom } from "../launcher/ports.ts";
+import { readRunningSystem } from "../launcher/running-system.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+
+/** The members are machines here, so a book with three nodes on one machine has one member. */
+export interface Records extends Membership {
+  readonly records: readonly { readonly name: string; readonly index: number; readonly text: string }[];
+}
+
+export interface RecordStore {
+  /** The read is linearizable. */
+  read(): Promise<Records | ChangeRefusal>;
+  /** Returns false if the record has another index. After a refusal, the write may or may not have happened. */
+  write(record: { name: string; ifIndex: number; text: string }): Promise<boolean | ChangeRefusal>;
+  /** A book of one machine keeps no values until it is asked to. @throws CommandError if it does not run */
+  wake(): Promise<void>;
+}
+
+const LONE = "this machine";
+const NOT_RUNNING = { code: "no_leader", detail: "The book does not run." };
+
+export function recordStoreAt(dataDir: string): RecordStore {
+  async function call(body?: object): Promise<{ readonly json: unknown } | ChangeRefusal> {
+    const [marker, system] = [readMarker(dataDir), readRunningSystem(dataDir)];
+    if (marker === undefined || system === undefined) return NOT_RUNNING;
+    let refusal: ChangeRefusal = NOT_RUNNING;
+    for (const { number } of membersOf(marker)) {
+      const node = new OwnNode(portsFrom(system.entryPort).nodeHttp(number), marker.clusterSecret);
+      const answer = await node.call("/records", body);
+      if ("json" in answer) return answer;
+      refusal = answer;
+    }
+    return refusal;
+  }
+  return {
+    async read() {
+      const answer = await call();
+      if (!("json" in answer)) return answer;
+      const found = answer.json as Records;
+      if (readMachine(dataDir) !== undefined) return found;
+      const members = [{ nodeId: LONE, address: "", voter: true, reachable: true }];
+      return { ...found, nodeId: LONE, leader: LONE, members };
+    },
+    async write(record) {
+      const answer = await call(record);
+      return "json" in answer ? (answer.json as { readonly changed: boolean }).changed : answer;
+    },
+    async wake() {
+      const control = ControlClient.find(dataDir);
+      if (control === undefined)
+        throw new CommandError(
+          `no book runs in ${dataDir}. Run this in the book's folder on a server, after ${typedCommand("start")}`,
+        );
+      await control.keepValues();
+    },
+  };
+}

@@ -1,0 +1,116 @@
+// The servers of this machine with the settings that they run with. A change restarts only those that read it.
+import type { FeedsProcess } from "../feeds/feeds-process.ts";
+import type { Values } from "../held/held-files.ts";
+import type { Server, Servers } from "../held/keeper.ts";
+import { hasEndedBook } from "../launcher/data-folder.ts";
+import type { ProcessPlan } from "../launcher/process-plan.ts";
+import type { Supervisor } from "../launcher/supervisor.ts";
+import { READERS } from "../settings/holdable.ts";
+import { digestsOf, withoutSecrets } from "../settings/secret-parts.ts";
+
+type Env = NodeJS.ProcessEnv;
+type Feeds = Pick<FeedsProcess, "start" | "stop">;
+
+export interface OwnServersOptions {
+  readonly supervisor: Pick<Supervisor, "replan">;
+  readonly dataDir: string;
+  readonly entryUrl: string;
+  /** The servers were started with these settings. */
+  readonly env: Env;
+  readonly envWith: (values: Values) => Env;
+  /** Both throw for a wrong setting. */
+  readonly planOf: (env: Env) => ProcessPlan;
+  readonly feedsOf: (env: Env) => Promise<Feeds | undefined>;
+  readonly onChanged: (env: Env) => void;
+  readonly restartAll: () => void;
+  readonly say: (line: string) => void;
+}
+
+export class OwnServers implements Servers {
+  haveStarted = false;
+  readonly #options: OwnServersOptions;
+  #env: Env;
+  #feeds: Promise<Feeds | undefined> | undefined;
+
+  constructor(options: OwnServersOptions) {
+    this.#options = options;
+    this.#env = options.env;
+  }
+
+  async take(values: Values): Promise<Server[]> {
+    const changed = this.#changedIn(this.#options.envWith(values));
+    return (Object.keys(READERS) as Server[]).filter((server) =>
+      READERS[server].some((name) => changed.includes(name)),
+    );
+  }
+
+  async restart(servers: ReadonlySet<Server>, values: Values): Promise<void> {
+    const { supervisor, envWith, planOf, onChanged, restartAll, say } = this.#options;
+    const env = envWith(values);
+    const plan = planOf(env);
+    const isAll = servers.has("all") || !this.haveStarted;
+    say(
+      `the cluster has changed ${this.#changedIn(env).join(", ") || "a secret"}; restarting ${isAll ? "all servers" : [...servers].join(", ")}`,
+    );
+    if (isAll) return restartAll();
+    try {
+      await supervisor.replan(plan, servers);
+    } catch (error) {
+      await supervisor.replan(planOf(this.#env), servers);
+      throw error;
+    }
+    this.#env = env;
+    onChanged(env);
+    if (!servers.has("feeds")) return;
+    await this.#stopFeeds();
+    if (this.haveStarted) await this.startFeeds();
+  }
+
+  async try(values: Values): Promise<string | undefined> {
+    const { envWith, planOf, feedsOf } = this.#options;
+    try {
+      const env = envWith(values);
+      await feedsOf(env);
+      const { trySettings } = await import("../settings/try-settings.ts");
+      await trySettings(planOf(this.#env), planOf(env), this.#changedIn(env));
+      return undefined;
+    } catch (error) {
+      return this.withoutSecrets((error as Error).message, values);
+    }
+  }
+
+  digests(salt: string): ReturnType<Servers["digests"]> {
+    return digestsOf(this.#env, salt);
+  }
+
+  withoutSecrets(text: string, values: Values): string {
+    return withoutSecrets(text, { ...this.#env, ...values });
+  }
+
+  async startFeeds(): Promise<void> {
+    const { dataDir, entryUrl, feedsOf, planOf, say } = this.#options;
+    // An ended book takes nothing from feeds, and could not give them a new key.
+    if (hasEndedBook(dataDir)) return;
+    this.#feeds = feedsOf(this.#env).then(async (feeds) => {
+      await feeds?.start(entryUrl, dataDir, planOf(this.#env).authCommand, say);
+      return feeds;
+    });
+    await this.#feeds;
+  }
+
+  /** Stops the feeds. The supervisor stops the rest. */
+  async stop(): Promise<void> {
+    this.haveStarted = false;
+    await this.#stopFeeds();
+  }
+
+  async #stopFeeds(): Promise<void> {
+    await (await this.#feeds?.catch(() => undefined))?.stop();
+  }
+
+  #changedIn(env: Env): string[] {
+    return Object.keys({ ...this.#env, ...env }).filter(
+      (name) => (this.#env[name] ?? "") !== (env[name] ?? ""),
+    );
+  }
+}

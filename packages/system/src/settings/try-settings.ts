@@ -32,7 +32,7 @@ export async function trySettings(
   }
   if (touches(/_SMTP_URL$/) && auth.mail !== undefined)
     await attempt("the mail server", tryMailServer(auth.mail));
-  const place = node?.backup.place;
+  const place = node?.backup?.place;
   if (touches(/^AWS_|_BACKUP_URL$/) && place !== undefined)
     await attempt("the backup's store", tryPlace(place));
 }

@@ -3,7 +3,8 @@ groups:
   - name: quorumbook
     rules:
       - alert: QuorumbookHasNoLeader
-        expr: (sum(quorumbook_raft_leader) or vector(0)) < 1
+        # On a machine of a cluster, Prometheus may see only a follower. Nodes before 0.4.0 lack the first metric.
+        expr: (sum(quorumbook_raft_knows_leader or quorumbook_raft_leader) or vector(0)) < 1
         for: 15s
         labels: { severity: page }
         annotations:
@@ -17,6 +18,19 @@ groups:
         labels: { severity: page }
         annotations:
           summary: '{{ or $labels.instance "A game node" }} does not answer. In a cluster of three, one more failure stops all bets.'
+
+      - alert: QuorumbookMemberSilent
+        expr: quorumbook_raft_member_reachable == 0 and ignoring (member) quorumbook_raft_leader == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: The leader does not reach {{ $labels.member }}. Run quorumbook check, which gives its address.
+
+      - alert: QuorumbookJobFails
+        expr: quorumbook_job_failing_seconds > 300
+        labels: { severity: ticket }
+        annotations:
+          summary: The background job {{ $labels.task }} keeps failing. Run quorumbook check, which says why.
 
       - alert: QuorumbookAuthServerDown
         expr: absent(up{job="quorumbook-auth"} == 1 or up{app="auth-server"} == 1)
@@ -95,7 +109,7 @@ groups:
 
       # A leader without QUORUMBOOK_BACKUP_URL reports no age at all.
       - alert: QuorumbookBackupHasStopped
-        expr: count(last_over_time(quorumbook_backup_age_seconds[1d])) unless count(quorumbook_backup_age_seconds)
+        expr: count(last_over_time(quorumbook_backup_age_seconds[1d])) unless count(quorumbook_backup_age_seconds) unless max(quorumbook_raft_leader) == 0
         for: 5m
         labels: { severity: page }
         annotations:

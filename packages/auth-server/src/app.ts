@@ -2,7 +2,7 @@
 import cookie from "@fastify/cookie";
 import rateLimit from "@fastify/rate-limit";
 import swagger from "@fastify/swagger";
-import { limitKeyOf, trustedProxies } from "@quorumbook/server-kit";
+import { limitKeyOf, trustedProxies, type Jobs } from "@quorumbook/server-kit";
 import fastify, { type FastifyServerOptions, LogController } from "fastify";
 import type { AuthConfig } from "./config.ts";
 import { PREFIX } from "./contract/route.ts";
@@ -67,6 +67,7 @@ export interface AppOptions {
   readonly database?: SqlDatabase;
   readonly guard?: BookGuard;
   readonly keyRing?: KeyRing;
+  readonly jobs?: Jobs;
   readonly logger: FastifyServerOptions["logger"];
   /** Called for failures that must end the process. */
   readonly onFatal: (error: Error) => void;
@@ -107,9 +108,9 @@ export async function buildApp(options: AppOptions): Promise<Server> {
       : notFound(reply),
   );
   guard?.addTo(app);
-  operationsRoutes(app, services);
+  operationsRoutes(app, services, options.jobs);
   nodeReportRoutes(app, services);
-  findingsRoute(app, services, config);
+  findingsRoute(app, services, config, options.jobs);
   if (database !== undefined) backupRoutes(app, config, database, guard);
   membersRoute(app, keyRing);
   await app.register(async (api) => addApi(api as Server, config, services, guard), { prefix: PREFIX });

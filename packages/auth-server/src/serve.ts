@@ -1,19 +1,16 @@
 // The composition root: creates all parts of the server, and closes them in reverse order.
-import { setTimeout as pause } from "node:timers/promises";
-import { ConfigError } from "@quorumbook/server-kit";
-import type { FastifyBaseLogger, FastifyServerOptions } from "fastify";
+import { ConfigError, Jobs } from "@quorumbook/server-kit";
+import type { FastifyServerOptions } from "fastify";
 import type { Accounts } from "./accounts/accounts.ts";
 import { ensureFirstAdmin } from "./accounts/first-admin.ts";
 import { buildApp } from "./app.ts";
 import { BookGuard } from "./backup/book-guard.ts";
-import { watchSystem } from "./check/watch-system.ts";
+import { jobsOf } from "./jobs.ts";
 import type { AuthConfig } from "./config.ts";
 import type { Server } from "./http/fastify-types.ts";
 import { createServices } from "./http/services.ts";
-import { watchBook } from "./news/watch-book.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
-import { keepLinking } from "./persons/keep-linking.ts";
-import { keepTrimming, openJournal } from "./storage/journal/batches.ts";
+import { openJournal } from "./storage/journal/batches.ts";
 import { openDatabase } from "./storage/open-database.ts";
 import { openKeyRing } from "./tokens/key-ring.ts";
 import { publishedKeysAt } from "./tokens/signing-keys.ts";
@@ -55,7 +52,8 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       if (username !== undefined) app.log.info({ username }, "made the first admin");
     };
     const guard = new BookGuard({ config, database, beforeServing, onFatal });
-    const app = await buildApp({ config, services, database, logger, onFatal, guard, keyRing });
+    const jobs: Jobs = new Jobs("auth-server", (message) => app.log.warn(message));
+    const app = await buildApp({ config, services, database, logger, onFatal, guard, keyRing, jobs });
     await guard.start();
     if (config.mail !== undefined && services.outbox === undefined) {
       app.log.warn("no mail goes out, because its links need QUORUMBOOK_ORIGIN");
@@ -68,19 +66,18 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       const dead = found.filter((key) => !alive.has(key));
       await keyRing.delete(dead);
     };
-    const closing = new AbortController();
-    const rereading = keepRereading(rereadKeys, app.log, closing.signal);
-    void watchSystem(services, config.news.everyMs, app.log, closing.signal);
-    void keepTrimming(database, app.log, closing.signal);
-    void keepLinking(services, app.log, closing.signal);
-    const stopNews = watchBook(services, config.news.everyMs, app.log);
+    jobs.start(...jobsOf(services, database, config.news.everyMs, app.log), {
+      name: "keys",
+      purpose: "reload the signing keys",
+      subject: "keys",
+      everyMs: KEYS_REREAD_MS,
+      run: rereadKeys,
+    });
     return {
       app,
       rereadKeys,
       async close() {
-        closing.abort();
-        await rereading;
-        await stopNews();
+        await jobs.stop();
         await app.close();
         await database.close();
       },
@@ -88,24 +85,6 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
   } catch (error) {
     await database.close();
     throw error;
-  }
-}
-
-/** While the keys cannot be read, the last ones stay in use. Only the first of a series of failures is logged. */
-async function keepRereading(
-  reread: () => Promise<void>,
-  log: FastifyBaseLogger,
-  signal: AbortSignal,
-): Promise<void> {
-  let isFailing = false;
-  while (await pause(KEYS_REREAD_MS, true, { signal, ref: false }).catch(() => false)) {
-    try {
-      await reread();
-      isFailing = false;
-    } catch (error) {
-      if (!isFailing) log.error({ err: error }, "could not reload the signing keys");
-      isFailing = true;
-    }
   }
 }
 

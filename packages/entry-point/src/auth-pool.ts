@@ -10,11 +10,16 @@ import { WatchedNode } from "./watched-node.ts";
 export class AuthPool implements Targets {
   readonly whenNone = "overloaded";
   readonly #servers: readonly WatchedNode[];
+  /** It leads to another machine. Unless that one is ready, it has nothing to give. */
+  readonly #spare: WatchedNode | undefined;
   /** The page comes from a game node if no auth-server delivers it. */
   readonly forPage: Targets;
 
-  constructor(addresses: readonly Address[], silentAfterMs: number, nodes: Targets) {
-    this.#servers = addresses.map((address) => new WatchedNode(address, silentAfterMs, () => undefined));
+  constructor(addresses: readonly Address[], silentAfterMs: number, nodes: Targets, spare?: Address) {
+    this.#servers = addresses
+      .concat(spare ?? [])
+      .map((address) => new WatchedNode(address, silentAfterMs, () => undefined));
+    this.#spare = spare && this.#servers.at(-1);
     this.forPage = {
       whenNone: "overloaded",
       pick: (tried) => {
@@ -32,8 +37,10 @@ export class AuthPool implements Targets {
 
   pick(tried: ReadonlySet<Upstream>): Upstream | undefined {
     let best: WatchedNode | undefined;
-    for (const server of this.#servers)
-      if (!tried.has(server) && (best === undefined || rankOf(server) < rankOf(best))) best = server;
+    for (const server of this.#servers) {
+      if (tried.has(server) || (server === this.#spare && server.health !== "ready")) continue;
+      if (best === undefined || rankOf(server) < rankOf(best)) best = server;
+    }
     return best;
   }
 

@@ -31,7 +31,12 @@ export class Gateway {
 
   private constructor(settings: GatewaySettings, warn?: (message: string) => void) {
     this.#pool = new NodePool(settings.silentMs, warn, settings.spareNode);
-    this.#auth = new AuthPool([settings.auth, ...(settings.otherAuths ?? [])], settings.silentMs, this.#pool);
+    this.#auth = new AuthPool(
+      [settings.auth, ...(settings.otherAuths ?? [])],
+      settings.silentMs,
+      this.#pool,
+      settings.spareAuth,
+    );
     this.#demo = settings.demo && new Upstream(settings.demo);
     // Without --demo, the nodes answer 404 for its paths.
     this.#targets = {

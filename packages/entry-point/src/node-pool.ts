@@ -58,7 +58,7 @@ export class NodePool implements Targets {
   }
 
   #readyNodes(): readonly WatchedNode[] {
-    return this.#nodes.filter((node) => node.health === "ready" && this.#book.admits(node));
+    return this.#nodes.filter((node) => node.health === "ready" && this.#admits(node));
   }
 
   /** Lower is better. Impaired nodes come last: without a majority they still serve reads. */
@@ -77,10 +77,15 @@ export class NodePool implements Targets {
     }
   }
 
+  /** The spare node has no say in which book is served, because it may be left over from before a `recover`. */
+  #admits(node: WatchedNode): boolean {
+    return this.#book.admits(node) || (node === this.#spare && this.#book.id === undefined);
+  }
+
   #compareBooks(): void {
-    this.#book.update(this.#nodes);
+    this.#book.update(this.#nodes.filter((node) => node !== this.#spare));
     for (const node of this.#nodes) {
-      if (this.#book.admits(node)) this.#refused.delete(node);
+      if (this.#admits(node)) this.#refused.delete(node);
       else if (node.answers && !this.#refused.has(node)) {
         this.#refused.add(node);
         this.#warn(
@@ -96,8 +101,7 @@ export class NodePool implements Targets {
     let best: WatchedNode | undefined;
     for (let step = 0; step < this.#nodes.length; step += 1) {
       const node = this.#nodes[(this.#next + step) % this.#nodes.length];
-      if (node === undefined || node.health === "out" || tried.has(node) || !this.#book.admits(node))
-        continue;
+      if (node === undefined || node.health === "out" || tried.has(node) || !this.#admits(node)) continue;
       if (best === undefined || (this.#rankOf(node) - this.#rankOf(best) || node.waiting - best.waiting) < 0)
         best = node;
     }
@@ -115,7 +119,7 @@ export class NodePool implements Targets {
   #leader(tried: ReadonlySet<Upstream>): WatchedNode | undefined {
     let leader: WatchedNode | undefined;
     for (const node of this.#nodes) {
-      const isFit = this.#rankOf(node) === 0 && !tried.has(node) && this.#book.admits(node);
+      const isFit = this.#rankOf(node) === 0 && !tried.has(node) && this.#admits(node);
       if (isFit && node.leadsIn > (leader?.leadsIn ?? 0)) leader = node;
     }
     return leader;

@@ -26,8 +26,9 @@ export interface GatewaySettings {
   /** They take over in this order while `auth` is not ready. */
   readonly otherAuths?: readonly Address[];
   readonly nodes: readonly Address[];
-  /** It gets requests only while none of `nodes` is ready. */
+  /** Each of these two gets requests only while no other server of its kind is ready. */
   readonly spareNode?: Address | undefined;
+  readonly spareAuth?: Address | undefined;
   /** The control server of --demo, if there is one. */
   readonly demo: Address | undefined;
   /** Addresses and networks of the load balancers in front. */
@@ -57,6 +58,11 @@ export const VARIABLES: Variables = [
     "QUORUMBOOK_GATEWAY_SPARE_NODE",
     "",
     "a game node, `host:port`, that is used only while no other is ready",
+  ],
+  [
+    "QUORUMBOOK_GATEWAY_SPARE_AUTH",
+    "",
+    "the same for an auth-server; on a machine of a cluster, `start` sets both",
   ],
   ["QUORUMBOOK_GATEWAY_DEMO", "", "the control server of `--demo`, `host:port`"],
   [
@@ -96,17 +102,17 @@ SIGTERM and SIGINT stop it.
 export function readGatewaySettings(env: Environment): GatewaySettings {
   const read = <Value>(name: string, reader: (name: string, text: string) => Value) =>
     reader(name, optional(env, name) || required(env, name));
+  const addressIn = (name: string) => (env[name] ? read(name, readAddress) : undefined);
   return {
     host: read("QUORUMBOOK_HOST", readHost),
     port: read("QUORUMBOOK_GATEWAY_PORT", readPort),
     ...read("QUORUMBOOK_GATEWAY_AUTH", readAuthServers),
-    demo: env["QUORUMBOOK_GATEWAY_DEMO"] ? read("QUORUMBOOK_GATEWAY_DEMO", readAddress) : undefined,
+    demo: addressIn("QUORUMBOOK_GATEWAY_DEMO"),
     nodes: env["QUORUMBOOK_GATEWAY_NODES_FILE"]
       ? read("QUORUMBOOK_GATEWAY_NODES_FILE", (name, path) => readNodes(name, readTextFile(name, path)))
       : read("QUORUMBOOK_GATEWAY_NODES", readNodes),
-    spareNode: env["QUORUMBOOK_GATEWAY_SPARE_NODE"]
-      ? read("QUORUMBOOK_GATEWAY_SPARE_NODE", readAddress)
-      : undefined,
+    spareNode: addressIn("QUORUMBOOK_GATEWAY_SPARE_NODE"),
+    spareAuth: addressIn("QUORUMBOOK_GATEWAY_SPARE_AUTH"),
     idleMs: 1_000 * read("QUORUMBOOK_GATEWAY_IDLE_SECONDS", numberOf("seconds", 5, 7_200)),
     balancers: readProxies("QUORUMBOOK_GATEWAY_BALANCERS", optional(env, "QUORUMBOOK_GATEWAY_BALANCERS")),
     silentMs: read("QUORUMBOOK_GATEWAY_SILENT_MS", numberOf("milliseconds", 50, 5_000)),

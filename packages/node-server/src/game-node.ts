@@ -3,7 +3,7 @@
 import type { KeyObject } from "node:crypto";
 import type { RulesChange } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { askTimeService, clientAddressBy, isSynchronized } from "@quorumbook/server-kit";
+import { askTimeService, clientAddressBy, isSynchronized, Jobs } from "@quorumbook/server-kit";
 import { ArchiveAccess } from "./archive/archive-access.ts";
 import { ArchiveFolder } from "./archive/archive-folder.ts";
 import { type ArchiveSettings, NodeArchive } from "./archive/node-archive.ts";
@@ -155,7 +155,9 @@ export async function createGameNode<Log extends ReplicatedLog>(
   });
   const archive =
     files &&
-    (await NodeArchive.start({ ...options.archive, log, book: () => machine.book, files, onWarning }));
+    (await NodeArchive.open({ ...options.archive, log, book: () => machine.book, files, onWarning }));
+  const jobs = new Jobs("The node", onWarning);
+  jobs.start(...(archive?.archivist.jobs ?? []));
   const archiveAccess = new ArchiveAccess(log, machine, archive?.peers);
   // This machine's clock may be wrong, and tokens would then expire too early or too late.
   const now = (): number => log.now();
@@ -186,7 +188,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const peers = new PeerReporter(urls, log);
   const hasBackup = options.backup?.place !== undefined;
   const postToAuth = post ?? authLink(new URL("/internal/", options.jwksUrl));
-  const machines = new Machines({ own: options.ownMachine, log, urls, hasBackup, postToAuth });
+  const machines = new Machines({ own: options.ownMachine, log, urls, hasBackup, postToAuth, jobs });
   const readiness = new ReadinessWatch({
     log,
     opened: () => machine.opened && isNamed() && standing.hasLooked && !tokens.awaitsKeys,
@@ -334,7 +336,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     ownFigures: figuresNow,
     clusterFigures: () => clusterFigures(log.status(), figuresNow(), peers.figures),
     readiness: () => readiness.readiness,
-    metrics: metrics.text,
+    metrics: async () => (await metrics.text()) + jobs.metrics(),
   };
   started = services;
   const clock = {
@@ -442,9 +444,9 @@ export async function createGameNode<Log extends ReplicatedLog>(
       broadcaster.stop();
       await (front ?? app).close();
       await backup?.stop();
-      const archivistStopped = archive?.archivist.stop();
+      const jobsStopped = jobs.stop();
       await log.close();
-      await archivistStopped;
+      await jobsStopped;
       await failures?.idle();
       await credentials.stop();
       if (dataDir !== undefined) await removeBrakeFile(dataDir).catch(() => undefined);

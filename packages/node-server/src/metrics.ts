@@ -85,6 +85,9 @@ function addGauges(registry: Registry, measured: Measured): void {
   gauge("quorumbook_ready", "1 where the node may be sent requests", () => Number(isReady()));
   gauge("quorumbook_raft_term", "Current term", () => log.status().term);
   gauge("quorumbook_raft_leader", "1 where this node leads", () => Number(log.status().role === "leader"));
+  gauge("quorumbook_raft_knows_leader", "1 where this node knows a leader", () =>
+    Number(log.status().leader !== undefined),
+  );
   gauge("quorumbook_raft_last_index", "Index of the last entry", () => log.status().lastIndex);
   gauge("quorumbook_raft_commit_index", "Index known to be committed", () => log.status().commitIndex);
   gauge("quorumbook_raft_applied_index", "Index applied to the book", () => log.status().appliedIndex);

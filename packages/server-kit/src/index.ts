@@ -115,6 +115,7 @@ export {
   type BulletinRound,
   type BulletinRow,
 } from "./bulletin.ts";
+export { type Job, Jobs } from "./jobs.ts";
 export { readTrial, TRIAL } from "./trial.ts";
 export { memberKeyOf } from "./member-key.ts";
 export { PAGE_POLICY, SPARE_PAGE } from "./web-page.ts";

@@ -79,7 +79,7 @@ async function tryAll(chosen: typeof DEPLOYMENTS, folder: string): Promise<numbe
 }
 
 async function tryPrometheus(site: Site): Promise<void> {
-  for (const config of ["docker/prometheus.yml", "prometheus/prometheus.yml"]) {
+  for (const config of ["docker/prometheus.yml", "prometheus/prometheus.yml", "prometheus/machine.yml"]) {
     const mounts = [
       { from: deployPath(config), to: "/etc/prometheus/prometheus.yml", readOnly: true },
       { from: deployPath("prometheus/alerts.yml"), to: "/etc/prometheus/alerts.yml", readOnly: true },

@@ -1,5 +1,13 @@
 // What auth-server adds to `quorumbook check`: its database and disk, the keys that end, its mail and its certificate.
-import { type Finding, freeBytesIn, judgeDisk, minuteOf, NOTICE_MS, problemOf } from "@quorumbook/server-kit";
+import {
+  type Finding,
+  freeBytesIn,
+  type Jobs,
+  judgeDisk,
+  minuteOf,
+  NOTICE_MS,
+  problemOf,
+} from "@quorumbook/server-kit";
 import type { AuthConfig } from "../config.ts";
 import { StoreError } from "../errors.ts";
 import type { Server } from "../http/fastify-types.ts";
@@ -22,6 +30,7 @@ export function findingsRoute(
   app: Server,
   services: Services,
   { dataDir, misspelt = [], caddyHost }: Partial<Pick<AuthConfig, "dataDir" | "misspelt" | "caddyHost">>,
+  jobs: Jobs | undefined,
 ): void {
   const { pageOrigin, outbox, accounts } = services;
   const judgeMail = outbox && mailJudge(outbox, accounts.clock);
@@ -35,7 +44,7 @@ export function findingsRoute(
         throw error;
       }),
     ]);
-    return { findings: [...all.flat(), ...misspelt] };
+    return { findings: [...all.flat(), ...(jobs?.findings() ?? []), ...misspelt] };
   });
 }
 

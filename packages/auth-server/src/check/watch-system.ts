@@ -1,4 +1,3 @@
-import { setTimeout as pause } from "node:timers/promises";
 import { type Finding, problemOf } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { Services } from "../http/services.ts";
@@ -15,15 +14,14 @@ const NO_NODE = problemOf(
 /** Other auth-servers see a change within so many looks. It takes four for the same change to come again. */
 const LOOKS_OF_A_TURN = 3;
 
-/** Checks the system until the signal ends that. Without mail or the book's address, it does nothing. */
-export async function watchSystem(
+/** Without mail or the book's address, there is no alarm. */
+export function systemAlarm(
   { readBook, outbox, site, recovery, tickets, accounts }: Services,
   everyMs: number,
   log: FastifyBaseLogger,
-  signal: AbortSignal,
-): Promise<void> {
-  if (readBook === undefined || outbox === undefined) return;
-  const alarm = new Alarm({
+): Alarm | undefined {
+  if (readBook === undefined || outbox === undefined) return undefined;
+  return new Alarm({
     findings: () =>
       readBook<{ readonly findings: readonly Finding[] }>("/api/cluster/check", "operator").then(
         ({ findings }) => findings,
@@ -41,8 +39,4 @@ export async function watchSystem(
     clock: accounts.clock,
     onFailure: (reason) => log.error({ reason }, "could not mail the check to an admin"),
   });
-  while (await pause(everyMs, true, { signal, ref: false }).catch(() => false))
-    await alarm.look().catch((error: unknown) => {
-      if (!signal.aborted) log.error({ err: error }, "could not check the system");
-    });
 }

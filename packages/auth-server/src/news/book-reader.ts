@@ -13,19 +13,28 @@ export class BookUnread extends Error {}
 export type BookReader = <Answer>(path: string, role: Role) => Promise<Answer>;
 
 export function bookReader(bookUrl: string, tokens: Pick<AccessTokens, "issueOwn">): BookReader {
-  return async <Answer>(path: string, role: Role) => {
-    const headers = { authorization: `Bearer ${await tokens.issueOwn(role)}` };
-    try {
-      const answer = await fetch(bookUrl + path, {
-        headers,
-        redirect: "error",
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      });
-      const text = await answer.text();
-      if (answer.status !== 200) throw new Error(`status ${answer.status}: ${text.slice(0, 300)}`);
-      return JSON.parse(text) as Answer;
-    } catch (error) {
-      throw new BookUnread(`${bookUrl} gave no answer: ${messageOf(error)}`, { cause: error });
-    }
-  };
+  return async <Answer>(path: string, role: Role) =>
+    (await askBook(bookUrl, path, await tokens.issueOwn(role))).answer as Answer;
+}
+
+/** Posts the body, if there is one. @throws BookUnread unless the answer has the status 200 */
+export async function askBook(
+  bookUrl: string,
+  path: string,
+  token: string,
+  { body, timeoutMs = TIMEOUT_MS }: { readonly body?: object | undefined; readonly timeoutMs?: number } = {},
+): Promise<{ answer: unknown; bookId: string | null }> {
+  try {
+    const response = await fetch(bookUrl + path, {
+      headers: { authorization: `Bearer ${token}`, ...(body && { "content-type": "application/json" }) },
+      ...(body && { method: "POST", body: JSON.stringify(body) }),
+      redirect: "error",
+      signal: AbortSignal.timeout(timeoutMs),
+    });
+    const text = await response.text();
+    if (response.status !== 200) throw new Error(`status ${response.status}: ${text.slice(0, 300)}`);
+    return { answer: JSON.parse(text), bookId: response.headers.get("book-id") };
+  } catch (error) {
+    throw new BookUnread(`${bookUrl} gave no answer: ${messageOf(error)}`, { cause: error });
+  }
 }

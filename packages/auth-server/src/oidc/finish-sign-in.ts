@@ -4,7 +4,7 @@ import { logAudit, recordFailedLogin } from "../http/audit-events.ts";
 import { INVALID_CREDENTIALS, invalidField, ProblemError, type Refusal } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import type { Services } from "../http/services.ts";
-import { linkNow } from "../persons/keep-linking.ts";
+import { linkNow } from "../persons/link-now.ts";
 import { notAdmitted, requireAdmission } from "../routes/admission.ts";
 import { openSession } from "../routes/open-session.ts";
 import { proveSecondFactor } from "../routes/prove-second-factor.ts";

@@ -9,7 +9,7 @@ import { ProblemError } from "../http/problem.ts";
 import { originOf, pageOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../http/services.ts";
-import { linkNow } from "../persons/keep-linking.ts";
+import { linkNow } from "../persons/link-now.ts";
 import { tellOwner } from "../recovery/tell-owner.ts";
 import { confirmedCaller } from "../routes/confirmed-caller.ts";
 import { newToken } from "../tickets/tickets.ts";

@@ -1,6 +1,5 @@
 // What this server asks of the book about persons, through the entry point and with a token that it signs for itself.
-import { messageOf } from "../errors.ts";
-import { BookUnread } from "../news/book-reader.ts";
+import { askBook } from "../news/book-reader.ts";
 import type { AccessTokens } from "../tokens/access-tokens.ts";
 import type { UserId } from "../units.ts";
 import type { Sharer } from "./marks.ts";
@@ -29,22 +28,8 @@ interface Person {
 }
 
 export function bookOfPersons(bookUrl: string, tokens: Pick<AccessTokens, "issueOwn">): BookOfPersons {
-  async function ask(path: string, body?: object): Promise<{ answer: unknown; bookId: string | null }> {
-    const authorization = `Bearer ${await tokens.issueOwn("support")}`;
-    try {
-      const response = await fetch(bookUrl + path, {
-        headers: { authorization, ...(body && { "content-type": "application/json" }) },
-        ...(body && { method: "POST", body: JSON.stringify(body) }),
-        redirect: "error",
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      });
-      const text = await response.text();
-      if (response.status !== 200) throw new Error(`status ${response.status}: ${text.slice(0, 300)}`);
-      return { answer: JSON.parse(text), bookId: response.headers.get("book-id") };
-    } catch (error) {
-      throw new BookUnread(`${bookUrl} gave no answer: ${messageOf(error)}`, { cause: error });
-    }
-  }
+  const ask = async (path: string, body?: object) =>
+    await askBook(bookUrl, path, await tokens.issueOwn("support"), { body, timeoutMs: TIMEOUT_MS });
 
   return {
     async linkingId() {

@@ -5,7 +5,7 @@ import { invalidField, LINK_INVALID, ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../http/services.ts";
-import { linkNow } from "../persons/keep-linking.ts";
+import { linkNow } from "../persons/link-now.ts";
 import { confirmedCaller } from "../routes/confirmed-caller.ts";
 import { newToken } from "../tickets/tickets.ts";
 import { EMAIL_ROUTES } from "./contract.ts";

@@ -1,11 +1,16 @@
 // Routes for operators and game nodes. The entry point hides them.
+import type { Jobs } from "@quorumbook/server-kit";
 import { Registry } from "prom-client";
 import type { Server } from "../http/fastify-types.ts";
 import { RevocationsAnswer, RevocationsQuery } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import { listRevocations } from "../tokens/revocations.ts";
 
-export function operationsRoutes(app: Server, { accounts, accessTokens, sessions, metrics }: Services): void {
+export function operationsRoutes(
+  app: Server,
+  { accounts, accessTokens, sessions, metrics }: Services,
+  jobs: Jobs | undefined,
+): void {
   app.get("/healthz", { schema: { hide: true } }, async () => ({ status: "ok" }));
   // The error handler turns a store that cannot answer into a 503.
   app.get("/readyz", { schema: { hide: true } }, async () => {
@@ -20,6 +25,6 @@ export function operationsRoutes(app: Server, { accounts, accessTokens, sessions
   });
   app.get("/metrics", { schema: { hide: true } }, async (_request, reply) => {
     reply.type(Registry.PROMETHEUS_CONTENT_TYPE);
-    return await metrics.text();
+    return (await metrics.text()) + (jobs?.metrics() ?? "");
   });
 }

@@ -3,7 +3,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
-import { keepLinking } from "../../src/persons/keep-linking.ts";
+import { Jobs } from "@quorumbook/server-kit";
+import { jobsOf } from "../../src/jobs.ts";
 import { newToken } from "../../src/tickets/tickets.ts";
 import { refusalOf, refused, type Session, testServer } from "../fixtures.ts";
 
@@ -90,18 +91,14 @@ it("a reference stays while a break runs, so that one admin cannot let the same 
 });
 
 it("links are told at the start, before an idle pause, and a book that is still starting is no fault", async () => {
-  const closing = new AbortController();
-  onTestFinished(() => closing.abort());
   const seen: string[] = [];
   const catchUp = async () => {
     seen.push("asked");
     throw new Error("away");
   };
-  void keepLinking(
-    { linker: { catchUp } } as never,
-    { warn: () => seen.push("warned") } as never,
-    closing.signal,
-  );
+  const jobs = new Jobs("auth-server", () => seen.push("warned"));
+  onTestFinished(() => jobs.stop());
+  jobs.start(...jobsOf({ linker: { catchUp } } as never, {} as never, 60_000, {} as never));
   // Timers fire in the order of their times, however busy the machine is.
   await pause(100);
   expect(seen).toEqual(["asked"]);

@@ -10,6 +10,7 @@ import {
   type Segment,
   type SegmentDraft,
 } from "@quorumbook/betting-core";
+import type { Job } from "@quorumbook/server-kit";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import type { NodeFiles } from "./node-files.ts";
 import type { PeerFiles } from "./peer-files.ts";
@@ -53,8 +54,7 @@ export class Archivist {
   readonly #options: ArchivistOptions;
   readonly #pace: ArchivistPace;
   readonly #copies: SharedCopies | undefined;
-  readonly #stopping = new AbortController();
-  #loops: Promise<unknown> = Promise.resolve();
+  #stopping: AbortSignal | undefined;
   /** The segment that is due, and since when. All times in this class are monotonic milliseconds. */
   #due: { readonly number: number; readonly since: number } | undefined;
   #reported: { readonly plan: string; readonly at: number } | undefined;
@@ -93,38 +93,26 @@ export class Archivist {
     return this.#due === undefined ? 0 : performance.now() - this.#due.since;
   }
 
-  start(): void {
+  /** Each resolves to whether it has found something to do. */
+  get jobs(): Job[] {
     const copies = this.#copies;
-    this.#loops = Promise.all([
-      this.#repeat("write the next segment", () => this.#writeNext()),
-      this.#repeat("keep the archive's files", () => this.#keepFiles()),
-      copies &&
-        this.#repeat(
-          "keep the archive on the NATS servers",
-          async () => this.#options.log.status().ready && (await copies.work()),
-        ),
-    ]);
-  }
-
-  async stop(): Promise<void> {
-    this.#stopping.abort();
-    await this.#loops;
-  }
-
-  /** @param work resolves to whether it found something to do */
-  async #repeat(what: string, work: () => Promise<boolean>): Promise<void> {
-    const { signal } = this.#stopping;
-    let lastWarning = "";
-    while (!signal.aborted) {
-      const worked = await work().catch((error: unknown) => {
-        const warning = `cannot ${what}, and will try again: ${(error as Error).message}`;
-        if (!signal.aborted && warning !== lastWarning) this.#options.onWarning(warning);
-        lastWarning = warning;
-        return false;
-      });
-      if (worked) lastWarning = "";
-      await this.#sleep(worked ? 0 : this.#pace.idleMs).catch(() => undefined);
-    }
+    const job = (name: string, purpose: string, work: () => Promise<boolean>): Job => ({
+      name,
+      purpose,
+      subject: "disk",
+      everyMs: this.#pace.idleMs,
+      busyMs: 0,
+      run: (signal) => {
+        this.#stopping = signal;
+        return work();
+      },
+    });
+    const share = async () => this.#options.log.status().ready && (await copies?.work()) === true;
+    return [
+      job("archive", "write the next segment", () => this.#writeNext()),
+      job("archive-files", "keep the archive's files", () => this.#keepFiles()),
+      ...(copies ? [job("archive-copies", "keep the archive on the NATS servers", share)] : []),
+    ];
   }
 
   async #writeNext(): Promise<boolean> {
@@ -264,6 +252,6 @@ export class Archivist {
 
   /** @throws once the archivist stops */
   #sleep(ms: number): Promise<void> {
-    return sleep(ms, undefined, { signal: this.#stopping.signal });
+    return sleep(ms, undefined, { signal: this.#stopping });
   }
 }

@@ -23,12 +23,10 @@ export class NodeArchive {
   readonly #book: () => Book;
 
   /** Call it once the log is open: the lock on its folder keeps other processes out of the archive too. */
-  static async start(options: Omit<ArchivistOptions, "peers">): Promise<NodeArchive> {
+  static async open(options: Omit<ArchivistOptions, "peers">): Promise<NodeArchive> {
     await options.files.folder.removeUnfinished();
     await options.files.scan();
-    const archive = new NodeArchive(options);
-    archive.archivist.start();
-    return archive;
+    return new NodeArchive(options);
   }
 
   private constructor(options: Omit<ArchivistOptions, "peers">) {

@@ -2,7 +2,7 @@
 import { hash, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { Finding, freeBytesIn, problemOf, type Validity } from "@quorumbook/server-kit";
+import { Finding, freeBytesIn, type Jobs, problemOf, type Validity } from "@quorumbook/server-kit";
 import { type Static, Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
@@ -12,7 +12,7 @@ import type { SteadyClock } from "./steady-clock.ts";
 
 const ANSWER_MS_MAX = 800;
 /** A node waits four seconds for its auth-server. */
-const ACCOUNTS_MS_MAX = 4_500;
+const FINDINGS_MS_MAX = 4_500;
 /** The time that an operator names may be this far from the clock that is meant. */
 const NAMED_TIME_MS = 60_000;
 
@@ -58,14 +58,15 @@ export interface MachinesOptions {
   readonly urls: () => ReadonlyMap<string, URL>;
   readonly hasBackup: boolean;
   readonly postToAuth: PostToAuth;
+  readonly jobs: Pick<Jobs, "findings">;
 }
 
 interface Question {
   readonly ask: "machine";
   /** An operator says that it is this time. */
   readonly confirmedMs?: number | undefined;
-  /** Asks for the findings of the node's auth-server instead. A node of release 0.3.0 sends its usual report. */
-  readonly about?: "accounts";
+  /** Asks for the findings of the node's jobs and auth-server instead. A node of release 0.3.0 sends its usual report. */
+  readonly about?: "findings";
 }
 
 const QUESTION_START = '{"ask":"machine"';
@@ -84,27 +85,27 @@ export class Machines {
     if (!text.startsWith(QUESTION_START)) return undefined;
     const { about, confirmedMs } = JSON.parse(text) as Question;
     const answer =
-      about === "accounts" ? { findings: await this.#ownAccounts() } : await this.own(confirmedMs);
+      about === "findings" ? { findings: await this.#ownFindings() } : await this.own(confirmedMs);
     return Buffer.from(JSON.stringify(answer));
   }
 
-  /** Returns what each of these members hears from its auth-server. Those that do not say are left out. */
-  async accountsAt(nodeIds: readonly string[]): Promise<ReadonlyMap<string, readonly Finding[]>> {
+  /** Returns what each of these members finds in its jobs, and hears from its auth-server. Those that do not say are left out. */
+  async findingsAt(nodeIds: readonly string[]): Promise<ReadonlyMap<string, readonly Finding[]>> {
     const { log } = this.#options;
     const { nodeId: ownId } = log.status();
     const ask = async (nodeId: string) => {
-      if (nodeId === ownId) return [[nodeId, await this.#ownAccounts()] as const];
-      const question = { ask: "machine", about: "accounts" } as const;
-      const said = await this.#send(nodeId, question, ACCOUNTS_MS_MAX).catch(() => undefined);
+      if (nodeId === ownId) return [[nodeId, await this.#ownFindings()] as const];
+      const question = { ask: "machine", about: "findings" } as const;
+      const said = await this.#send(nodeId, question, FINDINGS_MS_MAX).catch(() => undefined);
       return isFindings(said) ? [[nodeId, said.findings] as const] : [];
     };
     const asked = new Set(log.ask === undefined ? [ownId] : [...nodeIds, ownId]);
     return new Map((await Promise.all([...asked].map(ask))).flat());
   }
 
-  async #ownAccounts(): Promise<readonly Finding[]> {
+  async #ownFindings(): Promise<readonly Finding[]> {
     const answer = await this.#options.postToAuth("check", {}).catch(() => undefined);
-    return isFindings(answer) ? answer.findings : [NO_ACCOUNTS];
+    return [...this.#options.jobs.findings(), ...(isFindings(answer) ? answer.findings : [NO_ACCOUNTS])];
   }
 
   /** @param confirmedMs if the machine's clock has jumped to this time, the node takes it */

@@ -27,8 +27,8 @@ beforeAll(async () => {
   await socket.closed;
   const { text } = await node.get("/metrics");
   for (const line of text.split("\n")) {
-    // Without a backup, its figure has a name but no values.
-    const found = /^(?:# TYPE (?=quorumbook_backup_))?([a-z_0-9]+)(?:\{(.*)\})? /.exec(line);
+    // Without a backup or an archive, their figures have names but no values.
+    const found = /^(?:# TYPE (?=quorumbook_(?:backup|job)_))?([a-z_0-9]+)(?:\{(.*)\})? /.exec(line);
     if (found === null) continue;
     const [, name = "", labels = ""] = found;
     const known = told.get(name) ?? new Set();
@@ -43,6 +43,7 @@ const ADDED = new Set(["job", "instance"]);
 /** Figures that need another member, a disk or a backup. */
 const NOT_IN_MEMORY = new Set([
   "quorumbook_backup_age_seconds",
+  "quorumbook_job_failing_seconds",
   "quorumbook_raft_persist_seconds_bucket",
   "quorumbook_raft_leader_changes_total",
 ]);

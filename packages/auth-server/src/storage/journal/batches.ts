@@ -1,7 +1,5 @@
 // Transactions do not commit in the order of their entries' ids, so no reader can follow those. Instead, committed entries are
 // sealed into batches, one after the other. A batch's id is its time, so that a database that was put back repeats none.
-import { setTimeout as pause } from "node:timers/promises";
-import type { FastifyBaseLogger } from "fastify";
 import { type Kysely, sql } from "kysely";
 import { guarded, inTransaction } from "../guard.ts";
 import type { Schema, SqlDatabase } from "../schema.ts";
@@ -9,7 +7,7 @@ import { ANY_TABLE, UNSEALED } from "./entries.ts";
 
 /** A backup that falls further behind needs a whole copy. Without a backup, this bounds the journal. */
 export const JOURNAL_KEPT_MS = 600_000;
-const TRIM_EVERY_MS = 60_000;
+export const TRIM_EVERY_MS = 60_000;
 const ROWS_AT_ONCE = 1_000;
 
 export async function lastBatchIn(db: Kysely<Schema>): Promise<number | undefined> {
@@ -80,17 +78,6 @@ export async function openJournal(database: SqlDatabase, now: number): Promise<v
   const entry = { batch: UNSEALED, table_name: ANY_TABLE, row_key: "" };
   await guarded(database, () => database.queries.insertInto("journal_entries").values(entry).execute());
   await sealBatch(database, now);
-}
-
-export async function keepTrimming(
-  database: SqlDatabase,
-  log: FastifyBaseLogger,
-  signal: AbortSignal,
-): Promise<void> {
-  while (await pause(TRIM_EVERY_MS, true, { signal, ref: false }).catch(() => false))
-    await trimJournal(database, Date.now()).catch((error: unknown) => {
-      if (!signal.aborted) log.warn({ err: error }, "could not trim the journal of the accounts");
-    });
 }
 
 /** The ids are literals, because each length of a list would be another prepared statement. */

@@ -19,7 +19,7 @@ export function checkRoutes(app: App, services: Services): void {
 
 async function check(services: Services, confirmedMs?: number) {
   const machines = await services.machines.all(confirmedMs);
-  const ofAccounts = merged(await services.machines.accountsAt([...machines.keys()]));
+  const ofAccounts = merged(await services.machines.findingsAt([...machines.keys()]));
   const { book } = services.machine;
   const found = [
     ...judgeRecords(book.clusterRecords(), services.clusterId),

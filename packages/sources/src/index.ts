@@ -19,6 +19,7 @@ export { type FileOptions, readSourceFile } from "./files/read-source-file.ts";
 export { tableAsText } from "./files/table-as-text.ts";
 export type { Listing, Live, Match, Result, Score, Sport } from "./match.ts";
 export { OpenQuestion } from "./open-question.ts";
+export { readSport } from "./sports/sport-words.ts";
 export { ask, BookError, listFixtures } from "./sync/book.ts";
 export {
   type ApplyOptions,

@@ -27,6 +27,8 @@ export interface Market {
   readonly period?: string | undefined;
   /** Decimal, and not yet rounded. Null is not offered. */
   readonly odds: readonly (number | null)[];
+  /** The source prices the two sides, and names no type. The sport says which market that is. */
+  readonly lacksDraw?: true | undefined;
   readonly margin?: number | undefined;
   /** Where the market stands, if that is not where its match does. */
   readonly place?: string | undefined;
@@ -39,6 +41,8 @@ export interface Result {
   readonly scoreAfterOvertime?: Score | undefined;
   readonly sets?: Score | undefined;
   readonly winner?: 1 | 2 | undefined;
+  /** The source says in words that nobody won. */
+  readonly isDrawn?: true | undefined;
   /** Card numbers or names, the winner first. A group of several is a tie. */
   readonly order?: readonly (readonly string[])[] | undefined;
 }
@@ -58,7 +62,7 @@ export interface Fault {
   readonly place: string;
   readonly text: string;
   /** The code of its remark. Default: `unreadable`. */
-  readonly code?: "extra_time";
+  readonly code?: "extra_time" | "contradiction";
 }
 
 export interface Match {
@@ -88,7 +92,7 @@ export interface Match {
   readonly markets?: readonly Market[] | undefined;
   /** Why the source's quotes give no price. */
   readonly unpriced?:
-    | { readonly code: "no_usable_quote" | "quotes_disagree"; readonly text: string }
+    | { readonly code: "no_usable_quote" | "quotes_disagree" | "sure_win"; readonly text: string }
     | undefined;
   /** When the source last changed what it says of this match. An older answer is ignored. */
   readonly updatedAt?: number | undefined;
@@ -113,6 +117,8 @@ export interface Listing {
   readonly origin: "own" | "sheet" | "published";
   /** Whose ids its matches have. Books store this name, so it never changes. */
   readonly source?: string | undefined;
+  /** Without folders. It may show the sport. */
+  readonly fileName?: string | undefined;
   /** Set if the source has only one sport. */
   readonly sport?: Sport | undefined;
   readonly matches: readonly Match[];

@@ -53,6 +53,7 @@ function pairsOf(origin: Listing["origin"], book: Partial<Fixture>[], matches: M
         state: "scheduled",
         sport: "football",
         season: "2027/28",
+        gameIds: [at + 1],
         ...one,
       }) as Fixture,
   );
@@ -291,6 +292,53 @@ test.each<Case>([
     [row(AB, -1, WON), row(AB, -1)],
     "listed_twice, listed_twice",
   ],
+  [
+    "a second id within the shortest match is the same",
+    [],
+    [row(AB, 1 + 1.5 * HOUR, { ref: "8" }), row(AB, 1, { ref: "7" })],
+    "second_id, new",
+    "listed_twice, new",
+  ],
+  [
+    "in a shorter sport it is another",
+    [],
+    [0, 1.5].map((hours) => row(AB, 1 + hours * HOUR, { ref: `${hours}`, sport: "esports" })),
+    "new, new",
+  ],
+  [
+    "and so it is in another round",
+    [],
+    [0, 1].map((hours) => row(AB, 1 + hours * HOUR, { round: `${hours}` })),
+    "new, new",
+  ],
+  [
+    "the result may come under the second id",
+    [has(AB, -1, idOf("7"))],
+    [row(AB, -1, { ref: "7" }), row(AB, -1 + HOUR / 15, { ref: "8", ...WON })],
+    "second_id, 1 by day",
+    "listed_twice, listed_twice",
+  ],
+  [
+    "two ids with two results wait",
+    [has(AB, -1)],
+    [row(AB, -1, { ref: "7", ...WON }), row(AB, -1, { ref: "8", result: { state: "final", score: [0, 1] } })],
+    "listed_twice, second_id",
+    "listed_twice, listed_twice",
+  ],
+  [
+    "twins that are both on offer each get their result",
+    [has(AB, -1, idOf("7")), has(AB, -1, idOf("8"))],
+    ["7", "8"].map((ref) => row(AB, -1, { ref, ...WON })),
+    "1 by id, 2 by id",
+  ],
+  [
+    "a fixture under other is found in its own sport",
+    [has(AB, 1, { sport: "other" })],
+    [row(AB, 1, { sport: "rugby" })],
+    "1 by day",
+  ],
+  ["so is one under football", [has(AB, 1)], [row(AB, 1, { sport: "handball" })], "1 by day"],
+  ["but not at another hour", [has(AB, 1)], [row(AB, 1 + HOUR, { sport: "handball" })], "new"],
   ["swapped sides wait", [has(AB, 1)], [row("Birch v Amber", 1)], "sides_swapped"],
 
   [

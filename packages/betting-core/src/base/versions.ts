@@ -157,6 +157,8 @@ export const SINCE = {
   storeBudget: 5,
   /** The machines of a cluster keep their sealed settings in the book. */
   clusterRecords: 5,
+  /** A fixture that gets another sport loses its model, and takes the other names and the looks of its teams along. */
+  changedSports: 5,
   /** The rule `risk`. */
   risk: 5,
 } as const;

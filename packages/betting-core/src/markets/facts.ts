@@ -3,7 +3,7 @@
 import { present } from "../base/present.ts";
 import type { UnixMillis } from "../base/units.ts";
 import { type FieldFault, isGradedByOrder, type MarketKind, type Period, placesOf } from "./market-kind.ts";
-import type { Sport } from "./sport.ts";
+import { SPORT, type Sport } from "./sport.ts";
 import { MARKETS } from "./market-types.ts";
 
 /** Goals of the home side and of the away side. */
@@ -162,6 +162,7 @@ export function factsFault(asked: ReportedFacts, fixture: GradedFixture): FieldF
     return { path: "facts.startsAt", message: `Facts with the state ${asked.state} take no startsAt.` };
   return (
     scoresFault(facts) ??
+    tooHighFault(facts, fixture.sport) ??
     orderFault(facts.order ?? [], fixture.participants) ??
     winnerFault(facts, fixture) ??
     (facts.state === "final" ? missingFault(facts, fixture) : unfinishedFault(asked))
@@ -186,9 +187,16 @@ function scoresFault(facts: Facts): FieldFault | undefined {
   return fault("scoreAfterOvertime", `Must include the goals of regular time, ${score?.join("-")}.`);
 }
 
+function tooHighFault({ score }: Facts, sport: Sport): FieldFault | undefined {
+  const { counts, most } = SPORT[sport].score;
+  return isAbove(score, [most, most])
+    ? fault("score", `The score counts ${counts} in this sport, so a side can have at most ${most}.`)
+    : undefined;
+}
+
 function winnerFault(
   facts: Facts,
-  { participants, namesQualifier = false }: GradedFixture,
+  { participants, sport, namesQualifier = false }: GradedFixture,
 ): FieldFault | undefined {
   const { state, winner, order = [] } = facts;
   if (winner === undefined) return undefined;
@@ -196,6 +204,7 @@ function winnerFault(
   if (!isWithin(winner, 1, 2)) return fault("winner", "Must be 1 for the home side or 2 for the away side.");
   if (order[0] !== undefined && order[0].join() !== String(winner))
     return fault("winner", `Side ${winner} is not first in the order of finish.`);
+  if (SPORT[sport].score.decidedBy === "winner") return undefined;
   const [home, away] = lastScore(facts) ?? [0, 0];
   const hasLost = winner === 1 ? home < away : away < home;
   return state === "final" && hasLost && !namesQualifier
@@ -237,11 +246,30 @@ function missingFault(facts: Facts, { markets, sport }: GradedFixture): FieldFau
 
 /** The first field that a market needs, and that final facts lack. An order of finish can also be too short. */
 export function fieldLacked(market: MarketKind, facts: Facts, sport: Sport): NeededField | undefined {
+  if (followsNamedWinner(market, sport)) return leadByName(facts) === undefined ? "winner" : undefined;
   const isShort = isGradedByOrder(market) && (facts.order?.flat().length ?? Infinity) < placesOf(market);
   return (
     fieldsNeeded(market, facts, sport).find((field) => facts[field] === undefined) ??
     (isShort ? "order" : undefined)
   );
+}
+
+/** The final facts that grade a market. Where the score does not tell who won, the named winner takes its place. */
+export function factsForMarket(market: MarketKind, facts: Facts, sport: Sport): Facts {
+  const score = facts.state === "final" && followsNamedWinner(market, sport) ? leadByName(facts) : undefined;
+  return score === undefined ? facts : { state: "final", score };
+}
+
+function followsNamedWinner({ type, period }: MarketKind, sport: Sport): boolean {
+  const { lines, followsGoals, gradedBy } = MARKETS[type];
+  const asksWhoLeads = lines === "none" && !followsGoals && gradedBy !== "bothScores";
+  return SPORT[sport].score.decidedBy === "winner" && asksWhoLeads && period === undefined;
+}
+
+/** 1-0 or 0-1 for a winner, and 1-1 if both sides share the first place. */
+function leadByName({ winner, order }: Facts): Score | undefined {
+  const first = winner === undefined ? order?.[0] : [winner];
+  return first && [Number(first.includes(1)), Number(first.includes(2))];
 }
 
 /** Says that a market needs this field. */
@@ -268,7 +296,7 @@ function fieldsNeeded({ type, period }: MarketKind, facts: Facts, sport: Sport):
   if (gradedBy === "bothScores") return ["score", "halfTime"];
   if (gradedBy === "score") return [period === undefined ? "score" : FIELD_OF_PERIOD[period]];
   // A cup match always has a winner. In tennis, the loser may have won more games.
-  const last = sport === "tennis" ? facts.sets : lastScore(facts);
+  const last = SPORT[sport].score.decidedBy === "sets" ? facts.sets : lastScore(facts);
   return last === undefined || (sport === "football" && last[0] === last[1]) ? ["winner"] : [];
 }
 

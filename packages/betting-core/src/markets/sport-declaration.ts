@@ -12,6 +12,8 @@ interface ScoreDeclaration {
   readonly decidedBy: "score" | "sets" | "winner";
   /** Whether a level league match goes on, so that a published score includes overtime. */
   readonly withOvertime: boolean;
+  /** Whether 0-0 is a likely result. Otherwise a file means by it that the match has not been played. */
+  readonly canBeNil: boolean;
 }
 
 /**

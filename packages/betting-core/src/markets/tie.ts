@@ -2,7 +2,7 @@
 
 import { type Facts, lastScore } from "./facts.ts";
 import { asksWhoWon, type FieldFault, isGradedByOrder, type MarketKind } from "./market-kind.ts";
-import type { Sport } from "./sport.ts";
+import { SPORT, type Sport } from "./sport.ts";
 
 /** The place of a fixture in its tie. */
 export interface Tie {
@@ -87,8 +87,9 @@ export function winnerOf(part: TiePart | undefined, sport: Sport): 1 | 2 | undef
   if (!part?.facts) return undefined;
   const { winner, order, sets } = part.facts;
   const first = order?.[0]?.length === 1 ? order[0][0] : undefined;
-  // In tennis, the loser may have won more games.
-  const lead = sport === "tennis" && sets === undefined ? undefined : leadOf(part);
+  const { decidedBy } = SPORT[sport].score;
+  const lead =
+    decidedBy === "score" || (decidedBy === "sets" && sets !== undefined) ? leadOf(part) : undefined;
   return seen(part, winner ?? first) ?? sideAhead(lead ?? 0);
 }
 

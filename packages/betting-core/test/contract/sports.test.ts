@@ -1,6 +1,7 @@
 // Sports that need more than the score of 90 minutes. One entry of facts settles each.
 
 import { expect, it } from "vitest";
+import { SPORTS } from "../../src/index.ts";
 import { deskWith, type Fields, KICK_OFF, type Market, market, match, RESULT, race } from "./desk.ts";
 
 const WINNER = market("winner", [1.9, 1.9]);
@@ -57,6 +58,21 @@ it.each<[string, string, Market[], Fields<"recordFacts">["facts"], string[]]>([
     { state: "abandoned", score: [9, 5], sets: [1, 0], winner: 2 },
     ["lost won", "void void", "void void", "void void"],
   ],
+  [
+    "cricket whose winner has fewer runs",
+    "cricket",
+    [WINNER, RESULT, market("total", [1.9, 1.9], 300.5)],
+    { state: "final", score: [214, 171], winner: 2 },
+    ["lost won", "lost lost won", "won lost"],
+  ],
+  [
+    "a draw in cricket",
+    "cricket",
+    [WINNER, RESULT],
+    { state: "final", score: [600, 410], order: [[1, 2]] },
+    ["void void", "lost won lost"],
+  ],
+  ["volleyball over five sets", "volleyball", [WINNER], { state: "final", score: [5, 0] }, ["won lost"]],
 ])("settles %s", (_, sport, markets, facts, grades) => {
   const desk = deskWith(match(markets, { sport }));
   expect(desk.record(facts).markets.map((each) => each.grades?.join(" "))).toEqual(grades);
@@ -67,6 +83,8 @@ it.each<[string, string, Fields<"recordFacts">["facts"]]>([
   ["winner", "football", { state: "final", score: [1, 1], scoreAfterOvertime: [2, 1], winner: 2 }],
   ["winner", "tennis", { state: "final", score: [18, 14], sets: [1, 2], winner: 1 }],
   ["winner", "tennis", { state: "final", score: [18, 14] }],
+  ["winner", "cricket", { state: "final", score: [214, 171] }],
+  ["score", "volleyball", { state: "final", score: [6, 0] }],
   ["scoreAfterOvertime", "iceHockey", { state: "final", score: [2, 2], scoreAfterOvertime: [1, 0] }],
   ["startsAt", "football", { state: "final", score: [1, 0], startsAt: KICK_OFF }],
 ])("names %s as the fault of these facts in %s: %j", (field, sport, facts) => {
@@ -95,3 +113,23 @@ it("a race has card numbers, while its order of finish has positions", () => {
   desk.record({ state: "final", order: [[2]] });
   expect([desk.book.fixture(1)?.numbers, desk.game(1).winner]).toEqual([[1, 4, 7], "opt2"]);
 });
+
+it.each(SPORTS)("in %s, a result can simply name the winner", (sport) => {
+  const desk = deskWith(match([WINNER], { sport }));
+  expect(desk.record({ state: "final", winner: 2 }).markets[0]?.grades).toEqual(["lost", "won"]);
+});
+
+it.each([
+  [4, "book_version", "invalid_request"],
+  [5, "accepted", "accepted"],
+])(
+  "a book of version %i answers %s to rugby, and %s to a modelled match that changes its sport",
+  (version, toRugby, toChange) => {
+    const desk = deskWith(match([{ type: "1x2", pricing: {} }], { model: { expectedGoals: [1.5, 1.2] } }), {
+      version,
+    });
+    expect(desk.answer("putFixture", match([WINNER], { ref: "other", sport: "rugby" }))).toBe(toRugby);
+    expect(desk.answer("putFixture", match([WINNER], { sport: "iceHockey" }))).toBe(toChange);
+    expect(desk.book.fixture(1)?.main?.id).toBe(version === 5 ? 3 : 1);
+  },
+);

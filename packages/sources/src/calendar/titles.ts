@@ -15,6 +15,7 @@ export interface Title {
   readonly unread: readonly string[];
   /** A dash or "at" stands between its sides, as it does in the titles of many other events. */
   readonly isWeak?: boolean;
+  readonly isAwayFirst?: boolean;
 }
 
 const TITLE_LENGTH_MAX = 500;
@@ -23,7 +24,7 @@ const TAG = /\[[^\]]*\]|\((?:H|A|Home|Away|Heim|Auswärts)\)/gi;
 const AWAY_TAG = /^.(a|away|auswärts).$/i;
 const SCORE_BETWEEN = / (\d{1,3} ?[-–:] ?\d{1,3}) /;
 const SCORE_BEHIND = / \((\d{1,3} ?[-–:] ?\d{1,3})\)$| (\d{1,3}[-–]\d{1,3})$/;
-const VERSUS = / (?:vs?\.?|versus) /i;
+const VERSUS = / (?:vs?\.?|versus|v\/s) /i;
 const VISITS = / @ | at /;
 const DASH = / [-–—] /;
 const BETWEEN_PARTS = / [|•·] |: /;
@@ -97,6 +98,7 @@ function usualSides(text: string, tags: readonly string[]): Sides | undefined {
     participants: separator === VISITS ? sides.toReversed() : sides,
     competition,
     unread: others.filter((part) => part !== competition),
+    isAwayFirst: separator === VISITS,
     isWeak: separator !== VERSUS && !text.includes(" @ "),
   };
 }

@@ -200,7 +200,8 @@ export class FeedSync {
   /** A row in doubt changes nothing. If it may mean a fixture of this feed, betting on that stops. */
   async #holdMatch(match: Match, pair: Pair, context: FeedContext) {
     const { fixture, doubt } = pair;
-    const finding = unsure(doubt?.text ?? "");
+    if (!doubt?.isRefusal) return { fixture: undefined, finding: {} };
+    const finding = unsure(doubt.text);
     const isOwn = fixture?.feed?.name === context.name && !isOver(fixture);
     if (!isOwn || match.start === undefined) {
       const matters = this.#isSoon(match, context.now) || (fixture !== undefined && !isOver(fixture));

@@ -4,17 +4,26 @@ import { titleKey } from "@quorumbook/server-kit/text";
 /** Each list begins with the title that the manual uses. Where a sheet has several of a list, the first counts. */
 const TITLES = {
   ref: "ref matchid fixtureid eventid id uid",
-  competition: "competition competitionname league tournament tournamentname div division liga",
-  sport: "sport",
-  home: "home hometeam hometeamname homeside team1 country1 teama heim heimmannschaft local mandante",
-  away: "away awayteam awayteamname awayside team2 country2 teamb visitor visitors gast gastmannschaft visitante",
+  competition:
+    "competition competitionname league tournament tournamentname div division liga wettbewerb competición compétition campionato",
+  sport: "sport sportart deporte",
+  home: "home hometeam hometeamname homeside team1 country1 teama heim heimmannschaft local mandante teamhome homeneutral player1 mannschaft1 heimteam equipolocal casa squadracasa domicile thuis thuisteam hemmalag",
+  away: "away awayteam awayteamname awayside team2 country2 teamb visitor visitors gast gastmannschaft visitante teamaway visitorteam visitingteam visitorneutral player2 mannschaft2 gastteam auswärts equipovisitante ospite squadraospite trasferta extérieur visiteur uit uitteam bortalag",
+  sides:
+    "sides match fixture matchup teams game event subject begegnung partie paarung spiel partido encuentro partita rencontre wedstrijd jogo",
+  opponent: "opponent opponents opposition opp gegner rival avversario adversaire tegenstander",
+  team: "team tm mannschaft equipo squadra équipe",
+  homeOrAway: "homeoraway",
+  scored: "scored for gf pf goalsfor pointsfor teamscore",
+  conceded: "conceded against ga pa goalsagainst pointsagainst opponentscore oppscore",
+  wonOrLost: "wonorlost wl",
   participants: "participants runners",
   numbers: "numbers",
   name: "name",
   startsAt:
     "startsat start kickoff kickoffdate datetime dateutc utcdate dategmt commencetime starttime kickofftime",
-  date: "date matchdate datum fecha",
-  time: "time matchtime ko kickoff kickofftime starttime start timeutc uhrzeit zeit hora",
+  date: "date matchdate datum fecha gamedate gameday scheduledate startdate data",
+  time: "time matchtime ko kickoff kickofftime starttime start timeutc uhrzeit zeit hora gametime startet timeet ora heure tijd tid",
   provisional: "provisional",
   inPlay: "inplay",
   delayMs: "delayms",
@@ -26,23 +35,29 @@ const TITLES = {
   period: "period",
   odds: "odds",
   margin: "margin",
-  score: "score result ft fulltime finalscore ergebnis",
-  homeGoals: "homegoals homescore hometeamscore hometeamgoalcount fthg hg",
-  awayGoals: "awaygoals awayscore awayteamscore awayteamgoalcount ftag ag",
-  halfTime: "halftime ht halftimescore",
+  score: "score result ft fulltime finalscore ergebnis resultado risultato résultat resultat uitslag",
+  homeGoals:
+    "homegoals homescore hometeamscore hometeamgoalcount fthg hg scorehome homepoints homepts score1 team1score t1score toreheim",
+  awayGoals:
+    "awaygoals awayscore awayteamscore awayteamgoalcount ftag ag scoreaway awaypoints awaypts visitorscore visitorpts visitorgoals score2 team2score t2score toregast",
+  halfTime: "halftime ht halftimescore halbzeit halbzeitergebnis",
   homeHalf: "hthg",
   awayHalf: "htag",
   overtime: "scoreafterovertime overtime",
-  sets: "sets",
-  winner: "winner",
+  sets: "sets sätze",
+  winner: "winner winningteam matchwinner sieger ganador vincitore vainqueur",
   order: "order",
   state: "state status",
   season: "season saison temporada",
-  round: "round roundnumber matchday gameweek spieltag jornada",
+  round:
+    "round roundnumber matchday gameweek spieltag jornada week wk matchweek scheduleweek runde giornata journée rodada",
   group: "group",
 } as const;
 
 export type Column = keyof typeof TITLES;
+
+/** These mean something only in a list of one team's opponents. */
+const OF_ONE_TEAM: readonly Column[] = ["opponent", "team", "homeOrAway", "scored", "conceded", "wonOrLost"];
 
 /** Markets with a column for each outcome. The first bookmaker that has all prices of a row gives them. */
 export const PRICE_COLUMNS: readonly {
@@ -64,6 +79,18 @@ export const PRICE_COLUMNS: readonly {
         `${by}d`,
         `${by}a`,
       ]),
+    ],
+  },
+  // These count only in a sheet that has no column for the draw.
+  {
+    type: "winner",
+    choices: [
+      ["1", "2"],
+      ["odds1", "odds2"],
+      ["homeodds", "awayodds"],
+      ["oddshome", "oddsaway"],
+      ["homemoneyline", "awaymoneyline"],
+      ["homeml", "awayml"],
     ],
   },
   {
@@ -94,6 +121,10 @@ export function keyOfMeaning(meaning: string): string {
   return meaning === "ignore" ? "" : titleKey(meaning);
 }
 
+export function isTitleOf(column: Column, key: string): boolean {
+  return TITLES[column].split(" ").includes(key);
+}
+
 /** The place of each column that the header has. */
 export function placeColumns(keys: readonly string[]): Map<Column, number> {
   const places = new Map<Column, number>();
@@ -106,6 +137,9 @@ export function placeColumns(keys: readonly string[]): Map<Column, number> {
     const place = free.find((one) => one >= 0 && ![...places.values()].includes(one));
     if (place !== undefined) places.set(column, place);
   }
+  const hasBoth = places.has("participants") || (places.has("home") && places.has("away"));
+  if (hasBoth) places.delete("sides");
+  if (hasBoth || !places.has("opponent")) for (const column of OF_ONE_TEAM) places.delete(column);
   return places;
 }
 
@@ -113,6 +147,8 @@ export function placeColumns(keys: readonly string[]): Map<Column, number> {
 export function namesMatches(keys: readonly string[]): boolean {
   const places = placeColumns(keys);
   if (places.has("participants") || (places.has("home") && places.has("away"))) return true;
+  if ((places.has("sides") || places.has("opponent")) && (places.has("date") || places.has("startsAt")))
+    return true;
   const results = ["score", "homeGoals", "halfTime", "order", "state"] as const;
   return (
     (keys.includes("ref") && places.size > 1) || (places.has("ref") && results.some((one) => places.has(one)))

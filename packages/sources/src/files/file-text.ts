@@ -7,8 +7,11 @@ const WESTERN_SOURCES = /^Div,Date,|"matchID"/;
  * What other encodings look like when they are read as Windows-1252: signs and rare letters where they have letters
  * of their own, or whole words without a plain letter.
  */
-const NOT_WESTERN = /[^\t\n\r -~À-ÏÑ-ÖØ-Üß-ïñ-öø-ü\u00A0ºª£€–—‘’“”…]|[À-ü]{3}|[ÂÃÄÅ][^ -~À-ü]/;
-const ACCENTED_WORD = /\p{L}{0,20}[À-ü]\p{L}{0,20}/u;
+const NOT_WESTERN = /[^\t\n\r -~À-ÏÑ-ÖØ-Üß-ïñ-öø-ü\u00A0ºª£€–—‘’“”…´°§„•«»]|[À-ü]{3}|[ÂÃÄÅ][^ -~À-ü]/;
+/** A western list may name a referee from abroad. Another encoding has odd letters far more often. */
+const USUAL_PER_ODD = 20;
+const ODD_LETTERS_MAX = 100;
+const ACCENTED_WORD = /\p{L}{0,20}[^\s!-~]\p{L}{0,20}/u;
 
 /** @returns with the text, a note if a person should check its letters @throws InputError */
 export function textOfFile(file: Uint8Array | string): { text: string; notes: string[] } {
@@ -18,8 +21,12 @@ export function textOfFile(file: Uint8Array | string): { text: string; notes: st
     if (typeof file === "string") throw error;
     const western = new TextDecoder("windows-1252").decode(file);
     if (WESTERN_SOURCES.test(western.slice(0, 200))) return { text: decodeText(western), notes: [] };
-    if (NOT_WESTERN.test(western)) throw error;
-    const [example] = ACCENTED_WORD.exec(western) ?? ["a name"];
+    const [before = "", ...odd] = western.split(NOT_WESTERN, ODD_LETTERS_MAX + 2);
+    const needed = odd.length * USUAL_PER_ODD;
+    if (odd.length > ODD_LETTERS_MAX || western.split(/[À-ü]/, needed + 1).length <= needed) throw error;
+    const [example] = ACCENTED_WORD.exec(western.slice(odd.length > 0 ? before.lastIndexOf(" ") + 1 : 0)) ?? [
+      "a name",
+    ];
     const note = `Its letters are read as Windows-1252. If ${example} is misspelt, save the file as UTF-8.`;
     return { text: decodeText(western), notes: [note] };
   }

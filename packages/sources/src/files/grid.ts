@@ -8,10 +8,9 @@ import {
   HEADER_WITHIN_ROWS,
   InputError,
   likelyHeader,
-  someOf,
 } from "@quorumbook/server-kit/text";
-import { type FormOptions, UnclearForm } from "../file-form.ts";
-import { hasDate, isHeader, layoutOf } from "./header.ts";
+import type { FormOptions } from "../file-form.ts";
+import { hasDate, isHeader, layoutOf, withoutSides } from "./header.ts";
 import type { Row } from "./sheet-rows.ts";
 import { unknownFile } from "./unknown-file.ts";
 
@@ -59,8 +58,7 @@ export function withoutHeader(top: readonly Row[], options: FormOptions): InputE
   const grid = gridOfRows(top.slice(at));
   if (hasDate(grid.header))
     return new InputError("this is a table without a header. Add a first row such as date,time,home,away");
-  const reason = `this is a table whose columns (${someOf(grid.header, 8, 30)}) are not understood: none is known as the home side and the visitors`;
-  return new UnclearForm(reason, layoutOf(grid, options).form);
+  return withoutSides(grid.header, layoutOf(grid, options).form);
 }
 
 export function textOfValue(value: unknown): string {

@@ -1,10 +1,11 @@
 // What each column of a sheet holds: by what a person has said, else by its title and its cells.
-import { columnNames, placeAnswers, placeOfColumn, titleKey } from "@quorumbook/server-kit/text";
+import { columnNames, placeAnswers, placeOfColumn, someOf, titleKey } from "@quorumbook/server-kit/text";
 import { type FileForm, type FormOptions, UnclearForm } from "../file-form.ts";
 import { refOfId } from "../text/names.ts";
 import { readOdds } from "../text/odds.ts";
 import { COLUMN_MEANINGS, keyOfMeaning, namesMatches, placeColumns, PRICE_COLUMNS } from "./columns.ts";
 import type { Grid } from "./grid.ts";
+import { keysByCells } from "./keys-by-cells.ts";
 import type { Layout, Row } from "./sheet-rows.ts";
 
 const DATE = /^\d{1,4}[-/.]\d\d?[-/.]\d/;
@@ -27,9 +28,13 @@ export function layoutOf(grid: Grid, options: FormOptions): { layout: Layout; fo
   const { header, headerRow, rows, separator } = grid;
   placeAnswers(header, options.columns ?? {}, COLUMN_MEANINGS);
   const said = saidOf(header, options);
-  const keys = withoutNumericSides(keysOf(header, said), said, rows.slice(0, ROWS_SAMPLED));
+  const keys = keysByCells(
+    withoutNumericSides(keysOf(header, said), said, rows.slice(0, ROWS_SAMPLED)),
+    said,
+    rows,
+  );
   const places = placeColumns(keys);
-  const prices = PRICE_COLUMNS.map(({ type, line, choices }) => ({
+  const priced = PRICE_COLUMNS.map(({ type, line, choices }) => ({
     type,
     line,
     linePlace: typeof line === "string" ? keys.indexOf(line) : -1,
@@ -37,9 +42,13 @@ export function layoutOf(grid: Grid, options: FormOptions): { layout: Layout; fo
       .map((titles) => titles.map((title) => keys.indexOf(title)))
       .filter((all) => !all.includes(-1)),
   }));
+  const hasDraw = priced.some(({ type, choices }) => type === "1x2" && choices.length > 0);
+  // A box score numbers its periods 1, 2, 3.
+  const prices = priced.filter(({ type }) => type !== "winner" || !(hasDraw || keys.includes("3")));
   const meanings = new Map<number, string>([...places].map(([column, place]) => [place, column]));
   for (const { type, linePlace, choices } of prices) {
-    const outcomes = { "1x2": ["1", "X", "2"], total: ["over 2.5", "under 2.5"] }[type] ?? [];
+    const outcomes =
+      { "1x2": ["1", "X", "2"], winner: ["1", "2"], total: ["over 2.5", "under 2.5"] }[type] ?? [];
     for (const all of choices) all.forEach((place, at) => meanings.set(place, outcomes[at] ?? "odds"));
     if (choices.length > 0 && linePlace >= 0) meanings.set(linePlace, "line");
   }
@@ -54,6 +63,7 @@ export function layoutOf(grid: Grid, options: FormOptions): { layout: Layout; fo
       meaning: said.get(place) ?? meanings.get(place),
     })),
   };
+  if (!namesMatches(keys)) throw withoutSides(header, form);
   const twice = [...places.values()].find((place) => keys.lastIndexOf(keys[place] ?? "") !== place);
   if (twice !== undefined)
     throw new UnclearForm(
@@ -61,6 +71,11 @@ export function layoutOf(grid: Grid, options: FormOptions): { layout: Layout; fo
       form,
     );
   return { layout: { header, keys, places, prices, unread, separator }, form };
+}
+
+export function withoutSides(header: readonly string[], form: FileForm): UnclearForm {
+  const reason = `this is a table whose columns (${someOf(header, 8, 30)}) are not understood: none is known as the home side and the visitors`;
+  return new UnclearForm(reason, form);
 }
 
 function formKey(header: readonly string[]): string {

@@ -1,9 +1,11 @@
 // What is known of the tables that others publish, beyond the titles of their columns.
+import type { Sport } from "../match.ts";
 import type { TimeOptions } from "../text/starts.ts";
 import type { Column } from "./columns.ts";
 
 export interface Publisher {
   readonly format: string;
+  readonly sport?: Sport;
   readonly times: TimeOptions;
   readonly competition?: string | undefined;
   /** The name for what the column of the competition says. */
@@ -42,7 +44,7 @@ export function publisherOf(keys: readonly string[], fileName = ""): Publisher |
   const has = (...titles: string[]) => titles.every((title) => keys.includes(title));
   if (has("div", "date", "hometeam", "awayteam") || has("country", "league", "home", "away", "avgch")) {
     const times = { zone: "Europe/London", dateOrder: "dmy" } as const;
-    return { format: "a table of football-data.co.uk", times, competitions: DIVISIONS };
+    return { format: "a table of football-data.co.uk", sport: "football", times, competitions: DIVISIONS };
   }
   if (has("matchnumber", "roundnumber", "hometeam", "awayteam")) {
     // The file's name has the competition and the zone: epl-2025-UTC.csv, epl-2025-GMTStandardTime.csv.
@@ -60,7 +62,7 @@ export function publisherOf(keys: readonly string[], fileName = ""): Publisher |
   }
   if (has("hometeam", "awayteam", "homescore", "tournament", "neutral")) {
     const mayCountExtraTime: Publisher["mayCountExtraTime"] = (cell) => cell("competition") !== "Friendly";
-    return { format: "the table of international results", times: {}, mayCountExtraTime };
+    return { format: "the table of international results", sport: "football", times: {}, mayCountExtraTime };
   }
   return undefined;
 }

@@ -9,6 +9,7 @@ import { isOddsApi, readOddsApi } from "../formats/odds-api.ts";
 import { isOpenfootball, readOpenfootball } from "../formats/openfootball.ts";
 import { isOpenLigaDb, readOpenLigaDb } from "../formats/openligadb.ts";
 import type { Listing, Sport } from "../match.ts";
+import { readSport } from "../sports/sport-words.ts";
 import type { TimeOptions } from "../text/starts.ts";
 import { isWorkbook, textOfFile } from "./file-text.ts";
 import { gridOfObjects, gridOfText, withoutHeader } from "./grid.ts";
@@ -24,6 +25,8 @@ export interface FileOptions extends TimeOptions, FormOptions {
   readonly competition?: string | undefined;
   /** The sport of matches that name none. */
   readonly sport?: Sport | undefined;
+  /** Whose matches these are, in a sheet that names only the opponents. */
+  readonly team?: string | undefined;
 }
 
 /** Text that was copied from a chat or a manual may stand between such lines. */
@@ -58,15 +61,16 @@ export async function readSourceFile(file: Uint8Array | string, options: FileOpt
   const matches = listing.matches.map((match) => ({
     ...match,
     competition: options.competition ?? match.competition,
-    sport: match.sport ?? options.sport,
+    sport: match.sport ?? (listing.fixtures === undefined ? options.sport : undefined),
   }));
-  return { ...listing, matches };
+  return { ...listing, matches, fileName: options.name };
 }
 
 async function readListing(file: Uint8Array | string, options: FileOptions): Promise<Listing> {
   if (isWorkbook(file)) {
     const { gridOfWorkbook } = await import("../workbook/grid-of-workbook.ts");
     const grid = gridOfWorkbook(file, {
+      repeatsMerged: true,
       isHeader: (cells) => isHeader(cells, options),
       refuse: (top) => withoutHeader(top, options),
     });
@@ -131,6 +135,7 @@ function readOwnJson(json: unknown): Listing {
   const matches = fixtures.map((fixture, at) => ({
     place: `/fixtures/${at}`,
     ref: textAt(fixture, "ref"),
+    sport: readSport(textAt(fixture, "sport")),
     participants: listAt(fixture, "participants").map((name) => textAt(name, "")),
   }));
   return {

@@ -37,10 +37,15 @@ function marketOfRow(row: SheetRows): Market | undefined {
       "odds of one kind with blanks between them, such as 1.95 3.6 4.1, 19/20 13/5 3/1 or -105 +260 +310",
     read: (text) => readPrices(text.split(" ").map(plainNumber), row.layout.separator),
   });
-  const isPlain =
-    !row.layout.places.has("type") && !row.layout.places.has("participants") && odds.length === 3;
+  const isPlain = !row.layout.places.has("type") && !row.layout.places.has("participants");
+  const lacksDraw = isPlain && odds.length === 2;
   return {
-    type: isPlain ? "1x2" : row.required("type", oneOf(MARKET_TYPES)),
+    ...(lacksDraw && { lacksDraw }),
+    type: lacksDraw
+      ? "winner"
+      : isPlain && odds.length === 3
+        ? "1x2"
+        : row.required("type", oneOf(MARKET_TYPES)),
     line: row.optional("line", lineType(row)),
     period: row.optional("period", PERIODS),
     odds,
@@ -67,6 +72,7 @@ function marketOfColumns(
   const odds = readPrices(texts.map(plainNumber), separator);
   if (odds === undefined)
     throw new InputError(`"${texts.join(" ")}" mixes fractions and whole numbers. Write 2/1 or 2.0 for a 2`);
+  if (type === "winner") return { type, odds, lacksDraw: true };
   if (typeof line !== "string") return { type, line, odds };
   const ownLine = match.optional(linePlace, lineType(match));
   return ownLine === undefined ? undefined : { type, line: ownLine, odds };

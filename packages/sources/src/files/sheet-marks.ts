@@ -27,7 +27,11 @@ export function withNotes(match: Match, { layout, rows }: SheetRows): Match {
       const where = `row ${number}, column ${layout.header[place]}`;
       const { mark, rest } = takeMark(text.slice(0, NOTE_LENGTH_MAX));
       const isOff = mark === "postponed" || mark === "cancelled";
-      if (EXTRA_TIME_TITLE.test(layout.keys[place] ?? "") || mark === "extraTime") {
+      if (
+        EXTRA_TIME_TITLE.test(layout.keys[place] ?? "") ||
+        mark === "extraTime" ||
+        /^(\d?OT|SO)$/.test(text)
+      ) {
         if (match.result?.scoreAfterOvertime === undefined) marked = withMark(marked, "extraTime", where);
       } else if (!isOff) marked = withMark(marked, mark, where);
       // "Postponed from May" is a match that takes place. And the word alone may be about the bus.

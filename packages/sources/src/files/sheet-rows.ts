@@ -3,7 +3,10 @@ import { type GridRow, InputError } from "@quorumbook/server-kit/text";
 import type { Fault } from "../match.ts";
 import type { Column } from "./columns.ts";
 
-export type Row = GridRow;
+export interface Row extends GridRow {
+  /** What was wrong with the row before its cells were read. */
+  readonly fault?: Fault | undefined;
+}
 
 export interface PricePlaces {
   readonly type: string;

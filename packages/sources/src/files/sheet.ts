@@ -1,19 +1,22 @@
 // Any table with a row for each match, or for each market of a match.
+import { SPORTS } from "@quorumbook/betting-core";
 import { checkRows, InputError, readWhole, someOf, titleKey } from "@quorumbook/server-kit/text";
-import type { FormOptions } from "../file-form.ts";
 import type { Listing, Match, Sport, Start } from "../match.ts";
+import { readSport } from "../sports/sport-words.ts";
 import { nameKey, refOfId } from "../text/names.ts";
 import { withUntimedProvisional } from "../text/untimed.ts";
-import { StartReader, type TimeOptions } from "../text/starts.ts";
+import { StartReader } from "../text/starts.ts";
 import type { Column } from "./columns.ts";
 import type { Grid } from "./grid.ts";
 import { layoutOf } from "./header.ts";
 import { publisherOf } from "./publishers.ts";
+import type { FileOptions } from "./read-source-file.ts";
 import { marketsOf, WHOLE } from "./sheet-markets.ts";
 import { roundsWithExtraTime, withMarkedSides, withNotes } from "./sheet-marks.ts";
 import { resultOfRows } from "./sheet-result.ts";
 import { cellOf, type CellType, type Layout, oneOf, type Row, SheetRows } from "./sheet-rows.ts";
-import { fromSerial, isTotalRow, isUnitsRow } from "./spreadsheet-habits.ts";
+import { withSideColumns } from "./sheet-sides.ts";
+import { fromSerial, isTotalRow, isUnitsRow, withoutTextFormulas } from "./spreadsheet-habits.ts";
 
 const TEXT: CellType<string> = {
   expected: "text of at most 200 characters, without control characters",
@@ -28,16 +31,7 @@ const NUMBERS: CellType<number[]> = {
   read: (text) =>
     /^\d+([ |]+\d+)*$/.test(text) ? text.split(/[ |]+/).map((one) => readWhole(one) ?? 0) : undefined,
 };
-const SPORT = oneOf([
-  "football",
-  "soccer",
-  "basketball",
-  "americanFootball",
-  "iceHockey",
-  "tennis",
-  "racing",
-  "other",
-]);
+const SPORT: CellType<Sport> = { expected: SPORTS.join(" or "), read: readSport };
 const SIDE: CellType<string> = {
   expected: `the name of a side: ${TEXT.expected}, and neither odds nor a score`,
   read: (text) => (/^([+-]\d+|\d+ ?[-.,:/] ?\d+)$/.test(text) ? undefined : TEXT.read(text)),
@@ -45,13 +39,10 @@ const SIDE: CellType<string> = {
 const YES_OR_NO = oneOf(["true", "false", "yes", "no"]);
 
 /** @throws InputError if the table as a whole cannot be used */
-export function readSheet(
-  grid: Grid,
-  options: TimeOptions &
-    FormOptions & { readonly name?: string | undefined; readonly sport?: Sport | undefined },
-): Listing {
-  const { layout, form } = layoutOf(grid, options);
-  const { places } = layout;
+export function readSheet(table: Grid, options: FileOptions): Listing {
+  const grid = { ...table, rows: table.rows.map(withoutTextFormulas) };
+  const { layout: asWritten, form } = layoutOf(grid, options);
+  const { places } = asWritten;
   const titles = grid.header.map(titleKey);
   const isBlank = (row: Row) => row.cells.every((cell) => cell === "");
   const filled = grid.rows.filter(
@@ -59,28 +50,37 @@ export function readSheet(
   );
   const isOutside = ({ cells }: Row) => cells.findIndex(Boolean) >= grid.header.length;
   const totals = filled.filter(
-    (row, at) => !isOutside(row) && (isTotalRow(layout, row) || (at === 0 && isUnitsRow(layout, row))),
+    (row, at) => !isOutside(row) && (isTotalRow(asWritten, row) || (at === 0 && isUnitsRow(asWritten, row))),
   );
   const outside = filled.filter(isOutside);
   const unread = new Set([...totals, ...outside]);
-  const rows = filled.filter((row) => !unread.has(row));
+  const { layout, rows } = withSideColumns(
+    asWritten,
+    filled.filter((row) => !unread.has(row)),
+    options.team,
+  );
   if (rows.length === 0) throw new InputError("the file has a header but no rows");
   checkRows(rows.length);
   const publisher = publisherOf(titles, options.name);
   const isInUtc = (["startsAt", "time"] as const).some((column) =>
     /utc|gmt/.test(titles[places.get(column) ?? -1] ?? ""),
   );
+  const isEastern = /^(start|time)et$/.test(titles[places.get("time") ?? -1] ?? "");
   const starts = new StartReader(
     options,
     rows.map((row) => startText(layout, row)),
-    { ...publisher?.times, ...(isInUtc && { zone: "UTC" }) },
+    { ...publisher?.times, ...(isEastern && { zone: "America/New_York" }), ...(isInUtc && { zone: "UTC" }) },
   );
   const hasGroups = rows.some((row) => cellOf(layout, row, "group") !== "");
   const isOwn = ["ref", "competition", "startsat"].every((title) => titles.includes(title));
   const knockOuts = roundsWithExtraTime(layout, rows);
   const spellings = isOwn ? undefined : usualSpellings(rows.map((row) => cellOf(layout, row, "competition")));
   const written = [...Map.groupBy(rows, (row) => matchKey(layout, row)).values()].map((group): Match => {
-    const cells = new SheetRows(layout, group);
+    const cells = new SheetRows(
+      layout,
+      group,
+      group.flatMap(({ fault }) => fault ?? []),
+    );
     const read = readMatch(cells, starts);
     const named = isOwn ? read : withMarkedSides(read);
     const match = publisher === undefined ? withNotes(named, cells) : named;
@@ -95,7 +95,7 @@ export function readSheet(
         publisher?.competitions?.[match.competition ?? ""] ??
         spellings?.get(match.competition ?? "") ??
         match.competition,
-      counts: mayCountExtraTime ? "perhapsExtraTime" : match.counts,
+      counts: mayCountExtraTime && match.counts !== "overtime" ? "perhapsExtraTime" : match.counts,
     };
   });
   const matches = withUntimedProvisional(written, publisher !== undefined);
@@ -116,6 +116,7 @@ export function readSheet(
     format: publisher?.format ?? "a sheet",
     origin: publisher === undefined ? (isOwn ? "own" : "sheet") : "published",
     source: "sheet",
+    sport: options.sport === undefined ? publisher?.sport : undefined,
     matches,
     hasHalfTime: places.has("halfTime") || places.has("homeHalf"),
     competition: publisher?.competition,
@@ -176,7 +177,7 @@ function readMatch(cells: SheetRows, starts: StartReader): Match {
     const provisional = cells.optional("provisional", YES_OR_NO);
     return {
       ...(provisional !== undefined && { isProvisional: provisional === "true" || provisional === "yes" }),
-      sport: sport === "soccer" ? ("football" as const) : sport,
+      sport,
       name: cells.optional("name", TEXT),
       numbers: cells.optional("numbers", NUMBERS) ?? numbersIn(participants),
       inPlay: inPlay === undefined ? undefined : inPlay === "true" || inPlay === "yes",
@@ -194,7 +195,8 @@ function readMatch(cells: SheetRows, starts: StartReader): Match {
     ...terms,
     start: cells.attempt("start", () => readStart(cells, starts)),
     markets: marketsOf(cells),
-    result: cells.attempt("result", () => resultOfRows(cells, participants)),
+    result: undefined,
+    ...cells.attempt("result", () => resultOfRows(cells, participants)),
     faults: cells.faults,
   };
 }

@@ -17,7 +17,9 @@ export function isTotalRow(layout: Layout, row: Row): boolean {
 
 /** Whether the row names no match and has no digit, as a row of units below the header does. */
 export function isUnitsRow(layout: Layout, row: Row): boolean {
-  const names = (["ref", "home", "away", "participants"] as const).map((one) => cellOf(layout, row, one));
+  const names = (["ref", "home", "away", "participants", "sides", "opponent"] as const).map((one) =>
+    cellOf(layout, row, one),
+  );
   return names.every((name) => UNIT.test(name)) && !row.cells.some((cell) => /\d/.test(cell));
 }
 
@@ -34,4 +36,10 @@ export function fromSerial(text: string): string {
   const moment = new Date(DAY_ZERO + Math.round((days * DAY_MS) / 60_000) * 60_000).toISOString();
   const [day, time] = [moment.slice(0, 10), moment.slice(11, 19)];
   return days < 1 ? time : Number.isInteger(days) ? day : `${day} ${time}`;
+}
+
+/** An export writes `="43:20"`, so that a spreadsheet does not take it for a time. */
+export function withoutTextFormulas(row: Row): Row {
+  if (!row.cells.some((cell) => cell.startsWith('="'))) return row;
+  return { ...row, cells: row.cells.map((cell) => cell.replace(/^="([^"]*)"$/, "$1").trim()) };
 }

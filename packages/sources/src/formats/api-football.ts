@@ -4,9 +4,12 @@ import type { Listing, Match } from "../match.ts";
 import { refOfId } from "../text/names.ts";
 import { exactStart } from "../text/starts.ts";
 import {
+  contradiction,
   eachMatch,
+  isSameScore,
   listAt,
   sidesScoreAt,
+  sumOf,
   textAt,
   unplayed,
   valueAt,
@@ -53,7 +56,17 @@ function stateOf(match: unknown, place: string): Partial<Match> {
   if (!["FT", "AET", "PEN"].includes(status)) return {};
   const score = sidesScoreAt(match, "score.fulltime");
   if (score === undefined) return withoutRegularTime(place);
-  const scoreAfterOvertime = status === "FT" ? undefined : sidesScoreAt(match, "goals");
+  const [goals, extra] = [sidesScoreAt(match, "goals"), sidesScoreAt(match, "score.extratime")];
+  // Some competitions give the running score as that of extra time.
+  const isRunning =
+    status !== "FT" && goals !== undefined && isSameScore(goals, extra) && winnerOf(score) === undefined;
+  const isComplete = status === "FT" || extra !== undefined;
+  if (goals !== undefined && isComplete && !isRunning && !isSameScore(goals, sumOf(score, extra)))
+    return contradiction(place, `the parts of its score do not add up to ${goals.join("-")}`);
+  const loser = ["", "away", "home"][winnerOf(score) ?? 0];
+  if (status === "FT" && valueAt(match, `teams.${loser}.winner`) === true)
+    return contradiction(place, `its winner has lost ${score.join("-")}`);
+  const scoreAfterOvertime = status === "FT" && isSameScore(score, goals) ? undefined : goals;
   const isLevel = winnerOf(scoreAfterOvertime ?? score) === undefined;
   const winner = isLevel ? winnerOf(sidesScoreAt(match, "score.penalty")) : undefined;
   const halfTime = sidesScoreAt(match, "score.halftime");

@@ -4,10 +4,21 @@ import type { Listing, Market, Match } from "../match.ts";
 import { refOfId } from "../text/names.ts";
 import { fromAmerican } from "../text/odds.ts";
 import { exactStart } from "../text/starts.ts";
-import { eachMatch, listAt, numberAt, scoreAt, textAt, valueAt, withoutRegularTime } from "./json.ts";
+import {
+  contradiction,
+  eachMatch,
+  listAt,
+  numberAt,
+  scoreAt,
+  textAt,
+  valueAt,
+  winnerOf,
+  withoutRegularTime,
+} from "./json.ts";
 
 /** The `uid` of a league begins with its sport. */
 const FOOTBALL = "s:600~";
+const HALVES = 2;
 
 export function isEspn(json: unknown): boolean {
   return (
@@ -66,6 +77,10 @@ function stateOf(event: unknown, sides: readonly unknown[], place: string): Part
   if (valueAt(event, "status.type.completed") !== true)
     return valueAt(event, "competitions.0.timeValid") === false ? { isProvisional: true } : {};
   const score = scoreAt(sides, "0.score", "1.score");
-  if (status === "STATUS_FULL_TIME" && score !== undefined) return { result: { state: "final", score } };
-  return withoutRegularTime(place);
+  const hadExtraTime = (numberAt(event, "status.period") ?? HALVES) > HALVES;
+  if (status !== "STATUS_FULL_TIME" || score === undefined || hadExtraTime) return withoutRegularTime(place);
+  const loser = sides[2 - (winnerOf(score) ?? 0)];
+  return valueAt(loser, "winner") === true
+    ? contradiction(place, `its winner has lost ${score.join("-")}`)
+    : { result: { state: "final", score } };
 }

@@ -3,14 +3,18 @@ import type { Listing, Live, Match, Score } from "../match.ts";
 import { refOfId } from "../text/names.ts";
 import { exactStart } from "../text/starts.ts";
 import {
+  contradiction,
   eachMatch,
+  isSameScore,
   listAt,
   numberAt,
   sidesScoreAt,
   stampAt,
+  sumOf,
   textAt,
   unplayed,
   valueAt,
+  winnerOf,
   withoutRegularTime,
 } from "./json.ts";
 
@@ -64,10 +68,8 @@ function seasonOf(match: unknown): string | undefined {
 function stateOf(match: unknown, place: string, hasCards: boolean): Partial<Match> {
   const status = textAt(match, "status");
   const halfTime = sidesScoreAt(match, "score.halfTime");
-  const isRegular = ["REGULAR", ""].includes(textAt(match, "score.duration"));
-  const score =
-    sidesScoreAt(match, "score.regularTime") ??
-    (isRegular ? sidesScoreAt(match, "score.fullTime") : undefined);
+  const parts = partsOf(match);
+  const { score, isRegular } = parts;
   switch (status) {
     // It becomes TIMED once the kick-off is fixed.
     case "SCHEDULED":
@@ -91,21 +93,55 @@ function stateOf(match: unknown, place: string, hasCards: boolean): Partial<Matc
           ...(hasCards && { redCards: redCardsOf(match) }),
         },
       };
-    case "FINISHED": {
-      if (score === undefined) return withoutRegularTime(place);
-      if (isRegular) return { result: { state: "final", score, halfTime } };
-      const extra = sidesScoreAt(match, "score.extraTime");
-      const scoreAfterOvertime = extra && ([score[0] + extra[0], score[1] + extra[1]] as const);
-      const winner = WINNERS[textAt(match, "score.winner")];
-      // In a second leg, the side that goes through may have lost the match.
-      const isLevel = (scoreAfterOvertime ?? score)[0] === (scoreAfterOvertime ?? score)[1];
-      return {
-        result: { state: "final", score, halfTime, scoreAfterOvertime, winner: isLevel ? winner : undefined },
-      };
-    }
+    case "FINISHED":
+      return finalOf(parts, halfTime, textAt(match, "score.winner"), place);
     default:
       return {};
   }
+}
+
+/** `duration` has said REGULAR of a match with extra time, so the parts of the score are asked too. */
+function partsOf(match: unknown) {
+  const [full, regular, extra, penalties] = ["fullTime", "regularTime", "extraTime", "penalties"].map(
+    (part) => sidesScoreAt(match, `score.${part}`),
+  );
+  const later = sumOf(extra, penalties);
+  const hasLaterGoals = later[0] + later[1] > 0;
+  const isRegular = ["REGULAR", ""].includes(textAt(match, "score.duration")) && !hasLaterGoals;
+  const rest = full && sumOf(full, [-later[0], -later[1]]);
+  // What is left must be the draw that led to extra time.
+  const isProven =
+    hasLaterGoals && extra !== undefined && rest !== undefined && rest[0] === rest[1] && rest[0] >= 0;
+  return { score: regular ?? (isRegular || isProven ? rest : undefined), full, extra, penalties, isRegular };
+}
+
+function finalOf(
+  { score, full, extra, penalties, isRegular }: ReturnType<typeof partsOf>,
+  halfTime: Score | undefined,
+  named: string,
+  place: string,
+): Partial<Match> {
+  if (score === undefined) return withoutRegularTime(place);
+  const played = sumOf(score, extra);
+  // A shoot-out whose kicks are not given explains any rest.
+  const hasAllParts = isRegular || penalties !== undefined || winnerOf(played) !== undefined;
+  if (
+    hasAllParts &&
+    full !== undefined &&
+    !isSameScore(full, played) &&
+    !isSameScore(full, sumOf(played, penalties))
+  )
+    return contradiction(place, `the parts of its score do not add up to ${full.join("-")}`);
+  if (isRegular) {
+    return named === "" || WINNERS[named] === winnerOf(score)
+      ? { result: { state: "final", score, halfTime } }
+      : contradiction(place, `its winner is ${named}, and its score ${score.join("-")}`);
+  }
+  // In a second leg, the side that goes through may have lost the match.
+  const winner = winnerOf(played) === undefined ? (WINNERS[named] ?? winnerOf(penalties)) : undefined;
+  if (winner !== undefined && (winnerOf(penalties) ?? winner) !== winner)
+    return contradiction(place, `its winner is ${named}, and its shoot-out ${penalties?.join("-")}`);
+  return { result: { state: "final", score, halfTime, scoreAfterOvertime: extra && played, winner } };
 }
 
 /** Undefined if the match has no list of cards, or if a red one belongs to neither side. */

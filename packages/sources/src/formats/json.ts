@@ -60,6 +60,24 @@ export function unusableResult(place: string, text: string): Pick<Match, "faults
   return { faults: [{ about: "result", place, text }] };
 }
 
+/** The fields of a match whose result is not believed, because its parts disagree. */
+export function contradiction(place: string, how: string): Pick<Match, "faults"> {
+  return {
+    faults: [
+      { about: "result", place, text: `the source contradicts itself: ${how}`, code: "contradiction" },
+    ],
+  };
+}
+
+/** Parts that are missing count as 0-0. */
+export function sumOf(...parts: readonly (Score | undefined)[]): Score {
+  return parts.reduce<Score>((sum, [home, away] = [0, 0]) => [sum[0] + home, sum[1] + away], [0, 0]);
+}
+
+export function isSameScore(one: Score, other: Score | undefined): boolean {
+  return one[0] === other?.[0] && one[1] === other[1];
+}
+
 /** The fields of a match that was awarded or broken off. */
 export function unplayed(place: string, how: string): Pick<Match, "faults" | "isUnplayed"> {
   return { ...unusableResult(place, `the match was ${how}`), isUnplayed: true };

@@ -1,18 +1,12 @@
 // The Odds API v4: the answers of /odds, /scores and /events. Outcomes and scores are found by name, never by position.
 import { consensusOf, type Quote } from "../consensus.ts";
-import type { Listing, Market, Match, Sport } from "../match.ts";
+import type { Listing, Market, Match } from "../match.ts";
+import { readSport } from "../sports/sport-words.ts";
 import { refOfId } from "../text/names.ts";
 import { fromAmerican } from "../text/odds.ts";
 import { exactStart } from "../text/starts.ts";
 import { eachMatch, listAt, numberAt, scoreAt, stampAt, textAt, unusableResult, valueAt } from "./json.ts";
 
-const SPORTS: Readonly<Record<string, Sport>> = {
-  soccer: "football",
-  basketball: "basketball",
-  americanfootball: "americanFootball",
-  icehockey: "iceHockey",
-  tennis: "tennis",
-};
 /** No field says that a match had extra time, so a cup is told by its key. */
 const CUP = /cup|uefa|fifa|conmebol|concacaf|copa|coppa|coupe|pokal|nations|playoff/;
 /** In other sports the score may count a shoot-out, or sets. It then tells only who won. */
@@ -37,7 +31,7 @@ export function readOddsApi(json: unknown, now?: number): Listing {
 
 function readEvent(event: unknown, place: string, now: number | undefined): Omit<Match, "place"> {
   const key = textAt(event, "sport_key");
-  const sport = SPORTS[key.split("_")[0] ?? ""] ?? "other";
+  const sport = readSport(key.split("_")[0] ?? "") ?? "other";
   const sides = [textAt(event, "home_team"), textAt(event, "away_team")] as const;
   const time = textAt(event, "commence_time");
   const offers = listAt(event, "bookmakers").flatMap((bookmaker) => listAt(bookmaker, "markets"));

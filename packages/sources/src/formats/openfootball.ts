@@ -2,6 +2,7 @@
 import type { Listing, Match } from "../match.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
 import {
+  contradiction,
   eachMatch,
   listAt,
   scoreAt,
@@ -14,6 +15,8 @@ import {
 
 /** Television spreads a planned round, so that no start has more than this share of it. A few matches prove nothing. */
 const USUAL = { share: 0.7, matchesMin: 4 };
+/** An earlier minute may be one of added time. */
+const EXTRA_TIME_MINUTE = 105;
 
 export function isOpenfootball(json: unknown): boolean {
   return itemsOf(json).some((match) => valueAt(match, "team1") !== undefined);
@@ -70,6 +73,10 @@ function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults"
     if (et ?? p) return withoutRegularTime(place);
     return status === "postponed" ? { result: { state: "postponed" } } : {};
   }
+  const goals = [...listAt(match, "goals1"), ...listAt(match, "goals2")];
+  const hasLateGoal = goals.some((goal) => Number.parseInt(textAt(goal, "minute"), 10) >= EXTRA_TIME_MINUTE);
+  if (hasLateGoal && goals.length === score[0] + score[1] && String(et ?? score) === String(score))
+    return contradiction(place, `${score.join("-")} after 90 minutes counts a goal of extra time`);
   // The source leaves out the half-time score of a match without goals.
   const halfTime = ht ?? (score[0] + score[1] === 0 ? score : undefined);
   const winner = winnerOf(et ?? score) === undefined ? winnerOf(p) : undefined;

@@ -1,8 +1,10 @@
 // OpenLigaDB. Volunteers enter the results, and what the final one counts differs between cups.
 import type { Listing, Match } from "../match.ts";
+import { sportInTitle } from "../sports/sport-words.ts";
 import { refOfId } from "../text/names.ts";
 import { exactStart } from "../text/starts.ts";
 import {
+  contradiction,
   eachMatch,
   listAt,
   numberAt,
@@ -26,6 +28,8 @@ export function isOpenLigaDb(json: unknown): boolean {
 export function readOpenLigaDb(json: unknown): Listing {
   const matches = eachMatch(Array.isArray(json) ? json : [json], (match, place) => ({
     ref: refOfId(textAt(match, "matchID")),
+    // No field names the sport, and a feed has nobody to ask.
+    sport: sportInTitle(`${textAt(match, "leagueName")} ${textAt(match, "leagueShortcut")}`),
     competition: textAt(match, "leagueName") || undefined,
     round: textAt(match, "group.groupName") || undefined,
     shortNames: [textAt(match, "team1.shortName"), textAt(match, "team2.shortName")],
@@ -69,6 +73,12 @@ function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" |
   if (results.some((one) => typeOf(one) > FINAL) && !isLeague) {
     return withoutRegularTime(place);
   }
+  // The list of goals may be incomplete, but cannot go beyond the end.
+  const beyond = listAt(match, "goals")
+    .map((goal) => scoreAt(goal, "scoreTeam1", "scoreTeam2") ?? score)
+    .findLast(([home, away]) => home > score[0] || away > score[1]);
+  if (beyond !== undefined)
+    return contradiction(place, `it ended ${score.join("-")}, but has a goal to ${beyond.join("-")}`);
   const result = { state: "final", score, halfTime: scoreOf(HALF_TIME) } as const;
   return { result, counts: isLeague ? undefined : "perhapsExtraTime" };
 }

@@ -34,7 +34,8 @@ export const DOUBTS = {
       `it is listed as still to come, but ${fixture.ref} began at ${timeInWords(fixture.startsAt)}. It does not open again`,
     ),
   listedTwice: (other: Match): Remark =>
-    refusal("listed_twice", `${other.place} has the same sides and start`),
+    refusal("listed_twice", `${other.place} has the same sides and start, or nearly`),
+  secondId: (other: Match): Remark => ({ code: "second_id", text: `it is ${other.place} under another id` }),
 };
 
 function namesInWords(participants: readonly string[], fixture: Fixture): string {

@@ -1,5 +1,5 @@
 // What speaks for a row and a fixture being one match. Nothing here decides.
-import { competitionKeyOf, teamKeyOf } from "@quorumbook/betting-core/internal";
+import { competitionKeyOf, isGuessed, SINCE, SPORT, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { Listing, Start } from "../match.ts";
 import type { Fixture } from "../sync/book.ts";
 import { type Known, NO_COMPETITION, type Row } from "./row.ts";
@@ -94,12 +94,37 @@ export class Evidence {
     const { fixture, groups } = known;
     // A fixture that was given no sport counts as football, so its id may correct that.
     const isSport =
-      (row.sport ?? fixture.sport) === (fixture.sport ?? row.sport) || this.#isByRef(row, known);
+      (row.sport ?? fixture.sport) === (fixture.sport ?? row.sport) ||
+      this.#isByRef(row, known) ||
+      this.#isMisfiled(row, known);
     const isUnnamed = row.competition === undefined || this.#isOnlyOne(known);
     const isGroup = (group: string, side: number): boolean =>
       group === groups[side] ||
       (isUnnamed && group === "" && teamKeyOf(fixture.participants[side] ?? "").group === "");
     return isSport && row.groups.every(isGroup);
+  }
+
+  /**
+   * Whether the fixture is the row's match, stored before its sport could be named or was asked for. Two schools may meet
+   * in two sports on one day, so it takes the same start, or a publisher's id.
+   */
+  #isMisfiled(row: Row, known: Known): boolean {
+    const { sport = "football", match } = row;
+    const { fixture, starts } = known;
+    const isDefault = (): boolean =>
+      SPORT[sport].since >= SINCE.changedSports ||
+      fixture.gameIds.length === 0 ||
+      isGuessed(fixture.model ?? {});
+    if (sport === "football" || !(fixture.sport === "other" || (fixture.sport === "football" && isDefault())))
+      return false;
+    const isThen =
+      match.start?.isExact === false && match.result
+        ? hasSameDay(row, known)
+        : starts.includes(match.start?.at ?? -1);
+    return (
+      this.isOfFeed(known) ||
+      (hasSameSides(row, known) && (isThen || (this.isComplete && this.hasId(row, known))))
+    );
   }
 
   #isOnlyOne(known: Known): boolean {

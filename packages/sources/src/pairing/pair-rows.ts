@@ -6,11 +6,11 @@ import { competitionKeyOf } from "@quorumbook/betting-core/internal";
 import type { Listing, Match } from "../match.ts";
 import type { Competition, Fixture } from "../sync/book.ts";
 import type { Remark } from "../sync/preview.ts";
-import { DOUBTS } from "./doubts.ts";
 import { distanceOf, Evidence, type Proof } from "./evidence.ts";
 import { namesDoubt, type Offer, Offers, rivalsDoubt } from "./offers.ts";
 import { followRenames, type Renamed } from "./renames.ts";
 import { keysOf, type Known, knownOf, madeRefOf, type Row, rowOf } from "./row.ts";
+import { findTwins } from "./twins.ts";
 
 /** What the book has that a listing may mean. */
 export interface Shelf {
@@ -87,7 +87,11 @@ class Pairing {
   }
 
   pairs(wanted: "fixtures" | "results"): Map<Match, Pair> {
-    const disputed = this.#doubtTwins();
+    const { copies, disputed } = findTwins(
+      this.#rows.filter((row) => !this.#isLiteral(row)),
+      this.#evidence,
+    );
+    for (const [row, doubt] of copies) this.#decided.set(row, { doubt });
     this.#give((row) => (this.#isLiteral(row) ? this.#byItsRef(row) : this.#proven(row)));
     const leftOf = bySides([...this.#byRef.values()].filter((known) => !this.#taken.has(known)));
     this.#give((row) => this.#offers.moved(row, leftOf(row)));
@@ -131,24 +135,6 @@ class Pairing {
     const doubt = rivalsDoubt(row, offers);
     if (doubt !== undefined) this.#decided.set(row, { doubt });
     return offers;
-  }
-
-  /** A second row with the same sides and start waits. @returns the first rows whose result a twin disputes */
-  #doubtTwins(): Map<Row, Remark> {
-    const disputed = new Map<Row, Remark>();
-    const dated = this.#rows.filter(
-      (row) => row.match.start !== undefined && row.sides.length > 0 && !this.#isLiteral(row),
-    );
-    const keyOf = ({ match: { start, name, ref }, competition, sport, sides, groups }: Row): string =>
-      JSON.stringify([competition, sport, sides, groups, name, start?.at, start?.isWholeDay === true && ref]);
-    for (const [first, ...twins] of Map.groupBy(dated, keyOf).values() as Iterable<[Row, ...Row[]]>) {
-      const other = twins.find(
-        ({ match }) => JSON.stringify(match.result) !== JSON.stringify(first.match.result),
-      );
-      for (const twin of twins) this.#decided.set(twin, { doubt: DOUBTS.listedTwice(first.match) });
-      if (other !== undefined) disputed.set(first, DOUBTS.listedTwice(other.match));
-    }
-    return disputed;
   }
 
   /** One new fixture would make the competition known, and its other rows would then be offered a second time. */

@@ -49,7 +49,7 @@ export function rowOf(match: Match, listing: Listing, books: readonly Competitio
     match,
     sport,
     competition,
-    isCompetitionKnown: books.some((one) => (sport ?? one.sport) === one.sport),
+    isCompetitionKnown: books.some((one) => (sport ?? one.sport) === one.sport || one.sport === "other"),
     sides: keys.map(({ key }) => key),
     groups: keys.map(({ group }) => group),
     season: start && seasonOf({ season, competition: title, startsAt: start.at }),

@@ -1,6 +1,8 @@
 // A source's result as the facts of one fixture, or the reason why it cannot be those.
+import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Commands, Facts } from "@quorumbook/client";
 import type { Match, Result } from "../match.ts";
+import { resultInSport } from "../sports/in-sport.ts";
 import { namesKnockOut } from "../text/knock-outs.ts";
 import { nameKey } from "../text/names.ts";
 import { isSameDay } from "../pairing/evidence.ts";
@@ -9,9 +11,6 @@ import { LIVE_VERSION } from "./offer.ts";
 import { refusal, type Remark, resultInWords } from "./preview.ts";
 import { cardNumbersOf } from "./card-numbers.ts";
 import { PARTIAL_VERSION } from "./lacking.ts";
-
-/** In these sports, a league match goes on until it has a winner. */
-const WITH_OVERTIME: ReadonlySet<string> = new Set(["basketball", "americanFootball", "iceHockey"]);
 
 export interface FactsOptions {
   /** The book's version. */
@@ -24,16 +23,18 @@ export interface FactsOptions {
 export async function factsOf(
   commands: Commands,
   match: Match,
-  result: Result,
+  written: Result,
   fixture: Fixture,
   { version, regularTime = false }: FactsOptions,
 ): Promise<{ facts: Facts; words: string } | Remark> {
-  const counts = match.counts === "unsaid" && !regularTime ? countsIn(fixture) : match.counts;
-  if (result.state === "final" && counts === "perhapsExtraTime" && !regularTime) {
+  const result = resultInSport(written, fixture);
+  if ("code" in result) return result;
+  const counts = countsOf(match, result, fixture, regularTime);
+  if (result.state === "final" && counts === "perhapsExtraTime") {
     const score = result.score?.join("-");
     return refusal(
       "extra_time",
-      `the source does not say whether ${score} counts extra time; markets count 90 minutes`,
+      `the source does not say whether ${score} counts extra time; markets count ${(fixture.sport ?? "football") === "football" ? "90 minutes" : "regular time"}`,
     );
   }
   const isOvertimeOnly = result.state === "final" && counts === "overtime";
@@ -65,10 +66,27 @@ export async function factsOf(
   };
 }
 
+/** Outside football, a score that may count overtime still tells who won, and often no market asks more. */
+function countsOf(
+  match: Match,
+  { score, winner }: Result,
+  fixture: Fixture,
+  isVouched: boolean,
+): Match["counts"] {
+  const { sport = "football" } = fixture;
+  const form = SPORT[sport].score;
+  if (match.counts === "overtime") return match.counts;
+  if (isVouched || form.decidedBy !== "score" || form.counts === "sets" || form.counts === "maps")
+    return undefined;
+  const counts = match.counts === "unsaid" ? countsIn(fixture) : match.counts;
+  const hasWinner = winner !== undefined || score?.[0] !== score?.[1];
+  return counts === "perhapsExtraTime" && sport !== "football" && hasWinner ? "overtime" : counts;
+}
+
 /** What a bare score of this fixture may count. A league match of football has no extra time. */
 function countsIn({ sport, competition, round, tie }: Fixture): Match["counts"] {
   if (tie !== undefined || namesKnockOut(competition, round)) return "perhapsExtraTime";
-  return sport !== undefined && WITH_OVERTIME.has(sport) ? "overtime" : undefined;
+  return sport !== undefined && SPORT[sport].score.withOvertime ? "overtime" : undefined;
 }
 
 /** From 1; 0 if there is none. */

@@ -116,11 +116,16 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
     inPlay: match.inPlay,
     delayMs: match.delayMs,
     ...(rules.version >= LIVE_VERSION && {
-      sport: match.sport && sportAtVersion(match.sport, rules.version),
+      sport: sportToStore(match, known, rules),
       numbers: match.numbers,
     }),
     ...(rules.version >= TEAMS_VERSION && marksOf(match, pair, listing)),
   };
+}
+
+/** The fixtures of a tie keep their sport. */
+function sportToStore({ sport }: Match, known: Fixture | undefined, { version }: Rules) {
+  return known?.tie === undefined ? sport && sportAtVersion(sport, version) : undefined;
 }
 
 /** Undefined leaves an unchanged start as it is. A row without a time does not unsettle the time that a person has set. */

@@ -8,6 +8,8 @@ import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
 import { isPlaceholder } from "../text/names.ts";
+import { sportInWords } from "../sports/sport-words.ts";
+import { type SportAnswer, withSports } from "../sports/with-sports.ts";
 import { ask, type Fixture, findFixture, refusalIn, wireTime } from "./book.ts";
 import { History } from "./modelled-markets.ts";
 import { type OfferContext, offerOf } from "./offer.ts";
@@ -31,6 +33,7 @@ export interface ImportOptions {
   readonly updatePrices?: boolean | undefined;
   /** False opens no market for a match without odds. */
   readonly pricesFromResults?: boolean | undefined;
+  readonly sport?: SportAnswer;
 }
 
 /** One match: its row before the book has spoken, and what the book is asked. */
@@ -54,28 +57,29 @@ const WARNINGS: Readonly<Record<string, string>> = {
   prices_stay: "it keeps the book's prices",
 };
 
-/** @throws OpenQuestion if the file leaves its starts open, and BookError if the book does not answer */
+/** @throws OpenQuestion if the file leaves its starts or its sport open, and BookError if the book does not answer */
 export async function previewImport(
   commands: Commands,
-  listing: Listing,
-  { updatePrices, pricesFromResults = true }: ImportOptions = {},
+  file: Listing,
+  { updatePrices, pricesFromResults = true, sport }: ImportOptions = {},
 ): Promise<Preview<ImportItem>> {
-  if (listing.question !== undefined) throw listing.question;
+  if (file.question !== undefined) throw file.question;
   if (
-    listing.fixtures === undefined &&
-    listing.matches.every(({ start, faults = [] }) => !start && faults.length === 0)
+    file.fixtures === undefined &&
+    file.matches.every(({ start, faults = [] }) => !start && faults.length === 0)
   ) {
     throw new InputError("no row has a start. Add the column date, or startsAt");
   }
   const now = Date.now();
   const rules = await ask(() => commands.rules());
-  const isOwn = listing.origin === "own";
-  const last = listing.matches.reduce((latest, { start }) => Math.max(latest, start?.at ?? 0), 0);
-  const refs = listing.matches.map(({ ref }) => ref);
+  const isOwn = file.origin === "own";
+  const last = file.matches.reduce((latest, { start }) => Math.max(latest, start?.at ?? 0), 0);
+  const refs = file.matches.map(({ ref }) => ref);
   const shelf =
     isOwn && !refs.includes(undefined)
       ? { fixtures: [], competitions: [] }
       : await readShelf(commands, rules.version, wireTime(Math.min(now, last) - SEASON_MS), refs);
+  const listing = withSports(file, shelf, rules.version, sport);
   const history = pricesFromResults && !isOwn ? new History(listing, shelf.fixtures) : undefined;
   // A publisher's plain list of fixtures never has results, so it says nothing by their absence.
   const isJudged = listing.origin === "published" && listing.matches.some(({ result }) => result);
@@ -165,6 +169,7 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
     }
     if (result?.state === "postponed" || result?.state === "abandoned" || match.isUnplayed)
       return skipped(row, "called_off", "it is called off");
+    if (doubt !== undefined && !doubt.isRefusal) return skipped(row, doubt.code, doubt.text);
     if (doubt !== undefined) return { row: { ...row, remarks: [doubt] } };
     if (known?.state === "final") return skipped(row, "settled", "it is settled");
     const isHistory =
@@ -276,6 +281,8 @@ function rowOf(step: Step, item: ImportItem | undefined): PreviewRow {
       code: "provisional",
       text: "its start is not confirmed, so betting closes 48 hours before it",
     });
+  if (known?.sport !== undefined && (step.fixture?.sport ?? known.sport) !== known.sport)
+    remarks.push({ code: "sport_changes", text: `it was listed as ${sportInWords(known.sport)}` });
   const isRenamed = known !== undefined && String(known.participants) !== String(step.fixture?.participants);
   if (isRenamed && !warnings.includes("names_differ"))
     remarks.push({ code: "renamed", text: `it was ${known.name}` });

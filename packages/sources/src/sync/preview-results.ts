@@ -5,6 +5,7 @@ import type { Listing, Match } from "../match.ts";
 import { DAY_MS, isSameDay, ROUND_MS } from "../pairing/evidence.ts";
 import { type Pair, pairResultRows } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
+import { isBlank } from "../sports/in-sport.ts";
 import { ask, type Fixture, refusalIn, wireTime, withdrawRequest, wordsOf } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
 import { lackingInWords } from "./lacking.ts";
@@ -146,6 +147,9 @@ async function stepOf(
   const fault = faults.find(({ about }) => about === "match" || about === "result");
   if (result === undefined && fault === undefined)
     return only({ code: "no_result", text: "it has no result" });
+  // A score that a person types for one fixture has no start, and is meant.
+  if (result && start && isBlank(result, fixture?.sport ?? match.sport ?? "football"))
+    return only({ code: "no_result", text: "0-0 is taken for a match that has not been played" });
   const isElsewhere = (fixture ?? doubt) === undefined && origin === "published" && start !== undefined;
   if (isElsewhere) return only({ code: "not_offered", text: "the book does not have it" });
   if (fault !== undefined || result === undefined)

@@ -5,7 +5,7 @@ import type { Result, Score } from "../match.ts";
 const STATE_WORDS: Readonly<Record<Result["state"] | "open", string>> = {
   final: "final finished ft fulltime ended completed complete played matchfinished",
   halfTime: "halftime ht",
-  abandoned: "abandoned abd cancelled canceled canc calledoff",
+  abandoned: "abandoned abd cancelled canceled canc calledoff noresult matchabandoned",
   postponed: "postponed pst ppd pp",
   open: "scheduled timed confirmed notstarted incomplete ns upcoming live inplay inprogress 1h 2h",
 };

@@ -16,13 +16,15 @@ export interface TimeOptions {
 const MONTHS = "january february march april may june july august september october november december".split(
   " ",
 );
-const WEEKDAY = /^(mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
+const WEEKDAY = /^(mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? |^\p{L}{2,10}\.?,? (?=\d+[-/.]\d+[-/.]\d)/iu;
 const YEAR_FIRST = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?!\d)|^(\d{4})(\d\d)(\d\d)(?!\d)/;
 const YEAR_LAST = /^(\d\d?)[-/.](\d\d?)[-/.](\d{4}|\d\d)(?!\d)/;
 const DAY_AND_MONTH = /^(\d\d?)(?:st|nd|rd|th|\.)?[ -]([a-z]{3,})\.?,?[ -](\d{4}|\d\d)(?![\d:])/i;
 const MONTH_AND_DAY = /^([a-z]{3,})\.? (\d\d?)(?:st|nd|rd|th)?,? (\d{4})(?!\d)/i;
 const TIME =
   /^(?:T|,? (?:- )?)(\d\d?)(?:[:.h]?(\d\d)(?::?(\d\d)(\.\d+)?)?|(?= ?[ap]m))(?: ?([ap])\.?m\b\.?)? ?(.*)$/i;
+/** German federations mark a moved match with letters behind its time. */
+const AFTER_TIME = / (Uhr|[tvx](\/[tvx])*)$/;
 const EXPECTED = "must be a date and time such as 2027-08-14 15:00 or 2027-08-14T14:00:00Z";
 
 /** Reads the starts of one file, and collects what the file leaves open. */
@@ -128,7 +130,7 @@ function dateOf(found: RegExpExecArray, ...parts: readonly (string | number | un
 }
 
 function readTime(text: string): { ms: number; zone: string } | undefined {
-  const parts = TIME.exec(text);
+  const parts = TIME.exec(text.replace(AFTER_TIME, "").replace(/(?<=:\d\d[ap])$/, "m"));
   if (parts === null) return undefined;
   const [hour = 0, minute = 0, second = 0, fraction = 0] = parts.slice(1, 5).map((part) => Number(part ?? 0));
   const half = parts[5]?.toLowerCase();

@@ -2,12 +2,10 @@
 import { cleanText } from "@quorumbook/server-kit/text";
 import { textOfValue } from "../files/grid.ts";
 import { walkXml } from "./parts.ts";
+import type { Style } from "./styles.ts";
 
 const DAY_MS = 86_400_000;
-/** The built-in formats of dates and times, with those of East Asia and Thailand. */
-const DATE_FORMAT_IDS = /^(1[4-9]|2[0-27-9]|3[0-6]|4[5-7]|5[0-8]|7[1-9]|8[01])$/;
-const LITERALS = /"[^"]*"|\[[^\]]*\]|[\\_*]./g;
-const FORMAT_LENGTH_MAX = 255;
+const DENOMINATOR_MAX = 200;
 
 export type CellText = (
   cell: { type?: string | undefined; style?: string | undefined },
@@ -17,7 +15,7 @@ export type CellText = (
 /** @param from1904 whether days count from 1904, as in workbooks of old Macs */
 export function cellTexts(
   strings: string | undefined,
-  styles: string | undefined,
+  styles: readonly Style[],
   from1904: boolean,
 ): CellText {
   const shared: string[] = [];
@@ -26,7 +24,6 @@ export function cellTexts(
       if (name === "si") shared.push(unescaped(text));
     },
   });
-  const isDate = dateStyles(styles);
   const dayZero = from1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30);
   return ({ type = "n", style = "0" }, value) => {
     // The error of a formula, such as #N/A, is no value.
@@ -35,25 +32,19 @@ export function cellTexts(
     if (type === "b") return String(value === "1" || value === "true");
     if (type === "d") return value.replace(/T00:00:00(\.0+)?Z?$/, "").replace(/^(1899-12-3\d)?T|Z$/g, "");
     if (type !== "n" || Number.isNaN(Number(value))) return unescaped(value);
-    return isDate[Number(style)] ? textOfDate(dayZero + Number(value) * DAY_MS) : textOfValue(Number(value));
+    const shows = styles[Number(style)]?.shows;
+    if (shows === "fraction") return textOfFraction(Number(value));
+    return shows === "date" ? textOfDate(dayZero + Number(value) * DAY_MS) : textOfValue(Number(value));
   };
 }
 
-function dateStyles(styles: string | undefined): boolean[] {
-  const ownFormats = new Map<string, boolean>();
-  const isDate: boolean[] = [];
-  walkXml(styles, {
-    open(name, attribute, parent) {
-      if (name === "numFmt" && parent === "numFmts") {
-        const code = (attribute("formatCode") ?? "").slice(0, FORMAT_LENGTH_MAX).replaceAll(LITERALS, "");
-        ownFormats.set(attribute("numFmtId") ?? "", /[dmyh]|ss/i.test(code));
-      } else if (name === "xf" && parent === "cellXfs") {
-        const id = attribute("numFmtId") ?? "";
-        isDate.push(ownFormats.get(id) ?? DATE_FORMAT_IDS.test(id));
-      }
-    },
-  });
-  return isDate;
+/** Odds of 5/2 are stored as 2.5, which as decimal odds would be another price. */
+function textOfFraction(value: number): string {
+  for (let below = 1; below <= DENOMINATOR_MAX; below++) {
+    if (Math.abs(value * below - Math.round(value * below)) < 1e-6)
+      return `${Math.round(value * below)}/${below}`;
+  }
+  return `${textOfValue(value)}/1`;
 }
 
 /** A workbook writes a control character as `_x000D_`. */

@@ -11,11 +11,15 @@ import { type Grid, gridOfRows } from "../files/grid.ts";
 import { checkSize } from "../files/limits.ts";
 import type { Row } from "../files/sheet-rows.ts";
 import { type CellText, cellTexts } from "./cell-texts.ts";
+import { columnOf, withMergedCells } from "./merged-cells.ts";
 import { unpackParts, walkXml } from "./parts.ts";
+import { isTrue, readStyles, type Style } from "./styles.ts";
 
 const SHEETS_SEARCHED = 50;
 
 interface Search {
+  /** A merged date holds for each of its matches, but a merged amount must not count twice. */
+  readonly repeatsMerged?: true;
   isHeader(cells: readonly string[]): boolean;
   /** The refusal of a workbook without a header, from its first rows. */
   refuse(top: readonly Row[]): InputError;
@@ -24,19 +28,28 @@ interface Search {
 /** The first sheet that has a header. Hidden sheets come last. @throws InputError */
 export function gridOfWorkbook(bytes: Uint8Array, search: Search): Grid {
   try {
-    const { sheets, textOf } = openWorkbook(unpackParts(bytes));
+    const { sheets, ...formats } = openWorkbook(unpackParts(bytes));
     const spent = { cells: 0, characters: 0 };
     let firstRows: readonly Row[] = [];
     for (const { name, xml } of sheets.slice(0, SHEETS_SEARCHED)) {
-      const { rows, headerAt, farCells } = readRows(xml, textOf, search, spent);
+      const { rows, headerAt, farCells, merged, hidden, struck } = readRows(xml, formats, search, spent);
       if (firstRows.length < 2) firstRows = rows;
       if (headerAt < 0) continue;
       const others = sheets.map((sheet) => sheet.name).filter((other) => other !== name);
+      const grid = gridOfRows(rows.slice(headerAt));
+      const { rows: below, headings } = withMergedCells(grid.rows, search.repeatsMerged ? merged : []);
+      const named = (words: string, numbers: ReadonlySet<number>): string[] => {
+        const found = grid.rows.flatMap(({ number }) => (numbers.has(number) ? String(number) : []));
+        return found.length > 0 ? [`${words}: ${someOf(found)}.`] : [];
+      };
       const notes = [
+        ...named("These rows are hidden, but are read like all others", hidden),
+        ...named("These rows have struck-out cells, but are read like all others", struck),
+        ...named("Rows with only a heading are not read", headings),
         ...(others.length > 0 ? [`Only the sheet ${name} is read, and not ${someOf(others)}.`] : []),
         ...(farCells > 0 ? [`Cells beyond column ${COLUMNS_MAX} are not read: ${farCells}.`] : []),
       ];
-      return { ...gridOfRows(rows.slice(headerAt)), notes };
+      return { ...grid, rows: below, notes };
     }
     throw firstRows.length === 0 ? new InputError("the workbook is empty") : search.refuse(firstRows);
   } catch (error) {
@@ -61,8 +74,7 @@ function openWorkbook(parts: ReadonlyMap<string, string>) {
   const sheets = new Map<string, { name: string; xml: string; isHidden: boolean }>();
   walkXml(parts.get("xl/workbook.xml"), {
     open(name, attribute, parent) {
-      if (name === "workbookPr" && parent === "workbook")
-        from1904 = /^(1|true)$/.test(attribute("date1904") ?? "");
+      if (name === "workbookPr" && parent === "workbook") from1904 = isTrue(attribute("date1904"));
       const xml = name === "sheet" ? targets.get(attribute("id") ?? "") : undefined;
       if (xml === undefined || sheets.has(xml)) return;
       sheets.set(xml, {
@@ -73,39 +85,50 @@ function openWorkbook(parts: ReadonlyMap<string, string>) {
     },
   });
   if (sheets.size === 0) throw new Error("no sheet");
+  const styles = readStyles(byType.get("styles"));
   return {
+    styles,
     sheets: [...sheets.values()].toSorted((a, b) => Number(a.isHidden) - Number(b.isHidden)),
-    textOf: cellTexts(
-      byType.get("sharedStrings") ?? parts.get("xl/sharedstrings.xml"),
-      byType.get("styles"),
-      from1904,
-    ),
+    textOf: cellTexts(byType.get("sharedStrings") ?? parts.get("xl/sharedstrings.xml"), styles, from1904),
   };
 }
 
 /** Of a sheet without a header, only the first rows are kept. @param spent counts for the whole workbook */
 function readRows(
   xml: string,
-  textOf: CellText,
+  { textOf, styles }: { textOf: CellText; styles: readonly Style[] },
   search: Search,
   spent: { cells: number; characters: number },
 ) {
-  const sheet = { rows: [] as Row[], headerAt: -1, farCells: 0 };
+  const sheet = {
+    rows: [] as Row[],
+    headerAt: -1,
+    farCells: 0,
+    merged: [] as string[],
+    hidden: new Set<number>(),
+    struck: new Set<number>(),
+  };
   let row = { number: 0, cells: [] as string[] };
   let cell: Parameters<CellText>[0] = {};
   let column = -1;
+  let isHidden = false;
   const isWanted = () => sheet.headerAt >= 0 || sheet.rows.length < HEADER_WITHIN_ROWS;
   const put = (text: string): void => {
     // Many cells may share one long text.
     checkSize((spent.characters += text.length), "the workbook unpacks to");
     while (row.cells.length < column) row.cells.push("");
     row.cells[column] = text;
+    if (isHidden) sheet.hidden.add(row.number);
+    if (styles[Number(cell.style)]?.isStruck) sheet.struck.add(row.number);
   };
   walkXml(xml, {
     open(name, attribute) {
       if (name === "row") {
         row = { number: Number(attribute("r") ?? row.number + 1), cells: [] };
         column = -1;
+        isHidden = isTrue(attribute("hidden"));
+      } else if (name === "mergeCell") {
+        sheet.merged.push(attribute("ref") ?? "");
       } else if (name === "c" && isWanted()) {
         column = columnOf(attribute("r")) ?? column + 1;
         cell = { type: attribute("t"), style: attribute("s") };
@@ -122,11 +145,4 @@ function readRows(
     },
   });
   return sheet;
-}
-
-/** `C7` is in column 2. */
-function columnOf(reference = ""): number | undefined {
-  const [letters] = /^[A-Z]{1,3}/.exec(reference) ?? [];
-  if (letters === undefined) return undefined;
-  return letters.split("").reduce((sum, letter) => sum * 26 + Number.parseInt(letter, 36) - 9, 0) - 1;
 }

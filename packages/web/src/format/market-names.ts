@@ -1,4 +1,5 @@
 // Markets and their outcomes in the reader's language. The servers name them in English.
+import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Game, Sport } from "@quorumbook/client";
 import { strings } from "../strings/first-load.ts";
 
@@ -14,11 +15,17 @@ export function marketName({ question, type, line = 1, period }: Market): string
 /** Which score decides a market: `90 minutes`, `with overtime`. */
 export function countedText({ type, period }: Pick<Market, "type" | "period">, sport: Sport): string {
   const words = strings.markets.counts;
+  const { counts, decidedBy } = SPORT[sport].score;
+  const unit = counts === "games" || counts === "sets" || counts === "maps" ? words[counts] : undefined;
+  if (decidedBy === "winner" && period === undefined) return words.official;
   if (type === "outright" || type === "winner")
-    return sport === "football" ? words.toTheEnd : sport === "tennis" ? words.sets : words.withOvertime;
+    return sport === "football"
+      ? words.toTheEnd
+      : decidedBy === "sets"
+        ? words.sets
+        : (unit ?? words.withOvertime);
   if (period !== undefined) return words[period];
-  if (sport === "football") return words.ninety;
-  return sport === "tennis" ? words.games : words.regularTime;
+  return sport === "football" ? words.ninety : (unit ?? words.regularTime);
 }
 
 /** `Arsenal – Chelsea`, or the question of a game without a fixture. */

@@ -16,14 +16,22 @@ export function readFacts(form: FormData): Facts | string {
     if (score) scores[name] = score;
     else if (text !== "") return words.needsScore;
   }
-  if (state !== "halfTime" && formText(form, "winner") !== "")
-    scores.winner = Number(formText(form, "winner"));
+  const named = namedWinner(formText(form, "winner"));
+  if (state === "final" && named.order) return { state, ...scores, ...named };
+  if (state !== "halfTime" && named.winner) scores.winner = named.winner;
   if (state === "abandoned") return { state, ...scores };
   if (state === "halfTime") return scores.halfTime ? { state, ...scores } : words.needsScore;
-  if (form.has("score") && !scores.score) return words.needsScore;
+  if (form.has("score") && (scores.score ?? scores.sets ?? scores.winner) === undefined)
+    return words.needsScore;
   if (!form.has("place")) return { state, ...scores };
   const order = readOrder(form.getAll("place").map(Number));
   return typeof order === "string" ? order : { state, ...scores, order };
+}
+
+/** @param choice `1`, `2`, `draw`, or empty. In a draw, both sides share the first place. */
+export function namedWinner(choice: string): Pick<Facts, "winner" | "order"> {
+  if (choice === "draw") return { order: [[1, 2]] };
+  return choice === "" ? {} : { winner: Number(choice) };
 }
 
 /** @param places one for each participant; 0 for those that were not placed */

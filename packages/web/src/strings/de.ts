@@ -161,6 +161,8 @@ export const de: typeof strings = {
     counts: {
       ninety: "90 Minuten",
       firstHalf: "45 Minuten",
+      maps: "Maps",
+      official: "offizielles Ergebnis",
       regularTime: "reguläre Spielzeit",
       withOvertime: "mit Verlängerung",
       toTheEnd: "mit Verlängerung und Elfmeterschießen",

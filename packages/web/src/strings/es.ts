@@ -160,6 +160,8 @@ export const es: typeof strings = {
     counts: {
       ninety: "90 minutos",
       firstHalf: "45 minutos",
+      maps: "mapas",
+      official: "resultado oficial",
       regularTime: "tiempo reglamentario",
       withOvertime: "con prórroga",
       toTheEnd: "con prórroga y penaltis",

@@ -160,6 +160,8 @@ export const it: typeof strings = {
     counts: {
       ninety: "90 minuti",
       firstHalf: "45 minuti",
+      maps: "mappe",
+      official: "risultato ufficiale",
       regularTime: "tempi regolamentari",
       withOvertime: "con i supplementari",
       toTheEnd: "con supplementari e rigori",

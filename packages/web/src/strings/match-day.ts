@@ -96,6 +96,8 @@ export const matchDay = {
     counts: {
       ninety: "90 minutes",
       firstHalf: "45 minutes",
+      maps: "maps",
+      official: "official result",
       regularTime: "regular time",
       withOvertime: "with overtime",
       toTheEnd: "with extra time and penalties",

@@ -494,6 +494,8 @@ test("the admin says what unknown columns hold, and the browser remembers it", a
     [/^Day/, "Date and time"],
   ] as const)
     await dialog.getByRole("combobox", { name }).selectOption({ label });
+  await dialog.getByText("The file does not name its sport.").waitFor();
+  await dialog.getByLabel("Sport of these matches").selectOption("Football");
   await dialog.getByRole("row", { name: /Port – Dale.*New/ }).waitFor();
   await confirm("Import 1 match");
 
@@ -507,6 +509,8 @@ test("the admin says what unknown columns hold, and the browser remembers it", a
       `BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:${start}\nSUMMARY:Hill hosts Lake\nEND:VEVENT\nEND:VCALENDAR`,
     );
   await dialog.getByLabel("Patterns of the titles").fill("{home} hosts {away}");
+  await dialog.getByLabel("Sport of these matches").selectOption("Rugby");
+  await dialog.getByText("The matches are read as rugby.").waitFor();
   await dialog.getByRole("row", { name: /Hill – Lake.*New/ }).waitFor();
   await confirm("Cancel");
 });

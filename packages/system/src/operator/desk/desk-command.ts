@@ -6,6 +6,8 @@ import type { Output } from "../lib/output.ts";
 import type { Shell } from "../shell.ts";
 import { Desk } from "./desk.ts";
 
+const CANCELLED = "cancelled; nothing was changed";
+
 export interface Context {
   readonly desk: Desk;
   readonly output: Output;
@@ -70,9 +72,15 @@ export async function confirm(
   }
   output.progress(preview.words);
   if (yes || !process.stdin.isTTY) return true;
+  if (/^y(es)?$/i.test(await askTerminal("Go ahead? [y/N] "))) return true;
+  throw new CommandError(CANCELLED);
+}
+
+/** @throws CommandError if the person ends the input instead */
+export async function askTerminal(question: string): Promise<string> {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const typed = await terminal.question("Go ahead? [y/N] ").catch(() => "no");
+  const typed = await terminal.question(question).catch(() => undefined);
   terminal.close();
-  if (/^y(es)?$/i.test(typed.trim())) return true;
-  throw new CommandError("cancelled; nothing was changed");
+  if (typed === undefined) throw new CommandError(CANCELLED);
+  return typed.trim();
 }

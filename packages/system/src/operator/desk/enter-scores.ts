@@ -31,7 +31,8 @@ export async function enterScore(
   options: Options & Typed,
 ): Promise<void> {
   const result = resultOf({ ...options, score, scoreAfterOvertime: options.overtime });
-  if (result === undefined) throw new CommandError("give a score, --half-time, --order or --state");
+  if (result === undefined)
+    throw new CommandError("give a score, --half-time, --order or --state, or name the --winner");
   const matches = [{ place: "", ref, participants: [], result }];
   await withBookErrors(
     settle(context, { format: "", origin: "own", matches, hasHalfTime: true, notes: [] }, options),

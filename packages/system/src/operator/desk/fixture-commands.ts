@@ -26,10 +26,10 @@ names a side that the title leaves out. Only titles that fit a pattern are then 
 
 A refused row stops no other, and makes the exit code 1. With --json, each of the rows has its remarks:
   refused   unreadable, sure_win, odds_too_low, no_usable_quote, quotes_disagree, too_early, extra_time,
-            unknown_runner, fixture_not_found, date_differs, or a refusal of the book
+            contradiction, unknown_runner, fixture_not_found, date_differs, or a refusal of the book
   in doubt  competition_unknown, names_differ, sides_swapped, ambiguous, played, listed_twice
-  noted     arbitrage, duplicate, start_moves, provisional, renamed, prices_stay, markets_wait, late_bets
-  skipped   begun, settled, called_off, sides_unknown, no_result, not_offered
+  noted     arbitrage, duplicate, start_moves, provisional, renamed, sport_changes, prices_stay, markets_wait, late_bets
+  skipped   begun, settled, called_off, sides_unknown, no_result, not_offered, second_id
 Some remarks, such as names_differ and date_differs, refuse one row and only warn in another: see isRefusal.`;
 const IMPORT_EXAMPLE = `
 ${FORMATS}
@@ -56,7 +56,6 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .description("create or update fixtures and their markets from a file")
       .argument("<file>", "fixtures, with or without odds", shell.readPath)
       .option("--competition <name>", "the competition of all its matches")
-      .addOption(new Option("--sport <sport>", "the sport of matches that name none").choices(SPORTS))
       .option("--update-prices", "move the prices of known fixtures to those of the file")
       .option("--no-model", "open no market for a match without odds")
       .addHelpText("after", IMPORT_EXAMPLE),
@@ -107,7 +106,7 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .option("--half-time <score>", "alone, it settles only the first half", readScore)
       .option("--overtime <score>", "the score with extra time or overtime, without a shoot-out", readScore)
       .option("--sets <score>", "in tennis, where the score counts games", readScore)
-      .option("--winner <side>", "home or away: who won by a shoot-out or a retirement", readWinner)
+      .option("--winner <side>", "home or away: who won, if no score says so", readWinner)
       .option(
         "--order <runners>",
         "the order of finish by card number or name, with = for a tie: 3,1=5,2",

@@ -1,7 +1,16 @@
 // `quorumbook import`: previews a file of fixtures, then sends it in parts.
-import { isRefused, previewImport, type Report } from "@quorumbook/sources";
+import { SPORTS } from "@quorumbook/betting-core";
+import {
+  type ImportOptions,
+  isRefused,
+  OpenQuestion,
+  previewImport,
+  readSport,
+  type Report,
+  type Sport,
+} from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
-import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
+import { askTerminal, confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatPreview, printable, refusalLines } from "./format-report.ts";
 import { type FileFlags, formAdvice, withListing } from "./input-file.ts";
 
@@ -11,7 +20,14 @@ export async function importFixtures(context: Context, file: string, options: Op
   const { desk, output } = context;
   await withListing(context, file, options, async (listing, remember) => {
     const { updatePrices, model: pricesFromResults } = options;
-    const preview = await previewImport(desk.commands, listing, { updatePrices, pricesFromResults });
+    const previewAs = (sport: ImportOptions["sport"]) =>
+      previewImport(desk.commands, listing, { updatePrices, pricesFromResults, sport });
+    const canAsk = process.stdin.isTTY && !options.yes;
+    const preview = await previewAs(canAsk ? "ask" : undefined).catch(async (error: unknown) => {
+      if (!canAsk || !(error instanceof OpenQuestion) || error.needs !== "sport") throw error;
+      output.progress(printable([`${file}: ${error.message}.`]));
+      return previewAs(await askSport(context, error.suggestion));
+    });
     const keepsPrices = preview.rows.some(({ remarks }) =>
       remarks.some(({ code }) => code === "prices_stay"),
     );
@@ -41,4 +57,14 @@ export async function importFixtures(context: Context, file: string, options: Op
       ]),
     );
   });
+}
+
+async function askSport({ output }: Context, suggestion = ""): Promise<Sport> {
+  for (;;) {
+    output.progress(`The sports are ${SPORTS.join(", ")}.`);
+    const sport = readSport(
+      (await askTerminal(`Which sport is it? ${suggestion && `[${suggestion}] `}`)) || suggestion,
+    );
+    if (sport !== undefined) return sport;
+  }
 }

@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import { basename } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { SPORTS } from "@quorumbook/betting-core";
 import {
   BookError,
   COLUMN_MEANINGS,
@@ -25,6 +26,7 @@ export interface FileFlags {
   readonly dates?: "dmy" | "mdy";
   readonly competition?: string;
   readonly sport?: Sport;
+  readonly team?: string;
   readonly column?: Readonly<Record<string, string>>;
   readonly title?: readonly string[];
   readonly forget?: true;
@@ -33,6 +35,8 @@ export interface FileFlags {
 const ADVICE = {
   zone: "Name it with --zone, such as --zone Europe/London or --zone UTC",
   dateOrder: "Add --dates dmy or --dates mdy",
+  sport: `Name it with --sport: ${SPORTS.join(", ")}`,
+  team: 'Name the team with --team, such as --team "North End"',
   columns: 'Say what a column holds with --column, such as --column "Hosts=home" --column "#3=away"',
   titles: 'Give the pattern of its titles with --title, such as --title "{competition}: {home} - {away}"',
 };
@@ -43,6 +47,8 @@ export function withFileFlags(command: Command): Command {
     .addOption(
       new Option("--dates <order>", "the order in a date such as 01/02/2027").choices(["dmy", "mdy"]),
     )
+    .addOption(new Option("--sport <sport>", "the sport of matches that name none").choices(SPORTS))
+    .option("--team <name>", "whose matches these are, in a sheet that lists only the opponents")
     .option(
       "--column <title=meaning>",
       `what a sheet's column holds: ${COLUMN_MEANINGS.join(", ")}`,
@@ -76,7 +82,7 @@ export function formAdvice({ form, notes }: Listing): string[] {
 export async function withListing(
   context: Context,
   file: string,
-  { zone, dates, competition, sport, column, title, forget }: FileFlags,
+  { zone, dates, competition, sport, team, column, title, forget }: FileFlags,
   work: (listing: Listing, remember: () => void) => Promise<void>,
 ): Promise<void> {
   try {
@@ -84,7 +90,13 @@ export async function withListing(
     const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
     const options = { name: basename(file), zone, overrideZone: true, dateOrder: dates, competition, sport };
     const knownForms = forget ? [] : readKnownForms(context.env);
-    const listing = await readSourceFile(bytes, { ...options, columns: column, titles: title, knownForms });
+    const listing = await readSourceFile(bytes, {
+      ...options,
+      team,
+      columns: column,
+      titles: title,
+      knownForms,
+    });
     const remember = (): void => {
       if (listing.form && (column ?? title ?? forget)) rememberForm(context, listing.form);
     };

@@ -1,10 +1,12 @@
+import { SPORTS } from "@quorumbook/betting-core";
+import { sportNames } from "@quorumbook/betting-core/internal";
 import type { FormAnswers, Report } from "@quorumbook/sources";
 import { useMemo, useRef, useState } from "preact/hooks";
 import { notices, serverClock } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { startOfDay } from "../../format/time.ts";
 import { strings } from "../../strings/staff.ts";
-import { Checkbox, Choice } from "../controls/field.tsx";
+import { Checkbox, Choice, Field } from "../controls/field.tsx";
 import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { countsOf, FileReport } from "./file-report.tsx";
@@ -33,7 +35,13 @@ export function FileDialog({
   onClose: () => void;
 }) {
   const [file, setFile] = useState<Pick<FileInput, "content" | "name"> & FormAnswers>({ content: "" });
-  const [answers, setAnswers] = useState({ dateOrder: "", updatePrices: false, regularTime: false });
+  const [answers, setAnswers] = useState({
+    dateOrder: "",
+    sport: "",
+    team: "",
+    updatePrices: false,
+    regularTime: false,
+  });
   const [progress, setProgress] = useState("");
   const [partly, setPartly] = useState<{ input: unknown; report: Report } | null>(null);
   const picker = useRef<HTMLInputElement>(null);
@@ -42,7 +50,7 @@ export function FileDialog({
       answers.dateOrder === "dmy" || answers.dateOrder === "mdy" ? answers.dateOrder : undefined;
     return typeof file.content === "string" && file.content.trim() === ""
       ? null
-      : { kind, ...file, ...answers, dateOrder };
+      : { kind, ...file, ...answers, dateOrder, sport: SPORTS.find((sport) => sport === answers.sport) };
   }, [file, ...Object.values(answers)]);
   const { value: preview, problem, reading } = useFilePreview(input);
   const counts = preview ? countsOf(preview) : { changed: 0, refused: 0 };
@@ -80,6 +88,8 @@ export function FileDialog({
       onInput={(form) =>
         setAnswers({
           dateOrder: formText(form, "dateOrder"),
+          sport: formText(form, "sport"),
+          team: formText(form, "team").trim(),
           updatePrices: form.has("updatePrices"),
           regularTime: form.has("regularTime"),
         })
@@ -119,6 +129,14 @@ export function FileDialog({
       {(problem?.code === NEEDS_DATE_ORDER || answers.dateOrder !== "") && (
         <Choice name="dateOrder" label={words.dateOrder} choices={words.dateOrders} />
       )}
+      {(problem?.code === "team" || answers.team !== "") && <Field name="team" label={words.team} />}
+      {(problem?.code === "sport" || answers.sport !== "") && (
+        <Choice
+          name="sport"
+          label={words.sport}
+          choices={{ "": words.dateOrders[""], ...sportNames("en") }}
+        />
+      )}
       {reading && (
         <FormQuestions reading={reading} answers={file} onAnswer={(said) => setFile({ ...file, ...said })} />
       )}
@@ -139,5 +157,5 @@ export function FileDialog({
 
 function example(): string {
   const day = new Date(startOfDay(serverClock.now.peek(), 1)).toLocaleDateString("sv");
-  return `competition,home,away,start,1,X,2\nPremier League,Arsenal,Chelsea,${day} 15:00,1.95,3.6,4.1\n`;
+  return `sport,competition,home,away,start,1,X,2\nfootball,Premier League,Arsenal,Chelsea,${day} 15:00,1.95,3.6,4.1\n`;
 }

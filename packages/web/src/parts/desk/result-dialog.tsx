@@ -1,4 +1,4 @@
-import { SINCE } from "@quorumbook/betting-core/internal";
+import { SINCE, SPORT } from "@quorumbook/betting-core/internal";
 import type { Facts, FactsPreview, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, fixtures, games, notices, offer, rules } from "../../client.ts";
@@ -108,6 +108,7 @@ function confirmText({ state }: Facts, { markets, paid }: FactsPreview, corrects
 function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
   const { facts, participants, tie, tieMarkets = [] } = fixture;
   const namesQualifier = sportOf(fixture) === "football" && tie?.leg === 2 && tie.bestOf === undefined;
+  const { decidedBy } = SPORT[sportOf(fixture)].score;
   const ended = fixture.live?.phase === "ended" ? fixture.live : undefined;
   const markets = marketsOf(fixture);
   // The result of a leg has no places: its tie grades such a market.
@@ -170,11 +171,18 @@ function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
         {periods.has("sets") && (
           <Field name="sets" label={words.sets} inputMode="decimal" initial={facts?.sets?.join("-")} />
         )}
-        {(namesQualifier || markets.some(({ type }) => type === "winner")) && (
+        {(namesQualifier ||
+          (hasScore && decidedBy === "winner") ||
+          markets.some(({ type }) => type === "winner")) && (
           <Choice
             name="winner"
             label={namesQualifier ? words.qualifier : words.winner}
-            choices={{ "": words.byScore, 1: participants[0] ?? "", 2: participants[1] ?? "" }}
+            choices={{
+              "": words.byScore,
+              1: participants[0] ?? "",
+              2: participants[1] ?? "",
+              ...(decidedBy === "winner" && { draw: words.drawn }),
+            }}
             initial={String(facts?.winner ?? "")}
           />
         )}

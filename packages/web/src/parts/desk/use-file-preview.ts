@@ -1,6 +1,6 @@
 // What a file would do to the book. The readers are large, so they are loaded with the first file.
 import type { Answer, Problem } from "@quorumbook/client";
-import type { FileForm, FormAnswers, KnownForm, Preview, Report } from "@quorumbook/sources";
+import type { FileForm, FormAnswers, KnownForm, Preview, Report, Sport } from "@quorumbook/sources";
 import { useEffect, useState } from "preact/hooks";
 import { SafeStorage } from "../../api/storage.ts";
 import { commands } from "../../client.ts";
@@ -11,6 +11,9 @@ export interface FileInput extends FormAnswers {
   readonly content: Uint8Array | string;
   readonly name?: string | undefined;
   readonly dateOrder?: "dmy" | "mdy" | undefined;
+  /** Of the competitions whose sport neither the file nor the book knows. */
+  readonly sport?: Sport | undefined;
+  readonly team?: string;
   readonly updatePrices?: boolean;
   /** The file's scores are those of regular time. */
   readonly regularTime?: boolean;
@@ -50,7 +53,7 @@ export function applyPreview(
 }
 
 async function previewOf(input: FileInput, onRead: (reading: Reading) => void): Promise<Preview> {
-  const { kind, content, updatePrices, regularTime, ...answers } = input;
+  const { kind, content, updatePrices, regularTime, sport = "ask", ...answers } = input;
   const {
     COLUMN_MEANINGS: meanings,
     readSourceFile,
@@ -66,7 +69,7 @@ async function previewOf(input: FileInput, onRead: (reading: Reading) => void): 
   });
   if (file.form) onRead({ form: file.form, meanings, isUnclear: false });
   return kind === "import"
-    ? previewImport(commands, file, { updatePrices })
+    ? previewImport(commands, file, { updatePrices, sport })
     : previewResults(commands, file, { regularTime });
 }
 

@@ -1,3 +1,4 @@
+import { SPORT } from "@quorumbook/betting-core/internal";
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { games } from "../../client.ts";
@@ -111,7 +112,7 @@ function Happening(
   if (goal) return button(words.undo, () => void show(runner.goal(fixture, goal.side, -1)));
   if (phase === undefined || phase === "halfTime" || phase === "break")
     return button(words.starts[phase ?? "none"], () => void show(runner.start(fixture)), "button quiet");
-  if (!["football", "iceHockey"].includes(sportOf(fixture))) return button(words.changeScore, props.onScore);
+  if (SPORT[sportOf(fixture)].score.counts !== "goals") return button(words.changeScore, props.onScore);
   return words.goalOf.map((text, side) => button(text, () => void show(runner.goal(fixture, side, 1))));
 }
 

@@ -1,6 +1,9 @@
+import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { notices, serverClock } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { namedWinner } from "../../format/typed-facts.ts";
 import { sportOf } from "../../format/play.ts";
 import { formatTime } from "../../format/time.ts";
 import { organiser } from "../../strings/organiser.ts";
@@ -12,14 +15,13 @@ import { Trouble } from "../staff/trouble.tsx";
 import { settle } from "./settle.ts";
 
 const words = organiser.results;
-/** A match is listed once it can have ended. */
-const MATCH_MS = 105 * 60_000;
 const ROWS_MAX = 50;
 
 /** Each match that has been played and lacks its result, the latest first. Two figures and one press settle it. */
 export function ResultsToEnter({ matches, onChange }: { matches: readonly Fixture[]; onChange: () => void }) {
-  const playedBy = serverClock.now.value - MATCH_MS;
-  const played = matches.filter(({ main, startsAt }) => main && Date.parse(startsAt) <= playedBy);
+  const canHaveEnded = (match: Fixture): boolean =>
+    Date.parse(match.startsAt) + SPORT[sportOf(match)].shortestMinutes * 60_000 <= serverClock.now.value;
+  const played = matches.filter((match) => match.main && canHaveEnded(match));
   return (
     <Panel title={words.title} testId="results-to-enter">
       <p class="quiet">{played.length === 0 ? words.none : words.hint}</p>
@@ -34,8 +36,10 @@ export function ResultsToEnter({ matches, onChange }: { matches: readonly Fixtur
 }
 
 function ScoreForm({ match, onChange }: { match: Fixture; onChange: () => void }) {
+  const { decidedBy, most } = SPORT[sportOf(match)].score;
   const { isBusy, trouble, onSubmit } = useSubmit(
     (form, key) => {
+      if (decidedBy !== "score") return settle(match.id, namedWinner(formText(form, "winner")), key);
       const halfTime = goalsIn(form, "halfTime");
       return settle(
         match.id,
@@ -44,7 +48,14 @@ function ScoreForm({ match, onChange }: { match: Fixture; onChange: () => void }
       );
     },
     ({ fixture: { facts, lacking = [] } }) => {
-      notices.show("good", words.saved(match.name, facts?.score?.join("–") ?? "", lacking.length));
+      notices.show(
+        "good",
+        words.saved(
+          match.name,
+          facts?.score?.join("–") ?? words.ending(match.participants[(facts?.winner ?? 0) - 1]),
+          lacking.length,
+        ),
+      );
       onChange();
     },
   );
@@ -53,21 +64,23 @@ function ScoreForm({ match, onChange }: { match: Fixture; onChange: () => void }
       <small class="quiet">
         {match.competition}, {formatTime(match.startsAt)}
       </small>
-      {match.participants.map((team) => (
-        <label key={team}>
-          <Crest name={team} />
-          <span class="cut">{team}</span>
-          <input
-            name="score"
-            type="number"
-            inputMode="numeric"
-            min={0}
-            max={999}
-            required
-            aria-label={words.goalsOf(team)}
-          />
-        </label>
-      ))}
+      {decidedBy !== "score" && <Winner match={match} />}
+      {decidedBy === "score" &&
+        match.participants.map((team) => (
+          <label key={team}>
+            <Crest name={team} />
+            <span class="cut">{team}</span>
+            <input
+              name="score"
+              type="number"
+              inputMode="numeric"
+              min={0}
+              max={most}
+              required
+              aria-label={words.goalsOf(team)}
+            />
+          </label>
+        ))}
       {sportOf(match) === "football" && match.gameIds.length > 1 && match.state !== "halfTime" && (
         <HalfTime teams={match.participants} />
       )}
@@ -79,6 +92,24 @@ function ScoreForm({ match, onChange }: { match: Fixture; onChange: () => void }
         </BusyButton>
       </p>
     </form>
+  );
+}
+
+/** For a sport whose score does not tell who won. */
+function Winner({ match }: { match: Fixture }) {
+  return (
+    <>
+      <span class="cut">{match.name}</span>
+      <select name="winner" required aria-label={words.winner}>
+        <option value="">{words.choose}</option>
+        {match.participants.map((team, side) => (
+          <option key={team} value={side + 1}>
+            {team}
+          </option>
+        ))}
+        {SPORT[sportOf(match)].draws !== "never" && <option value="draw">{words.drawn}</option>}
+      </select>
+    </>
   );
 }
 

@@ -5,7 +5,7 @@ import { commands, rules } from "../../client.ts";
 /** Previews and records a result in one press. Markets that need more, such as the half-time score, wait for it. */
 export async function settle(
   fixtureId: number,
-  result: Pick<Facts, "score" | "halfTime" | "order">,
+  result: Pick<Facts, "score" | "halfTime" | "order" | "winner">,
   key: string,
 ): Promise<Answer<FactsRecorded>> {
   const mayWait = (rules.value?.version ?? 1) >= SINCE.partialFacts;

@@ -1,0 +1,121 @@
+// Gives each match of a file its sport: the one that it names, that the book has for its competition, or that a person says.
+import { competitionKeyOf, sportAtVersion, teamKeyOf } from "@quorumbook/betting-core/internal";
+import type { Listing, Match, Sport } from "../match.ts";
+import { OpenQuestion } from "../open-question.ts";
+import type { Shelf } from "../pairing/pair-rows.ts";
+import { keysOf, NO_COMPETITION } from "../pairing/row.ts";
+import { type Fixture, isOver } from "../sync/book.ts";
+import { inSport } from "./in-sport.ts";
+import { type Sign, signInFile, signInResults, signInSides, signInTitle } from "./signs.ts";
+import { sportInWords } from "./sport-words.ts";
+
+/** The sport of competitions that neither the file nor the book gives one, or `ask`. Without it, they are football. */
+export type SportAnswer = Sport | "ask" | undefined;
+
+/** @throws OpenQuestion if a person must say the sport */
+export function withSports(listing: Listing, shelf: Shelf, version: number, answer: SportAnswer): Listing {
+  const titleOf = ({ competition }: Match): string => competition ?? listing.competition ?? NO_COMPETITION;
+  const isOpen = ({ sport = listing.sport, participants }: Match) =>
+    sport === undefined && participants.length === 2;
+  const [remembered, ofFile] = [memoryOf(shelf), signInFile(listing)];
+  const found = new Map<string, Sport | undefined>();
+  // The book's own format is taken literally.
+  for (const [title, all] of Map.groupBy(listing.origin === "own" ? [] : listing.matches, titleOf)) {
+    const open = all.filter(isOpen);
+    if (open.length === 0) continue;
+    const sign = signInTitle(title) ?? ofFile ?? signInResults(open) ?? signInSides(open);
+    // Rows that name a sport are no guide to those that leave it empty.
+    const known = all.some(({ sport }) => sport) ? undefined : remembered(title, open, sign);
+    found.set(title, known ?? answered(title, sign, answer));
+  }
+  const sportOf = (match: Match) =>
+    isOpen(match) ? found.get(titleOf(match)) : (match.sport ?? listing.sport);
+  const sports = [...new Set(listing.matches.flatMap((match) => sportOf(match) ?? []))];
+  const tooNew = sports.filter((sport) => sportAtVersion(sport, version) !== sport);
+  const notes = [
+    sports.length > 0 && `The matches are read as ${listed(sports)}.`,
+    listing.matches.some((match) => isOpen(match) && sportOf(match) === undefined) &&
+      "New matches that name no sport are taken for football.",
+    tooNew.length > 0 && `A book of version ${version} lists ${listed(tooNew)} under Other.`,
+  ].filter((note) => note !== false);
+  const matches = listing.matches.map((match) => {
+    const sport = sportOf(match);
+    const isStored = sport !== undefined && listing.sport === undefined;
+    return Object.assign(
+      inSport(match, sport ?? "football"),
+      isStored && { sport: sportAtVersion(sport, version) },
+    );
+  });
+  return { ...listing, matches, notes: [...notes, ...listing.notes] };
+}
+
+function answered(title: string, sign: Sign | undefined, answer: SportAnswer): Sport | undefined {
+  if (answer !== undefined && answer !== "ask") return answer;
+  if (answer === undefined && !speaksAgainst("football", sign)) return undefined;
+  const subject = title === NO_COMPETITION ? "its sport" : `the sport of ${title}`;
+  throw new OpenQuestion(
+    "sport",
+    `the file does not name ${subject}${sign ? `, but ${sign.text}` : ""}`,
+    sign?.sport,
+  );
+}
+
+function speaksAgainst(sport: Sport, sign: Sign | undefined): boolean {
+  return sign !== undefined && (sign.sport === undefined ? sport === "football" : sign.sport !== sport);
+}
+
+/** Several sports have a Bundesliga, so the fixtures of the file's own sides count first. */
+function memoryOf({ fixtures, competitions }: Shelf) {
+  const keysById = new Map(competitions.map((one) => [one.id, keysOf(one)]));
+  const keyed = fixtures
+    .filter(({ participants }) => participants.length === 2)
+    .flatMap((fixture) => {
+      const keys = keysById.get(fixture.competitionId ?? 0) ?? [competitionKeyOf(fixture.competition).key];
+      return keys.map((key) => ({ key, fixture }));
+    });
+  const byTitle = Map.groupBy(keyed, ({ key }) => key);
+  const bySides = Map.groupBy(fixtures, ({ participants }) => keysOfSides(participants).join("\n"));
+  const named = Map.groupBy(
+    competitions.flatMap((one) => keysOf(one).map((key) => ({ key, sport: one.sport }))),
+    ({ key }) => key,
+  );
+  return (title: string, matches: readonly Match[], sign: Sign | undefined): Sport | undefined => {
+    const { key } = competitionKeyOf(title);
+    const sides = new Set(matches.flatMap(({ participants }) => keysOfSides(participants)));
+    const own = [
+      ...(byTitle.get(key) ?? [])
+        .map(({ fixture }) => fixture)
+        .filter(({ participants }) => keysOfSides(participants).some((side) => sides.has(side))),
+      // An earlier import may have given these matches a competition.
+      ...matches.flatMap(({ competition, participants, start }) =>
+        competition === undefined
+          ? (bySides
+              .get(keysOfSides(participants).join("\n"))
+              ?.find(({ startsAt }) => Date.parse(startsAt) === start?.at) ?? [])
+          : [],
+      ),
+    ];
+    const ofTitle = title === NO_COMPETITION ? [] : (named.get(key) ?? []);
+    const [sport, other] = new Set(
+      (own.length > 0 ? current(own) : ofTitle).map((one) => one.sport ?? "football"),
+    );
+    if (sport === undefined || other !== undefined) return undefined;
+    // Football may have been a default, and not an answer.
+    const isSure = own.length > 0 && sport !== "football";
+    return isSure || !speaksAgainst(sport, sign) ? sport : undefined;
+  };
+}
+
+/** A finished fixture keeps a wrong sport, so those without a result count, or else the last one. */
+function current(fixtures: readonly Fixture[]): readonly Fixture[] {
+  const open = fixtures.filter((fixture) => !isOver(fixture));
+  return open.length > 0 ? open : fixtures.slice(-1);
+}
+
+function keysOfSides(participants: readonly string[]): string[] {
+  return participants.map((name) => teamKeyOf(name).key);
+}
+
+function listed(sports: readonly Sport[]): string {
+  return new Intl.ListFormat("en-GB").format(sports.map(sportInWords));
+}

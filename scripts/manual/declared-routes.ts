@@ -35,7 +35,7 @@ const BOOK_SUBJECTS = {
   "Receipts and draws": /\/receipt|\/checkpoint|\/draw|\/reveal/,
   "A club": /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance)|^\/api\/(?:members|results)/,
   Customers: /\/users|\/search|\/winners/,
-  "The house": /\/(?:book|bankroll|audit|statement|rules|inbox|gains|freezes|reports|admin\/results)/,
+  "The house": /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|reports|admin\/results)/,
   "The cluster and its archive": /\/cluster|\/archive/,
 };
 

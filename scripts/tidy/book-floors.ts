@@ -50,6 +50,7 @@ const FLOORS = [
   "features/feeds",
   "features/inbox",
   "features/gains",
+  "features/guards",
   "features/winners",
   "features/restores",
   "features/records",

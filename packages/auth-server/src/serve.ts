@@ -51,7 +51,9 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       const username = await makeFirstAdmin(services.accounts, config.admin);
       if (username !== undefined) app.log.info({ username }, "made the first admin");
     };
-    const guard = new BookGuard({ config, database, beforeServing, onFatal });
+    const { guards } = services;
+    await guards.reread();
+    const guard = new BookGuard({ config, database, guards, beforeServing, onFatal });
     const jobs: Jobs = new Jobs("auth-server", (message) => app.log.warn(message));
     const app = await buildApp({ config, services, database, logger, onFatal, guard, keyRing, jobs });
     await guard.start();
@@ -73,6 +75,7 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       everyMs: KEYS_REREAD_MS,
       run: rereadKeys,
     });
+    jobs.start(guards.job);
     return {
       app,
       rereadKeys,

@@ -40,6 +40,7 @@ export const GUARDED_ROUTES: readonly string[] = [
   "POST /api/games/:id/withdraw",
   "POST /api/teams/:id/join",
   "POST /api/teams/:id/part",
+  "PUT /api/admin/guards",
   "PUT /api/admin/rules",
   "PUT /api/admin/users/:id/terms",
   "PUT /api/competitions",

@@ -55,6 +55,7 @@ export interface NodeConfig {
   /** These actions need two admins. */
   readonly secondPerson: readonly GuardedAction[];
   /** What cash-outs may gain before their results while the bankroll needs two admins. Undefined: the default limit. */
+  readonly staffPasskeys: boolean;
   readonly saleGainMax: number | undefined;
   /** This key signs checkpoints of the history. It is the same on every node. */
   readonly receiptKey: KeyObject;
@@ -198,8 +199,9 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_SECOND_PERSON",
     "",
-    "actions that need [two admins](docs/guides/two-admins.md): any of `settle,void,bankroll,payments`; the same on all nodes",
+    "actions that need [two admins](docs/guides/two-admins.md): any of `settle,void,bankroll,payments`; the book [keeps the strictest value](docs/operate/guards.md) of this and the next two",
   ],
+  ["QUORUMBOOK_ADMIN_SECOND_FACTOR", "0", "`1`: staff need a passkey, as on auth-server"],
   [
     "QUORUMBOOK_SALE_GAIN_MAX",
     "",
@@ -250,6 +252,10 @@ export function readConfig(env: Environment): NodeConfig {
     clusterId: required(env, "QUORUMBOOK_CLUSTER_ID"),
     ...readClusterSecrets(env, nats === undefined),
     secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
+    staffPasskeys: readSwitch(
+      "QUORUMBOOK_ADMIN_SECOND_FACTOR",
+      optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR"),
+    ),
     saleGainMax: readSaleGainMax(optional(env, "QUORUMBOOK_SALE_GAIN_MAX")),
     receiptKey: readReceiptKey(env),
     receiptOrigin: readReceiptOrigin(optional(env, "QUORUMBOOK_RECEIPT_KEY")),

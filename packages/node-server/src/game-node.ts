@@ -15,9 +15,9 @@ import { isSafetyCommand } from "./backup/safety-commands.ts";
 import { type FetchAccounts, Secrets } from "./backup/secrets.ts";
 import { Standing } from "./backup/succession/standing.ts";
 import { CommitTimes } from "./commit-times.ts";
-import type { GuardedAction } from "./contract/route.ts";
 import { ownReport, standingReport } from "./features/cluster/cluster-answer.ts";
 import { clusterFigures, ownFigures } from "./features/cluster/cluster-figures.ts";
+import { type GuardSettings, NodeGuards } from "./features/guards/node-guards.ts";
 import type { Front } from "./front/front.ts";
 import { createNodeFront } from "./front/node-front.ts";
 import { createSocketGate } from "./front/socket-gate.ts";
@@ -60,16 +60,13 @@ import type { UwsModule } from "./uws/uws-module.ts";
 import { VERSION } from "./version.ts";
 import { MoneyWatch } from "./features/freezes/money-watch.ts";
 
-export interface GameNodeOptions<Log extends ReplicatedLog> extends CredentialsOptions {
+export interface GameNodeOptions<Log extends ReplicatedLog> extends CredentialsOptions, GuardSettings {
   readonly openLog: (machine: BettingStateMachine, answer?: AnswerPeer) => Promise<Log>;
   /** Without an archive, the whole book stays in memory. */
   readonly archive?: ArchiveSettings | undefined;
   readonly peerUrls: ReadonlyMap<string, URL>;
   /** By default, the backup of the accounts is fetched over HTTP. */
   readonly fetchAccounts?: FetchAccounts;
-  /** These actions need two admins. */
-  readonly secondPerson?: readonly GuardedAction[];
-  readonly saleGainMax?: number | undefined;
   readonly bankroll: number;
   /** This part of the bankroll starts in the fund of multiples. */
   readonly fund?: number;
@@ -169,9 +166,11 @@ export async function createGameNode<Log extends ReplicatedLog>(
     // A cashier's key has no personal stream, so it is not listed under its user.
     for (const session of broadcaster.subscriptions.cashiers) session.revoke();
   };
+  const guards = new NodeGuards(options, { machine, gateway, log });
   const credentials = await openCredentials(options, {
     now,
     onRevoked,
+    staffNeedPasskeys: () => guards.now.staffPasskeys,
     onKeyWithdrawn() {
       for (const session of broadcaster.sessions) session.revoke();
     },
@@ -222,6 +221,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     post &&
     new AccountsWatch({
       post,
+      onPasskeysAsked: () => guards.tighten({ staffPasskeys: true }, "auth-server"),
       book: () => (log.status().ready ? machine.book : undefined),
       standing() {
         const id = bookId();
@@ -300,11 +300,12 @@ export async function createGameNode<Log extends ReplicatedLog>(
     hasEmbeddedAccounts: () => accountsWatch?.isEmbedded === true,
     webRoot: options.webRoot,
     brakeKey: newBrakeKey(),
-    saleGainMax: options.saleGainMax,
     clusterId: options.clusterId,
+    guards,
+    reportToAccounts: async () => await accountsWatch?.report(),
     payUrl: options.payUrl,
     memberKey: options.memberKey,
-    secondPerson: new SecondPerson(options.secondPerson ?? [], options.receiptKey, options.clusterId, now),
+    secondPerson: new SecondPerson(guards, options.receiptKey, options.clusterId, now),
     accessLog: new AccessLog(logger, post),
     notary: new Notary({
       book: () => machine.book,
@@ -349,6 +350,13 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const broadcaster = new Broadcaster(services, clock, (error) =>
     logger.error({ err: error }, "failed to broadcast an entry to clients"),
   );
+  machine.listen({
+    onApplied({ command }) {
+      // A guard can void the token of an open socket.
+      if (command.type === "setGuards") for (const session of broadcaster.sessions) session.revoke();
+    },
+    onRestored: () => undefined,
+  });
   const requestLog = new RequestLog(logger, metrics.onResponse);
   const app = await createApp(services, logger, requestLog);
   log.subscribe((event) => {
@@ -404,6 +412,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       backup?.start();
       standing.start();
       accountsWatch?.start();
+      jobs.start(guards.job);
       const gate = createSocketGate(services);
       front =
         options.uws === undefined

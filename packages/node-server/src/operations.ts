@@ -27,7 +27,14 @@ export {
   rivalsIn,
   silenceOf,
 } from "./backup/succession/rivals.ts";
-export { BRAKE_PATH, type BrakeAccess, type Braked, readBrakeFile } from "./outage/brake-file.ts";
+export {
+  BRAKE_PATH,
+  type BrakeAccess,
+  type Braked,
+  GUARDS_PATH,
+  readBrakeFile,
+} from "./outage/brake-file.ts";
+export { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
 export { receiptKeyOf } from "./receipts/receipt-key.ts";
 export { type FailureHead, readFailureFile, writeFailureFile } from "./failures/failure-file.ts";
 export { keptFailurePath, keptFailures } from "./failures/kept-failures.ts";

@@ -7,6 +7,7 @@ import type { Secrets } from "./backup/secrets.ts";
 import type { Standing } from "./backup/succession/standing.ts";
 import type { PeerReports } from "./features/cluster/cluster-answer.ts";
 import type { ClusterFiguresAnswer, FiguresReport, NodeAnswer } from "./features/cluster/schemas.ts";
+import type { NodeGuards } from "./features/guards/node-guards.ts";
 import type { Machines } from "./machine/machines.ts";
 import type { Notary } from "./receipts/notary.ts";
 import type { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
@@ -40,12 +41,13 @@ export interface Services {
   readonly hasEmbeddedAccounts: () => boolean;
   /** The folder of the built web page. */
   readonly webRoot: string | undefined;
-  /** Whoever has it may suspend all markets. */
+  /** Whoever has it may suspend all markets, and change the guards. */
   readonly brakeKey: string;
   readonly machines: Machines;
   readonly secondPerson: SecondPerson;
-  /** `QUORUMBOOK_SALE_GAIN_MAX`, if it is set. */
-  readonly saleGainMax?: number | undefined;
+  readonly guards: NodeGuards;
+  /** Tells auth-server of the book now, instead of with the next regular report. */
+  readonly reportToAccounts: () => Promise<unknown>;
   readonly payUrl?: string | undefined;
   readonly memberKey?: string | undefined;
   readonly clusterId: string;

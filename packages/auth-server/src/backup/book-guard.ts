@@ -1,9 +1,10 @@
-// Compares the accounts with the book. Game nodes report its first customers, and whether it has ended, at a path
+// Compares the accounts with the book. Game nodes report its first customers, its guards, and whether it has ended, at a path
 // that the entry point hides.
 import { ConfigError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
 import { SiteStanding } from "../ended/site-standing.ts";
+import { type AccountGuards, ReportedGuards } from "../guards/account-guards.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { guarded } from "../storage/guard.ts";
@@ -15,6 +16,7 @@ const Report = Type.Object({
   customers: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: 100 })),
   bookId: Type.Optional(Type.String({ pattern: "^[0-9a-f]{16}$" })),
   hasEnded: Type.Optional(Type.Boolean()),
+  guards: Type.Optional(ReportedGuards),
 });
 
 /** Nodes and probes need these while the server waits for the book. */
@@ -23,6 +25,7 @@ const ALWAYS_SERVED = new Set(["/internal/book", "/healthz", "/metrics"]);
 export interface BookGuardOptions {
   readonly config: Pick<AuthConfig, "dataDir" | "databaseUrl" | "awaitsBook">;
   readonly database: SqlDatabase;
+  readonly guards: AccountGuards;
   /** It is called once, before the server takes requests. Until then, an empty database stays fit for a restore. */
   readonly beforeServing: () => Promise<void>;
   readonly onFatal: (error: Error) => void;
@@ -62,10 +65,10 @@ export class BookGuard {
     app.post(
       "/internal/book",
       { schema: { hide: true, body: Report } },
-      async ({ body: { customers, ...standing } }) => {
+      async ({ body: { customers, guards: reported, ...standing } }) => {
         await this.standing.note(standing);
         if (customers === undefined) return {};
-        const { onFatal } = this.#options;
+        const { onFatal, guards } = this.#options;
         const withoutUser = customers.length - (await this.#countUsers(customers));
         if (!this.#hasAgreed && (await this.hasLost(customers[0]))) {
           this.#isWaiting = true;
@@ -74,9 +77,15 @@ export class BookGuard {
           if (!this.#hasAgreed && withoutUser > 0)
             app.log.warn({ withoutUser }, "customers of the book have no user here; see quorumbook check");
           this.#hasAgreed ||= customers.length > 0;
+          if (reported !== undefined && standing.bookId !== undefined && standing.hasEnded !== true)
+            await guards.note(standing.bookId, reported);
           await this.#open().catch(onFatal);
         }
-        return { withoutUser, isEmbedded: this.#options.database.kind === "sqlite" };
+        return {
+          withoutUser,
+          isEmbedded: this.#options.database.kind === "sqlite",
+          ...(guards.own.adminsNeedSecondFactor && { asksForPasskeys: true }),
+        };
       },
     );
   }

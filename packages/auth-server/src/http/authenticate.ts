@@ -44,7 +44,7 @@ export function authenticateCallers(app: Server, services: Services): void {
     const token = BEARER.exec(request.headers.authorization ?? "")?.groups?.token ?? "";
     const caller =
       (scope && (await holderOfKey(services, token, scope))) ?? (await authenticate(services, token));
-    const detail = whyForbidden(declared, caller.user.role, services);
+    const detail = whyForbidden(declared, caller.user.role, services.guards);
     if (detail !== undefined) {
       recordRefusal(services, request, caller.user.id);
       throw new ProblemError({ code: "forbidden", detail });

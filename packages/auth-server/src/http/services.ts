@@ -11,6 +11,7 @@ import { knownDevices } from "../accounts/known-devices.ts";
 import { WRONG_LOGINS_MAX } from "../accounts/log-in.ts";
 import type { AuditLog } from "../audit/audit-log.ts";
 import type { AuthConfig } from "../config.ts";
+import { AccountGuards } from "../guards/account-guards.ts";
 import { type Invitations, sqlInvitations } from "../invitations/invitations.ts";
 import type { KeyRepository } from "../keys/program-key.ts";
 import { type Outbox, smtpOutbox } from "../mail/outbox.ts";
@@ -56,9 +57,7 @@ export interface Services {
   readonly programKeys: KeyRepository;
   readonly audit: AuditLog;
   readonly secondFactors: SecondFactors;
-  /** Whether an admin may make another user an admin. */
-  readonly adminsMayPromote: boolean;
-  readonly paymentsNeedTwo: boolean;
+  readonly guards: AccountGuards;
   readonly registration: AuthConfig["registration"];
   readonly invitations: Invitations;
   readonly tickets: Tickets;
@@ -119,6 +118,7 @@ export interface ServiceParts {
 export function createServices(parts: ServiceParts): Services {
   const { config, database, keys, deviceSecret, hasher, clock, challenge = NO_CHALLENGE } = parts;
   const hashing = workQueue({ concurrent: HASHES_AT_ONCE, waiting: HASHES_WAITING_MAX });
+  const guards = new AccountGuards(config, database);
   const programKeys = sqlKeyRepository(database);
   const metrics = createMetrics(hashing, programKeys);
   const { issuer, audience, accessLifetime: lifetime, pageOrigin } = config;
@@ -151,13 +151,8 @@ export function createServices(parts: ServiceParts): Services {
     sessions: sqlSessionRepository(database),
     programKeys,
     audit: sqlAuditLog(database),
-    secondFactors: createSecondFactors(
-      sqlSecondFactorRepository(database),
-      { adminsNeedOne: config.adminsNeedSecondFactor },
-      clock,
-    ),
-    adminsMayPromote: config.adminsMayPromote,
-    paymentsNeedTwo: config.paymentsNeedTwo,
+    secondFactors: createSecondFactors(sqlSecondFactorRepository(database), guards, clock),
+    guards,
     registration: config.registration,
     invitations: sqlInvitations(database),
     tickets: sqlTickets(database, clock),

@@ -70,11 +70,13 @@ export function resetRoutes(app: App, services: Services): void {
 }
 
 async function mailLinks(services: Services, request: FastifyRequest, to: string): Promise<void> {
-  const { outbox, recovery, tickets, site, accounts, adminsMayPromote } = services;
+  const { outbox, recovery, tickets, site, accounts, guards } = services;
   if (outbox === undefined) return;
   const by = { actor: undefined, at: accounts.clock(), origin: originOf(request) };
   // Where actions need two people, only the server lets somebody into an account of the staff.
-  const owners = (await recovery.ownersOf(to)).filter(({ role }) => role === "bettor" || adminsMayPromote);
+  const owners = (await recovery.ownersOf(to)).filter(
+    ({ role }) => role === "bettor" || guards.adminsMayPromote,
+  );
   if (owners.length === 0 || !(await tickets.takeTurn(`reset ${to}`, MAILS_AN_HOUR, 3_600_000))) return;
   const links = [];
   for (const owner of owners) {

@@ -15,10 +15,10 @@ export function rightsRoutes(app: App, services: Services): void {
       const { role } = callerOf(request).user;
       return {
         routes: declared.flatMap(([name, route]) =>
-          whyForbidden(route, role, services) === undefined ? [name] : [],
+          whyForbidden(route, role, services.guards) === undefined ? [name] : [],
         ),
-        serverRoles: serverRoles(services),
-        serverScopes: services.paymentsNeedTwo ? ["cashier" as const] : [],
+        serverRoles: serverRoles(services.guards),
+        serverScopes: services.guards.paymentsNeedTwo ? ["cashier" as const] : [],
       };
     },
   });

@@ -54,7 +54,8 @@ export const LOGIN_ROUTES = {
     description:
       "Answers the access token, and sets the refresh cookie. The token is a JWT signed with EdDSA, with " +
       "the claims `iss`, `aud`, `sub`, `username`, `role`, `sid`, `iat` and `exp`. Staff who lack a " +
-      "required second factor get a bettor's rights and the claim `staff: true`. A wrong name and a wrong " +
+      "required second factor get a bettor's rights and the claim `staff: true`. Staff who have their role by a password " +
+      "alone get `unproved: true`, and nodes refuse that token once the book asks for passkeys. A wrong name and a wrong " +
       "password get the same answer, after the same work. An account with a passkey gets " +
       "`second_factor_required`. In a browser, pass that refusal's `passkey` through " +
       "`PublicKeyCredential.parseRequestOptionsFromJSON` to `navigator.credentials.get`. Then repeat the " +

@@ -90,11 +90,11 @@ async function checkCreation(
     );
   }
   if (owner === undefined) {
-    if (scope === "feed" && body.name === OWN_FEEDS_KEY && services.paymentsNeedTwo)
+    if (scope === "feed" && body.name === OWN_FEEDS_KEY && services.guards.paymentsNeedTwo)
       throw refuse(
         "That name marks the server's own feeds. Take another, or run quorumbook create-key on the server.",
       );
-    if (scope !== "cashier" || !services.paymentsNeedTwo) return;
+    if (scope !== "cashier" || !services.guards.paymentsNeedTwo) return;
     throw refuse(
       "Payments need two admins, and a cashier's key needs none. Run quorumbook create-key on the server.",
     );

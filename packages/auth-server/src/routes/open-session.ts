@@ -21,5 +21,5 @@ export async function openSession(
   setDeviceCookie(request, reply, device);
   const { id, username } = user;
   const role = secondFactors.roleIn(user, isProved);
-  return { user: { id, username, role }, ...(await accessTokens.issue(user, session, role)) };
+  return { user: { id, username, role }, ...(await accessTokens.issue(user, session, role, isProved)) };
 }

@@ -23,7 +23,7 @@ export function refreshRoute(
       }
       setRefreshCookie(request, reply, rotated, accounts.clock());
       const role = secondFactors.roleIn(rotated.user, rotated.isProved);
-      return await accessTokens.issue(rotated.user, rotated, role);
+      return await accessTokens.issue(rotated.user, rotated, role, rotated.isProved);
     },
   });
 }

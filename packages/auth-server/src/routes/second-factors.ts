@@ -22,7 +22,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       const { user, isProved } = callerOf(request);
       const passkeys = await repository.passkeys(user.id);
       return {
-        isRequired: secondFactors.adminsNeedOne,
+        isRequired: services.guards.staffPasskeys,
         isProved,
         passkeys: passkeys.map(toPasskeyAnswer),
         recoveryCodesLeft: await repository.recoveryCodesLeft(user.id),
@@ -112,7 +112,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
           detail: "Remove your own passkeys one by one, with your password.",
         });
       }
-      if (serverRoles(services).includes(found.role)) {
+      if (serverRoles(services.guards).includes(found.role)) {
         recordRefusal(services, request, actor);
         throw new ProblemError({
           code: "forbidden",

@@ -81,10 +81,10 @@ async function refuseAlone(
   id: UserId,
   change: { readonly role?: Role; readonly disabled?: boolean },
 ): Promise<void> {
-  if (services.adminsMayPromote) return;
+  if (services.guards.adminsMayPromote) return;
   const actor = callerOf(request).user.id;
   const user = await services.accounts.users.findCredentialsById(id);
-  const what = user && id !== actor ? forTheServer(user, change, serverRoles(services)) : undefined;
+  const what = user && id !== actor ? forTheServer(user, change, serverRoles(services.guards)) : undefined;
   if (what === undefined) return;
   recordRefusal(services, request, actor);
   throw new ProblemError({

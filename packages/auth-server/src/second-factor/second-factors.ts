@@ -35,8 +35,6 @@ interface Created {
 
 export interface SecondFactors {
   readonly repository: SecondFactorRepository;
-  /** Whether staff without a second factor have only a bettor's rights. */
-  readonly adminsNeedOne: boolean;
   /** The user's effective role in a session. */
   roleIn(user: User, isProved: boolean): Role;
   /** Options for creating a passkey, or undefined if the user has the maximum number. */
@@ -61,7 +59,7 @@ export interface SecondFactors {
 
 export function createSecondFactors(
   repository: SecondFactorRepository,
-  { adminsNeedOne }: { readonly adminsNeedOne: boolean },
+  guards: { readonly staffPasskeys: boolean },
   clock: Clock,
 ): SecondFactors {
   const keep = async <Options extends { readonly challenge: string }>(userId: UserId, options: Options) => {
@@ -79,8 +77,7 @@ export function createSecondFactors(
 
   return {
     repository,
-    adminsNeedOne,
-    roleIn: ({ role }, isProved) => (adminsNeedOne && !isProved ? "bettor" : role),
+    roleIn: ({ role }, isProved) => (guards.staffPasskeys && !isProved ? "bettor" : role),
     async offer(user, page, siteName) {
       const known = await repository.passkeys(user.id);
       if (known.length >= PASSKEYS_MAX) return undefined;

@@ -1,6 +1,7 @@
 // What the owner shows of himself: name, logo, colour, texts and links.
 import { hash } from "node:crypto";
 import type { Attribution } from "../audit/audit-log.ts";
+import { BOOK_GUARDS } from "../guards/account-guards.ts";
 import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
@@ -54,7 +55,7 @@ export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): Sit
   return {
     read: () =>
       guarded(database, async () => {
-        const stored = await rows.where("field", "not in", [PICTURE, LOSS_ACCEPTED]).execute();
+        const stored = await rows.where("field", "not in", [PICTURE, LOSS_ACCEPTED, BOOK_GUARDS]).execute();
         const fields = stored.map(({ field, content }) => [field, JSON.parse(content) as unknown] as const);
         return { ...UNSET, ...defaults, ...Object.fromEntries(fields) };
       }),

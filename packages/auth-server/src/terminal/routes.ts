@@ -60,7 +60,10 @@ export function terminalRoutes(app: App, services: Services): void {
       logAudit(request, { action: "logged_in", userId: user.id, by: "terminal" });
       const { id, username } = user;
       const role = secondFactors.roleIn(user, page.isProved);
-      return { user: { id, username, role }, ...(await accessTokens.issue(user, session, role)) };
+      return {
+        user: { id, username, role },
+        ...(await accessTokens.issue(user, session, role, page.isProved)),
+      };
     },
   });
 }

@@ -44,6 +44,7 @@ export interface AccessTokens {
     user: User,
     session: Pick<SessionToken, "sessionId" | "expiresAt">,
     role?: User["role"],
+    isProved?: boolean,
   ): Promise<IssuedToken>;
   /** Issues a token with which this server reads the book. It has no session, so this server itself refuses it. */
   issueOwn(role: User["role"]): Promise<string>;
@@ -93,12 +94,14 @@ export function createAccessTokens(
     replaceKeys(next) {
       keys = next;
     },
-    async issue({ id, username, role: own }, { sessionId, expiresAt }, role = own) {
+    async issue({ id, username, role: own }, { sessionId, expiresAt }, role = own, isProved = false) {
       const now = Math.floor(clock() / 1000);
       const expiresIn = Math.min(lifetime, Math.floor(expiresAt / 1000) - now);
       // Staff without their second factor act as bettors, and a book with two admins must still refuse their bets.
       const claims = { username, role, sid: sessionId, ...(role !== own && { staff: true }) };
-      return { accessToken: await sign(id, claims, now, expiresIn), expiresIn };
+      // Nodes refuse such a token from the moment at which the book asks for passkeys.
+      const proof = role !== "bettor" && !isProved && { unproved: true };
+      return { accessToken: await sign(id, { ...claims, ...proof }, now, expiresIn), expiresIn };
     },
     issueOwn: (role) => sign(AUTH_SERVER, { role }, Math.floor(clock() / 1000), OWN_LIFETIME),
     async verify(token) {

@@ -17,13 +17,13 @@ import type { RecordTable } from "../state/tables/record-table.ts";
 import type { WaitingRecord } from "../state/tables/waiting-table.ts";
 import type { AuditFacts, AuditView } from "../views.ts";
 
-const WORDS = `1x2 abandoned account accounts addition address any approve approved
+const WORDS = `1x2 abandoned account accounts addition address any approve approved bankroll
 better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm done
 doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final finish firstHalf graded
 growMargin halfFull halfLost halfTime halfWon hand handicap history identity import keys knockOut league limits lmsr lost
-market match matches multiple none oneSource open other outright own payment payouts person playing postponed push
+market match matches multiple none oneSource open other outright own payment payments payouts person playing postponed push
 quoted ratio/post ratio/pre real reference refuse refused register requested restore result return review
-rule4 seasons secondHalf self series setAside sets settled settlements shared staff start suspended system task teams
+rule4 seasons secondHalf self series setAside sets settle settled settlements shared staff start suspended system task teams
 tick total tote twoSources undoCashOuts virtual void voided winner withOvertime withdrawal withdrawn won`;
 
 /** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */

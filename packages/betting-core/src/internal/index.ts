@@ -24,5 +24,6 @@ export { referenceFault } from "../features/payments/references-table.ts";
 export { COMMAND_TYPES } from "../dispatch/declared.ts";
 export { APPROVED_CUSTOMERS_MAX } from "../features/gains/approve-gains.ts";
 export { FEED_ACCOUNTS_MAX } from "../features/gains/watch-gains.ts";
+export { changedGuards, needsTwo, stricterGuards, weakerGuards } from "../features/guards/guards.ts";
 export { defaultLimitOf } from "../features/house/rules.ts";
 export { disguise } from "../disguise/disguise.ts";

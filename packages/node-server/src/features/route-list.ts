@@ -11,6 +11,7 @@ import { DRAW_ROUTES } from "./draws/contract.ts";
 import { FEED_ROUTES } from "./feeds/contract.ts";
 import { FIXTURE_ROUTES, IMPORT_ROUTES } from "./fixtures/contract.ts";
 import { GAME_ROUTES } from "./games/contract.ts";
+import { GUARD_ROUTES } from "./guards/contract.ts";
 import { HOUSE_ROUTES } from "./house/contract.ts";
 import { GAINS_ROUTES } from "./gains/contract.ts";
 import { INBOX_ROUTES } from "./inbox/contract.ts";
@@ -48,6 +49,7 @@ export const ROUTE_LIST = [
   FIXTURE_ROUTES,
   FREEZE_ROUTES,
   GAME_ROUTES,
+  GUARD_ROUTES,
   HOUSE_ROUTES,
   IMPORT_ROUTES,
   INBOX_ROUTES,

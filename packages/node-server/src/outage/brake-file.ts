@@ -1,11 +1,12 @@
 // A running node leaves its address and a random key in its folder. Whoever can read the folder may suspend all markets
-// with them, and can do nothing else.
+// and change the guards with them, and can do nothing else.
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
 const FILE = "brake.json";
 
 export const BRAKE_PATH = "/brakez";
+export const GUARDS_PATH = "/guardz";
 
 export interface BrakeAccess {
   readonly url: string;

@@ -1,5 +1,6 @@
 // The node tells auth-server who the book's first customers are. auth-server can then notice that it has lost them.
 // It says whether the book has ended, because the accounts then take no change either.
+// It passes the guards on, and learns whether the settings of auth-server ask for passkeys.
 // The leader also reports the members, so that the signing keys are rotated when one has left.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Book } from "@quorumbook/betting-core";
@@ -19,6 +20,7 @@ export interface AccountsWatchOptions {
   /** Returns the book's standing, once this node has looked for a mark. */
   readonly standing: () => { readonly bookId: string; readonly hasEnded: boolean } | undefined;
   readonly post: PostToAuth;
+  readonly onPasskeysAsked?: () => Promise<void>;
 }
 
 export class AccountsWatch {
@@ -45,17 +47,30 @@ export class AccountsWatch {
   async #watch(): Promise<void> {
     const { signal } = this.#stopping;
     for (let quickTries = QUICK_TRIES; !signal.aborted; ) {
-      const standing = this.#options.standing();
-      const book = standing && this.#options.book();
-      if (book !== undefined) {
-        quickTries = (await this.#ask({ customers: firstCustomersOf(book, CUSTOMERS_MAX), ...standing }))
-          ? 0
-          : quickTries - 1;
+      const hasArrived = await this.report();
+      if (hasArrived !== undefined) {
+        quickTries = hasArrived ? 0 : quickTries - 1;
         await this.#reportMembers();
-      } else if (standing?.hasEnded === true) await this.#ask(standing);
+      }
       const pauseMs = quickTries > 0 ? QUICK_MS : ASK_EVERY_MS;
       await sleep(pauseMs, undefined, { signal, ref: false }).catch(() => undefined);
     }
+  }
+
+  /** Returns whether auth-server has answered, or undefined while this node has no book to report. */
+  async report(): Promise<boolean | undefined> {
+    const standing = this.#options.standing();
+    const book = standing && this.#options.book();
+    if (book !== undefined) {
+      const guards = book.guards();
+      return await this.#ask({
+        customers: firstCustomersOf(book, CUSTOMERS_MAX),
+        ...standing,
+        ...(book.index > 0 && { guards }),
+      });
+    }
+    if (standing?.hasEnded === true) await this.#ask(standing);
+    return undefined;
   }
 
   async #reportMembers(): Promise<void> {
@@ -68,9 +83,11 @@ export class AccountsWatch {
   /** Other requests report an auth-server that is down. One of release 0.2.0 has no such route. */
   async #ask(report: object): Promise<boolean> {
     const answer = await this.#options.post("book", report).catch(() => undefined);
-    const { withoutUser, isEmbedded } = (answer ?? {}) as Readonly<Record<string, unknown>>;
+    const { withoutUser, isEmbedded, asksForPasskeys } = (answer ?? {}) as Readonly<Record<string, unknown>>;
     if (typeof isEmbedded === "boolean") this.isEmbedded = isEmbedded;
     if (typeof withoutUser === "number") this.withoutUser = withoutUser;
+    // After a failure, the next report asks again.
+    if (asksForPasskeys === true) await this.#options.onPasskeysAsked?.().catch(() => undefined);
     return answer !== undefined;
   }
 }

@@ -29,6 +29,8 @@ interface Listeners {
   readonly now: () => number;
   readonly onRevoked: (users: readonly UserId[]) => void;
   readonly onKeyWithdrawn: () => void;
+  /** While this holds, the tokens that staff got without a passkey are void. */
+  readonly staffNeedPasskeys: () => boolean;
 }
 
 export interface Credentials {
@@ -44,7 +46,7 @@ export interface Credentials {
 
 export async function openCredentials(
   options: CredentialsOptions,
-  { now, onRevoked, onKeyWithdrawn }: Listeners,
+  { now, onRevoked, onKeyWithdrawn, staffNeedPasskeys }: Listeners,
 ): Promise<Credentials> {
   const { revocationsUrl, authUrls, dataDir, logger } = options;
   const onWarning = (message: string): void => logger.warn(message);
@@ -80,7 +82,8 @@ export async function openCredentials(
     knownKeys: remembered?.keys,
     onChange,
     now,
-    isRevoked: (identity) => revocations?.isRevoked(identity) === true,
+    isRevoked: (identity) =>
+      (identity.isUnproved === true && staffNeedPasskeys()) || revocations?.isRevoked(identity) === true,
     programKeys,
   });
   return {

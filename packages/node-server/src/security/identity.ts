@@ -15,6 +15,8 @@ export interface Identity {
   readonly scope?: Scope;
   /** Set for staff who act with the role of a bettor: by a `bets` key, or without the required second factor. */
   readonly isStaffAsBettor?: true;
+  /** Set for staff who have their role by a password alone. */
+  readonly isUnproved?: true;
   /** The key of a program, as its owner sees it. auth-server 0.1.0 does not name it. */
   readonly programKey?: { readonly id: number; readonly name: string };
   /** The key that signed the token, or the hash of a program's key. */

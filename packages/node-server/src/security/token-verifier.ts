@@ -281,7 +281,7 @@ export class TokenVerifier {
 
 /** Without the name of its key a token could hide which one signed it. */
 function identityOf(
-  { sub, role: claimed, staff, iat, exp, sid }: JWTPayload,
+  { sub, role: claimed, staff, unproved, iat, exp, sid }: JWTPayload,
   keyId: string | undefined,
 ): Identity {
   if (keyId === undefined) throw unauthenticated();
@@ -292,6 +292,7 @@ function identityOf(
       userId: userId(sub ?? ""),
       role,
       ...(staff === true && { isStaffAsBettor: true }),
+      ...(unproved === true && { isUnproved: true }),
       ...(typeof sid === "string" && { sessionId: sid }),
       keyId,
       issuedAt: iat ?? 0,

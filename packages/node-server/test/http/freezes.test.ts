@@ -35,7 +35,9 @@ async function rebuilt(): Promise<void> {
 
 async function findings(day: MatchDay) {
   const { body } = await day.admin("GET", "/api/cluster/check");
-  return (body["findings"] as { subject: string }[]).filter(({ subject }) => subject === "payments");
+  return (body["findings"] as { subject: string; isProblem: boolean }[]).filter(
+    ({ subject, isProblem }) => subject === "payments" && isProblem,
+  );
 }
 
 it("a failed result freezes its match, tells everybody, and two admins release it", async () => {

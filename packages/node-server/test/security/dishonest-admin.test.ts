@@ -201,6 +201,10 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "DELETE /api/admin/inbox/:id": [["alone", 1]],
     "POST /api/admin/fixtures/:id/pass-late-bets": [["alone", 1, { until: day.time(-HOUR) }]],
     "POST /api/admin/gains/approve": [["alone", 0, { userIds: ["friend"], upTo: 1 }]],
+    "PUT /api/admin/guards": [
+      ["two", 0, { saleGainMax: MUCH, reason }],
+      ["alone", 0, { staffPasskeys: true, reason }],
+    ],
     "PUT /api/feeds/:name": [["alone", "mine", {}]],
     "DELETE /api/feeds/:name": [["alone", "mine"]],
     "POST /api/cluster/learners": [["alone", 0, { nodeId: "node9", address: "127.0.0.1:1" }]],

@@ -9,7 +9,13 @@ import { SecondPerson } from "../../src/security/second-person.ts";
 const { privateKey } = generateKeyPairSync("ed25519");
 const [ANN, BOB] = ["ann", "bob"].map((userId) => ({ userId, role: "admin" })) as [Identity, Identity];
 
-const guard = (...actions: GuardedAction[]) => new SecondPerson(actions, privateKey, "a cluster", () => 0);
+const guard = (...actions: GuardedAction[]) =>
+  new SecondPerson(
+    { now: { secondPerson: actions, staffPasskeys: false, saleGainMax: null } },
+    privateKey,
+    "a cluster",
+    () => 0,
+  );
 const requestOf = (body: unknown) => ({ method: "POST", path: "/api/admin/bankroll", body });
 
 function ask(body: unknown, why?: string) {

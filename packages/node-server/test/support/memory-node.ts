@@ -163,7 +163,9 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     onFatal: (error) => failures.push(error),
   });
   let listening: Promise<number> | undefined;
-  const port = (): Promise<number> => (listening ??= node.listen("127.0.0.1", 0));
+  // A node that listens logs its guards. That must not happen in the middle of a test.
+  const port = (): Promise<number> =>
+    (listening ??= node.listen("127.0.0.1", 0).finally(node.services.guards.job.run));
   let send: Send | undefined;
   const tokens = new Map<string, Promise<string>>();
   const self: TestNode = {

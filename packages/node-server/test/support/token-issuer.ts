@@ -5,6 +5,7 @@ export interface TokenClaims {
   readonly sub?: string;
   readonly role?: string;
   readonly staff?: true;
+  readonly unproved?: true;
   readonly issuer?: string;
   readonly audience?: string;
   /** Seconds since 1970. */
@@ -42,7 +43,13 @@ export async function createTokenIssuer(now: () => number = Date.now): Promise<T
     token(user, role = "bettor", claims = {}) {
       const seconds = Math.floor(now() / 1000);
       const nbf = claims.notBefore === undefined ? {} : { nbf: claims.notBefore };
-      return new SignJWT({ username: user, role: claims.role ?? role, staff: claims.staff, ...nbf })
+      return new SignJWT({
+        username: user,
+        role: claims.role ?? role,
+        staff: claims.staff,
+        unproved: claims.unproved,
+        ...nbf,
+      })
         .setProtectedHeader({ alg: "EdDSA", ...(claims.kid !== null && { kid: claims.kid ?? "key-1" }) })
         .setSubject(claims.sub ?? user)
         .setIssuer(claims.issuer ?? "quorumbook")

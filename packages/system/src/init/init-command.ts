@@ -39,6 +39,7 @@ Usage: ${typedCommand("init [OPTIONS]")}
   --domain NAME    serve HTTPS at this name, such as bets.example; none: this machine only (none)
   --feeds LIST     where matches come from, such as openfootball:en.1 (a club's default); none: your own files
   --backup PLACE   where the continuous backup goes: a folder on another disk, or s3://bucket/prefix (none)
+  --admins COUNT   2: results and money wait for a second admin; a terminal asks an operator (1)
   --cluster ADDRESS  make this machine, at this IP address, the first of a cluster; see docs/operate/cluster.md
   --try            ask those sources once, and say what they have today; a terminal offers that by itself
   --recommended    turn on what is recommended for that kind; a terminal that asks does so by itself
@@ -46,7 +47,7 @@ Usage: ${typedCommand("init [OPTIONS]")}
   --force          replace an existing ${ENV_FILE}
 `;
 
-type Answers = Record<"name" | "kind" | "currency" | "domain" | "feeds" | "backup", string>;
+type Answers = Record<"name" | "kind" | "currency" | "domain" | "feeds" | "backup" | "admins", string>;
 
 interface Question {
   readonly flag: keyof Answers;
@@ -106,6 +107,15 @@ const BACKUP: Question = {
   read: readBackupPlace,
 };
 
+/** It takes a second person, so `--recommended` cannot turn it on. */
+const ADMINS: Question = {
+  flag: "admins",
+  text: "One admin alone can take all of a book's money. How many must agree on results and money, 1 or 2?",
+  form: "1 or 2",
+  fallback: () => "2",
+  read: (typed) => /^[12]$/.exec(typed)?.[0],
+};
+
 /** A club's member starts with this much, and may be lifted to it once a week. */
 const ALLOWANCE_MAJOR_UNITS = 100;
 
@@ -126,7 +136,7 @@ export async function initCommand(
 ): Promise<number> {
   const options = readOptions(
     argv,
-    [...QUESTIONS, BACKUP].map(({ flag }) => flag),
+    [...QUESTIONS, BACKUP, ADMINS].map(({ flag }) => flag),
     ["try", "recommended", "yes", "force"],
   );
   if (options.has("help")) {
@@ -162,6 +172,10 @@ export async function initCommand(
       `The book in ${dataDir} keeps its currency and rules. For a new book, start with --fresh, which deletes it.\n`,
     );
   }
+  if (answers.admins === "2")
+    terminal.output.write(
+      `After the start, create the second admin with: ${typedCommand("create-admin NAME")}\n`,
+    );
   if (answers.kind === "operator")
     terminal.output.write("Real money needs a licence. Read docs/start/operator.md first.\n");
   const write = (text: string) => void terminal.output.write(text);
@@ -185,7 +199,7 @@ async function ask(
 ) {
   const answers: Partial<Answers> = {};
   const wrong = ({ flag, form }: Question, typed: string) => `--${flag} must be ${form}, not "${typed}"`;
-  for (const question of [...QUESTIONS, BACKUP]) {
+  for (const question of [...QUESTIONS, BACKUP, ADMINS]) {
     const typed = options.get(question.flag);
     if (typed === undefined) continue;
     const answer = question.read(cleanText(typed));
@@ -226,6 +240,8 @@ async function ask(
       } while (keys === undefined);
     }
     answers.backup ??= isPerson ? await answerTo(BACKUP, BACKUP.fallback(answers)) : "";
+    const isOperator = isPerson && answers.kind === "operator";
+    answers.admins ??= isOperator ? await answerTo(ADMINS, ADMINS.fallback(answers)) : "1";
   } finally {
     reader?.close();
   }
@@ -233,7 +249,7 @@ async function ask(
 }
 
 function fileOf(
-  { name, kind, currency: code, domain, feeds }: Answers,
+  { name, kind, currency: code, domain, feeds, admins }: Answers,
   keys: Keys,
   habits: readonly Habit[],
   backup: readonly string[],
@@ -259,6 +275,7 @@ function fileOf(
     ...Object.entries(keys).map((line) => envLine(...line)),
     ...backup,
     ...doors,
+    ...(admins === "2" ? ["QUORUMBOOK_SECOND_PERSON=settle,void,bankroll"] : []),
     ...habits.flatMap(({ variables = {} }) => Object.entries(variables).map((line) => envLine(...line))),
     "",
     "# Only a new book takes these. Afterwards an admin changes them on the page.",

@@ -31,6 +31,7 @@ import { backupCommand } from "./backup/backup-command.ts";
 import { backupKeyCommand } from "./backup/backup-key.ts";
 import { bugCommands } from "./bugs/bug-commands.ts";
 import { freezeCommands } from "./desk/freeze-commands.ts";
+import { guardsCommand } from "./desk/guards-command.ts";
 
 /** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
 export function createProgram(
@@ -75,6 +76,7 @@ export function createProgram(
   checkCommands(program, shell);
   setAsideCommand(program, shell);
   freezeCommands(program, onDesk);
+  guardsCommand(program, shell);
   bugCommands(program, shell);
   backupCommand(program, shell);
   backupKeyCommand(program, shell);

@@ -88,6 +88,25 @@ describe("quorumbook init", () => {
     );
   });
 
+  it.each([
+    ["--kind operator", true, "", true],
+    ["--kind operator", true, "three\n1", false],
+    ["--kind operator", false, "2", false],
+    ["--kind operator --yes --recommended", true, "", false],
+    ["--kind operator --yes --admins 2", false, "", true],
+    ["--kind club", true, "", false],
+  ])(
+    "with %s, a terminal: %s and the answer %j, it takes two admins: %s",
+    async (words, isTTY, typed, isOn) => {
+      const [file, output] = [newFile(), new PassThrough()];
+      const input = Object.assign(Readable.from([`Name\n${typed}\n`]), { isTTY });
+      const others = "--currency EUR --domain none --feeds none --backup none";
+      await initCommand(`${words} ${others}`.split(" "), {}, { input, output }, file);
+      expect(loaded(file)["QUORUMBOOK_SECOND_PERSON"]).toBe(isOn ? "settle,void,bankroll" : undefined);
+      expect(String(output.read()).includes("create-admin")).toBe(isOn);
+    },
+  );
+
   it("holds no gains in a club, whose money cannot be withdrawn", async () => {
     expect((await init(["--yes", "--recommended"])).rules).not.toHaveProperty("pendingMoney");
   });

@@ -18,6 +18,9 @@ export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<vo
   expect((await admin.get("/api/admin/gains")).body).toMatchObject({ allowed: 0, customers: [] });
   const approved = await admin.post("/api/admin/gains/approve", { userIds: ["1"], upTo: 1 });
   expect(approved.body).toEqual({ changed: false });
+  const { body: guards } = await admin.get("/api/admin/guards");
+  const unchanged = { staffPasskeys: false, reason: "Our staff have no passkeys yet" };
+  expect((await admin.put("/api/admin/guards", unchanged)).body).toEqual(guards);
   expect((await admin.get("/api/admin/freezes")).body).toEqual({ items: [] });
   const unfrozen = await admin.post("/api/admin/freezes/1/unfreeze", { reason: "Mended in the new release" });
   expect(unfrozen.body).toEqual({ changed: false });

@@ -95,6 +95,8 @@ export const NODE_ROUTES = [
   "POST /api/admin/fixtures/{id}/pass-late-bets",
   "GET /api/admin/gains",
   "POST /api/admin/gains/approve",
+  "GET /api/admin/guards",
+  "PUT /api/admin/guards",
   "GET /api/admin/freezes",
   "POST /api/admin/freezes/{id}/unfreeze",
   "GET /api/admin/search",

@@ -23,7 +23,7 @@ export const FIRST_RULES = {
 };
 
 /** A rule that null ends. */
-function orNull<Rule>(layout: Layout<Rule>): Layout<Rule | null> {
+export function orNull<Rule>(layout: Layout<Rule>): Layout<Rule | null> {
   const rule = optional(layout);
   return {
     write: (to, value) => rule.write(to, value ?? undefined),

@@ -113,6 +113,16 @@ export const HOUSE_MOVES: Moves = {
     },
   ],
   passLateBets: [0.2, (scene) => ({ fixtureId: scene.fixture().id, until: scene.now })],
+  setGuards: [
+    0.3,
+    ({ dice }) => ({
+      secondPerson: [dice.pick(["settle", "void", "bankroll", "payments"])],
+      staffPasskeys: dice.percent(50),
+      saleGainMax: dice.pick([null, 0, 5_000]),
+      mayWeaken: dice.percent(50),
+      reason,
+    }),
+  ],
   watchGains: [0.5, ({ dice }) => ({ needsApproval: dice.percent(80), feedAccounts: [] })],
   approveGains: [
     0.3,

@@ -1,7 +1,7 @@
 // Lets a write pass, asks for a second admin, or takes his approval.
 import type { FastifyRequest } from "fastify";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import { GUARDED_ACTIONS } from "../../contract/route.ts";
+import { GUARDED_ACTIONS, type GuardedAction } from "../../contract/route.ts";
 import { record, routeOf } from "../../http/authorize.ts";
 import { logTime } from "../../http/route-steps.ts";
 import type { Identity } from "../../security/identity.ts";
@@ -26,6 +26,18 @@ export function requireSecondPerson(request: FastifyRequest, services: Services)
   if (identity === null || declared === undefined || isDryRun) return undefined;
   if (approval !== undefined) return approve(request, services, identity, String(approval));
   if (declared === null || declared === "noStaff" || identity.scope === "cashier") return undefined;
+  const { ready, halt } = services.log.status();
+  if (ready || halt !== undefined) return guard(request, services, identity, declared);
+  // The guards may be in the part of the log that this node has not applied yet.
+  return services.gateway.barrier(request.deadline).then(() => guard(request, services, identity, declared));
+}
+
+function guard(
+  request: FastifyRequest,
+  services: Services,
+  identity: Identity,
+  declared: GuardedAction | "ifRisky",
+): Promise<void> | undefined {
   // An admin approves what a cashier writes, whichever words the setting has.
   if (identity.role === "cashier" && services.secondPerson.isOn) return propose(request, services, identity);
   if (declared === "ifRisky")

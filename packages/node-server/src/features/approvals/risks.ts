@@ -16,6 +16,7 @@ import { fixtureCommand } from "../fixtures/fixture-command.ts";
 import type { FixtureRequest } from "../fixtures/schemas.ts";
 import { freezeAnswers } from "../freezes/freeze-answers.ts";
 import { gameNotFound } from "../games/game-now.ts";
+import { weakeningOf } from "../guards/weakening.ts";
 import type { Declared, Declaring } from "./declared.ts";
 import { hasRaisedMarket, isRaised, limitOf } from "./limits.ts";
 import { openingRisk, priceRisk } from "./price-risks.ts";
@@ -57,6 +58,7 @@ export const RISKS: RisksByRoute = {
       book.rules().linkAccounts === true &&
       underEveryWord("A break would stop reaching a person's new accounts.")),
   }),
+  "PUT /api/admin/guards": ({ body }, { book }) => underEveryWord(weakeningOf(book.guards(), body)),
   "PUT /api/admin/users/:id/terms"({ params, body }, { book }) {
     const { shareBp, risk } = book.rules();
     const isLooser = loosensTerms(book.terms(params.id as UserId), body, shareBp, risk !== undefined);
@@ -143,8 +145,8 @@ export const RISKS: RisksByRoute = {
   }),
 };
 
-/** The protection of a customer takes two admins wherever anything does. */
-function underEveryWord(reason: string): Risks {
+/** The protection of a customer or a guard takes two admins wherever anything does. */
+function underEveryWord(reason: string | undefined): Risks {
   return Object.fromEntries(GUARDED_ACTIONS.map((action) => [action, reason]));
 }
 

@@ -13,9 +13,10 @@ import { defaultLimit } from "../approvals/limits.ts";
  * @param since the version of the book from which the command carries the bound
  */
 export function saleBound(services: Services, since: number): { readonly gainMax?: MinorUnits } {
-  const { machine, secondPerson, saleGainMax } = services;
+  const { machine, secondPerson, guards } = services;
   if (!secondPerson.isRequiredFor("bankroll") || machine.version < since) return {};
-  if (saleGainMax !== undefined) return { gainMax: minorUnits(saleGainMax) };
+  const { saleGainMax } = guards.now;
+  if (saleGainMax !== null) return { gainMax: minorUnits(saleGainMax) };
   return machine.book.rules().pendingMoney === true ? {} : { gainMax: defaultLimit(machine.book) };
 }
 

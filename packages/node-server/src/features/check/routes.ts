@@ -9,6 +9,7 @@ import { CHECK_ROUTES } from "./contract.ts";
 import { merged, withAddresses } from "./by-machine.ts";
 import { judge } from "./judge.ts";
 import { judgeFreezes } from "../freezes/freeze-answers.ts";
+import { judgeGuards } from "../guards/judge-guards.ts";
 
 export function checkRoutes(app: App, services: Services): void {
   serve(app, services, CHECK_ROUTES, {
@@ -24,6 +25,7 @@ async function check(services: Services, confirmedMs?: number) {
   const found = [
     ...judgeRecords(book.clusterRecords(), services.clusterId),
     ...judgeFreezes(book, services.moneyFault()),
+    ...judgeGuards(services),
     ...judge({
       cluster: clusterNow(services),
       machines,

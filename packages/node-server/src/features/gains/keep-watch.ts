@@ -1,4 +1,4 @@
-// Only the nodes know whether a book has two admins, and which keys are those of the server's own feeds.
+// Only the nodes know whether their settings ask for two admins, and which keys are those of the server's own feeds.
 import { SYSTEM, type UserId } from "@quorumbook/betting-core";
 import { FEED_ACCOUNTS_MAX } from "@quorumbook/betting-core/internal";
 import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";

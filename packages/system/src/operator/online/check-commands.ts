@@ -20,6 +20,7 @@ A key with the scope read is enough. The exit code is 0 if all is well. These ar
   backup       It fails, is two minutes old or is not set on all nodes, or another book has replaced this one.
                A book without a continuous backup gets only a note.
   payments     Withdrawals wait after a restore, or because the node cannot read the backup's store.
+               A book with real money and without a second admin gets only a note.
   accounts     auth-server or its database does not answer, or it lacks customers of the book.
                The database takes no writes, or the mail server no mail. Every machine is asked.
   certificate  That of a node, its authority or QUORUMBOOK_ORIGIN ends within 14 days, and within a sixth of its life.

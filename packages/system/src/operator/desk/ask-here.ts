@@ -1,0 +1,54 @@
+// Asks a node on this machine, with the key in its folder instead of an account.
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type BrakeAccess, readBrakeFile } from "@quorumbook/node-server/operations";
+import { readDataDir } from "../../launcher/settings.ts";
+import { CommandError } from "../../lib/command-error.ts";
+import type { Shell } from "../shell.ts";
+
+/** An election takes about a second. */
+const ROUNDS = 5;
+const ANSWER_MS = 15_000;
+
+/** @param asked the body of a write that is safe to repeat; undefined for a read */
+export async function askHere<Answer>(
+  env: Shell["env"],
+  path: string,
+  asked: object | undefined,
+  ifUnanswered: string,
+): Promise<Answer> {
+  const nodes = await nodesHere(env);
+  let failure = "";
+  for (let round = 0; round < ROUNDS; round += 1) {
+    await sleep(round === 0 ? 0 : 1_000);
+    for (const { url, key } of nodes) {
+      const answer = await fetch(url + path, {
+        headers: { authorization: `Bearer ${key}`, "content-type": "application/json" },
+        ...(asked && { method: "POST", body: JSON.stringify(asked) }),
+        signal: AbortSignal.timeout(ANSWER_MS),
+      }).catch(() => undefined);
+      const body = (await answer?.json().catch(() => undefined)) as
+        | (Answer & { detail?: string })
+        | undefined;
+      if (answer?.ok && body !== undefined) return body;
+      failure = body?.detail ?? `${url} does not answer.`;
+      if (answer?.status === 400 || answer?.status === 409) throw new CommandError(failure);
+    }
+  }
+  throw new CommandError(`${ifUnanswered}. ${failure} Repeat this, here or on another machine`);
+}
+
+async function nodesHere(env: Shell["env"]): Promise<readonly BrakeAccess[]> {
+  const root = env["QUORUMBOOK_NODE_DATA"] || readDataDir(env);
+  try {
+    const inner = existsSync(root) ? readdirSync(root).filter((name) => name.startsWith("node")) : [];
+    const found = await Promise.all([root, ...inner.map((name) => join(root, name))].map(readBrakeFile));
+    if (found.some(Boolean)) return found.filter((access) => access !== undefined);
+  } catch (error) {
+    throw new CommandError(`${(error as Error).message}. Run this as the user who runs the node`);
+  }
+  throw new CommandError(
+    `no node runs in ${root}. Run this in the folder of quorumbook start, or set QUORUMBOOK_NODE_DATA`,
+  );
+}

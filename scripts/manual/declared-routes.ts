@@ -33,7 +33,8 @@ const BOOK_SUBJECTS = {
   "Prices and models": /\/prices|\/model|\/live|\/control|\/limit$|\/odds-history|\/games\/\{id\}\/terms/,
   "Teams and feeds": /\/teams|\/competitions|\/form|\/feeds/,
   "Receipts and draws": /\/receipt|\/checkpoint|\/draw|\/reveal/,
-  "A club": /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance)|^\/api\/(?:members|results)/,
+  "A club":
+    /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,
   Customers: /\/users|\/search|\/winners/,
   "The house": /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|reports|admin\/results)/,
   "The cluster and its archive": /\/cluster|\/archive/,
@@ -73,7 +74,10 @@ export function accountRoutes(): Subjects {
 }
 
 function callersOf(route: Route, isWrite: boolean): string {
-  if (route.access === "anyone") return "Anyone, without a token.";
+  if (route.access === "anyone")
+    return route.openToStrangers === undefined
+      ? "Anyone, without a token. Under the rule `membersOnly`, anyone with a token."
+      : `Anyone, without a token. That holds under the rule \`membersOnly\` too, because ${route.openToStrangers}.`;
   const roles = ROLES.filter((role) => isAllowed(role, route, isWrite));
   return holders(
     roles.length === ROLES.length ? undefined : roles,

@@ -176,6 +176,7 @@ test("four members play three rounds and begin a new season, and each message ar
       .map(({ text = "" }) => text);
   const chat = () => outside.chatAt(outside.webhooks.discord).map(({ content }) => String(content));
   const gist = (text: string) => {
+    if (/lacks? your bet|fehlt Ihre Wette/.test(text)) return "lacking";
     const [, round, verb = ""] =
       /(?:Round|Spieltag) (\d) (starts|beginnt|is over|ist beendet)/.exec(text) ?? [];
     return round === undefined ? text : `${round} ${verb.startsWith("is") ? "result" : "reminder"}`;
@@ -206,10 +207,12 @@ test("four members play three rounds and begin a new season, and each message ar
       .toEqual(told);
   }
 
-  // Round 1: Ann has bet early, so she is not reminded.
+  // Round 1: Ann has bet early, but on only one of the two matches.
   await bet(ann, 1, 2, "10");
   await league.bringNear(1);
-  await arrives("1 reminder", "juergen", "bob", "chat");
+  told.chat.push("1 reminder");
+  await arrives("lacking", "juergen", "ann", "bob");
+  expect(mails()[0]).toContain("1 match lacks your bet.\nEastbrook – Westhaven");
   await bet(juergen, 1, 0, "20");
   await bet(bob, 1, 1, "5");
   await bet(cleo, 1, 0, "5");
@@ -230,7 +233,8 @@ test("four members play three rounds and begin a new season, and each message ar
 
   // Round 2: the leader and auth-server are killed while its reminder and the last result are still news.
   await league.bringNear(2);
-  await arrives("2 reminder", "juergen", "ann", "bob", "chat");
+  // The members have had their reminder for that day.
+  await arrives("2 reminder", "chat");
   const { processes } = JSON.parse(readFileSync(join(data, "cluster.json"), "utf8")) as {
     processes: { name: string; identity: { pid: number } }[];
   };
@@ -254,23 +258,38 @@ test("four members play three rounds and begin a new season, and each message ar
     excludedUntil: new Date(Date.now() + 7 * 86_400_000).toISOString(),
   });
   await league.bringNear(3);
-  await arrives("3 reminder", "juergen", "chat");
+  await arrives("3 reminder", "chat");
   await bet(cleo, 3, 0, "10");
   await bet(juergen, 3, 2, "5");
   await league.play(3, [1, 0], undefined);
   await arrives("A result is overdue.\nSouthfield – Westhaven", "boss");
+  await cleo.page.goto("/");
+  await cleo.page.getByText("1 result is missing").click();
+  await cleo.page.getByLabel("Score of Southfield").fill("2");
+  await cleo.page.getByLabel("Score of Westhaven").fill("1");
+  await cleo.page.getByLabel("Southfield at half-time").fill("1");
+  await cleo.page.getByLabel("Westhaven at half-time").fill("0");
+  await press(cleo.page, "Propose the result");
+  await cleo.page.getByText("proposed by Cléo").waitFor();
+  expect(await onPhone(cleo.page)).toEqual([]);
+  await arrives("A proposed result waits for you.\nSouthfield – Westhaven", "boss");
   await boss.page.goto("/");
+  await boss.page.getByText("proposed by Cléo").waitFor();
   await boss.page.getByRole("link", { name: "Enter now" }).click();
-  await boss.page.getByLabel("Score of Southfield").fill("2");
-  await boss.page.getByLabel("Score of Westhaven").fill("1");
-  await boss.page.getByLabel("Southfield at half-time").fill("1");
-  await boss.page.getByLabel("Westhaven at half-time").fill("0");
   await boss.page.getByText("News goes to Discord.").waitFor();
+  await boss.page.getByText("2–1 (1–0) proposed by Cléo").waitFor();
   await picture(boss.page, "club-organiser");
   expect(await onPhone(boss.page)).toEqual([]);
-  await press(boss.page, "Save the result");
+  await press(boss.page, "Confirm");
   await boss.page.getByText("Southfield – Westhaven ended 2–1. The bets are paid.").first().waitFor();
   await arrives("3 result", "juergen", "chat");
+
+  // The source's late result is another one.
+  await league.catchUp([3, 1]);
+  await boss.page.goto("/");
+  await boss.page.getByRole("link", { name: "Compare" }).click();
+  await boss.page.getByTestId("proposal").getByRole("button").first().click();
+  await expect.poll(() => call("GET", "/api/fixtures/6")).toMatchObject({ facts: { score: [3, 1] } });
 
   // The season ends.
   await press(boss.page, "Give the answer");

@@ -72,10 +72,17 @@ export async function followLeague(url: string, key: string) {
   };
   await publish();
   const matchesOf = (round: number) => matches.filter((match) => match.round === round);
+  // All rounds move to one day, at whatever hour the test runs.
+  const nearAt = Math.ceil(Date.now() / HOUR_MS + 20) * HOUR_MS;
   return {
     /** Moves a round to this evening or tomorrow. */
     async bringNear(round: number) {
-      for (const match of matchesOf(round)) match.startsAt = Math.ceil(Date.now() / HOUR_MS + 20) * HOUR_MS;
+      for (const match of matchesOf(round)) match.startsAt = nearAt;
+      await publish();
+    },
+    /** The source gets the one result that it has lacked. */
+    async catchUp(score: readonly number[]) {
+      matches.find((match) => match.score === undefined)!.score = score;
       await publish();
     },
     /** The round starts now. A match without a score was played three days ago, and the source never got its result. */

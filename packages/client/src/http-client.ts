@@ -131,7 +131,8 @@ export class HttpClient {
         return { ok: false, problem: HISTORY_CHANGED };
       const answer = await this.#sendOnce<Value>(method, path, options, token);
       if (answer.ok) return answer;
-      if (asGuest && answer.problem.code === "rate_limited" && (await this.#ports.token()) !== null) continue;
+      const needsUser = answer.problem.code === "rate_limited" || answer.problem.code === "unauthenticated";
+      if (asGuest && needsUser && (await this.#ports.token()) !== null) continue;
       if (answer.problem.code === "history_changed" && method === "GET" && retriesLeft-- > 0) continue;
       if (answer.problem.code === "replica_behind") await this.history.check();
       if (answer.problem.code === "unauthenticated" && token !== null && !renewed) {

@@ -46,6 +46,7 @@ import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { AnswerPeer, ReplicatedLog } from "./replication/log/replicated-log.ts";
 import { startTimelySnapshots } from "./replication/log/timely-snapshots.ts";
 import { AccessLog } from "./security/access-log.ts";
+import { followDisabled } from "./features/club/follow-disabled.ts";
 import { AccountsWatch } from "./security/accounts-watch.ts";
 import { authLink } from "./security/auth-link.ts";
 import { type CredentialsOptions, openCredentials } from "./security/credentials.ts";
@@ -222,6 +223,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     new AccountsWatch({
       post,
       onPasskeysAsked: () => guards.tighten({ staffPasskeys: true }, "auth-server"),
+      followAccounts: (): Promise<void> => followDisabled(services),
       book: () => (log.status().ready ? machine.book : undefined),
       standing() {
         const id = bookId();

@@ -19,11 +19,13 @@ export interface BulletinRow {
   readonly result: number;
 }
 
-/** A member's part in the round that was asked for. */
+/** A member's part in the round or the day that was asked for. */
 export interface BulletinMember {
   readonly userId: string;
   readonly isOnBreak: boolean;
   readonly hasBet: boolean;
+  /** The matches of today and tomorrow that lack their bet, with the first few names and the first deadline. */
+  readonly lacking?: { readonly count: number; readonly names: readonly string[]; readonly closesAt: string };
   readonly inRound?: BulletinRow;
   readonly inSeason?: BulletinRow;
 }
@@ -33,7 +35,7 @@ export interface Bulletin {
   readonly restoredAs: string | null;
   readonly currency: { readonly code: string; readonly exponent: number };
   readonly timeZone: string;
-  /** The rounds to which members are invited. A book in which money moves has none. */
+  /** The rounds of which the chat is reminded. A book in which money moves has none. */
   readonly coming: readonly (BulletinRound & { readonly dueAt: string; readonly closesAt: string })[];
   /** The rounds that have just ended, with the top of both tables. A book without a table has none. */
   readonly ended: readonly (BulletinRound & {
@@ -45,6 +47,15 @@ export interface Bulletin {
     readonly fixtureId: number;
     readonly name: string;
     readonly startsAt: string;
+  }[];
+  /** The matches whose result a member has proposed. A node of release 0.3.0 has neither this field nor the next. */
+  readonly proposed?: Bulletin["overdue"];
+  /** The days of which members are reminded now. Dates are in the club's time zone, and an `id` changes with the day's matches. */
+  readonly days?: readonly {
+    readonly id: string;
+    readonly date: string;
+    readonly today: string;
+    readonly dueAt: string;
   }[];
   readonly members: readonly BulletinMember[];
 }

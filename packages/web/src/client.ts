@@ -105,6 +105,11 @@ export const session = new Session({
   wait,
 });
 
+/** In a private club, a guest gets only the ways to sign in and to join. */
+export const isStranger = computed(
+  () => rules.value?.membersOnly === true && session.state.value.type === "guest",
+);
+
 /** It stays empty unless the system was started as a demonstration. */
 export const demo = new DemoStore({
   fetch: fetchSameOrigin,
@@ -116,7 +121,7 @@ export const demo = new DemoStore({
 export const http = new HttpClient({
   fetch: fetchSameOrigin,
   token: () => session.token(),
-  isPublic: (path) => FRONT_PAGE.test(path),
+  isPublic: (path) => rules.peek()?.membersOnly !== true && FRONT_PAGE.test(path),
   renew: (refused) => session.renew(refused),
   wait,
   random: Math.random,

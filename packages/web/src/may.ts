@@ -1,7 +1,7 @@
 // Decides what a page offers. The servers enforce the rights; this spares people a refusal.
 import { computed, effect, untracked } from "@preact/signals";
 import type { RouteName } from "@quorumbook/client";
-import { commands, keepReading, session } from "./client.ts";
+import { commands, keepReading, rules, session } from "./client.ts";
 import { Rights } from "./stores/rights.ts";
 
 /** Null for guests and customers, whose pages ask the servers for no rights. */
@@ -23,6 +23,11 @@ export function mayAsCustomer(route: RouteName): boolean {
 /** The desk opens for those who may use one of its screens. */
 export function mayUseDesk(): boolean {
   return may("GET /api/admin/fixtures") || may("POST /api/admin/payments");
+}
+
+/** The admin of a club plays like any member, and has one page more. */
+export function isOrganiser(): boolean {
+  return may("GET /api/auth/news/club") && rules.value?.payments === "none";
 }
 
 export function followRights(): void {

@@ -1,7 +1,7 @@
 // Reads the offer: its outline and the first screen of the list, and all of it while the desk or a search needs that.
 import { computed, effect } from "@preact/signals";
 import type { Answer } from "@quorumbook/client";
-import { fixtures, hasFirstScreen, keepReading, offer, outline, serverClock } from "./client.ts";
+import { fixtures, hasFirstScreen, isStranger, keepReading, offer, outline, serverClock } from "./client.ts";
 import { isAtDesk } from "./follow-shown.ts";
 import { firstOf, groupsOf, LATE_MATCH_MS } from "./format/match-day.ts";
 import { startOfDay } from "./format/time.ts";
@@ -24,6 +24,7 @@ export async function followOffer(): Promise<number | undefined> {
   const first = await outline.read(resultsFrom());
   let unused: Answer<unknown> | undefined = first.ok ? first : undefined;
   keepReading(async () => {
+    if (isStranger.peek()) return true;
     const answer = unused ?? (await outline.read(resultsFrom()));
     const stale = unused || needsWhole.peek() ? [] : unfinishedOrListed();
     unused = undefined;

@@ -20,6 +20,7 @@ import {
   fixtures,
   games,
   http,
+  isStranger,
   readGame,
   refreshes,
   rules,
@@ -114,7 +115,8 @@ export async function start(): Promise<void> {
   tabStorage.setItem(BOOK_KEY, http.history.bookId ?? null);
   followShown(stream, from, refresh);
   stream.start();
-  refresh();
+  // This runs at once, and again when a member of a private club signs in.
+  isStranger.subscribe(refresh);
   addEventListener("online", () => stream.nudge());
   document.addEventListener("visibilitychange", () => document.hidden || stream.nudge());
   for (;;) {

@@ -18,6 +18,8 @@ export interface Occasion {
   readonly id: string;
   /** Those who asked for news after this time are not told. */
   readonly askedBy?: number;
+  /** By default, both members and the chat are told. */
+  readonly only?: "members" | "chat";
 }
 
 export interface Waiting extends Receiver {
@@ -58,6 +60,9 @@ export function sqlClaims(database: SqlDatabase, clock: Clock): Claims {
           .where((eb) => eb("claim.occasion", "is", null).or("claim.retry_at", "<=", clock()))
           .where((eb) => eb("receiver.user_id", "is", null).or("users.disabled", "=", 0))
           .$if(occasion.topic === "overdue", (query) => query.where("users.role", "=", "admin"))
+          .$if(occasion.only !== undefined, (query) =>
+            query.where("receiver.user_id", occasion.only === "chat" ? "is" : "is not", null),
+          )
           .orderBy("receiver.id")
           .limit(sql.lit(PAGE_ROWS))
           .execute();

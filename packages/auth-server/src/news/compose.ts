@@ -28,13 +28,28 @@ export interface Voice extends Pick<Bulletin, "currency" | "timeZone"> {
   readonly names: ReadonlyMap<string, string>;
 }
 
-/** @param member undefined for the chat */
+/** Reminds a member of the matches that lack their bet or pick. */
 export function reminderOf(
   voice: Voice,
-  round: Bulletin["coming"][number],
-  member: BulletinMember | undefined,
+  lacking: NonNullable<BulletinMember["lacking"]>,
   now: number,
 ): Message {
+  const words = WORDS[voice.language];
+  const { count, names, closesAt } = lacking;
+  return {
+    title: voice.siteName,
+    lines: [
+      words.lacking(count, false),
+      listOf(voice, names, count),
+      words.deadline(timeOf(voice, closesAt, DAY_AND_TIME)),
+    ],
+    path: "/",
+    lifeSeconds: secondsUntil(closesAt, now),
+  };
+}
+
+/** Tells the chat that a round is about to start. */
+export function startOf(voice: Voice, round: Bulletin["coming"][number], now: number): Message {
   const words = WORDS[voice.language];
   const closesAt = Date.parse(round.closesAt);
   return {
@@ -44,14 +59,13 @@ export function reminderOf(
       ...(closesAt < Date.parse(round.startsAt)
         ? [words.closes(timeOf(voice, round.closesAt, DAY_AND_TIME))]
         : []),
-      ...(member ? [words.noBet] : []),
     ],
     path: "/",
-    lifeSeconds: Math.max(0, Math.floor((closesAt - now) / 1000)),
+    lifeSeconds: secondsUntil(round.closesAt, now),
   };
 }
 
-/** A member reads his own places, and the chat reads the table. */
+/** A member reads their own places, and the chat reads the table. */
 export function resultOf(
   voice: Voice,
   round: Bulletin["ended"][number],
@@ -78,11 +92,11 @@ export function resultOf(
   };
 }
 
-export function overdueOf(voice: Voice, matches: Bulletin["overdue"]): Message {
+export function overdueOf(voice: Voice, kind: "overdue" | "proposed", matches: Bulletin["overdue"]): Message {
   return {
     title: voice.siteName,
     lines: [
-      WORDS[voice.language].overdue(matches.length),
+      WORDS[voice.language][kind](matches.length),
       listOf(
         voice,
         matches.map(({ name }) => name),
@@ -91,6 +105,10 @@ export function overdueOf(voice: Voice, matches: Bulletin["overdue"]): Message {
     path: "/admin/club",
     lifeSeconds: DAY_SECONDS,
   };
+}
+
+function secondsUntil(time: string, now: number): number {
+  return Math.max(0, Math.floor((Date.parse(time) - now) / 1000));
 }
 
 function titleOf({ siteName }: Voice, { competition }: BulletinRound): string {
@@ -107,9 +125,9 @@ function timeOf({ language, timeZone }: Voice, time: string, parts: Intl.DateTim
   return new Date(time).toLocaleString(WORDS[language].locale, { ...parts, timeZone });
 }
 
-function listOf({ language }: Voice, names: readonly string[]): string {
+function listOf({ language }: Voice, names: readonly string[], count = names.length): string {
   const { locale, others } = WORDS[language];
-  const more = names.length > NAMES_MAX ? [others(names.length - NAMES_MAX)] : [];
+  const more = count > NAMES_MAX ? [others(count - NAMES_MAX)] : [];
   return new Intl.ListFormat(locale).format([...names.slice(0, NAMES_MAX), ...more]);
 }
 

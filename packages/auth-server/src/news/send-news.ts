@@ -4,7 +4,7 @@ import type { Services } from "../http/services.ts";
 import { workQueue } from "../passwords/work-queue.ts";
 import { parseUserId } from "../units.ts";
 import type { Occasion, Waiting } from "./claims.ts";
-import { overdueOf, reminderOf, resultOf, type Voice } from "./compose.ts";
+import { overdueOf, reminderOf, resultOf, startOf, type Voice } from "./compose.ts";
 import type { Message } from "./message.ts";
 
 /** A killed server loses at most this many messages, and a slow receiver blocks one place. */
@@ -34,15 +34,22 @@ export async function sendNews(pass: Pass): Promise<void> {
     await tellAll(pass, club, bulletin, occasion, (voice, member) => resultOf(voice, round, member));
   }
   for (const round of bulletin.coming.filter(isDue)) {
-    await tellAll(pass, club, bulletin, { topic: "reminder", id: round.id }, (voice, member) =>
-      member?.hasBet ? undefined : reminderOf(voice, round, member, accounts.clock()),
-    );
+    const occasion = { topic: "reminder", id: round.id, only: "chat" } as const;
+    await tellAll(pass, club, bulletin, occasion, (voice) => startOf(voice, round, accounts.clock()));
   }
-  await tellOverdue(
-    pass,
-    club,
-    bulletin.overdue.filter(({ startsAt }) => isDue({ dueAt: startsAt })),
-  );
+  for (const { id, date, today } of bulletin.days?.filter(isDue) ?? []) {
+    const compose: Compose = (voice, member) =>
+      member?.lacking && reminderOf(voice, member.lacking, accounts.clock());
+    // A member is looked at again when the day's matches change. They get one message about a day, and one on a day.
+    await tellAll(pass, club, bulletin, { topic: "reminder", id, only: "members" }, compose, [
+      { topic: "reminder", id: `about ${date}` },
+      { topic: "reminder", id: `on ${today}` },
+    ]);
+  }
+  for (const kind of ["overdue", "proposed"] as const) {
+    const matches = bulletin[kind]?.filter(({ startsAt }) => isDue({ dueAt: startsAt })) ?? [];
+    await tellAdmins(pass, club, kind, matches);
+  }
   await news.claims.forgetOld();
 }
 
@@ -57,12 +64,14 @@ async function clubOf(
   return { currency, timeZone, siteName, names };
 }
 
+/** @param quotas further claims that a message needs. A receiver who gets no message uses up none. */
 async function tellAll(
   pass: Pass,
   club: Club,
   { restoredAs }: Bulletin,
   occasion: Occasion,
   compose: Compose,
+  quotas: readonly Occasion[] = [],
 ): Promise<void> {
   const { claims, readBulletin } = pass.services.news;
   const queue = workQueue({ concurrent: AT_ONCE, waiting: Number.POSITIVE_INFINITY });
@@ -72,7 +81,7 @@ async function tellAll(
       round: occasion.id,
       userIds: page.flatMap(({ userId }) => userId ?? []),
     });
-    const rounds = occasion.topic === "reminder" ? now?.coming : now?.ended;
+    const rounds = occasion.topic === "reminder" ? now && [...now.coming, ...(now.days ?? [])] : now?.ended;
     if (now?.restoredAs !== restoredAs || !rounds?.some(({ id }) => id === occasion.id)) return;
     const tell = async (receiver: Waiting) => {
       // A receiver who is passed over keeps his claim too, so that no later pass asks about him.
@@ -80,7 +89,10 @@ async function tellAll(
       const member = now.members.find(({ userId }) => userId === receiver.userId);
       if (receiver.channel !== "chat" && member?.isOnBreak !== false) return;
       const message = compose({ ...club, language: receiver.language }, member);
-      if (message !== undefined) await deliver(pass, club, receiver, message, [occasion]);
+      if (message === undefined) return;
+      for (const quota of quotas) if (!(await claims.take(quota, receiver.id))) return;
+      // The occasion is given back last, so that its quotas are free by the time that it is.
+      await deliver(pass, club, receiver, message, [...quotas, occasion]);
     };
     const outcomes = await Promise.allSettled(page.map((receiver) => queue.run(() => tell(receiver))));
     for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
@@ -89,10 +101,15 @@ async function tellAll(
 }
 
 /** An admin gets one message about all matches that he has not been told of. */
-async function tellOverdue(pass: Pass, club: Club, overdue: Bulletin["overdue"]): Promise<void> {
+async function tellAdmins(
+  pass: Pass,
+  club: Club,
+  kind: "overdue" | "proposed",
+  overdue: Bulletin["overdue"],
+): Promise<void> {
   const { claims } = pass.services.news;
   const occasionOf = ({ fixtureId, startsAt }: Bulletin["overdue"][number]) =>
-    ({ topic: "overdue", id: `${fixtureId} ${startsAt}` }) as const;
+    ({ topic: "overdue", id: `${fixtureId} ${startsAt}${kind === "proposed" ? " proposed" : ""}` }) as const;
   const admins = new Map<string, Waiting>();
   for (const match of overdue)
     for (const admin of await claims.waiting(occasionOf(match), "")) admins.set(admin.id, admin);
@@ -105,7 +122,7 @@ async function tellOverdue(pass: Pass, club: Club, overdue: Bulletin["overdue"])
         pass,
         club,
         admin,
-        overdueOf({ ...club, language: admin.language }, matches),
+        overdueOf({ ...club, language: admin.language }, kind, matches),
         matches.map(occasionOf),
       );
   }

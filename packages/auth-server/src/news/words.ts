@@ -7,7 +7,11 @@ const en = {
   week: (day: string) => `The round of ${day}`,
   starts: (round: string, time: string) => `${round} starts on ${time}.`,
   closes: (time: string) => `Betting ends on ${time}.`,
-  noBet: "You have no bet in it yet.",
+  lacking: (count: number, isPick: boolean) =>
+    `${count === 1 ? "1 match lacks" : `${count} matches lack`} your ${isPick ? "pick" : "bet"}.`,
+  deadline: (time: string) => `The next deadline is ${time}.`,
+  proposed: (count: number) =>
+    count === 1 ? "A proposed result waits for you." : `${count} proposed results wait for you.`,
   ended: (round: string) => `${round} is over.`,
   winners: (names: string, result: string, count: number) =>
     `${count > 1 ? "Winners" : "Winner"}: ${names} (${result})`,
@@ -29,7 +33,13 @@ export const WORDS: Record<Language, typeof en> = {
     week: (day) => `Der Spieltag vom ${day}`,
     starts: (round, time) => `${round} beginnt am ${time}.`,
     closes: (time) => `Wettschluss ist am ${time}.`,
-    noBet: "Sie haben dafür noch keine Wette.",
+    lacking: (count, isPick) =>
+      `Bei ${count} ${count === 1 ? "Spiel" : "Spielen"} fehlt ${isPick ? "Ihr Tipp" : "Ihre Wette"}.`,
+    deadline: (time) => `Die nächste Frist endet am ${time}.`,
+    proposed: (count) =>
+      count === 1
+        ? "Ein vorgeschlagenes Ergebnis wartet auf Sie."
+        : `${count} vorgeschlagene Ergebnisse warten auf Sie.`,
     ended: (round) => `${round} ist beendet.`,
     winners: (names, result) => `Sieger: ${names} (${result})`,
     others: (count) => `${count} weitere`,
@@ -48,7 +58,13 @@ export const WORDS: Record<Language, typeof en> = {
     week: (day) => `La jornada del ${day}`,
     starts: (round, time) => `${round} empieza el ${time}.`,
     closes: (time) => `Las apuestas cierran el ${time}.`,
-    noBet: "Aún no tienes ninguna apuesta en ella.",
+    lacking: (count, isPick) =>
+      `Falta tu ${isPick ? "pronóstico" : "apuesta"} en ${count} ${count === 1 ? "partido" : "partidos"}.`,
+    deadline: (time) => `El próximo plazo termina el ${time}.`,
+    proposed: (count) =>
+      count === 1
+        ? "Hay un resultado propuesto por confirmar."
+        : `Hay ${count} resultados propuestos por confirmar.`,
     ended: (round) => `${round} ha terminado.`,
     winners: (names, result, count) => `${count > 1 ? "Ganan" : "Gana"}: ${names} (${result})`,
     others: (count) => `${count} más`,
@@ -66,7 +82,13 @@ export const WORDS: Record<Language, typeof en> = {
     week: (day) => `La giornata del ${day}`,
     starts: (round, time) => `${round} inizia ${time}.`,
     closes: (time) => `Le scommesse chiudono ${time}.`,
-    noBet: "Non hai ancora nessuna scommessa.",
+    lacking: (count, isPick) =>
+      `Manca ${isPick ? "il tuo pronostico" : "la tua scommessa"} per ${count} ${count === 1 ? "partita" : "partite"}.`,
+    deadline: (time) => `La prossima scadenza è ${time}.`,
+    proposed: (count) =>
+      count === 1
+        ? "C'è un risultato proposto da confermare."
+        : `Ci sono ${count} risultati proposti da confermare.`,
     ended: (round) => `${round} è finita.`,
     winners: (names, result, count) => `${count > 1 ? "Vincono" : "Vince"}: ${names} (${result})`,
     others: (count) => `altri ${count}`,

@@ -1,10 +1,14 @@
-// What game nodes report: uses of keys, and events for the audit log. The entry point hides these paths.
+// What game nodes report: uses of keys, and events for the audit log. The leader of a club also asks who is
+// disabled. The entry point hides these paths.
 import { Type } from "typebox";
 import { deviceName } from "../http/device-name.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
 import type { Services } from "../http/services.ts";
 import { hashKey } from "../keys/program-key.ts";
+
+/** Far more than a club has, and about 180 kB. */
+const DISABLED_MAX = 10_000;
 
 const KeyUses = Type.Object({
   keys: Type.Array(
@@ -47,6 +51,10 @@ export function nodeReportRoutes(
       })),
     };
   });
+
+  app.post("/internal/disabled", { schema: { hide: true } }, async () => ({
+    userIds: await accounts.users.disabledIds(DISABLED_MAX),
+  }));
 
   app.post("/internal/audit", { schema: { hide: true, body: NodeEvent } }, async ({ body }) => {
     const { token, action, route, address, userAgent } = body;

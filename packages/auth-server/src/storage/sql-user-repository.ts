@@ -164,6 +164,12 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
 
     erase: (id, by) => transaction((trx) => eraseUser(trx, id, by)),
 
+    disabledIds: (limit) =>
+      guarded(database, async () => {
+        const rows = queries.selectFrom("users").select("id").where("disabled", "=", 1).orderBy("id");
+        return (await rows.limit(sql.lit(limit)).execute()).map(({ id }) => String(id));
+      }),
+
     revocations: (since) =>
       guarded(database, async () => {
         const rows = queries

@@ -74,6 +74,8 @@ export interface UserRepository {
   update(id: UserId, change: UserChange, by: Attribution): Promise<User | "not_found" | "last_admin">;
   /** Deletes a disabled user's name, credentials, logins and addresses. Afterwards `update` does not find the user. */
   erase(id: UserId, by: Attribution): Promise<"erased" | "not_found" | "not_disabled">;
+  /** The first ids of disabled and erased users, in ascending order. */
+  disabledIds(limit: number): Promise<readonly string[]>;
   /** The events that revoked all tokens of a user since `since`, in milliseconds since 1970. */
   revocations(since: number): Promise<readonly UserRevocation[]>;
   /** Resolves if the store can answer now. */

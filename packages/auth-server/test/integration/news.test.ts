@@ -26,6 +26,18 @@ const round = (number: number, dueAt = at(0)) => ({
   dueAt,
 });
 
+/** A round with its one match day. Each is reminded of on a day of its own. */
+const soon = (...rounds: ReturnType<typeof round>[]) => ({
+  coming: rounds,
+  days: rounds.map(({ number, dueAt }) => ({
+    id: `day ${number}`,
+    date: `${number}`,
+    today: `${number - 1}`,
+    dueAt,
+  })),
+});
+const LACKING = { count: 1, names: ["A – B"], closesAt: at(14) };
+
 async function club() {
   const book = {
     bulletin: {
@@ -46,6 +58,7 @@ async function club() {
       userId,
       isOnBreak: false,
       hasBet: false,
+      ...(book.members.get(userId)?.hasBet !== true && { lacking: LACKING }),
       ...book.members.get(userId),
     }));
     answer.writeHead(book.status).end(JSON.stringify({ ...book.bulletin, members }));
@@ -102,15 +115,15 @@ it("each receiver gets what he asked for, in his language and once, however many
   await put(ann, "/me/name", { shownName: "Jürgen" });
   await put(boss, "/news/chat", { url: ` ${outside.webhooks.slack}\n` });
   book.members.set(bob.id, { hasBet: true }).set(cem.id, { isOnBreak: true });
-  say({ coming: [round(1)] });
+  say(soon(round(1)));
   await Promise.all([pass(), pass(), pass()]);
   await ann.ask([]);
   await ann.ask(ALL);
   await pass();
   expect(ann.messages()).toEqual([
     {
-      title: "Kickers: Liga",
-      body: "Spieltag 1 beginnt am Donnerstag, 1. Januar um 15:00 MEZ.\nSie haben dafür noch keine Wette.",
+      title: "Kickers",
+      body: "Bei 1 Spiel fehlt Ihre Wette.\nA – B\nDie nächste Frist endet am Donnerstag, 1. Januar um 15:00 MEZ.",
       path: "/",
     },
   ]);
@@ -137,7 +150,7 @@ it("each receiver gets what he asked for, in his language and once, however many
   book.members.set(bob.id, { hasBet: true, inRound: rows[1]!, inSeason: rows[1]! });
   server.clock.advance(1);
   const late = await withDevice("late");
-  say({ coming: [], ended: [{ ...round(1), winners: rows.slice(0, 1), season: rows }] });
+  say({ ...soon(), ended: [{ ...round(1), winners: rows.slice(0, 1), season: rows }] });
   await Promise.all([pass(), pass()]);
   expect(bob.bodies()).toEqual([
     "Round 1 is over.\nWinner: Jürgen (+€12.50)\nYour place in the round: 2 (-€5.00)\nYour place in the season: 2 (-€5.00)",
@@ -160,6 +173,25 @@ it("each receiver gets what he asked for, in his language and once, however many
   );
 });
 
+it("a member gets one reminder about a day and one on a day, also for a match that is added later", async () => {
+  const { book, say, pass, withDevice } = await club();
+  const [ann, bob] = [await withDevice("ann"), await withDevice("bob")];
+  const countsAfter = async (today: string, date: string, matches: string) => {
+    say({ days: [{ id: `${date} ${matches}`, date, today, dueAt: at(0) }] });
+    await Promise.all([pass(), pass()]);
+    return [ann.bodies().length, bob.bodies().length];
+  };
+  book.members.set(bob.id, { hasBet: true });
+  expect(await countsAfter("Friday", "Saturday", "1")).toEqual([1, 0]);
+  book.members.set(bob.id, { lacking: { ...LACKING, count: 12, names: ["A", "B", "C", "D"] } });
+  expect(await countsAfter("Saturday", "Saturday", "1,2")).toEqual([1, 1]);
+  expect(await countsAfter("Saturday", "Sunday", "3")).toEqual([2, 1]);
+  expect(await countsAfter("Monday", "Tuesday", "4")).toEqual([3, 2]);
+  expect(bob.bodies()[0]).toBe(
+    "12 matches lack your bet.\nA, B, C and 9 more\nThe next deadline is Thursday 1 January at 15:00 CET.",
+  );
+});
+
 it("mail needs a confirmed address, and the link in it ends it without a login", async () => {
   const { smtp, server, put, say, pass } = await club();
   const ann = await server.join("ann");
@@ -173,11 +205,11 @@ it("mail needs a confirmed address, and the link in it ends it without a login",
     canMail: true,
     mail: { language: "es", topics: ["reminder"] },
   });
-  say({ coming: [round(1)] });
+  say(soon(round(1)));
   await Promise.all([pass(), pass()]);
   const [, mail, ...more] = smtp.mails;
   expect([mail?.subject, more]).toEqual([
-    expect.stringMatching(/^Kickers: Liga: La jornada 1 empieza el jueves, 1 de enero.* 15:00/),
+    expect.stringMatching(/^Kickers: Falta tu apuesta en 1 partido/),
     [],
   ]);
   const token = /https:\/\/bets.example\/settings#stop=(\S+)/.exec(mail?.text ?? "")?.[1];
@@ -188,7 +220,7 @@ it("mail needs a confirmed address, and the link in it ends it without a login",
   );
   const stop = async () => (await server.post("/api/auth/news/stop", { token })).statusCode;
   expect([await stop(), await stop()]).toEqual([204, 204]);
-  say({ coming: [round(2)] });
+  say(soon(round(2)));
   await pass();
   expect(smtp.mails).toHaveLength(2);
 });
@@ -199,7 +231,7 @@ it("a restored book sends nothing until an admin says so, and then only what bec
   await put(boss, "/news/chat", { url: outside.webhooks.discord });
   const press = (path: string, who = boss) =>
     server.post(`/api/auth/news/${path}`, {}, { headers: who.bearer });
-  say({ restoredAs: "second", coming: [round(1)] });
+  say({ restoredAs: "second", ...soon(round(1)) });
   server.clock.advance(1_000);
   await pass();
   expect([
@@ -208,10 +240,12 @@ it("a restored book sends nothing until an admin says so, and then only what bec
     outside.received,
   ]).toEqual([403, 403, []]);
   expect((await press("resume")).json().sending).toBe("on");
-  say({ coming: [round(1), { ...round(2, at(1)), closesAt: at(2) }] });
+  say(soon(round(1), { ...round(2, at(1)), closesAt: at(2) }));
   await pass();
-  expect(ann.bodies()).toEqual([expect.stringMatching(/^Round 2 .*\nBetting ends on .* 0?3:00 CET/)]);
-  say({ restoredAs: "third", coming: [round(3, at(1))] });
+  expect(outside.chatAt(outside.webhooks.discord).map(({ content }) => content)).toEqual([
+    expect.stringMatching(/Round 2 .*\nBetting ends on .* 0?3:00 CET/),
+  ]);
+  say({ restoredAs: "third", ...soon(round(3, at(1))) });
   await pass();
   expect([
     (await server.get("/api/auth/news/club", { headers: boss.bearer })).json().sending,
@@ -233,7 +267,7 @@ it("a message is tried again only if it surely did not arrive, and no redirect i
     outside.answers.set(`/push/${name}`, way);
     members.push(await withDevice(name));
   }
-  say({ coming: [round(1)] });
+  say(soon(round(1)));
   book.status = 503;
   await expect(pass()).rejects.toThrow(BookUnread);
   book.status = 200;
@@ -254,7 +288,7 @@ it("a receiver that does not answer delays no other, and no request", async () =
   outside.answers.set("/push/slow", stalled.resolve);
   const members = [];
   for (const name of ["slow", "ann", "bob", "cem", "dora", "eve"]) members.push(await withDevice(name));
-  say({ coming: [round(1)] });
+  say(soon(round(1)));
   const passing = pass();
   await waitFor("all are sent before the stalled one times out", () => outside.received.length === 6, 9_000);
   await server.join("newcomer");
@@ -275,8 +309,14 @@ it("only admins are told of overdue results, each match once", async () => {
     say({ overdue: matches.slice(0, count) });
     await pass();
   }
+  say({ proposed: matches.slice(0, 1) });
+  for (const _twice of [1, 2]) await pass();
   expect([own.bodies(), ann.bodies()]).toEqual([
-    ["2 results are overdue.\nA – B and C – D", "A result is overdue.\nE – F"],
+    [
+      "2 results are overdue.\nA – B and C – D",
+      "A result is overdue.\nE – F",
+      "A proposed result waits for you.\nA – B",
+    ],
     [],
   ]);
 });
@@ -310,7 +350,7 @@ it("an address at a host that no setting names is refused, and no answer repeats
 
   // The operator takes the host out of the setting again.
   origins.length = 0;
-  say({ coming: [round(1)] });
+  say(soon(round(1)));
   await pass();
   expect([outside.received.length, other.received.length]).toEqual([1, 0]);
   expect((await server.get("/api/auth/news/club", { headers: boss.bearer })).json().chat).toEqual({

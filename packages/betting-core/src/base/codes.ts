@@ -159,6 +159,7 @@ export const REQUEST_RESULTS = [
   "set_aside",
   "frozen",
   "part_not_offered",
+  "result_not_overdue",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

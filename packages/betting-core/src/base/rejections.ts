@@ -120,6 +120,8 @@ type Reason =
   | { readonly code: "allowance_not_due"; readonly dueAt: UnixMillis }
   /** The rule `payments` is not `none`, the book has taken a deposit, or a payment waits. */
   | { readonly code: "not_play_money" }
+  /** The match has its result, is postponed, or cannot have ended yet. */
+  | { readonly code: "result_not_overdue" }
   /** A bet is open or waits, or a result is still being paid. */
   | { readonly code: "bets_open" }
   /** A new season's balances are still being set. */

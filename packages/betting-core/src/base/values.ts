@@ -113,6 +113,8 @@ export interface Rules {
   readonly promptLimits?: boolean;
   /** The page shows the betting rules, and says in play that broadcasts lag; from version 4 on. */
   readonly showNotices?: boolean;
+  /** Only those who are signed in see matches, prices and results; from version 5 on. */
+  readonly membersOnly?: boolean;
   /** Risk is counted by match and by person, and an old price takes less than a fresh one; from version 5 on. */
   readonly risk?: RiskRules;
 }

@@ -145,6 +145,10 @@ export const SINCE = {
   partialCashOuts: 5,
   /** The rules `pendingMoney` and `reviewGains`, and the approval of gains. */
   pendingMoney: 5,
+  /** Members can propose an overdue result, and stakes that wait for one do not count against the allowance. */
+  overdueResults: 5,
+  /** The rule `membersOnly`. A disabled member leaves the tables. */
+  membership: 5,
   /** The rule `inPlay`. A live score can have red cards, and the lag of its source. */
   lagAndCards: 5,
   /** A restore or a rule that concerns all markets reaches them in slices, so no entry takes long. */

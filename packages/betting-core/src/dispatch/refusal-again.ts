@@ -48,6 +48,7 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "payouts_held":
     case "customer_in_debt":
     case "not_play_money":
+    case "result_not_overdue":
     case "bets_open":
     case "season_changing":
     case "too_many_payments":

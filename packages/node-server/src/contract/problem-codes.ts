@@ -194,11 +194,18 @@ export const PROBLEMS = {
     advice: "Let it wait, or fail it to set it against the debt.",
     operator: SEE_CLAIMS,
   },
+  result_not_overdue: {
+    status: 409,
+    title: "The result is not overdue",
+    cause:
+      "The match has its result, is postponed, or [cannot have ended yet](docs/guides/seasons.md#overdue-results).",
+    advice: "Propose a result only for a match that `GET /api/overdue-results` lists.",
+  },
   not_play_money: {
     status: 409,
-    title: "Only a book of play money has seasons",
+    title: "This needs a book of play money",
     cause:
-      'A [new season](docs/guides/seasons.md#a-new-season) needs the rule `payments: "none"`, in a book that never took a deposit.',
+      'A [new season](docs/guides/seasons.md#a-new-season) or a proposed result needs the rule `payments: "none"`, in a book that never took a deposit.',
     advice: "Nothing.",
   },
   bets_open: {

@@ -20,6 +20,7 @@ import { MATCH_MODEL_ROUTES } from "./match-model/contract.ts";
 import { MULTIPLE_ROUTES } from "./multiples/contract.ts";
 import { OFFER_ROUTES } from "./offer/contract.ts";
 import { NEWS_ROUTES } from "./news/contract.ts";
+import { OVERDUE_ROUTES } from "./overdue/contract.ts";
 import { PAYMENT_ROUTES } from "./payments/contract.ts";
 import { PERSON_ROUTES } from "./persons/contract.ts";
 import { POSITION_ROUTES } from "./positions/contract.ts";
@@ -59,6 +60,7 @@ export const ROUTE_LIST = [
   MARKET_LIMIT_ROUTES,
   OFFER_ROUTES,
   NEWS_ROUTES,
+  OVERDUE_ROUTES,
   PAYMENT_ROUTES,
   PERSON_ROUTES,
   POSITION_ROUTES,

@@ -95,7 +95,7 @@ function answersOf(
 }
 
 function refusedWith({ tags = [], requestBody }: OpenApiOperation): readonly number[] {
-  const never = [...(tags.includes("anyone") ? [401, 403] : []), ...(requestBody ? [] : [413, 415])];
+  const never = [...(tags.includes("anyone") ? [403] : []), ...(requestBody ? [] : [413, 415])];
   return [...STATUSES.keys()].filter((status) => !never.includes(status));
 }
 

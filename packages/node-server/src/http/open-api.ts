@@ -14,7 +14,7 @@ export const openApi = {
     version: VERSION,
   },
   tags: [
-    { name: "anyone", description: "No token needed" },
+    { name: "anyone", description: "No token needed, unless the book has the rule `membersOnly`" },
     { name: "bettors", description: "Any valid token" },
     { name: "admins", description: "Role admin" },
     { name: "operators", description: "Role operator or admin" },

@@ -223,10 +223,12 @@ function problemOf(rejection: Rejection): Refusal {
       return { code, detail: "The customer's balance is below zero, so the withdrawal waits." };
     case "too_many_payments":
       return { code, detail: "At most 10 payments may wait, and at most 50 may be requested in 24 hours." };
+    case "result_not_overdue":
+      return { code, detail: "The match has its result, is postponed, or cannot have ended yet." };
     case "not_play_money":
       return {
         code,
-        detail: "A new season needs the rule payments: none, in a book that never took a deposit.",
+        detail: "This needs the rule payments: none, in a book that never took a deposit.",
       };
     case "bets_open":
       return {

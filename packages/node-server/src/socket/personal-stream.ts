@@ -58,6 +58,7 @@ export class PersonalStream {
     const left = Math.min(Math.max(0, expiresAt - now()), TIMER_MS_MAX);
     this.#expiry = setTimeout(() => this.#expire(), left);
     this.#expiry.unref();
+    this.#session.followAccess();
   }
 
   #resume(userId: UserId, from: number, index: number): void {
@@ -107,6 +108,7 @@ export class PersonalStream {
   #expire(): void {
     if (this.#identity !== undefined) this.#context.broadcaster.catchUp(this.#identity.userId);
     this.stop();
+    this.#session.followAccess();
     this.#outbox.send('{"type":"authExpired"}');
   }
 

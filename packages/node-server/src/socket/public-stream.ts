@@ -11,6 +11,9 @@ import type { Session, SessionContext } from "./session.ts";
 
 type Games = SubscribeMessage["games"];
 
+/** No feed can replay from this index, so the client gets a snapshot. */
+const FROM_SNAPSHOT = Number.POSITIVE_INFINITY;
+
 export class PublicStream {
   readonly #session: Session;
   readonly #outbox: Outbox;
@@ -20,6 +23,9 @@ export class PublicStream {
   #shown: Shown | undefined;
   /** If this is false, snapshots are empty. They then only signal that the client must read its lists again. */
   #wantsSnapshot = true;
+  /** The client's last request. In a private book it waits while the connection is not signed in. */
+  #request: SubscribeMessage | ShowMessage | undefined;
+  #isWaiting = false;
   /** Events up to this index are in the client's snapshot or replay. */
   floor = 0;
 
@@ -29,11 +35,26 @@ export class PublicStream {
     this.#context = context;
   }
 
+  /** Clients subscribe before they sign in, so a private book lets the request wait, and does not refuse it. */
+  request(message: SubscribeMessage | ShowMessage): void {
+    this.#request = message;
+    this.#isWaiting = !this.#session.mayReadBook;
+    if (this.#isWaiting) this.#leave();
+    else if (message.type === "show") this.#show(message);
+    else this.#begin(message);
+  }
+
+  /** Pauses or continues the stream. Call it when the connection's user or the rule `membersOnly` has changed. */
+  followAccess(): void {
+    if (this.#request === undefined || this.#isWaiting !== this.#session.mayReadBook) return;
+    this.request(this.#isWaiting ? this.#request : { ...this.#request, from: FROM_SNAPSHOT });
+  }
+
   /** Replaces the subscription. With `from`, replays what came after that index if the feed still has it. */
-  begin({ games, from, snapshot = true }: SubscribeMessage): void {
+  #begin({ games, from, snapshot = true }: SubscribeMessage): void {
     const { services, broadcaster } = this.#context;
     const index = services.gateway.index;
-    this.stop();
+    this.#leave();
     this.#following = games;
     this.#wantsSnapshot = snapshot;
     // "open" differs from "all" only in its snapshot.
@@ -49,10 +70,10 @@ export class PublicStream {
    * Replaces the subscription, or the markets that the page shows. The page gets the whole state of each market that is
    * new to it, unless it holds that version already. `from` counts only in its first `show`.
    */
-  show({ games, inFull = [], held = [], from }: ShowMessage): void {
+  #show({ games, inFull = [], held = [], from }: ShowMessage): void {
     const { services, broadcaster } = this.#context;
     const before = this.#shown;
-    if (before === undefined) this.stop();
+    if (before === undefined) this.#leave();
     this.#shown = { games, inFull };
     broadcaster.audience.join(this.#outbox, this.#shown);
     if (before === undefined && from !== undefined) this.#replayShared(from);
@@ -88,6 +109,7 @@ export class PublicStream {
 
   /** The book was replaced: the client gets the new state of what it follows. */
   startOver(): void {
+    this.followAccess();
     if (this.#shown !== undefined) {
       const { machine, gateway } = this.#context.services;
       const { games, inFull } = this.#shown;
@@ -100,6 +122,11 @@ export class PublicStream {
   }
 
   stop(): void {
+    this.#request = undefined;
+    this.#leave();
+  }
+
+  #leave(): void {
     this.#following = undefined;
     this.#shown = undefined;
     this.#context.broadcaster.audience.leave(this.#outbox);

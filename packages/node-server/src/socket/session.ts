@@ -87,6 +87,11 @@ export class Session implements ConnectionListener {
     return this.#personal.identity?.scope === "cashier";
   }
 
+  /** Whether it may follow matches and prices. */
+  get mayReadBook(): boolean {
+    return this.#personal.identity !== undefined || !this.#context.services.machine.book.club.isPrivate;
+  }
+
   get unreadBytes(): number {
     return this.#outbox.unreadBytes;
   }
@@ -168,10 +173,8 @@ export class Session implements ConnectionListener {
         if (this.#isWithinLimit()) this.#authenticate(message);
         break;
       case "subscribe":
-        if (this.#isWithinLimit()) this.#public.begin(message);
-        break;
       case "show":
-        if (this.#isWithinLimit()) this.#public.show(message);
+        if (this.#isWithinLimit()) this.#public.request(message);
         break;
       case "unsubscribe":
         this.#public.stop();
@@ -264,6 +267,11 @@ export class Session implements ConnectionListener {
   /** Sends a personal snapshot, because the user has too many events for single messages. */
   startPersonalOver(): void {
     this.#personal.startOver();
+  }
+
+  /** Call it when `mayReadBook` may have changed. */
+  followAccess(): void {
+    this.#public.followAccess();
   }
 
   /** Ends the personal stream if its token was revoked. */

@@ -118,6 +118,37 @@ it("a feed has two days for a result, and a question for the season is never ove
   expect((await read()).overdue).toMatchObject([{ fixtureId: fed.fixtureId }]);
 });
 
+it("a round that begins on Tuesday also has a reminder for its Saturday, by the club's calendar", async () => {
+  const { node, day, read } = await open({ timeZone: "Asia/Tokyo" });
+  // It is midnight in Tokyo.
+  await day.pass(DAY - (node.log.now() % DAY) + 15 * HOUR);
+  const matches = [];
+  for (const hours of [44, 5 * 24 + 8, 5 * 24 + 20, 6 * 24 + 15])
+    matches.push(
+      await day.open({
+        round: "1",
+        participants: [`Home ${hours}`, "Away"],
+        startsAt: day.time(hours * HOUR),
+      }),
+    );
+  for (const { result } of matches.slice(0, 2)) await day.bet("1", result);
+  for (const { result } of matches.slice(1, 3)) await day.bet("2", result);
+  const lackingAfter = async (ms: number) => {
+    await day.pass(ms);
+    const asked = (await read()).days?.map(({ id }) => read(`?round=${id}&ids=1,2,3`)) ?? [];
+    return (await Promise.all(asked)).map(({ members }) => members.map(({ lacking }) => lacking?.count ?? 0));
+  };
+  expect(await lackingAfter(19 * HOUR)).toEqual([]);
+  expect(await lackingAfter(HOUR)).toEqual([[0, 1, 1]]);
+  expect(await lackingAfter(3 * DAY)).toEqual([]);
+  expect(await lackingAfter(12 * HOUR)).toEqual([[1, 0, 2]]);
+  // On Saturday afternoon one match is still to come, and Sunday is due.
+  expect(await lackingAfter(31 * HOUR)).toEqual([
+    [2, 0, 2],
+    [2, 1, 2],
+  ]);
+});
+
 it("auth-server's own token opens no account", async () => {
   const { node } = await open();
   await node.get("/api/bets", { as: "1" });

@@ -54,6 +54,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/withdrawals": [["alone", 0, { amount: MUCH }]],
     "POST /api/payments/:id/cancel": [["alone", 99]],
     "POST /api/allowance": [["alone"]],
+    "PUT /api/fixtures/:id/proposal": [["alone", 1, { facts }]],
     "PUT /api/limits": [["alone", 0, { deposit: {}, stake: {}, loss: {} }]],
     "PUT /api/admin/rules": [
       { welcome: { amount: MUCH, stakeFirst: false } },

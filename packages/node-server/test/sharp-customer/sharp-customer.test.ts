@@ -74,5 +74,6 @@ it("no other route of a customer gives him more than he has paid in", async () =
     "POST /api/allowance": "not_found",
     "POST /api/games/:id/reveal": "unknown_seed",
     "POST /api/payments/:id/cancel": "payment_not_found",
+    "PUT /api/fixtures/:id/proposal": "not_play_money",
   });
 });

@@ -19,6 +19,7 @@ import { DOMAIN_FORM, parseDomain } from "../launcher/domain.ts";
 import { ENV_FILE, envLine } from "../launcher/env-file.ts";
 import {
   checkSources,
+  CLUB_SOURCE,
   type Keys,
   type Prompt,
   sourcesInWords,
@@ -38,6 +39,7 @@ Usage: ${typedCommand("init [OPTIONS]")}
   --currency CODE  such as EUR, GBP or JPY (EUR)
   --domain NAME    serve HTTPS at this name, such as bets.example; none: this machine only (none)
   --feeds LIST     where matches come from, such as openfootball:en.1 (a club's default); none: your own files
+                   a terminal offers a club football-data:PL, and takes the default if you have no key
   --backup PLACE   where the continuous backup goes: a folder on another disk, or s3://bucket/prefix (none)
   --admins COUNT   2: results and money wait for a second admin; a terminal asks an operator (1)
   --cluster ADDRESS  make this machine, at this IP address, the first of a cluster; see docs/operate/cluster.md
@@ -53,7 +55,7 @@ interface Question {
   readonly flag: keyof Answers;
   readonly text: string;
   readonly form: string;
-  fallback(earlier: Partial<Answers>): string;
+  fallback(earlier: Partial<Answers>, isPerson?: boolean): string;
   /** Returns the answer as it is stored, or undefined if it does not have the form. */
   read(typed: string): string | undefined;
 }
@@ -92,7 +94,8 @@ const QUESTIONS: readonly Question[] = [
     flag: "feeds",
     text: "Where do matches come from?",
     form: "none, or feeds with commas between them, such as openfootball:en.1",
-    fallback: ({ kind }) => (kind === "club" ? "openfootball:en.1" : "none"),
+    fallback: ({ kind }, isPerson) =>
+      kind === "club" ? CLUB_SOURCE[isPerson ? "recommended" : "keyless"] : "none",
     read: (typed) =>
       isNone(typed) ? "" : /^[\w.:/-]+(?:,[\w.:/-]+)*$/.exec(typed.replaceAll(/\s*,\s*/g, ","))?.[0],
   },
@@ -233,10 +236,16 @@ async function ask(
       if (isSource && given === undefined && lines !== undefined)
         write(sourcesInWords(answers.kind === "club" ? "club" : "operator"));
       do {
-        const answer = given ?? (await answerTo(question, question.fallback(answers)));
+        const offered = question.fallback(answers, isPerson);
+        const answer = given ?? (await answerTo(question, offered));
+        const isDefault = given === undefined && answer === offered;
         answers[question.flag] = answer;
         given = undefined;
-        if (isSource && isPerson) keys = await checkSources(answer, env, prompt, write);
+        if (isSource && isPerson) {
+          const chosen = await checkSources(answer, isDefault, env, prompt, write);
+          answers.feeds = chosen?.feeds ?? answer;
+          keys = chosen?.keys;
+        }
       } while (keys === undefined);
     }
     answers.backup ??= isPerson ? await answerTo(BACKUP, BACKUP.fallback(answers)) : "";

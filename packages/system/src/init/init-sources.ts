@@ -10,8 +10,11 @@ export type Keys = Readonly<Record<string, string>>;
 /** Asks one question. The answer is undefined at the end of the input. */
 export type Prompt = (text: string) => Promise<string | undefined>;
 
+/** The source that `init` recommends to a club, and the one that needs no key. */
+export const CLUB_SOURCE = { recommended: "football-data:PL", keyless: "openfootball:en.1" };
+
 const ADVICE = {
-  club: "For a club we recommend football-data:PL. Its key is free, at https://www.football-data.org/client/register",
+  club: `For a club we recommend ${CLUB_SOURCE.recommended}. Its key is free, at https://www.football-data.org/client/register`,
   operator: "Real money needs real odds: from odds-api, from your files, or from a trader.",
 };
 
@@ -28,16 +31,19 @@ export function sourcesInWords(kind: keyof typeof ADVICE): string {
 }
 
 /**
- * Asks a person for the keys that his choice needs, and offers to try it.
+ * Asks a person for the keys that their choice needs, and offers to try it. Without its key, the recommended source
+ * gives way to the one that needs none, so that pressing Enter throughout makes a book that starts.
  *
- * @returns the keys for the file, or undefined if he must choose again
+ * @param isDefault the answer is the one that `init` offered
+ * @returns the feeds and keys for the file, or undefined if the person must choose again
  */
 export async function checkSources(
   answer: string,
+  isDefault: boolean,
   env: Settings,
   prompt: Prompt,
   write: (text: string) => void,
-): Promise<Keys | undefined> {
+): Promise<{ readonly feeds: string; readonly keys: Keys } | undefined> {
   const feeds = feedsIn(answer);
   if (typeof feeds === "string") {
     write(`That cannot be used: ${feeds}.\n`);
@@ -47,13 +53,22 @@ export async function checkSources(
   for (const { title, variable } of lackingKeys(answer, {})) {
     const known = env[variable]?.trim();
     const key =
-      (await prompt(`What is your key for ${title}? [${known ? `that in ${variable}` : "later"}]`)) || known;
-    if (key) keys[variable] = key;
+      (await prompt(
+        `What is your key for ${title}? [${known ? `that in ${variable}` : isDefault ? "none" : "later"}]`,
+      )) || known;
+    if (key && key !== "none") keys[variable] = key;
+    else if (isDefault) {
+      write(
+        `Without that key, matches come from ${CLUB_SOURCE.keyless}. When a result is late, members can propose it.\n`,
+      );
+      return await checkSources(CLUB_SOURCE.keyless, false, env, prompt, write);
+    }
   }
-  if (feeds.length === 0 || lackingKeys(answer, keys).length > 0) return keys;
+  const chosen = { feeds: answer, keys };
+  if (feeds.length === 0 || lackingKeys(answer, keys).length > 0) return chosen;
   const isYes = async (question: string) => /^(y|$)/i.test((await prompt(`${question} [yes]`)) ?? "no");
-  if (!(await isYes("Try it now?")) || (await tryFeeds(answer, { ...env, ...keys }, write))) return keys;
-  return (await isYes("Choose again?")) ? undefined : keys;
+  if (!(await isYes("Try it now?")) || (await tryFeeds(answer, { ...env, ...keys }, write))) return chosen;
+  return (await isYes("Choose again?")) ? undefined : chosen;
 }
 
 /** The feeds of an answer, whether or not their keys are known yet; or why `start` would refuse it. */

@@ -67,7 +67,7 @@ test("init says what each source is good for, asks for the key, and lets a perso
 
 test("init asks no source unless it is told to, and its trial says when a source is behind", async () => {
   expect(await init(["--yes"])).toMatchObject({ requests: 0, said: expect.stringContaining("months late") });
-  expect(await init([], "\nno\n")).toMatchObject({ requests: 0, end: 0 });
+  expect(await init([], "\n\nno\n")).toMatchObject({ requests: 0, end: 0 });
   const { said, end } = await init(["--yes", "--try"]);
   expect([said, end]).toEqual([
     expect.stringMatching(/no confirmed start for 1\. It is behind: it has no result for 2/),
@@ -78,4 +78,17 @@ test("init asks no source unless it is told to, and its trial says when a source
     said: expect.stringContaining("The book starts only with the key of football-data.org"),
     end: expect.stringContaining("a source does not work"),
   });
+});
+
+test("at a terminal Enter takes the recommended source, or openfootball without its key; a script keeps openfootball", async () => {
+  const withKey = await init([], "\nright\nno\n");
+  expect(withKey.written).toContain(
+    "QUORUMBOOK_FEEDS=football-data:PL\nQUORUMBOOK_FOOTBALL_DATA_KEY=right\n",
+  );
+  const without = await init([], "\n\nno\n");
+  expect(without.said).toContain("Without that key, matches come from openfootball:en.1.");
+  for (const { written } of [without, await init([]), await init(["--yes"], "")])
+    expect(written).toContain("QUORUMBOOK_FEEDS=openfootball:en.1\n");
+  // A source that somebody has chosen stays, and waits for its key.
+  expect((await init([], "football-data:BL1\n\n")).written).toContain("QUORUMBOOK_FEEDS=football-data:BL1\n");
 });

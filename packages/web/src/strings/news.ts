@@ -4,7 +4,7 @@ const en = {
   here: "On this device",
   byMail: "By mail",
   topics: {
-    reminder: "Remind me a day before a round in which I have no bet",
+    reminder: "Remind me before each day on which a match lacks my pick",
     result: "Send me the result of each round",
     overdue: "Tell me when a result is overdue",
   },
@@ -20,7 +20,7 @@ const de: typeof en = {
   here: "Auf diesem Gerät",
   byMail: "Per Mail",
   topics: {
-    reminder: "Einen Tag vor einem Spieltag erinnern, für den ich keine Wette habe",
+    reminder: "Vor jedem Tag erinnern, an dem mein Tipp für ein Spiel fehlt",
     result: "Das Ergebnis jedes Spieltags senden",
     overdue: "Melden, wenn ein Ergebnis überfällig ist",
   },
@@ -36,7 +36,7 @@ const es: typeof en = {
   here: "En este dispositivo",
   byMail: "Por correo",
   topics: {
-    reminder: "Avísame un día antes de una jornada en la que no tengo apuesta",
+    reminder: "Avísame antes de cada día en que falte mi pronóstico para un partido",
     result: "Envíame el resultado de cada jornada",
     overdue: "Avísame cuando falte un resultado",
   },
@@ -52,7 +52,7 @@ const it: typeof en = {
   here: "Su questo dispositivo",
   byMail: "Per mail",
   topics: {
-    reminder: "Avvisami un giorno prima di una giornata in cui non ho scommesse",
+    reminder: "Avvisami prima di ogni giorno in cui manca un mio pronostico",
     result: "Mandami il risultato di ogni giornata",
     overdue: "Avvisami quando manca un risultato",
   },

@@ -3,24 +3,42 @@ import { counted } from "./counted.ts";
 
 export const organiser = {
   title: "Club",
+  /** By the names of the desk's screens. */
+  tabs: { club: "Club", invitations: "Invite", customers: "Members", site: "Site" },
+  desk: "Desk",
+  source: {
+    title: "The source differs",
+    differs: (count: number) => `The source proposes ${counted(count, "change")}.`,
+    compare: "Compare",
+  },
+  privacy: {
+    title: "Who sees the club",
+    off: {
+      state:
+        "Anybody with the address sees the matches, prices and results. Only members see the table and the picks.",
+      change: "Make the club private",
+    },
+    on: {
+      state: "The club is private. Strangers see only its name and the joining page.",
+      change: "Make the club public",
+    },
+    anybodyJoins:
+      "Anybody can still join. To ask for an invitation, set QUORUMBOOK_REGISTRATION=invited on the server.",
+  },
   overdue: (count: number) => `${counted(count, "result")} ${count === 1 ? "is" : "are"} overdue.`,
   enter: "Enter now",
   held: "No news goes out since the book was restored.",
   results: {
     title: "Results to enter",
     none: "No match waits for its result.",
-    goalsOf: (team: string) => `Score of ${team}`,
-    winner: "Winner",
-    choose: "Who won?",
-    drawn: "Nobody: a draw or a tie",
+    proposed: "Results to confirm",
+    confirm: "Confirm",
     ending: (winner: string | undefined) => (winner === undefined ? "in a draw" : `in a win for ${winner}`),
-    halfTime: "At half-time, if you know it",
-    halfTimeOf: (team: string) => `${team} at half-time`,
     save: "Save the result",
     other: "More",
     hint: "Bets are paid at once. “More” leads to corrections and postponements.",
     saved: (match: string, score: string, waiting: number) =>
-      `${match} ended ${score}. The bets are paid${waiting === 0 ? "" : `, except on ${counted(waiting, "market")}. Complete the result under Desk, Matches`}.`,
+      `${match} ended ${score}. The bets are paid${waiting === 0 ? "" : `, except on ${counted(waiting, "market")}. Complete the result under Club, Desk`}.`,
   },
   question: {
     title: "Questions for the season",

@@ -1,12 +1,13 @@
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { limits, refreshes, rules, session, slip } from "../client.ts";
+import { isStranger, limits, refreshes, rules, session, slip } from "../client.ts";
 import { isListReady, isOpenDemo } from "../demonstration.ts";
-import { may, rights } from "../may.ts";
+import { isOrganiser, rights } from "../may.ts";
 import { SideFilters } from "../parts/day/filters.tsx";
 import { LatestGoals } from "../parts/day/latest-goals.tsx";
 import { SameDay } from "../parts/day/same-day.tsx";
+import { Brand } from "../parts/frame/brand.tsx";
 import { Footer } from "../parts/frame/footer.tsx";
 import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
@@ -46,6 +47,10 @@ const OrganiserNote = lazyPage(
   async () => (await import("../parts/organiser/organiser-note.tsx")).OrganiserNote,
   true,
 );
+const MissingResults = lazyPage(
+  async () => (await import("../parts/overdue/missing-results.tsx")).MissingResults,
+  true,
+);
 const LacksPasskey = lazyPage(
   async () => (await import("../parts/account/lacks-passkey.tsx")).LacksPasskey,
   true,
@@ -59,6 +64,7 @@ const hasRules = computed(() => refreshes.value > 0);
 export function App() {
   useShortcuts();
   const route = router.route.value;
+  if (isStranger.value) return <Gate route={route} />;
   const withSlip = hasSlip(route);
   return (
     <div class={withSlip && mayBet() && slip.entries.value.length > 0 ? "app with-sheet" : "app"}>
@@ -75,7 +81,7 @@ export function App() {
         {withSlip && isWide.value && <Side route={route} />}
         <main id={CONTENT_ID} tabIndex={-1} lang={IN_ENGLISH.includes(route.page) ? "en" : undefined}>
           {session.lacksSecondFactor.value && <LacksPasskey />}
-          {isForOrganiser(route) && <OrganiserNote />}
+          {isForOrganiser() ? <OrganiserNote /> : isForMember() && <MissingResults />}
           {limits.value?.prompt === "review" && <ReviewReminder />}
           <Page route={route} />
         </main>
@@ -87,10 +93,35 @@ export function App() {
   );
 }
 
-/** A club's admin reads what waits for him where he arrives: on the first screen, and on the desk's. */
-function isForOrganiser({ page }: Route): boolean {
-  const isArrival = page === "games" || router.path.value === "/admin";
-  return isArrival && may("GET /api/auth/news/club") && rules.value?.payments === "none";
+/** All that a stranger sees of a private club. The settings stay open, because a mail's link to unsubscribe leads there. */
+function Gate({ route }: { route: Route }) {
+  return (
+    <div class="app">
+      <header class="top">
+        <div class="top-row">
+          <Brand />
+        </div>
+      </header>
+      <div class="frame">
+        <main id={CONTENT_ID} tabIndex={-1}>
+          {["doors", "settings", "rules"].includes(route.page) ? <Page route={route} /> : <LoginPage />}
+        </main>
+      </div>
+      <Footer />
+      <NoticeList />
+    </div>
+  );
+}
+
+/** A club's admins read what waits for them where they arrive: on the first screen, and on the desk's. */
+function isForOrganiser(): boolean {
+  return ["/", "/admin"].includes(router.path.value) && isOrganiser();
+}
+
+function isForMember(): boolean {
+  return (
+    router.path.value === "/" && rules.value?.payments === "none" && session.user.value !== null && mayBet()
+  );
 }
 
 function Side({ route }: { route: Route }) {

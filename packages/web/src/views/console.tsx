@@ -3,8 +3,9 @@ import "../styles/desk.css";
 import "../styles/live-desk.css";
 import "../styles/customers.css";
 import { Fragment } from "preact";
-import { may, rights } from "../may.ts";
+import { isOrganiser, may, rights } from "../may.ts";
 import { InboxCount } from "../parts/inbox/inbox-count.tsx";
+import { ClubTabs, isClubScreen } from "../parts/organiser/club-tabs.tsx";
 import { RestoreNotice } from "../parts/payments/after-restore.tsx";
 import { router } from "../routing.ts";
 import { strings } from "../strings/staff.ts";
@@ -21,25 +22,37 @@ export function Console() {
   const first = offered.find((each) => each.name !== "inbox");
   const [name = first?.name, id, item] = router.path.value.split("/").filter(Boolean).slice(1);
   if (name === "customers")
-    return may("GET /api/admin/users/:id/bets") ? <CustomersPage userId={id} item={item} /> : <Closed />;
+    return may("GET /api/admin/users/:id/bets") ? (
+      <>
+        {isClubScreen(name) && <ClubTabs current={name} />}
+        <CustomersPage userId={id} item={item} />
+      </>
+    ) : (
+      <Closed />
+    );
   const screen = offered.find((each) => each.name === name);
   if (screen === undefined)
     return name === undefined || SCREENS.some((each) => each.name === name) ? <Closed /> : <NotFoundPage />;
   return (
     <>
-      <nav class="tabs console-nav" aria-label={strings.nav.desk}>
-        {offered
-          .filter((each) => TABS.has(each.name))
-          .map((tab) => (
-            <a
-              key={tab.name}
-              href={tab.name === "matches" ? "/admin" : `/admin/${tab.name}`}
-              aria-current={tab === screen ? "page" : undefined}
-            >
-              {TABS.get(tab.name)} {tab.name === "inbox" && <InboxCount />}
-            </a>
-          ))}
-      </nav>
+      {isClubScreen(screen.name) ? (
+        <ClubTabs current={screen.name} />
+      ) : (
+        <nav class="tabs console-nav" aria-label={strings.nav.desk}>
+          {offered
+            .filter((each) => TABS.has(each.name))
+            .map((tab) => (
+              <a
+                key={tab.name}
+                href={tab.name === "matches" ? "/admin" : `/admin/${tab.name}`}
+                aria-current={tab === screen ? "page" : undefined}
+              >
+                {TABS.get(tab.name)} {tab.name === "inbox" && <InboxCount />}
+              </a>
+            ))}
+          {isOrganiser() && <a href="/cluster">{strings.nav.cluster}</a>}
+        </nav>
+      )}
       {may("GET /api/admin/restore") && name !== "payments" && <RestoreNotice />}
       <Fragment key={id}>
         {id !== undefined && numberOf(id) === undefined ? <NotFoundPage /> : screen.page(numberOf(id))}

@@ -2,7 +2,7 @@ import "../styles/joining.css";
 import { useSignal } from "@preact/signals";
 import type { SecondFactor, Site } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
-import { commands, session } from "../client.ts";
+import { commands, isStranger, session } from "../client.ts";
 import { formText } from "../format/form-text.ts";
 import { PasswordField } from "../parts/account/password-field.tsx";
 import { type PendingLogin, SecondStep } from "../parts/account/second-step.tsx";
@@ -141,7 +141,7 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
           </button>
         )}
         {!isNew && <a href="/login/forgot">{doors.forgot}</a>}
-        <a href="/">{words.guest}</a>
+        {!isStranger.value && <a href="/">{words.guest}</a>}
       </p>
     </section>
   );

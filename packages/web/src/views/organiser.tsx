@@ -1,26 +1,53 @@
 import "../styles/organiser.css";
-import { NewSeasonForOrganiser } from "../parts/club/for-organiser.tsx";
+import { isOrganiser } from "../may.ts";
+import { ClubRules } from "../parts/club/club-rules.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { ClubChat } from "../parts/organiser/club-chat.tsx";
 import { isQuestion, readOpenFixtures } from "../parts/organiser/open-fixtures.ts";
 import { ResultsToEnter } from "../parts/organiser/results-to-enter.tsx";
 import { SeasonQuestions } from "../parts/organiser/season-questions.tsx";
-import { Screen } from "../parts/staff/panel.tsx";
+import { FeedProposal } from "../parts/live-desk/feed-proposal.tsx";
+import { Privacy } from "../parts/organiser/privacy.tsx";
+import { ResultsToConfirm } from "../parts/organiser/results-to-confirm.tsx";
+import { useSourceProposals } from "../parts/organiser/use-source-proposals.ts";
+import { useOverdue } from "../parts/overdue/proposals.tsx";
+import { Panel, Screen } from "../parts/staff/panel.tsx";
 import { Pending } from "../parts/staff/trouble.tsx";
 import { organiser } from "../strings/organiser.ts";
 
 /** All that a club's organiser does during a season, on one screen that fits a phone. */
 export function OrganiserPage() {
-  const { value: open, problem, reload } = useAnswer(readOpenFixtures, []);
+  const { value: open, problem, reload: reloadOpen } = useAnswer(readOpenFixtures, []);
+  const overdue = useOverdue();
+  const ofSource = useSourceProposals();
+  const reload = (): void => {
+    reloadOpen();
+    overdue.reload();
+    ofSource.reload();
+  };
   const matches = open?.filter((fixture) => !isQuestion(fixture)) ?? [];
   return (
     <Screen title={organiser.title}>
       {open ? (
         <div class="stack organiser">
+          <ResultsToConfirm items={overdue.items} onChange={reload} />
+          {ofSource.items.length > 0 && (
+            <Panel title={organiser.source.title}>
+              {ofSource.items.map(({ feed, proposal }) => (
+                <FeedProposal
+                  key={`${feed} ${proposal.kind} ${proposal.fixtureId}`}
+                  feed={feed}
+                  proposal={proposal}
+                  onDone={reload}
+                />
+              ))}
+            </Panel>
+          )}
           <ResultsToEnter matches={matches} onChange={reload} />
           <SeasonQuestions questions={open.filter(isQuestion)} matches={matches} onChange={reload} />
           <ClubChat />
-          <NewSeasonForOrganiser />
+          <ClubRules />
+          {isOrganiser() && <Privacy />}
         </div>
       ) : (
         <Pending problem={problem} />

@@ -7,14 +7,16 @@ import { WELCOME_DEBT_MAX } from "../../base/money.ts";
 import { invalid } from "../../base/rejected.ts";
 import { type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { accountNow } from "../../state/settlements/unwritten-rows.ts";
 import { credit } from "../../state/settlements/write-rows.ts";
 import { booked, type Booked, type Changed } from "../../state/views/answers.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
+import { overdueStakeOf } from "./overdue.ts";
 
-/** The house gives the actor what is missing from the rule's `amount`. Open stakes count as the actor's money. */
+/** The house gives the actor what is missing from the rule's `amount`. Open stakes count as the actor's money, unless their result is overdue. */
 export interface ClaimAllowance extends Envelope {
   readonly type: "claimAllowance";
 }
@@ -83,10 +85,9 @@ export function allowanceOf(state: BookState, account: number, at: number): Allo
   if (rules?.allowance === undefined || rules.payments !== "none") return undefined;
   const { amount, everyDays } = rules.allowance;
   const { balance, openStake } = account === 0 ? { balance: 0, openStake: 0 } : accountNow(state, account);
-  const missing = Math.max(
-    0,
-    amount - balance - openStake - state.payments.waitingSumOf(account, "withdrawal"),
-  );
+  const gap = amount - balance - state.payments.waitingSumOf(account, "withdrawal");
+  const mayBeBlocked = state.version >= SINCE.overdueResults && gap > 0 && openStake > 0;
+  const missing = Math.max(0, gap - openStake + (mayBeBlocked ? overdueStakeOf(state, account, at) : 0));
   const dueAt = (state.allowances.get(account) ?? Number.NEGATIVE_INFINITY) + everyDays * DAY_MS;
   return {
     amount,

@@ -79,4 +79,5 @@ export const LAST_RULES = {
       }),
     ),
   ),
+  membersOnly: added(SINCE.membership, flag),
 };

@@ -78,6 +78,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("confirmLoosening", change.confirmLoosening ?? before.confirmLoosening),
     ...present("promptLimits", change.promptLimits ?? before.promptLimits),
     ...present("showNotices", change.showNotices ?? before.showNotices),
+    ...present("membersOnly", change.membersOnly ?? before.membersOnly),
     ...present("pendingMoney", change.pendingMoney ?? before.pendingMoney),
     ...(inPlay && { inPlay: filledInPlayRules(inPlay) }),
     ...present("reviewGains", change.reviewGains ?? before.reviewGains),

@@ -24,13 +24,18 @@ export function addTo(sum: Sum, { result, staked, bets }: Tally, sign: 1 | -1 = 
   sum.bets += sign * bets;
 }
 
+/** Whether the account takes part in the tables of that season. */
+function competes({ disabledMembers }: BookState, account: number, season: number): boolean {
+  return season < (disabledMembers.get(account)?.fromSeason ?? Number.POSITIVE_INFINITY);
+}
+
 /** Ranks the accounts that have a bet, the best first. Equal results share a rank, and the older account comes first. */
-export function ranked({ accounts }: BookState, sums: ReadonlyMap<number, Tally>): Standing[] {
-  const rows = [...sums].filter(([, { bets }]) => bets > 0);
+export function ranked(state: BookState, sums: ReadonlyMap<number, Tally>, season: number): Standing[] {
+  const rows = [...sums].filter(([account, { bets }]) => bets > 0 && competes(state, account, season));
   rows.sort(([one, ones], [other, others]) => others.result - ones.result || one - other);
   let rank = 0;
   return rows.map(([account, { result, staked, bets }], place) => {
     if (result !== rows[place - 1]?.[1].result) rank = place + 1;
-    return { rank, userId: accounts.nameOf(account), result, staked, bets };
+    return { rank, userId: state.accounts.nameOf(account), result, staked, bets };
   });
 }

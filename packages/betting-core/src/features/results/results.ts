@@ -14,6 +14,7 @@ import type { ResultSums } from "../../state/results/results-table.ts";
 import { owedRows } from "../../state/settlements/settlement.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { KeptRankings } from "./kept-rankings.ts";
+import { addTo, noTally, ranked, type Sum, sumOf } from "./ranked.ts";
 
 /** A large settlement takes seconds to reach the sums. An answer adds this many of its bets itself: about 5 ms. */
 const UNWRITTEN_BETS_MAX = 20_000;
@@ -52,7 +53,6 @@ export interface Results {
   ofHouse(from: number, to: number): readonly HouseDay[];
 }
 
-type Sum = { -readonly [Field in keyof Tally]: number };
 type Unwritten = (day: number, account: number, match: number, change: ResultSums) => void;
 
 export function resultsOf(state: BookState): Results {
@@ -65,23 +65,13 @@ export function resultsOf(state: BookState): Results {
   };
 }
 
-function noTally(): Sum {
-  return { result: 0, staked: 0, bets: 0 };
-}
-
 function tableOf(state: BookState, from: number, to: number): Standing[] {
-  const { accounts, results } = state;
+  const { results, seasons } = state;
   const sums = new Map<number, Sum>();
   const add = (account: number, change: Tally): void => addTo(sumOf(sums, account), change);
   for (const day of results.days()) if (day >= from && day < to) results.each(day, "accounts", add);
   eachUnwritten(state, from, to, (_day, account, _match, change) => add(account, change));
-  const rows = [...sums].filter(([, { bets }]) => bets > 0);
-  rows.sort(([one, ones], [other, others]) => others.result - ones.result || one - other);
-  let rank = 0;
-  return rows.map(([account, { result, staked, bets }], place) => {
-    if (result !== rows[place - 1]?.[1].result) rank = place + 1;
-    return { rank, userId: accounts.nameOf(account), result, staked, bets };
-  });
+  return ranked(state, sums, seasons.count);
 }
 
 function ofUser(state: BookState, account: number, from: number, to: number, daysEach: number): Tally[] {
@@ -146,19 +136,4 @@ function eachUnwritten(state: BookState, from: number, to: number, visit: Unwrit
       if (change !== undefined) visit(day, state.ownerOf(bet), matchOf(game), change);
     }
   }
-}
-
-function sumOf(sums: Map<number, Sum>, key: number): Sum {
-  let sum = sums.get(key);
-  if (sum === undefined) {
-    sum = noTally();
-    sums.set(key, sum);
-  }
-  return sum;
-}
-
-function addTo(sum: Sum, { result, staked, bets }: Tally): void {
-  sum.result += result;
-  sum.staked += staked;
-  sum.bets += bets;
 }

@@ -25,5 +25,5 @@ export function seasonTable(
     for (let later = 2; later <= seasons.count; later++) add(seasonSums, groupOf(later, WHOLE_SEASON), -1);
   }
   for (const match of without) add(seasonSums, groupOf(season, match), -1);
-  return ranked(state, sums);
+  return ranked(state, sums, season);
 }

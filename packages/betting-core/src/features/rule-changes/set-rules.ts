@@ -79,6 +79,7 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("confirmLoosening", rules.confirmLoosening?.toString()),
     ...present("promptLimits", rules.promptLimits?.toString()),
     ...present("showNotices", rules.showNotices?.toString()),
+    ...present("membersOnly", rules.membersOnly?.toString()),
     ...present("pendingMoney", rules.pendingMoney?.toString()),
     ...present("inPlay", rules.inPlay && JSON.stringify(rules.inPlay)),
     ...present("reviewGains", rules.reviewGains?.toString()),

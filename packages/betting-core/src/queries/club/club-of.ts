@@ -15,6 +15,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { PAGE_LIMIT_MAX } from "../../state/views/paging.ts";
 import { ClubMatches } from "./club-matches.ts";
 import type { Club } from "./club.ts";
+import { overdueResults } from "./overdue-results.ts";
 import { picksOfMember, picksOnFixture, shownAfter } from "./shown-picks.ts";
 
 const OPEN_PAGES_MAX = 5;
@@ -37,6 +38,12 @@ export function clubOf(state: BookState): Club {
     get isPlayMoney() {
       return isPlayMoney(state);
     },
+    get isPrivate() {
+      return state.rules?.membersOnly === true;
+    },
+    disabledMembers: () =>
+      Array.from(state.disabledMembers.entries(), ([account]) => state.accounts.nameOf(account)),
+    overdue: (at) => overdueResults(state, matches.all(), Math.max(at, state.at)),
     get isLevelling() {
       return seasons.isLevelling;
     },

@@ -5,6 +5,7 @@ import type { Rejection } from "../../base/rejections.ts";
 import type { Standing } from "../../features/results/results.ts";
 import type { BetStatus } from "../../views.ts";
 import type { Grade } from "../../markets/grade.ts";
+import type { OverdueResult } from "./overdue-results.ts";
 
 /** A season of a club. The present one has no end. */
 export interface SeasonView {
@@ -57,6 +58,12 @@ export interface Club {
   openBets(most: number): { readonly singles: readonly BetId[]; readonly multiples: readonly number[] };
   /** Whether the rule `payments` is `none`, in a book that never took a deposit and where no payment waits. */
   readonly isPlayMoney: boolean;
+  /** Whether the rule `membersOnly` is on. */
+  readonly isPrivate: boolean;
+  /** The members whom `setMemberDisabled` has taken out of the tables. */
+  disabledMembers(): readonly UserId[];
+  /** The matches that lack their result at that time, the latest first. */
+  overdue(at: UnixMillis): readonly OverdueResult[];
   /** Whether a new season's balances are still being set. The book takes no bet meanwhile. */
   readonly isLevelling: boolean;
   /** All matches and races. The list is the same object until a fixture changes. */

@@ -31,6 +31,7 @@ export function checkSeasons(
     ...bets.map((bet) => ({ ...bet, lines: 1, season: seasonOfBet(bet.id) })),
     ...multiples.map((multiple) => ({ ...multiple, stake: multiple.cost, season: seasonAt(multiple.index) })),
   ];
+  const isDisabled = book.club.disabledMembers().some((id) => id === account.userId);
   const matches = Array.from({ length: 500 }, (_, id) => id);
   for (const { number } of book.club.seasons()) {
     const own = placed.filter(({ season }) => season === number);
@@ -47,6 +48,7 @@ export function checkSeasons(
     ];
     for (const query of [{}, { only: matches }]) {
       const row = book.club.table(number, query).find(({ userId }) => userId === account.userId);
+      if (row === undefined && isDisabled) continue;
       deepStrictEqual([row?.bets ?? 0, row?.result ?? 0], expected, `season ${number} of ${account.userId}`);
     }
   }

@@ -127,6 +127,14 @@ export const CUSTOMER_MOVES: Moves = {
     }),
   ],
   claimAllowance: [0.7, (scene) => ({ actor: scene.customer() })],
+  proposeResult: [
+    0.7,
+    (scene) => ({
+      actor: scene.customer(),
+      fixtureId: scene.book.club.overdue(scene.book.at)[0]?.fixtureId ?? scene.fixture().id,
+      facts: { state: "final", score: [1, 0] },
+    }),
+  ],
   setLimits: [
     0.7,
     ({ dice, now }) => {

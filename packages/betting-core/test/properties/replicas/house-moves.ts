@@ -112,6 +112,7 @@ export const HOUSE_MOVES: Moves = {
       return { step: dice.pick(["approve", "finish", "refuse", "withdraw"]), id, askedIndex };
     },
   ],
+  setMemberDisabled: [0.2, (scene) => ({ userId: scene.customer(), disabled: scene.dice.percent(30) })],
   passLateBets: [0.2, (scene) => ({ fixtureId: scene.fixture().id, until: scene.now })],
   setGuards: [
     0.3,

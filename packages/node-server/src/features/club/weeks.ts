@@ -1,4 +1,4 @@
-// Weeks by the calendar of a time zone.
+// Days and weeks by the calendar of a time zone.
 import { DAY_MS, dayToWire } from "../results/days.ts";
 
 /** Returns the zone's own spelling, or undefined if the engine does not know it. */
@@ -10,16 +10,21 @@ export function zoneNamed(timeZone: string): string | undefined {
   }
 }
 
-/** Returns a function that gives the Monday of a time's week, such as `2027-08-09`. An unknown zone counts as UTC. */
-export function weekReader(zone = "UTC"): (at: number) => string {
+/** Returns a function that gives a time's day, counted from 1970-01-01. An unknown zone counts as UTC. */
+export function dayReader(zone = "UTC"): (at: number) => number {
   const dates = new Intl.DateTimeFormat("en-US", { timeZone: zoneNamed(zone) ?? "UTC" });
-  const weeks = new Map<number, string>();
+  const days = new Map<number, number>();
   return (at) => {
-    if (!weeks.has(at)) {
+    if (!days.has(at)) {
       const [month = 1, day, year = 0] = dates.format(at).split("/").map(Number);
-      const date = new Date(Date.UTC(year, month - 1, day));
-      weeks.set(at, dayToWire(date.getTime() / DAY_MS - ((date.getUTCDay() + 6) % 7)));
+      days.set(at, Date.UTC(year, month - 1, day) / DAY_MS);
     }
-    return weeks.get(at) as string;
+    return days.get(at) as number;
   };
+}
+
+/** Returns a function that gives the Monday of a time's week, such as `2027-08-09`. */
+export function weekReader(zone?: string): (at: number) => string {
+  const dayOf = dayReader(zone);
+  return (at) => dayToWire(dayOf(at) - ((new Date(dayOf(at) * DAY_MS).getUTCDay() + 6) % 7));
 }

@@ -36,6 +36,7 @@ export const CLUSTER_ROUTES = {
     query: ReadQuery,
     answer: ClusterAnswer,
     access: "anyone",
+    openToStrangers: "health checks read it",
   },
   "POST /api/cluster/learners": {
     ...change,

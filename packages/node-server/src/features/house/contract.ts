@@ -10,6 +10,7 @@ export const HOUSE_ROUTES = {
     query: ReadQuery,
     answer: RulesAnswer,
     access: "anyone",
+    openToStrangers: "the joining page shows the rules",
     shared: true,
   },
   "PUT /api/admin/rules": {

@@ -68,6 +68,9 @@ export const openingRuleFields = {
   showNotices: Type.Optional(
     Type.Boolean({ description: "The page shows the betting rules, and says in play that broadcasts lag" }),
   ),
+  membersOnly: Type.Optional(
+    Type.Boolean({ description: "Only those who are signed in see matches, prices and results" }),
+  ),
   holdSaleGains: Type.Optional(
     Type.Boolean({ description: "A sale's gain is withdrawn only after its results, or after 24 hours" }),
   ),

@@ -11,10 +11,8 @@ import { timeToWire } from "../../contract/times.ts";
 import { type Round, roundsOf } from "../club/rounds.ts";
 import { roundTable, rowOf, seasonTable, winnersOf } from "../club/tables.ts";
 import { DAY_MS } from "../results/days.ts";
+import { AHEAD_MS, closingOf, matchDays, REMINDER_MS } from "./match-days.ts";
 
-const REMINDER_MS = DAY_MS;
-/** No market closes earlier before its match, by far. */
-const AHEAD_MS = 7 * DAY_MS;
 /** A result stays news for so long, so a server that was off for a weekend still sends it. */
 const FRESH_MS = 3 * DAY_MS;
 /** The end of a round is looked for so long after its last start. */
@@ -39,6 +37,17 @@ export function bulletinOf(book: Book, now: number, about: About) {
     .filter(({ endedAt }) => endedAt === null || endedAt > now - FRESH_MS)
     .flatMap(({ number }) => roundsOf(book, now, number));
   const asked = rounds.find(({ id }) => id === about.round);
+  const calendar = matchDays(book, now);
+  const day = calendar.days.find(({ id }) => id === about.round);
+  const memberOf = (userId: UserId) => {
+    const lacking = day && calendar.lackingOf(userId, day.date);
+    return {
+      userId,
+      isOnBreak: book.persons.of(userId, now).breaks.length > 0,
+      ...(asked ? partIn(book, asked, userId) : { hasBet: lacking === undefined }),
+      ...(lacking && { lacking }),
+    };
+  };
   return {
     restoredAs: book.restores().at(-1)?.bookId ?? null,
     currency,
@@ -46,20 +55,16 @@ export function bulletinOf(book: Book, now: number, about: About) {
     coming: book.club.isPlayMoney ? rounds.flatMap((round) => asComing(book, round, now)) : [],
     ended: table === true ? rounds.flatMap((round) => asEnded(book, round, now)) : [],
     overdue: overdueOf(book, now),
-    members: asked === undefined ? [] : about.userIds.map((id) => memberOf(book, asked, id, now)),
+    days: calendar.days,
+    proposed: book.club.isPlayMoney ? proposedOf(book, now) : [],
+    members: (asked ?? day) === undefined ? [] : about.userIds.map(memberOf),
   } satisfies Bulletin;
 }
 
-/** The reminder goes by the first market that closes. With a provisional start, that is days before the match. */
+/** The chat's reminder goes by the first match that closes. */
 function asComing(book: Book, round: Round, now: number) {
   if (round.state !== "coming" || round.startsAt > now + AHEAD_MS) return [];
-  const closings = round.fixtureIds.flatMap((id) => {
-    const match = book.fixture(id);
-    return match?.main?.status === "open"
-      ? [Math.min(match.main.closesAt ?? match.startsAt, match.startsAt)]
-      : [];
-  });
-  const closesAt = Math.min(...closings);
+  const closesAt = Math.min(...round.fixtureIds.flatMap((id) => closingOf(book, id) ?? []));
   if (closesAt - REMINDER_MS > now) return [];
   return [{ ...headOf(round, closesAt - REMINDER_MS), closesAt: timeToWire(unixMillis(closesAt)) }];
 }
@@ -96,7 +101,7 @@ function overdueOf(book: Book, now: number) {
     .filter((match) => isOverdue(match, now))
     .sort((one, other) => other.startsAt - one.startsAt)
     .slice(0, OVERDUE_MAX)
-    .map(({ id, name, startsAt }) => ({ fixtureId: id, name, startsAt: timeToWire(startsAt) }));
+    .map(shortMatch);
 }
 
 function isOverdue({ feed, control, startsAt, main }: FixtureView, now: number): boolean {
@@ -105,12 +110,23 @@ function isOverdue({ feed, control, startsAt, main }: FixtureView, now: number):
   return feed === undefined || control === "hand" || startsAt <= now - OVERDUE_MS.byFeed;
 }
 
-function memberOf(book: Book, round: Round, userId: UserId, now: number) {
+function proposedOf(book: Book, now: number) {
+  return book.club
+    .overdue(unixMillis(now))
+    .filter(({ proposals }) => proposals.length > 0)
+    .slice(0, OVERDUE_MAX)
+    .flatMap(({ fixtureId }) => book.fixture(fixtureId) ?? [])
+    .map(shortMatch);
+}
+
+function shortMatch({ id, name, startsAt }: FixtureView) {
+  return { fixtureId: id, name, startsAt: timeToWire(startsAt) };
+}
+
+function partIn(book: Book, round: Round, userId: UserId) {
   const inRound = rowOf(roundTable(book, round), userId);
   const inSeason = rowOf(seasonTable(book, round.season), userId);
   return {
-    userId,
-    isOnBreak: book.persons.of(userId, now).breaks.length > 0,
     hasBet: book.club.hasBetOn(userId, round.fixtureIds),
     ...(inRound.rank !== null && { inRound: shortRow(inRound) }),
     ...(inSeason.rank !== null && { inSeason: shortRow(inSeason) }),

@@ -12,6 +12,7 @@ const round = {
   startsAt: Time,
   dueAt: Type.With(Time, { description: "When this became news" }),
 };
+const Match = closed({ fixtureId: Id, name: Type.String(), startsAt: Time });
 const Row = closed({ rank: Id, userId: UserId, result: Balance });
 
 export const NEWS_ROUTES = {
@@ -35,12 +36,19 @@ export const NEWS_ROUTES = {
       timeZone: Type.String(),
       coming: Type.Array(closed({ ...round, closesAt: Time })),
       ended: Type.Array(closed({ ...round, winners: Type.Array(Row), season: Type.Array(Row) })),
-      overdue: Type.Array(closed({ fixtureId: Id, name: Type.String(), startsAt: Time })),
+      overdue: Type.Array(Match),
+      proposed: Type.Optional(Type.Array(Match, { description: "A member has proposed their results" })),
+      days: Type.Optional(
+        Type.Array(closed({ id: Type.String(), date: Type.String(), today: Type.String(), dueAt: Time }), {
+          description: "The days of which members are reminded now. `round` also takes the `id` of one",
+        }),
+      ),
       members: Type.Array(
         closed({
           userId: UserId,
           isOnBreak: Type.Boolean(),
           hasBet: Type.Boolean(),
+          lacking: Type.Optional(closed({ count: Id, names: Type.Array(Type.String()), closesAt: Time })),
           inRound: Type.Optional(Row),
           inSeason: Type.Optional(Row),
         }),

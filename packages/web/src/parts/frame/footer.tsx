@@ -1,5 +1,5 @@
 import { computed } from "@preact/signals";
-import { commands, rules } from "../../client.ts";
+import { commands, isStranger, rules } from "../../client.ts";
 import { isPlayMoney, site } from "../../site.ts";
 import { strings } from "../../strings/first-load.ts";
 import { useAnswer } from "../controls/use-answer.ts";
@@ -36,7 +36,7 @@ export function Footer() {
           </a>
           {name !== "Quorumbook" && <span>{words.runsOn}</span>}
         </nav>
-        <Credits />
+        {!isStranger.value && <Credits />}
       </div>
     </footer>
   );

@@ -1,6 +1,6 @@
 import { rules } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
-import { may, mayUseDesk } from "../../may.ts";
+import { isOrganiser, may, mayUseDesk } from "../../may.ts";
 import { hasSlip } from "../../router.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
@@ -34,11 +34,17 @@ export function Navigation() {
       {link("/bets", "bets", strings.bets.title)}
       {rules.value?.table === true &&
         link("/table", "cup", words.table, /^\/(table|honours|members)/.test(path))}
-      {(mayUseDesk() || isOpenDemo.value) &&
-        link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
-      {may("GET /api/admin/users/:id/bets") &&
-        link("/admin/customers", "people", words.customers, isCustomers)}
-      {may("GET /api/cluster/figures") && link("/cluster", "server", words.cluster)}
+      {isOrganiser() ? (
+        link("/admin/club", "people", "Club", /^\/(admin|cluster)/.test(path))
+      ) : (
+        <>
+          {(mayUseDesk() || isOpenDemo.value) &&
+            link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
+          {may("GET /api/admin/users/:id/bets") &&
+            link("/admin/customers", "people", words.customers, isCustomers)}
+          {may("GET /api/cluster/figures") && link("/cluster", "server", words.cluster)}
+        </>
+      )}
       {mayBet() && (
         <button
           type="button"

@@ -2,17 +2,38 @@ import { news } from "../../api/news.ts";
 import { commands } from "../../client.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { useAnswer } from "../controls/use-answer.ts";
+import { useOverdue } from "../overdue/proposals.tsx";
+import { ResultsToConfirm } from "./results-to-confirm.tsx";
+import { useSourceProposals } from "./use-source-proposals.ts";
 
-/** Tells a club's admin what waits for him, whether or not he has asked for messages. */
+/** Tells a club's admins what waits for them, whether or not they have asked for messages. */
 export function OrganiserNote() {
-  const { value: bulletin } = useAnswer(() => commands.call("GET /api/admin/bulletin", { query: {} }), []);
+  const { items, reload } = useOverdue();
+  // The bulletin also has races, and the matches of a book that takes no proposals.
+  const { value: bulletin } = useAnswer(
+    () => commands.call("GET /api/admin/bulletin", { query: {} }),
+    [items.length],
+  );
   const { value: club } = useAnswer(news.club, []);
-  const count = bulletin?.overdue.length ?? 0;
-  if (count === 0 && club?.sending !== "held") return null;
+  const disputed = useSourceProposals().items.length;
+  const { size: count } = new Set([
+    ...items.map(({ fixture }) => fixture.id),
+    ...(bulletin?.overdue ?? []).map(({ fixtureId }) => fixtureId),
+  ]);
+  return (
+    <>
+      {count > 0 && <Note text={organiser.overdue(count)} link={organiser.enter} />}
+      {disputed > 0 && <Note text={organiser.source.differs(disputed)} link={organiser.source.compare} />}
+      {club?.sending === "held" && <Note text={organiser.held} link={organiser.sending.resume} />}
+      <ResultsToConfirm items={items} onChange={reload} />
+    </>
+  );
+}
+
+function Note({ text, link }: { text: string; link: string }) {
   return (
     <p class="note warn" role="status" lang="en">
-      {count > 0 ? organiser.overdue(count) : organiser.held}{" "}
-      <a href="/admin/club">{count > 0 ? organiser.enter : organiser.sending.resume}</a>
+      {text} <a href="/admin/club">{link}</a>
     </p>
   );
 }

@@ -1,11 +1,12 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Answer, Facts, FactsRecorded } from "@quorumbook/client";
-import { commands, rules } from "../../client.ts";
+import { commands, notices, rules } from "../../client.ts";
+import { organiser } from "../../strings/organiser.ts";
 
 /** Previews and records a result in one press. Markets that need more, such as the half-time score, wait for it. */
 export async function settle(
   fixtureId: number,
-  result: Pick<Facts, "score" | "halfTime" | "order" | "winner">,
+  result: Omit<Facts, "state">,
   key: string,
 ): Promise<Answer<FactsRecorded>> {
   const mayWait = (rules.value?.version ?? 1) >= SINCE.partialFacts;
@@ -13,4 +14,10 @@ export async function settle(
   const preview = await commands.previewFacts(fixtureId, facts);
   if (!preview.ok) return preview;
   return await commands.recordFacts(fixtureId, facts, { previewHash: preview.value.previewHash }, key);
+}
+
+export function announceSaved({ fixture: { name, participants, facts, lacking = [] } }: FactsRecorded): void {
+  const words = organiser.results;
+  const ending = facts?.score?.join("–") ?? words.ending(participants[(facts?.winner ?? 0) - 1]);
+  notices.show("good", words.saved(name, ending, lacking.length));
 }

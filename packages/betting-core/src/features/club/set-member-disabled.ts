@@ -1,0 +1,41 @@
+// Takes a disabled member out of the tables, or puts an enabled one back. Their bets and their money stay as they are.
+
+import { fieldsOf, flag, userId } from "../../base/bytes/layout.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { UserId } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { Changed } from "../../state/views/answers.ts";
+
+/** A disabled member has no rank from the present season on. Seasons that have ended keep their winners. */
+export interface SetMemberDisabled extends Envelope {
+  readonly type: "setMemberDisabled";
+  readonly userId: UserId;
+  readonly disabled: boolean;
+}
+
+export const setMemberDisabled: Declaration<SetMemberDisabled, Changed, false> = {
+  type: "setMemberDisabled",
+  since: SINCE.membership,
+  actor: "any",
+  body: fieldsOf({ userId, disabled: flag }),
+  keyLifetime: "hour",
+  isLeaf: false,
+  // The access log of the accounts says who disabled the member.
+  audited: false,
+  houseCause: null,
+  subjects: null,
+
+  decide({ accounts, disabledMembers, results, seasons }, { userId, disabled }) {
+    const account = accounts.find(userId);
+    if (account === 0) return invalid("userId", "has no account");
+    if (disabled === (disabledMembers.get(account) !== undefined)) return 0;
+    if (disabled) disabledMembers.put(account, { fromSeason: seasons.count });
+    else disabledMembers.remove(account);
+    results.revision += 1;
+    return 1;
+  },
+
+  answer: (_state, _command, { reference }) => ({ changed: reference === 1 }),
+};

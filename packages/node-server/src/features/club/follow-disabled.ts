@@ -1,0 +1,29 @@
+// Only the accounts know who is disabled, and only the book ranks. The leader compares the two, so the tables also follow
+// a command on the server, an outage and a restore.
+import { SYSTEM, userId as asUserId } from "@quorumbook/betting-core";
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { Type } from "typebox";
+import { compileGuard } from "../../contract/validation.ts";
+import { Deadline } from "../../replication/log/deadline.ts";
+import type { Services } from "../../services.ts";
+
+/** The next comparison makes the further changes. */
+const CHANGES_MAX = 50;
+
+const guard = compileGuard(Type.Object({ userIds: Type.Array(Type.String()) }));
+
+/** @throws if auth-server or the log does not answer; a repeat is safe */
+export async function followDisabled({ machine, log, gateway, postToAuth }: Services): Promise<void> {
+  if (log.status().role !== "leader" || machine.version < SINCE.membership) return;
+  const { table, payments } = machine.book.rules();
+  const known = new Set(machine.book.club.disabledMembers());
+  const answer = table === true && payments === "none" ? await postToAuth("disabled", {}) : { userIds: [] };
+  if (!guard.accepts(answer)) return;
+  const disabled = new Set(answer.userIds.map(asUserId).filter((id) => machine.book.hasAccount(id)));
+  const changed = [...known, ...disabled].filter((id) => known.has(id) !== disabled.has(id));
+  for (const userId of changed.slice(0, CHANGES_MAX))
+    await gateway.submit(
+      { type: "setMemberDisabled", actor: SYSTEM, userId, disabled: disabled.has(userId) },
+      new Deadline(),
+    );
+}

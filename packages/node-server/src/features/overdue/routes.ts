@@ -1,0 +1,37 @@
+// The handlers of the routes in `contract.ts`.
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { unchanged } from "../../contract/unchanged.ts";
+import type { App } from "../../http/app.ts";
+import { logTime } from "../../http/route-steps.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { fixtureAnswer } from "../fixtures/fixture-answer.ts";
+import { wireFacts } from "../fixtures/fixture-command.ts";
+import { OVERDUE_ROUTES } from "./contract.ts";
+
+const MATCHES_MAX = 50;
+
+export function overdueRoutes(app: App, services: Services): void {
+  serve(app, services, OVERDUE_ROUTES, {
+    "GET /api/overdue-results"() {
+      const { book, version } = services.machine;
+      if (version < SINCE.overdueResults || !book.club.isPlayMoney) return { items: [] };
+      const items = book.club
+        .overdue(logTime(services))
+        .toSorted((one, other) => Math.sign(other.proposals.length) - Math.sign(one.proposals.length))
+        .slice(0, MATCHES_MAX)
+        .flatMap(({ fixtureId, proposals }) => {
+          const fixture = book.fixture(fixtureId);
+          return fixture ? { fixture: fixtureAnswer(fixture), proposals: unchanged(proposals) } : [];
+        });
+      return { items };
+    },
+    async "PUT /api/fixtures/:id/proposal"({ params, body }, { submit }) {
+      const { changed } = await submit("proposeResult", {
+        fixtureId: params.id,
+        facts: wireFacts(body.facts),
+      });
+      return { changed };
+    },
+  });
+}

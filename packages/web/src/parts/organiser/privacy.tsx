@@ -1,0 +1,35 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { commands, rules } from "../../client.ts";
+import { site } from "../../site.ts";
+import { organiser } from "../../strings/organiser.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { useSubmit } from "../controls/use-submit.ts";
+import { Panel } from "../staff/panel.tsx";
+import { Trouble } from "../staff/trouble.tsx";
+
+/** Switches the rule `membersOnly`. */
+export function Privacy() {
+  const isPrivate = rules.value?.membersOnly === true;
+  const words = organiser.privacy[isPrivate ? "on" : "off"];
+  const { isBusy, trouble, onSubmit } = useSubmit(
+    (_, key) => commands.setRules({ membersOnly: !isPrivate, reason: words.change }, key),
+    (changed) => (rules.value = changed),
+  );
+  if ((rules.value?.version ?? 1) < SINCE.membership) return null;
+  return (
+    <Panel title={organiser.privacy.title}>
+      <p class="quiet" role="status">
+        {words.state}
+      </p>
+      {isPrivate && site.value.registration === "open" && (
+        <p class="note warn">{organiser.privacy.anybodyJoins}</p>
+      )}
+      <Trouble of={trouble} />
+      <form onSubmit={onSubmit}>
+        <BusyButton type="submit" class="button" isBusy={isBusy}>
+          {words.change}
+        </BusyButton>
+      </form>
+    </Panel>
+  );
+}

@@ -1,0 +1,88 @@
+// A club's organiser on a phone: they play like a member, enter a result, disable somebody and close the club to strangers.
+import { writeFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { onPhone } from "./support/axe.ts";
+import { PASSWORD, PHONE } from "./support/browser.ts";
+import { importMatches, inHours, matchOf } from "./support/matches.ts";
+import { startSuite, step } from "./support/suite.ts";
+
+const suite = startSuite({ nodes: 1 });
+const { call } = suite;
+const reason = "A test";
+const PLAYED = matchOf("Ashby", "Barton", { round: "1", startsAt: inHours(1), stage: "knockOut" });
+const COMING = matchOf("Calder", "Dunmore", { round: "2", startsAt: inHours(30) });
+
+async function look(name: string, page: Page): Promise<void> {
+  const folder = process.env["QUORUMBOOK_PICTURES"];
+  if (folder !== undefined) writeFileSync(`${folder}/organiser-${name}.png`, await page.screenshot({ fullPage: true }));
+  expect(await onPhone(page)).toEqual([]);
+}
+
+test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => {
+  const { admin } = suite;
+  await call("PUT", "/api/admin/rules", { payments: "none", table: true, reason });
+  await call("PUT", "/api/auth/site", { showNames: true, name: "Friday Kickers" });
+  const [played] = await importMatches(call, [PLAYED, COMING]);
+  const join = (username: string) => call<{ user: { id: string } }>("POST", "/api/auth/register", { username, password: PASSWORD });
+  const [, cheat] = [await join("ann"), await join("cheat")];
+  const bet = (stake: number) => ({ gameId: played!.gameIds[0], outcome: "opt2", stake, odds: 1.01, accept: "any" });
+  await call("POST", "/api/bets", bet(100));
+  await suite.callAs("cheat")("POST", "/api/bets", bet(900));
+  await importMatches(call, [{ ...PLAYED, startsAt: inHours(-3) }]);
+  await admin.setViewportSize(PHONE.viewport);
+  const links = (page: Page) => page.locator(".top-nav a").allTextContents();
+
+  await step("their page has five tabs, which all fit", async () => {
+    await admin.goto("/");
+    await admin.getByRole("link", { name: "Club", exact: true }).click();
+    const tabs = admin.getByRole("navigation", { name: "Club" });
+    await expect.poll(() => tabs.getByRole("link").allTextContents()).toEqual(["Club", "Invite", "Members", "Site", "Desk"]);
+    expect(await tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
+    await admin.getByRole("button", { name: "Make the club private" }).click();
+    await admin.getByText("Anybody can still join.").waitFor();
+    await look("page", admin);
+  });
+
+  const ann = await suite.open("/", PHONE);
+  await step("a stranger sees the name and the way in, and a member who signs in gets the matches", async () => {
+    await ann.getByLabel("User name").fill("ann");
+    await expect.poll(() => ann.locator("body").innerText()).toMatch(/^(?!.*(Ashby|Calder|Table)).*Friday Kickers/s);
+    await look("stranger", ann);
+    await ann.getByLabel("Password", { exact: true }).fill(PASSWORD);
+    await ann.keyboard.press("Enter");
+    await ann.getByRole("main").getByText("Calder").first().waitFor();
+    await ann.reload();
+    await ann.getByRole("main").getByText("Calder").first().waitFor();
+    await importMatches(call, [matchOf("Farley", "Garston", { round: "2", startsAt: inHours(31) })]);
+    await ann.locator(".match-line").getByText("Farley").first().waitFor();
+    expect(await links(admin)).toEqual([...(await links(ann)), "Club"]);
+  });
+
+  await step("a member proposes a knock-out result, and the organiser enters another", async () => {
+    const fill = async (page: Page, goals: string) => {
+      for (const team of ["Ashby", "Barton"]) await page.getByLabel(`Score of ${team}`).fill(goals);
+      await page.getByLabel("Who went through?").selectOption("Barton");
+    };
+    await ann.getByText("1 result is missing").click();
+    await fill(ann, "2");
+    await ann.getByRole("button", { name: "Propose the result" }).click();
+    await ann.getByText("2–2 → Barton proposed by ann").waitFor();
+    await look("proposal", ann);
+    await admin.goto("/");
+    await admin.getByText("2–2 → Barton proposed by ann").waitFor();
+    await look("first", admin);
+    await admin.getByRole("link", { name: "Enter now" }).click();
+    await fill(admin, "1");
+    await admin.getByRole("button", { name: "Save the result" }).click();
+    await ann.getByTestId("missing-results").waitFor({ state: "detached" });
+    expect(await call("GET", `/api/fixtures/${played!.fixtureId}`)).toMatchObject({ facts: { score: [1, 1], winner: 2 } });
+  });
+
+  await step("the round of a disabled member goes to the next one", async () => {
+    const standing = () => expect.poll(() => call("GET", "/api/visit"));
+    await standing().toMatchObject({ own: { rank: 2 }, lastRound: { winners: [{ userId: cheat.user.id }] } });
+    await call("PATCH", `/api/auth/users/${cheat.user.id}`, { disabled: true });
+    await standing().toMatchObject({ own: { rank: 1 }, lastRound: { winners: [{ staked: 100 }] } });
+  });
+});

@@ -86,6 +86,8 @@ async function routesOf(server: string, page: string): Promise<readonly Route[]>
   return Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods)
       .filter(([, { security = [] }]) => security.some((way) => "token" in way || "accessToken" in way))
+      // An empty way means that the token is optional.
+      .filter(([, { security = [] }]) => security.every((way) => Object.keys(way).length > 0))
       .map(([method]) => ({
         method: method.toUpperCase(),
         url: server + path.replaceAll(/\{\w+\}/g, "987654"),

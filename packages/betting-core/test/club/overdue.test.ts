@@ -17,9 +17,14 @@ const proposed = ({ book }: Pick<Desk, "book">) =>
     .find(({ fixtureId }) => fixtureId === 1)
     ?.proposals.map(({ facts, userIds }) => `${facts.score?.join("-")} ${userIds.join()}`);
 
-test("each member has one proposal, from two hours after the start until the result", async () => {
+function withMembers(): Desk {
   const desk = clubDesk();
-  desk.accept("openAccount", { actor: "cy" });
+  for (const actor of ["alice", "bob", "cy"]) desk.accept("openAccount", { actor });
+  return desk;
+}
+
+test("each member has one proposal, from two hours after the start until the result", async () => {
+  const desk = withMembers();
   desk.tick(DUE - 1);
   expect(refused(desk, "proposeResult", proposal("alice", 1, 0))).toEqual({ code: "result_not_overdue" });
   desk.tick(DUE);
@@ -47,11 +52,11 @@ test("each member has one proposal, from two hours after the start until the res
 });
 
 test("a proposal must be a possible result, and a match keeps the newest 20", () => {
-  const desk = clubDesk();
+  const desk = withMembers();
   desk.tick(DUE);
   for (const wrong of [{ halfTime: [2, 0] }, { winner: 2 }, { state: "abandoned" }, { score: undefined }])
     expect(refused(desk, "proposeResult", proposal("alice", 1, 0, wrong))).toMatchObject({
-      code: "invalid_request",
+      path: expect.stringMatching(/^facts/),
     });
   expect(desk.answer("proposeResult", { ...proposal("alice", 1, 0), fixtureId: 9 })).toBe(
     "fixture_not_found",
@@ -64,7 +69,7 @@ test("a proposal must be a possible result, and a match keeps the newest 20", ()
 });
 
 test("a postponed match is not overdue, and a match that has moved starts without proposals", () => {
-  const desk = clubDesk();
+  const desk = withMembers();
   desk.tick(DUE);
   desk.accept("proposeResult", proposal("alice", 1, 0));
   desk.record({ state: "postponed" }, { fixtureId: 2 });

@@ -94,8 +94,12 @@ function answersOf(
   };
 }
 
-function refusedWith({ tags = [], requestBody }: OpenApiOperation): readonly number[] {
-  const never = [...(tags.includes("anyone") ? [403] : []), ...(requestBody ? [] : [413, 415])];
+function refusedWith({ tags = [], security, requestBody }: OpenApiOperation): readonly number[] {
+  const never = [
+    ...(security ? [] : [401]),
+    ...(tags.includes("anyone") ? [403] : []),
+    ...(requestBody ? [] : [413, 415]),
+  ];
   return [...STATUSES.keys()].filter((status) => !never.includes(status));
 }
 

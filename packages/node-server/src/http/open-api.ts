@@ -57,7 +57,10 @@ export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
       ...(internal === true ? { hide: true } : {}),
       tags: [TAGS[access]],
       headers: closed(headers),
-      ...(access === "anyone" ? {} : { security: [{ token: [] }] }),
+      ...(access !== "anyone" && { security: [{ token: [] }] }),
+      // The empty way says that the token is optional. Generated clients then send it, as a private book needs.
+      ...(guard?.access === "anyone" &&
+        guard.openToStrangers === undefined && { security: [{}, { token: [] }] }),
     },
   };
 };

@@ -246,7 +246,10 @@ describe("every route", () => {
       const described = paths[path]?.[method.toLowerCase()]?.responses ?? {};
       const without = await node.call(method, url);
       expect(Object.keys(described), `${method} ${url}`).toContain(String(without.status));
-      expect(Object.hasOwn(described, "401"), `${method} ${url}`).toBe(access !== "anyone");
+      expect(Object.hasOwn(described, "403"), `${method} ${url}`).toBe(access !== "anyone");
+      expect(Object.hasOwn(described, "401"), `${method} ${url}`).toBe(
+        !["/api/rules", "/api/cluster"].includes(path),
+      );
     }
   });
 });

@@ -15,7 +15,8 @@ const COMING = matchOf("Calder", "Dunmore", { round: "2", startsAt: inHours(30) 
 
 async function look(name: string, page: Page): Promise<void> {
   const folder = process.env["QUORUMBOOK_PICTURES"];
-  if (folder !== undefined) writeFileSync(`${folder}/organiser-${name}.png`, await page.screenshot({ fullPage: true }));
+  if (folder !== undefined)
+    writeFileSync(`${folder}/organiser-${name}.png`, await page.screenshot({ fullPage: true }));
   expect(await onPhone(page)).toEqual([]);
 }
 
@@ -24,9 +25,16 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
   await call("PUT", "/api/admin/rules", { payments: "none", table: true, reason });
   await call("PUT", "/api/auth/site", { showNames: true, name: "Friday Kickers" });
   const [played] = await importMatches(call, [PLAYED, COMING]);
-  const join = (username: string) => call<{ user: { id: string } }>("POST", "/api/auth/register", { username, password: PASSWORD });
+  const join = (username: string) =>
+    call<{ user: { id: string } }>("POST", "/api/auth/register", { username, password: PASSWORD });
   const [, cheat] = [await join("ann"), await join("cheat")];
-  const bet = (stake: number) => ({ gameId: played!.gameIds[0], outcome: "opt2", stake, odds: 1.01, accept: "any" });
+  const bet = (stake: number) => ({
+    gameId: played!.gameIds[0],
+    outcome: "opt2",
+    stake,
+    odds: 1.01,
+    accept: "any",
+  });
   await call("POST", "/api/bets", bet(100));
   await suite.callAs("cheat")("POST", "/api/bets", bet(900));
   await importMatches(call, [{ ...PLAYED, startsAt: inHours(-3) }]);
@@ -37,7 +45,9 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await admin.goto("/");
     await admin.getByRole("link", { name: "Club", exact: true }).click();
     const tabs = admin.getByRole("navigation", { name: "Club" });
-    await expect.poll(() => tabs.getByRole("link").allTextContents()).toEqual(["Club", "Invite", "Members", "Site", "Desk"]);
+    await expect
+      .poll(() => tabs.getByRole("link").allTextContents())
+      .toEqual(["Club", "Invite", "Members", "Site", "Desk"]);
     expect(await tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
     await admin.getByRole("button", { name: "Make the club private" }).click();
     await admin.getByText("Anybody can still join.").waitFor();
@@ -45,19 +55,24 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
   });
 
   const ann = await suite.open("/", PHONE);
-  await step("a stranger sees the name and the way in, and a member who signs in gets the matches", async () => {
-    await ann.getByLabel("User name").fill("ann");
-    await expect.poll(() => ann.locator("body").innerText()).toMatch(/^(?!.*(Ashby|Calder|Table)).*Friday Kickers/s);
-    await look("stranger", ann);
-    await ann.getByLabel("Password", { exact: true }).fill(PASSWORD);
-    await ann.keyboard.press("Enter");
-    await ann.getByRole("main").getByText("Calder").first().waitFor();
-    await ann.reload();
-    await ann.getByRole("main").getByText("Calder").first().waitFor();
-    await importMatches(call, [matchOf("Farley", "Garston", { round: "2", startsAt: inHours(31) })]);
-    await ann.locator(".match-line").getByText("Farley").first().waitFor();
-    expect(await links(admin)).toEqual([...(await links(ann)), "Club"]);
-  });
+  await step(
+    "a stranger sees the name and the way in, and a member who signs in gets the matches",
+    async () => {
+      await ann.getByLabel("User name").fill("ann");
+      await expect
+        .poll(() => ann.locator("body").innerText())
+        .toMatch(/^(?!.*(Ashby|Calder|Table)).*Friday Kickers/s);
+      await look("stranger", ann);
+      await ann.getByLabel("Password", { exact: true }).fill(PASSWORD);
+      await ann.keyboard.press("Enter");
+      await ann.getByRole("main").getByText("Calder").first().waitFor();
+      await ann.reload();
+      await ann.getByRole("main").getByText("Calder").first().waitFor();
+      await importMatches(call, [matchOf("Farley", "Garston", { round: "2", startsAt: inHours(31) })]);
+      await ann.locator(".match-line").getByText("Farley").first().waitFor();
+      expect(await links(admin)).toEqual([...(await links(ann)), "Club"]);
+    },
+  );
 
   await step("a member proposes a knock-out result, and the organiser enters another", async () => {
     const fill = async (page: Page, goals: string) => {
@@ -76,7 +91,9 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await fill(admin, "1");
     await admin.getByRole("button", { name: "Save the result" }).click();
     await ann.getByTestId("missing-results").waitFor({ state: "detached" });
-    expect(await call("GET", `/api/fixtures/${played!.fixtureId}`)).toMatchObject({ facts: { score: [1, 1], winner: 2 } });
+    expect(await call("GET", `/api/fixtures/${played!.fixtureId}`)).toMatchObject({
+      facts: { score: [1, 1], winner: 2 },
+    });
   });
 
   await step("the round of a disabled member goes to the next one", async () => {

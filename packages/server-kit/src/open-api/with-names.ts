@@ -4,6 +4,7 @@ type Json = Readonly<Record<string, unknown>>;
 type Content = Readonly<Record<string, { readonly schema?: Json }>>;
 
 export interface OpenApiOperation {
+  readonly security?: readonly object[];
   readonly tags?: readonly string[];
   readonly parameters?: readonly { readonly in: string; readonly name: string }[];
   readonly requestBody?: { readonly required?: boolean; readonly content: Content };

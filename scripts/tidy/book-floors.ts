@@ -46,6 +46,7 @@ const FLOORS = [
   "features/market-limits",
   "features/multiples",
   "features/positions",
+  "features/points",
   "features/starts",
   "features/feeds",
   "features/inbox",

@@ -71,6 +71,8 @@ test("four members play three rounds and begin a new season, and each message ar
         "EUR",
         "--yes",
         "--recommended",
+        "--game",
+        "money",
       ];
       await outputOf([process.execPath, builtProgram("main"), ...init], { cwd: folder });
       const file = join(folder, "quorumbook.env");

@@ -160,6 +160,9 @@ export const REQUEST_RESULTS = [
   "frozen",
   "part_not_offered",
   "result_not_overdue",
+  "picks_not_open",
+  "pick_too_late",
+  "joker_locked",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

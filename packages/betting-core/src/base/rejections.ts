@@ -126,6 +126,11 @@ type Reason =
   | { readonly code: "bets_open" }
   /** A new season's balances are still being set. */
   | { readonly code: "season_changing" }
+  /** The season is not for points, the match's round has not opened, or the match is off. */
+  | { readonly code: "picks_not_open" }
+  | { readonly code: "pick_too_late" }
+  /** The round's joker is on a match that has begun. */
+  | { readonly code: "joker_locked" }
   /** A bug kept the book from applying this request. Nothing of it happened, and what it was about is frozen. */
   | { readonly code: "set_aside" }
   /** What the request is about is frozen until an admin releases it. The key is not remembered. */

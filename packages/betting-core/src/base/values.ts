@@ -103,6 +103,8 @@ export interface Rules {
   readonly timeZone?: string;
   /** In a book of play money, members see each other's later picks once a match has begun; from version 4 on. */
   readonly showPicks?: boolean;
+  /** With `table`: the club plays for points. A season in which somebody has played keeps its game. */
+  readonly points?: PointsGame;
   /** The overround that prices from feeds and files get, in basis points; from version 4 on. */
   readonly overroundBp?: number;
   /** Accounts can be linked to one person, whose breaks and limits then hold for all of them; from version 4 on. */
@@ -149,14 +151,38 @@ export interface MultipleRules {
   readonly builderCutBp: number;
 }
 
+/** A club's game for points. All its points are whole numbers. */
+export interface PointsGame {
+  readonly pick: "result" | "score";
+  /** A right result gives its odds as points up to `cap`, and `unpriced` in a match without a price. */
+  readonly cap: number;
+  readonly unpriced: number;
+  /** A score gives the best of these three that it has right. */
+  readonly exact: number;
+  readonly difference: number;
+  readonly winner: number;
+  /** For the side that goes through a knock-out match. With 0, that is not asked. */
+  readonly through: number;
+  /** For the right answer to a season question. */
+  readonly question: number;
+  /** Whether each member can double one match of a round. */
+  readonly joker: boolean;
+  /** A round opens at least this many days before its first match. */
+  readonly openDays: number;
+}
+
 /** The house lifts a low balance to `amount`, at most once in `everyDays`. */
 export interface Allowance {
   readonly amount: MinorUnits;
   readonly everyDays: number;
 }
 
-/** Rules to replace, each as a whole. What `pricing`, `multiples`, `risk` and `inPlay` leave out has its default. */
-export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples" | "allowance" | "risk" | "inPlay">> & {
+/** Rules to replace, each as a whole. What `pricing`, `multiples`, `risk`, `inPlay` and `points` leave out has its default. */
+export type RulesChange = Partial<
+  Omit<Rules, "pricing" | "multiples" | "allowance" | "risk" | "inPlay" | "points">
+> & {
+  /** Null chooses the game for money. */
+  readonly points?: Partial<PointsGame> | null;
   /** Null ends the allowance. */
   readonly allowance?: Allowance | null;
   readonly pricing?: Partial<Pricing>;

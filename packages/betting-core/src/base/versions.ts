@@ -165,6 +165,8 @@ export const SINCE = {
   clusterRecords: 5,
   /** A fixture that gets another sport loses its model, and takes the other names and the looks of its teams along. */
   changedSports: 5,
+  /** The rule `points`, with picks and jokers. */
+  points: 5,
   /** The rule `risk`. */
   risk: 5,
 } as const;

@@ -23,7 +23,7 @@ doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final 
 growMargin halfFull halfLost halfTime halfWon hand handicap history identity import keys knockOut league limits lmsr lost
 market match matches multiple none oneSource open other outright own payment payments payouts person playing postponed push
 quoted ratio/post ratio/pre real reference refuse refused register requested restore result return review
-rule4 seasons secondHalf self series setAside sets settle settled settlements shared staff start suspended system task teams
+rule4 score seasons secondHalf self series setAside sets settle settled settlements shared staff start suspended system task teams
 tick total tote twoSources undoCashOuts virtual void voided winner withOvertime withdrawal withdrawn won`;
 
 /** The compiler names here each word that a command or a row has gained. Add it to `WORDS`. */

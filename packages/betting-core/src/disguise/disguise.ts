@@ -16,6 +16,7 @@ import { takeSnapshot } from "../snapshot/encode-snapshot.ts";
 import { SECTION } from "../snapshot/snapshot-header.ts";
 import type { BookState } from "../state/book-state.ts";
 import { Aliases } from "./aliases.ts";
+import { hidePicks } from "./hide-picks.ts";
 
 /** The book stays as it is. The copy decides the command in the same way, unless that depends on the letters of a text. */
 export async function disguise(
@@ -33,6 +34,7 @@ export async function disguise(
   const command = aliases.in(plain);
   const copy = await readSnapshot(book.snapshot().encode(), options, rewriter(aliases, original));
   renewStamps(original, copy);
+  hidePicks(copy);
   if (recalled !== undefined) renewPlace(copy, recalled.gameId, recalled.text, aliases.of(recalled.text));
   return { snapshot: takeSnapshot(copy), command };
 }

@@ -51,6 +51,9 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "result_not_overdue":
     case "bets_open":
     case "season_changing":
+    case "picks_not_open":
+    case "pick_too_late":
+    case "joker_locked":
     case "too_many_payments":
     case "too_many_waiting":
     case "unknown_seed":

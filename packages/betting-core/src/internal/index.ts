@@ -14,6 +14,8 @@ export { placesOf } from "../markets/market-kind.ts";
 export { competitionKeyOf, seasonOf, teamKeyOf } from "../markets/name-keys.ts";
 export { isPlaceholder } from "../markets/placeholders.ts";
 export { REQUEST_LENGTH_MAX } from "../features/inbox/ask-approval.ts";
+export { OFFERS_MAX } from "../features/points/open-round.ts";
+export { NO_ROUND } from "../state/tables/picks-tables.ts";
 export { isShortName } from "../features/teams/looks.ts";
 export { DROPPED_MAX } from "../features/restores/name-book.ts";
 export { AFTER_RESTORE } from "../features/restores/restore-sweep.ts";

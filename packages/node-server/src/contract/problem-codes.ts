@@ -220,6 +220,24 @@ export const PROBLEMS = {
     cause: "The balances of a new season are still being set.",
     advice: "Bet again in a moment, with a new key.",
   },
+  picks_not_open: {
+    status: 409,
+    title: "The match takes no picks",
+    cause: "The season is not played for points, the match's round has not opened, or the match is off.",
+    advice: "Pick the matches that `GET /api/round` shows as `open`.",
+  },
+  pick_too_late: {
+    status: 409,
+    title: "The match has begun",
+    cause: "The match's start has passed, or it has a score.",
+    advice: "Show the pick that was saved before, which stands.",
+  },
+  joker_locked: {
+    status: 409,
+    title: "The joker has been played",
+    cause: "The joker of this round is on a match that has begun.",
+    advice: "Wait for the next round, which has a new joker.",
+  },
   set_aside: {
     status: 409,
     title: "A bug kept the book from carrying out the request",

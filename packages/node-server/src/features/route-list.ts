@@ -23,6 +23,7 @@ import { NEWS_ROUTES } from "./news/contract.ts";
 import { OVERDUE_ROUTES } from "./overdue/contract.ts";
 import { PAYMENT_ROUTES } from "./payments/contract.ts";
 import { PERSON_ROUTES } from "./persons/contract.ts";
+import { POINTS_ROUTES } from "./points/contract.ts";
 import { POSITION_ROUTES } from "./positions/contract.ts";
 import { START_ROUTES } from "./starts/contract.ts";
 import { RECEIPT_ROUTES } from "./receipts/contract.ts";
@@ -72,6 +73,7 @@ export const ROUTE_LIST = [
   RISK_ROUTES,
   SEARCH_ROUTES,
   SEASON_ROUTES,
+  POINTS_ROUTES,
   STATEMENT_ROUTES,
   TEAM_ROUTES,
   WINNER_ROUTES,

@@ -237,6 +237,12 @@ function problemOf(rejection: Rejection): Refusal {
       };
     case "season_changing":
       return { code, detail: "The balances of the new season are being set. Bet again in a moment." };
+    case "picks_not_open":
+      return { code, detail: "This match takes no picks now." };
+    case "pick_too_late":
+      return { code, detail: "This match has begun. What you saved before stands." };
+    case "joker_locked":
+      return { code, detail: "Your joker of this round is on a match that has begun." };
     case "set_aside":
       return {
         code,

@@ -55,6 +55,8 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/payments/:id/cancel": [["alone", 99]],
     "POST /api/allowance": [["alone"]],
     "PUT /api/fixtures/:id/proposal": [["alone", 1, { facts }]],
+    "POST /api/fixtures/:id/pick": [["alone", 1, { winner: 1 }]],
+    "POST /api/fixtures/:id/joker": [["alone", 1, { joker: true }]],
     "PUT /api/limits": [["alone", 0, { deposit: {}, stake: {}, loss: {} }]],
     "PUT /api/admin/rules": [
       { welcome: { amount: MUCH, stakeFirst: false } },

@@ -73,6 +73,8 @@ it("no other route of a customer gives him more than he has paid in", async () =
   expect(refused).toEqual({
     "POST /api/allowance": "not_found",
     "POST /api/games/:id/reveal": "unknown_seed",
+    "POST /api/fixtures/:id/joker": "fixture_not_found",
+    "POST /api/fixtures/:id/pick": "fixture_not_found",
     "POST /api/payments/:id/cancel": "payment_not_found",
     "PUT /api/fixtures/:id/proposal": "not_play_money",
   });

@@ -1,4 +1,4 @@
-// The real start of a match as a feed follows it. It is recorded only if it voids or restores a bet.
+// The real start of a match as a feed follows it. It is recorded only if it voids or restores a bet or a pick.
 import { isOver, refusalIn, wireTime, wordsOf } from "../sync/book.ts";
 import { timeInWords } from "../sync/preview.ts";
 import { effectInWords, latestStartOf, realStartOf, sendStart } from "../sync/real-start.ts";

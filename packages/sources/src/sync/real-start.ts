@@ -47,12 +47,18 @@ export function sendStart(
   return ask((key) => commands.call("POST /api/fixtures/:id/start", request, key));
 }
 
-/** `voids 2 late bets, and restores 1`, or undefined if it changes no bet. */
-export function effectInWords({ voided, restored }: { readonly voided: number; readonly restored: number }) {
+/** `voids 2 late bets, and restores 1`, or undefined if it changes no bet and no pick. */
+export function effectInWords(effect: {
+  readonly voided: number;
+  readonly restored: number;
+  readonly picks?: number;
+}) {
+  const { voided, restored, picks = 0 } = effect;
   const bets = (count: number): string => (count === 1 ? "bet" : "bets");
   const parts = [
     voided > 0 && `voids ${voided} late ${bets(voided)}`,
     restored > 0 && `restores ${restored} ${bets(restored)}`,
+    picks > 0 && `decides which pick counts for ${picks} ${picks === 1 ? "member" : "members"}`,
   ];
   return parts.filter(Boolean).join(", and ") || undefined;
 }

@@ -26,7 +26,7 @@ import {
   tryFeeds,
   warningsOn,
 } from "./init-sources.ts";
-import { type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../launcher/recommended.ts";
+import { GAMES, type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../launcher/recommended.ts";
 import { readDataDir } from "../launcher/settings.ts";
 
 const HELP = `Asks a few questions, and writes ${ENV_FILE} in this folder. ${typedCommand("start")} reads it.
@@ -36,6 +36,7 @@ Usage: ${typedCommand("init [OPTIONS]")}
   --name NAME      the book's name (Quorumbook)
   --kind KIND      club: play money, a table, an allowance and invitations (the default)
                    operator: money through a cashier, no gift, a second factor for staff
+  --game GAME      what a club plays: result or score, for points, or money (money; result is recommended)
   --currency CODE  such as EUR, GBP or JPY (EUR)
   --domain NAME    serve HTTPS at this name, such as bets.example; none: this machine only (none)
   --feeds LIST     where matches come from, such as openfootball:en.1 (a club's default); none: your own files
@@ -139,7 +140,7 @@ export async function initCommand(
 ): Promise<number> {
   const options = readOptions(
     argv,
-    [...QUESTIONS, BACKUP, ADMINS].map(({ flag }) => flag),
+    ["game", ...[...QUESTIONS, BACKUP, ADMINS].map(({ flag }) => flag)],
     ["try", "recommended", "yes", "force"],
   );
   if (options.has("help")) {
@@ -149,18 +150,24 @@ export async function initCommand(
   if (existsSync(file) && !options.has("force")) {
     throw new CommandError(`${file} exists already. Edit it, or replace it with --force`);
   }
+  const game = gameOf(options.get("game"));
   const { answers, keys } = await ask(options, env, terminal);
+  if (game !== undefined && answers.kind !== "club") throw new CommandError("--game is only for --kind club");
   const dataDir = readDataDir(env);
   const hasBook = existsSync(join(dataDir, "quorumbook.json"));
   const habits = RECOMMENDED.filter(
-    (habit) => habit.kinds.some((kind) => kind === answers.kind) && !(hasBook && habit === ONE_NODE),
+    (habit) =>
+      habit.kinds.some((kind) => kind === answers.kind) &&
+      !(hasBook && habit === ONE_NODE) &&
+      !(game && habit === GAMES.result),
   );
   const backup = await setUpBackup(answers.backup, env, file);
   // A script must get the file that it always got.
   const isTaken = options.has("recommended") || (terminal.input.isTTY === true && willAsk(options));
   // It may get passwords later, so only its owner reads it.
-  writeFileAtomically(file, fileOf(answers, keys, isTaken ? habits : [], backup.lines));
+  writeFileAtomically(file, fileOf(answers, keys, (isTaken ? habits : []).concat(game ?? []), backup.lines));
   terminal.output.write(`Wrote ${file}. Start the book with: ${typedCommand("start")}\n`);
+  if (game !== undefined) terminal.output.write(`${game.does}\n`);
   if (habits.length > 0) {
     const heading = isTaken
       ? "These recommended settings are on:"
@@ -189,6 +196,12 @@ export async function initCommand(
   )
     throw new CommandError(`a source does not work. Mend ${file}, or run init again with --force`);
   return exitCodes.ok;
+}
+
+function gameOf(typed: string | undefined): Habit | undefined {
+  if (typed === undefined) return undefined;
+  if (typed === "result" || typed === "score" || typed === "money") return GAMES[typed];
+  throw new CommandError(`--game must be result, score or money, not "${typed}"`);
 }
 
 function willAsk(options: ReadonlyMap<string, string>): boolean {

@@ -1,5 +1,11 @@
 // Plays a season in 1 000 clubs, at the prices that a book with the recommended rules gives to guessed matches.
-import { createBook, type Command, type Entry, type RulesChange } from "@quorumbook/betting-core";
+import {
+  BOOK_VERSION,
+  createBook,
+  type Command,
+  type Entry,
+  type RulesChange,
+} from "@quorumbook/betting-core";
 import { expect, it } from "vitest";
 import { RECOMMENDED } from "../../src/launcher/recommended.ts";
 
@@ -24,7 +30,7 @@ interface Priced {
 function pricedMatches(rules: RulesChange): Priced[] {
   const book = createBook({
     openingBankroll: 1e9,
-    version: 4,
+    version: BOOK_VERSION,
     rules: { payments: "none", ...rules },
   } as never);
   const apply = (command: object) =>

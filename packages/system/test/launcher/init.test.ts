@@ -107,6 +107,20 @@ describe("quorumbook init", () => {
     },
   );
 
+  it.each([
+    ["--yes", undefined],
+    ["--yes --recommended", { pick: "result", cap: 4 }],
+    ["--yes --recommended --game money", undefined],
+    ["--yes --game score", { pick: "score" }],
+  ])("with %s, a club's game for points is %j", async (words, points) => {
+    expect({ points: undefined, ...(await init(words.split(" "))).rules }).toMatchObject({ points });
+  });
+
+  it("refuses an unknown game, and a game for an operator", async () => {
+    await expect(init(["--game", "darts"])).rejects.toThrow(/result, score or money, not "darts"/);
+    await expect(init(["--yes", "--kind", "operator", "--game", "score"])).rejects.toThrow(/--kind club/);
+  });
+
   it("holds no gains in a club, whose money cannot be withdrawn", async () => {
     expect((await init(["--yes", "--recommended"])).rules).not.toHaveProperty("pendingMoney");
   });

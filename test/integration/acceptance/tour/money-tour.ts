@@ -108,6 +108,10 @@ export async function tourMoney({
     expect((await bettor.get("/api/standings")).body).toMatchObject({ own: { userId } });
     expect((await bettor.get(`/api/members/${userId}`)).body).toMatchObject({ picks: [] });
     expect((await bettor.get("/api/visit")).body).toMatchObject({ season: 1, own: { userId } });
+    expect((await bettor.get("/api/round")).body).toMatchObject({ season: 1, game: null });
+    for (const table of ["grid", "standings", "rounds", "seasons"])
+      expect((await bettor.get(`/api/points/${table}`)).body).toHaveProperty("items");
+    expect((await bettor.get(`/api/points/members/${userId}`)).body).toMatchObject({ roundsWon: 0 });
     expect((await admin.get("/api/admin/seasons/next")).body).toMatchObject({ season: 2, isPossible: false });
     expect((await admin.post("/api/admin/seasons", { season: 2 })).body).toMatchObject({
       code: "not_play_money",
@@ -133,6 +137,12 @@ export async function tourMoney({
     fixtures: [fixture],
   });
   const [{ fixtureId, gameIds }] = imported.body.items;
+  expectRefusal(await bettor.post(`/api/fixtures/${fixtureId}/pick`, { winner: 1 }), 409, "picks_not_open");
+  expectRefusal(
+    await bettor.post(`/api/fixtures/${fixtureId}/joker`, { joker: true }),
+    409,
+    "picks_not_open",
+  );
   for (const path of [`/api/fixtures/${fixtureId}/limit`, `/api/games/${gameIds[0]}/limit`])
     expect((await admin.put(path, { marginMax: 9_000, reason })).body).toEqual({ marginMax: 9_000, gameIds });
   await admin.post(`/api/games/${gameIds[0]}/void`, {});

@@ -3,6 +3,7 @@
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { BetMark } from "../../state/results/seasons-table.ts";
+import { chooseGame } from "./season-game.ts";
 
 /** Whether no real money has ever been in the book, and none is on its way. */
 export function isPlayMoney({ rules, counters, payments }: BookState): boolean {
@@ -19,6 +20,7 @@ export function followRules(state: BookState): void {
   const { rules, picksShown } = state;
   if (state.version < SINCE.seasons) return;
   if (rules?.table === true) beginFirstSeason(state);
+  chooseGame(state);
   if (rules?.showPicks !== true || !isPlayMoney(state)) picksShown.remove(1);
   else if (picksShown.get(1) === undefined) picksShown.put(1, newestBets(state));
 }

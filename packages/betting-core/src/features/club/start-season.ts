@@ -13,6 +13,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
 import { beginFirstSeason, isPlayMoney, newestBets } from "./follow-rules.ts";
 import { isLevellingDue } from "./level.ts";
+import { chooseGame, dropUnplayed } from "./season-game.ts";
 
 /** Every balance becomes the welcome gift, debts too, and every allowance is due again. No bet may be open. */
 export interface StartSeason extends Envelope {
@@ -40,8 +41,10 @@ export const startSeason: Declaration<StartSeason, Changed> = {
     if (refusal !== undefined) return refusal;
     if (isBusy(state) || !gamesWithOpenBets(state).next().done) return { code: "bets_open" };
     beginFirstSeason(state);
+    dropUnplayed(state);
     const level = levelOf(state);
     seasons.put(season, { startedAt: state.at, after: newestBets(state), level, unlevelled: accounts.count });
+    chooseGame(state);
     state.note(type, { actor, after: { season, level } });
     return 1;
   },

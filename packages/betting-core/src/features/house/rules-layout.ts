@@ -11,7 +11,14 @@ import {
   optional,
   word,
 } from "../../base/bytes/layout.ts";
-import type { Allowance, InPlayRules, MultipleRules, RiskRules, Rules } from "../../base/values.ts";
+import type {
+  Allowance,
+  InPlayRules,
+  MultipleRules,
+  PointsGame,
+  RiskRules,
+  Rules,
+} from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
 import { pricingLayout } from "../../pricing/pricing-layout.ts";
 
@@ -68,6 +75,23 @@ export const LAST_RULES = {
     orNull(fieldsOf<Partial<InPlayRules>>({ feedLagMs: optional(number), handLagMs: optional(number) })),
   ),
   reviewGains: added(SINCE.pendingMoney, flag),
+  points: added(
+    SINCE.points,
+    orNull(
+      fieldsOf<Partial<PointsGame>>({
+        pick: optional(oneOf(["result", "score"], { result: SINCE.points, score: SINCE.points })),
+        cap: optional(number),
+        unpriced: optional(number),
+        exact: optional(number),
+        difference: optional(number),
+        winner: optional(number),
+        through: optional(number),
+        question: optional(number),
+        joker: optional(flag),
+        openDays: optional(number),
+      }),
+    ),
+  ),
   risk: added(
     SINCE.risk,
     orNull(

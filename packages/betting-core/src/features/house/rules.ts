@@ -13,6 +13,7 @@ import type { BookState } from "../../state/book-state.ts";
 import type { RulesView } from "../../views.ts";
 import { filledInPlayRules, inPlayRulesFault } from "./in-play-rules.ts";
 import { filledMultipleRules, multipleRulesFault, multipleRulesOf } from "./multiple-rules.ts";
+import { filledPointsGame, pointsGameFault } from "./points-rules.ts";
 import { filledRiskRules, riskRulesFault } from "./risk-rules.ts";
 
 const EXPONENT_MAX = 4;
@@ -52,6 +53,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     change.pricing &&
     withLimit(change.pricing, version < SINCE.defaultMarginLimit ? undefined : DEFAULT_MARGIN_MAX);
   const { allowance = before.allowance, risk = before.risk, inPlay = before.inPlay } = change;
+  const { points = before.points } = change;
   const { code, exponent } = change.currency ?? before.currency;
   const { amount, stakeFirst } = change.welcome ?? before.welcome;
   return {
@@ -82,6 +84,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("pendingMoney", change.pendingMoney ?? before.pendingMoney),
     ...(inPlay && { inPlay: filledInPlayRules(inPlay) }),
     ...present("reviewGains", change.reviewGains ?? before.reviewGains),
+    ...(points && { points: filledPointsGame(points) }),
     ...(risk && { risk: filledRiskRules(risk) }),
   };
 }
@@ -113,7 +116,10 @@ export function rulesFault(
     if (!isIntegerIn(value, 0, max)) return { path, message: `must be 0 to ${max}` };
   }
   const ofGroup =
-    multipleRulesFault(change.multiples) ?? riskRulesFault(change.risk) ?? inPlayRulesFault(change.inPlay);
+    multipleRulesFault(change.multiples) ??
+    riskRulesFault(change.risk) ??
+    inPlayRulesFault(change.inPlay) ??
+    pointsGameFault(change.points);
   if (ofGroup !== undefined) return ofGroup;
   if (change.allowance && !isIntegerIn(change.allowance.amount, 1, AMOUNT_MAX))
     return { path: "allowance.amount", message: `must be 1 to ${AMOUNT_MAX}` };

@@ -83,6 +83,7 @@ function auditOf(rules: Rules): AuditFacts {
     ...present("pendingMoney", rules.pendingMoney?.toString()),
     ...present("inPlay", rules.inPlay && JSON.stringify(rules.inPlay)),
     ...present("reviewGains", rules.reviewGains?.toString()),
+    ...present("points", rules.points && JSON.stringify(rules.points)),
     ...present("risk", rules.risk && JSON.stringify(rules.risk)),
   };
 }

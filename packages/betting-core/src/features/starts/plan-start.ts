@@ -17,6 +17,7 @@ import { withTimes } from "../fixtures/fixture-details.ts";
 import { takenOver } from "../games/follow-fixture.ts";
 import { asDue, repricedBy } from "../multiples/change-multiple.ts";
 import { isChangeable, recordOf } from "../multiples/multiple-row.ts";
+import { membersBetweenStarts } from "../points/what-counts.ts";
 import { LEGS_READ_MAX, planFirstSingles, planVoids, type VoidsPlan } from "../positions/plan-voids.ts";
 import { legsAfter, multiplesMadeIn, type Span } from "../positions/positions.ts";
 import { countsOf } from "../positions/void-positions.ts";
@@ -42,6 +43,8 @@ export interface StartEffect {
 export interface StartPreview extends StartEffect {
   /** So many sales would be undone, if any. Before version 5, no later start brings them back. Only counted with `isDone`. */
   readonly sales?: number;
+  /** So many members, if any, changed a pick or moved a joker between the stored start and this one. */
+  readonly picks?: number;
   readonly previewHash: string;
 }
 
@@ -123,7 +126,13 @@ export function previewStart(state: BookState, query: StartQuery, at: number): S
   const plan = planStart(state, query, at);
   if ("code" in plan) return plan;
   const sales = countsOf(plan.voids).sales || undefined;
-  return { ...plan.effect, ...present("sales", sales), previewHash: hashOfStart(state, plan) };
+  const picks = membersBetweenStarts(state, plan.fixture) || undefined;
+  return {
+    ...plan.effect,
+    ...present("sales", sales),
+    ...present("picks", picks),
+    previewHash: hashOfStart(state, plan),
+  };
 }
 
 export function changesBook(state: BookState, { fixture, spans, voids, effect }: StartPlan): boolean {

@@ -6,6 +6,7 @@ import { betsPage } from "../../features/bets/bets-page.ts";
 import { isPlayMoney } from "../../features/club/follow-rules.ts";
 import { gamesWithOpenBets, levelOf, seasonRefusal } from "../../features/club/start-season.ts";
 import { picksOf } from "../../features/multiples/multiple-record.ts";
+import { pointsOf } from "../../features/points/points-of.ts";
 import { seasonTable } from "../../features/results/season-table.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { stands } from "../../state/payouts/standing.ts";
@@ -24,6 +25,7 @@ export function clubOf(state: BookState): Club {
   const { seasons, seasonSums, results } = state;
   const matches = new ClubMatches(state);
   return {
+    points: pointsOf(state),
     seasons: () =>
       Array.from(seasons.entries(), ([number, { startedAt }]) => ({
         number,
@@ -53,7 +55,7 @@ export function clubOf(state: BookState): Club {
       return new Set(games.map((id) => fixtureOf(state, id)));
     },
     get revision() {
-      return results.revision + seasons.count;
+      return results.revision + seasons.count + state.coupons.count;
     },
     table: (season, query = {}) => seasonTable(state, season, query),
     hasResults: (season, fixtureId) => seasonSums.has(groupOf(season, fixtureId)),

@@ -2,6 +2,7 @@
 
 import type { BetId, GameId, UnixMillis, UserId } from "../../base/units.ts";
 import type { Rejection } from "../../base/rejections.ts";
+import type { Points } from "../../features/points/points.ts";
 import type { Standing } from "../../features/results/results.ts";
 import type { BetStatus } from "../../views.ts";
 import type { Grade } from "../../markets/grade.ts";
@@ -50,6 +51,7 @@ export interface TableQuery {
 
 /** The queries of a club, from version 4 on. */
 export interface Club {
+  readonly points: Points;
   /** Oldest first. A book that never had a table has none. */
   seasons(): readonly SeasonView[];
   /** What `startSeason` would give each member, and why it would be refused even without open bets. */

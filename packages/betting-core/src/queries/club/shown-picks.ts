@@ -9,9 +9,8 @@ import { statusAt } from "../../features/games/stops.ts";
 import type { MultipleRecord } from "../../features/multiples/multiple-record.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { BetMark } from "../../state/results/seasons-table.ts";
-import { isReported } from "../../state/tables/fixture-life.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
+import { hasReallyBegun } from "../../state/tables/pick-times.ts";
 import { PAGE_LIMIT_MAX } from "../../state/views/paging.ts";
 import type { BetDetailView } from "../../views.ts";
 import type { ShownPick } from "./club.ts";
@@ -68,13 +67,6 @@ function isShown(state: BookState, gameId: number, at: number): boolean {
   if (fixture === undefined || !hasReallyBegun(fixture, at)) return false;
   const status = statusAt(state, game, at);
   return status === "closed" || status === "settled";
-}
-
-/** A match that was postponed or abandoned may be played later, so its picks stay private. */
-function hasReallyBegun(fixture: FixtureRecord, at: number): boolean {
-  const state = fixture.facts?.state;
-  if (state === "postponed" || state === "abandoned") return false;
-  return isReported(fixture) || (fixture.provisional !== true && at >= fixture.startsAt);
 }
 
 function singleOf(state: BookState, bet: BetDetailView, after: BetMark): ShownPick[] {

@@ -1,5 +1,6 @@
 // A club's seasons. A bet belongs to the season in which it was placed, so a season is a span of the ids of bets.
 
+import type { PointsGame } from "../../base/values.ts";
 import { RecordTable, type TableDeclaration } from "../tables/record-table.ts";
 
 export const SEASONS: TableDeclaration = { tag: 70, section: 50, digestPart: "accounts" };
@@ -24,6 +25,8 @@ export interface SeasonRecord {
   readonly level: number;
   /** The accounts up to this row do not have that balance yet. */
   readonly unlevelled: number;
+  /** Without it, the season is played for money. */
+  readonly points?: PointsGame;
 }
 
 /** A row's number is that of its season. The first row is written when the book gets a table. */

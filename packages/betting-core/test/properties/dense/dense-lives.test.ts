@@ -26,6 +26,8 @@ const MUST_HAPPEN = [
 ];
 const MUST_HAPPEN_FROM_5 = [
   "a raise",
+  "a late pick",
+  "setJoker",
   "pending money",
   "a win that waits",
   "a single above a limit of risk",

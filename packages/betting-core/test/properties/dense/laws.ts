@@ -5,12 +5,14 @@ import { checkBook, checkConservation, type Page, type PageQuery } from "../../.
 import { asReleased } from "./as-released.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
 import { withinRisk } from "./naive/within-risk.ts";
+import { picksInTime } from "./picks-in-time.ts";
 import { CUSTOMERS, type Stage, type Watcher } from "./stage.ts";
 
 export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   moneyAddsUp,
   paidAsDue,
   withinRisk,
+  picksInTime,
   asReleased,
   depositsAreFree,
 ];

@@ -2,6 +2,7 @@
 
 import type { BetView, FailedWork, MultipleView } from "../../../src/index.ts";
 import { type Fields, reason } from "../../contract/desk.ts";
+import { pickRound } from "./picks-in-time.ts";
 import { CUP, DERBY, FIRST_LEG, LISTED, MINUTE, POOL, RACE, SECOND_LEG, type Stage } from "./stage.ts";
 
 type Move = (stage: Stage) => unknown;
@@ -47,6 +48,7 @@ const CUSTOMERS_MOVES: Record<string, [weight: number, Move]> = {
       }),
     ),
   ],
+  picks: [3, pickRound],
   withdrawal: [2, withdraw],
 };
 

@@ -12,6 +12,7 @@ import { Dice } from "./dice.ts";
 import { CORRECTIONS, HOUSE_MOVES } from "./house-moves.ts";
 import { MATCH_MOVES } from "./match-moves.ts";
 import { PERSON_MOVES } from "./person-moves.ts";
+import { firstRound, POINTS_MOVES } from "./points-moves.ts";
 import { ReplicaSet, SEGMENT_POLICY, unlessForgotten } from "./replica-set.ts";
 import { CUSTOMERS, type Moves, Scene } from "./scene.ts";
 
@@ -52,6 +53,7 @@ export class Life {
       ...MATCH_MOVES,
       ...HOUSE_MOVES,
       ...PERSON_MOVES,
+      ...(this.#isClub && POINTS_MOVES),
       ...(!this.#scene.isClean && CORRECTIONS),
     };
     this.#moves = Object.entries(moves).map(([type, [weight, fields]]) => [
@@ -69,6 +71,7 @@ export class Life {
     const { replicas } = this;
     const dice = this.#dice;
     this.#open();
+    if (this.#isClub) for (const each of firstRound(replicas.now)) replicas.log(each);
     for (let step = 1; step <= steps; step++) {
       const leap = dice.pick([
         HOUR,
@@ -104,7 +107,7 @@ export class Life {
     replicas.log(command("saltHistory", { actor: "system", secret: "5a".repeat(32) }));
     replicas.log(command("fundMultiples", { amount: 2_000_000, reason }));
     if (version > 3) replicas.log(command("setRules", { linkAccounts: true, promptLimits: true, reason }));
-    if (this.#isClub) replicas.log(command("setRules", { ...CLUB, reason }));
+    if (this.#isClub) replicas.log(command("setRules", { ...CLUB, points: {}, reason }));
     for (const actor of CUSTOMERS)
       replicas.log(
         this.#isClub

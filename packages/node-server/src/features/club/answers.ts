@@ -14,26 +14,34 @@ import { hasResults, type Round } from "./rounds.ts";
 import type { MarketName, PickAnswer, RoundAnswer, SeasonAnswer } from "./schemas.ts";
 import { roundTable, seasonTable, winnersOf } from "./tables.ts";
 
-const WINNERS_MAX = 20;
+export const WINNERS_MAX = 20;
+/** A member's page shows this many rounds. */
+export const FORM_ROUNDS = 10;
 
 export function roundAnswer(book: Book, round: Round): Static<typeof RoundAnswer> {
-  const { fixtureIds, startsAt, lastStartsAt, ...fields } = round;
+  const isWon = round.state === "over" && hasResults(book, round);
+  return { ...roundHead(round), winners: isWon ? listed(roundTable(book, round)) : [] };
+}
+
+export function roundHead({ fixtureIds, startsAt, lastStartsAt, ...fields }: Round) {
   return {
     ...fields,
     startsAt: timeToWire(startsAt),
     lastStartsAt: timeToWire(lastStartsAt),
     matches: fixtureIds.length,
-    winners: round.state === "over" && hasResults(book, round) ? listed(roundTable(book, round)) : [],
   };
 }
 
 export function seasonAnswer(book: Book, season: SeasonView): Static<typeof SeasonAnswer> {
-  const { number, startedAt, endedAt } = season;
+  const winners = season.endedAt === null ? [] : listed(seasonTable(book, season.number));
+  return { ...seasonHead(season), winners };
+}
+
+export function seasonHead({ number, startedAt, endedAt }: SeasonView) {
   return {
     number,
     startedAt: number === 1 ? null : timeToWire(startedAt),
     endedAt: endedAt === null ? null : timeToWire(endedAt),
-    winners: endedAt === null ? [] : listed(seasonTable(book, number)),
   };
 }
 

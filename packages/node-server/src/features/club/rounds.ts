@@ -7,6 +7,7 @@ import { weekReader } from "./weeks.ts";
 
 /** A match that is further than this from the middle of its round was moved. The round does not wait for it. */
 const STRAY_MS = 7 * DAY_MS;
+const KEY_DIGITS = 12;
 /** Sources call one round `Matchday 3`, `3. Round` or `Regular Season - 3`. `Round of 16` is another one. */
 const NUMBERED =
   /^(?:(?:match ?day|(?:game|match) ?week|week|round|regular season|spieltag|runde|jornada|giornata|journée)?[\s.,:-]*(\d{1,3})|(\d{1,3})[\s.ªº°]*(?:match ?day|round|spieltag|runde|jornada|giornata))$/u;
@@ -71,14 +72,25 @@ export function hasResults({ club }: Book, { season, fixtureIds }: Round): boole
   return fixtureIds.some((id) => club.hasResults(season, id));
 }
 
+/** The number by which the book knows a round of its season. */
+export function roundNumberOf({ id }: Round): number {
+  return Number.parseInt(id.slice(-KEY_DIGITS), 16);
+}
+
 function grouped(book: Book, season: SeasonView): Grouped[] {
   const weekOf = weekReader(book.rules().timeZone);
   const groups = new Map<string, ClubMatch[]>();
   for (const match of book.club.matches()) {
     if (!isIn(book, season, match)) continue;
     const { competitionKey, round, startsAt } = match;
-    const key =
+    const name =
       round === undefined ? weekOf(startsAt) : `${competitionKey} ${numberOf(round) ?? round.toLowerCase()}`;
+    // A match stays in the round in which it was opened for picks, so no move gives a round two jokers.
+    const opened = book.club.points.openedIn(match.id);
+    const key =
+      opened?.season === season.number
+        ? opened.round.toString(16).padStart(KEY_DIGITS, "0")
+        : hash("sha256", name, "hex").slice(0, KEY_DIGITS);
     if (!groups.get(key)?.push(match)) groups.set(key, [match]);
   }
   const all = [...groups].flatMap(([key, matches]): Grouped[] => {
@@ -89,7 +101,7 @@ function grouped(book: Book, season: SeasonView): Grouped[] {
     // A sold bet is a result too, but it wins no round that the season ended before.
     if (!matches.some((match) => beganIn(book, season, match))) return [];
     const round = {
-      id: `${season.number}-${hash("sha256", key, "hex").slice(0, 12)}`,
+      id: `${season.number}-${key}`,
       season: season.number,
       competition: first.round === undefined ? null : first.competition,
       name: first.round ?? null,
@@ -110,15 +122,17 @@ function middleOf(sorted: readonly ClubMatch[]): number {
 }
 
 function isIn({ club }: Book, { number, startedAt, endedAt }: SeasonView, match: ClubMatch): boolean {
-  if (club.hasResults(number, match.id)) return true;
+  const pickedIn = club.points.openedIn(match.id)?.season;
+  if (pickedIn === number || club.hasResults(number, match.id)) return true;
   // A result may come before the start that a source has given.
-  if (match.state === "over" && club.hasResults(number - 1, match.id)) return false;
+  if (match.state === "over" && (pickedIn !== undefined || club.hasResults(number - 1, match.id)))
+    return false;
   return match.startsAt >= startedAt && match.startsAt < (endedAt ?? Number.POSITIVE_INFINITY);
 }
 
 /** Whether the match began before the season ended. In the present season it still can. */
-function beganIn(book: Book, { endedAt }: SeasonView, { id, startsAt }: ClubMatch): boolean {
-  if (endedAt === null || startsAt < endedAt) return true;
+function beganIn(book: Book, { number, endedAt }: SeasonView, { id, startsAt }: ClubMatch): boolean {
+  if (endedAt === null || startsAt < endedAt || book.club.points.openedIn(id)?.season === number) return true;
   const settledAt = book.fixture(id)?.main?.settledAt;
   return settledAt !== undefined && settledAt <= endedAt;
 }

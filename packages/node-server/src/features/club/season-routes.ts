@@ -1,53 +1,36 @@
 // The handlers of `SEASON_ROUTES`.
-import { type Book, userId as asUserId } from "@quorumbook/betting-core";
+import { userId as asUserId } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { ProblemError } from "../../contract/problem-codes.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { pickAnswer, roundAnswer, seasonAnswer } from "./answers.ts";
+import { FORM_ROUNDS, pickAnswer, roundAnswer, seasonAnswer } from "./answers.ts";
+import { askedSeason, notFound, tablePage } from "./asked-season.ts";
 import { SEASON_ROUTES } from "./contract.ts";
 import { newSeason, VOIDS_MAX } from "./new-season.ts";
 import { currentRound, hasResults, roundsOf } from "./rounds.ts";
 import { movementIn, roundTable, rowOf, seasonTable } from "./tables.ts";
 import { visitAnswer } from "./visit.ts";
 
-const FORM_ROUNDS = 10;
 const PICKS_MAX = 60;
 
 export function seasonRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
-  /** Returns the book and the season that was asked for, by default the present one. */
-  function club(asked?: number): { book: Book; season: number } {
-    const { book } = machine;
-    if (book.rules().table !== true) throw notFound("This book has no table.");
-    gateway.requireVersion(SINCE.seasons);
-    const { length } = book.club.seasons();
-    if (asked !== undefined && asked > length) throw notFound(`There is no season ${asked}.`);
-    return { book, season: asked ?? length };
-  }
   serve(app, services, SEASON_ROUTES, {
     "GET /api/seasons"() {
-      const { book } = club();
+      const { book } = askedSeason(services);
       const seasons = book.club.seasons().toReversed();
       return { items: seasons.map((season) => seasonAnswer(book, season)) };
     },
     "GET /api/rounds"({ query }) {
-      const { book, season } = club(query.season);
-      const rounds = roundsOf(book, logTime(services), season);
+      const { book, season, rounds } = askedSeason(services, query);
       const current = currentRound(book, rounds)?.id ?? null;
       return { season, current, items: rounds.map((round) => roundAnswer(book, round)) };
     },
     "GET /api/standings"({ query }, { actor }) {
-      const { book, season } = club(
-        query.round === undefined ? query.season : Number.parseInt(query.round, 10),
-      );
-      const rounds = roundsOf(book, logTime(services), season);
-      const asked = rounds.find(({ id }) => id === query.round);
-      if (query.round !== undefined && (asked === undefined || (query.season ?? season) !== season))
-        throw notFound(`There is no round ${query.round} in season ${query.season ?? season}.`);
+      const { book, season, rounds, round: asked } = askedSeason(services, query);
       const round = asked ?? currentRound(book, rounds);
       const table = asked === undefined ? seasonTable(book, season) : roundTable(book, asked);
       const movementOf = round && movementIn(book, rounds, round, asked === undefined);
@@ -55,16 +38,10 @@ export function seasonRoutes(app: App, services: Services): void {
         ...row,
         ...(movementOf?.(row.userId) ?? { seasonRank: row.rank, moved: null }),
       });
-      const first = Number(query.cursor ?? 0);
-      const end = first + (query.limit ?? 50);
-      return {
-        items: table.slice(first, end).map(moved),
-        nextCursor: end < table.length ? String(end) : null,
-        own: moved(rowOf(table, actor)),
-      };
+      return { ...tablePage(table, query, moved), own: moved(rowOf(table, actor)) };
     },
     "GET /api/members/:id"({ params }) {
-      const { book, season } = club();
+      const { book, season } = askedSeason(services);
       const [id, now] = [asUserId(params.id), logTime(services)];
       if (!book.hasAccount(id)) throw notFound(`There is no member ${id}.`);
       const rounds = roundsOf(book, now).filter(
@@ -95,7 +72,7 @@ export function seasonRoutes(app: App, services: Services): void {
       return { items: book.club.picksOn(params.id, logTime(services)).map((pick) => pickAnswer(book, pick)) };
     },
     "GET /api/visit"({ query: { since } }, { actor }) {
-      const { book } = club();
+      const { book } = askedSeason(services);
       const from =
         since === undefined ? (book.club.seasons().at(-1)?.startedAt ?? 0) : wireTime(since, "/since");
       return visitAnswer(book, actor, from, logTime(services));
@@ -114,8 +91,4 @@ export function seasonRoutes(app: App, services: Services): void {
     },
     "POST /api/admin/seasons": ({ body }, call) => newSeason(services, body, call),
   });
-}
-
-function notFound(detail: string): ProblemError {
-  return new ProblemError({ code: "not_found", detail });
 }

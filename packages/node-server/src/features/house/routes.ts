@@ -13,7 +13,10 @@ import { rulesChange } from "./rules-change.ts";
 
 export function houseRoutes(app: App, services: Services): void {
   const { machine, payUrl } = services;
-  const rulesAnswer = (rules: RulesView) => ({ ...rules, ...(payUrl !== undefined && { payUrl }) });
+  function rulesAnswer(rules: RulesView) {
+    const seasonGame = rules.table === true ? machine.book.club.points.gameOf() : undefined;
+    return { ...rules, ...(payUrl !== undefined && { payUrl }), ...(seasonGame && { seasonGame }) };
+  }
   serve(app, services, HOUSE_ROUTES, {
     "GET /api/rules": () => rulesAnswer(machine.book.rules()),
     async "PUT /api/admin/rules"({ body: { reason, ...change } }, { submit }) {

@@ -7,7 +7,7 @@ import { zoneNamed } from "../club/weeks.ts";
 import { wirePricing } from "../games/wire-pricing.ts";
 import { NewRules } from "./schemas.ts";
 
-type Rules = Omit<NewRules, "version" | "payUrl">;
+type Rules = Omit<NewRules, "version" | "payUrl" | "seasonGame">;
 
 export function rulesChange({ welcome, stakeMin, pricing, allowance, ...others }: Rules): RulesChange {
   const wrong = zoneFault(others);
@@ -44,8 +44,13 @@ function zoneFault({ timeZone }: Pick<Rules, "timeZone">): { path: string; messa
     : { path: "timeZone", message: `must be a time zone such as Europe/Rome, not "${timeZone}"` };
 }
 
-/** A copy of `GET /api/rules` also has two fields that are no rules. */
-function changeIn({ version: _version, payUrl: _payUrl, ...rules }: NewRules): RulesChange {
+/** A copy of `GET /api/rules` also has three fields that are no rules. */
+function changeIn({
+  version: _version,
+  payUrl: _payUrl,
+  seasonGame: _game,
+  ...rules
+}: NewRules): RulesChange {
   return rulesChange(rules);
 }
 

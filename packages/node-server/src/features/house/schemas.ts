@@ -18,6 +18,7 @@ import {
 } from "../../contract/scalars.ts";
 import { defaultPricingFields } from "../games/schemas.ts";
 import { multipleRuleFields, MultiplesTotals } from "../multiples/schemas.ts";
+import { PointsGame } from "../points/schemas.ts";
 import { riskRuleFields } from "../risk/schemas.ts";
 
 export const BankrollBody = closed({ amount: Amount, reason: Text });
@@ -127,6 +128,12 @@ const ruleFields = {
         "Bets in play wait out these lags. The defaults are 90000 and 10000, and null ends the rule",
     }),
   ),
+  points: Type.Optional(
+    Type.Union([Type.Partial(PointsGame, { additionalProperties: false }), Type.Null()], {
+      description:
+        "The club's game for points, or null for money. A season in which somebody has played keeps its game",
+    }),
+  ),
   risk: Type.Optional(
     Type.Union([Type.Partial(closed(riskRuleFields), { additionalProperties: false }), Type.Null()], {
       description: "Limits by match and by person. What is left out has its default, and null ends the rule",
@@ -138,6 +145,7 @@ export const RulesBody = closed({ ...ruleFields, reason: Text });
 export const NewRules = closed({
   version: Type.Optional(Type.Enum([2, 3])),
   payUrl: Type.Optional(Type.String({ description: "Ignored: QUORUMBOOK_PAY_URL sets it" })),
+  seasonGame: Type.Optional(PointsGame),
   currency: Type.Optional(Currency),
   ...ruleFields,
 });
@@ -157,6 +165,10 @@ export const RulesAnswer = closed({
   saleCutBp: Type.Optional(SaleCut),
   multiples: Type.Optional(closed(multipleRuleFields)),
   inPlay: Type.Optional(InPlayRules),
+  points: Type.Optional(PointsGame),
+  seasonGame: Type.Optional(
+    Type.With(PointsGame, { description: "The game of the present season, if that is for points" }),
+  ),
   risk: Type.Optional(closed(riskRuleFields)),
   pricing: closed({
     strategy: Strategy,

@@ -30,6 +30,9 @@ export const START_ROUTES = {
       sales: Type.Optional(
         Type.With(Count, { description: "Only in a dry run without hasMore: the sales that it would undo" }),
       ),
+      picks: Type.Optional(
+        Type.With(Count, { description: "Only in a dry run: the members whose pick or joker it may change" }),
+      ),
       hasMore: Type.Optional(
         Type.Literal(true, { description: "Only in a dry run, which counts the first 1000 singles" }),
       ),

@@ -1,5 +1,5 @@
-// The leader's own commands: it opens the book once, tells it of a restore, logs a tick whenever something is due, and
-// sends the prices of the fixtures' models.
+// The leader's own commands: it opens the book once, tells it of a restore, logs a tick whenever something is due,
+// sends the prices of the fixtures' models, and opens a club's rounds for picks.
 import { randomBytes } from "node:crypto";
 import {
   type Book,
@@ -11,6 +11,7 @@ import {
   unixMillis,
 } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
+import { roundsToOpen } from "../../features/points/open-rounds.ts";
 import { BOOK_VERSIONS } from "./book-versions.ts";
 import { gapCommand, nameBookCommand, type RestoreNote } from "./restore-note.ts";
 import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
@@ -57,7 +58,7 @@ export async function performDuties(duties: Duties): Promise<boolean> {
   if (needsName(duties)) return await giveName(duties);
   if (duties.hasEnded?.() === true) return false;
   const hasTicked = await tick(duties);
-  return (await sendModelPrices(duties)) || hasTicked;
+  return (await sendPrices(duties)) || hasTicked;
 }
 
 function needsName({ book, logVersion, bookId, gapFrom }: Duties): boolean {
@@ -86,9 +87,12 @@ async function giveName(duties: Duties): Promise<boolean> {
 }
 
 /** The commands share one write to disk. The book refuses those that a goal or a trader has overtaken. */
-async function sendModelPrices({ log, book, onDelay }: Duties): Promise<boolean> {
+async function sendPrices({ log, book, onDelay }: Duties): Promise<boolean> {
   if (log.status().role !== "leader") return false;
-  const commands = book().modelPrices(unixMillis(Math.floor(log.now())), PRICED_PER_TURN);
+  const now = unixMillis(Math.floor(log.now()));
+  const prices = book().modelPrices(now, PRICED_PER_TURN);
+  // Opening a round fixes its points, so the models' prices come first.
+  const commands = prices.length > 0 || hasFailed(book(), "openRound") ? prices : roundsToOpen(book(), now);
   const ends = await Promise.allSettled(commands.map((command) => log.submit(command, COMMIT_WAIT_MS)));
   const failed = ends.find((end) => end.status === "rejected");
   if (failed === undefined) return commands.length > 0;

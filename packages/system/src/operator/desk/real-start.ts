@@ -42,9 +42,10 @@ async function recordRealStart(
       body: { startsAt },
     }),
   );
-  const { voided, restored, hasMore, previewHash = "" } = preview;
+  const { voided, restored, picks, hasMore, previewHash = "" } = preview;
   const more = hasMore === true ? " That counts only the first 1000 singles." : "";
-  const words = `${name} began at ${startsAt}. To void: ${voided}. To restore: ${restored}.${more}`;
+  const members = picks === undefined ? "" : ` Members whose picks may change: ${picks}.`;
+  const words = `${name} began at ${startsAt}. To void: ${voided}. To restore: ${restored}.${more}${members}`;
   if (!(await confirm(output, options, { json: preview, words }))) return;
   const body = { startsAt, previewHash, ...(reason && { reason }) };
   const done = await desk.ask((commands, key) =>

@@ -1,5 +1,6 @@
-// `quorumbook results` and `quorumbook table`: what the house and the members have won.
+// `quorumbook results`, `table` and `points`: what the house and the members have won.
 import type { Command } from "commander";
+import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Context, OnDesk } from "./desk-command.ts";
@@ -24,11 +25,20 @@ export function resultCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     program
       .command("table")
-      .description("the club's table; by default of all time")
+      .description("the club's table of money; by default of all time")
       .option(...FROM)
       .option(...TO)
       .option("--limit <count>", "how many members", readCount, 50),
     standings,
+  );
+  onDesk(
+    program
+      .command("points")
+      .description("the club's table of points; by default of the present season")
+      .option("--season <number>", "an earlier season", readCount)
+      .option("--round <name>", "only this round: its number, name or id, or last")
+      .option("--limit <count>", "how many members", readCount, 50),
+    pointsTable,
   );
 }
 
@@ -61,20 +71,63 @@ async function standings(
       commands.call("GET /api/table", { query: { ...spanOf(span), ...(cursor && { cursor }) } }),
     limit,
   );
-  const names = new Map<string, string>();
-  for (let at = 0; at < items.length; at += 50) {
-    const ids = items.slice(at, at + 50).map(({ userId }) => userId);
-    for (const { id, username } of (await desk.ask((commands) => commands.usersById(ids))).items)
-      names.set(id, username);
-  }
+  const nameOf = await namesOf(desk, items);
   const rows = items.map(({ rank, userId, bets, staked, result }) => [
     String(rank),
-    names.get(userId) ?? `id:${userId}`,
+    nameOf(userId),
     String(bets),
     desk.money(staked),
     desk.money(result),
   ]);
   output.answer({ items }, table([["rank", "member", "bets", "staked", "result"], ...rows]));
+}
+
+async function pointsTable(
+  { desk, output }: Context,
+  options: { season?: number; round?: string; limit: number },
+): Promise<void> {
+  const { items: seasons } = await desk.ask((commands) =>
+    commands.call("GET /api/points/seasons", { query: {} }),
+  );
+  const { season = seasons.length, round, limit } = options;
+  if (seasons.find(({ number }) => number === season)?.game === null)
+    throw new CommandError(`season ${season} is played for money. The command "table" shows its results`);
+  const query = { season, ...(round !== undefined && { round: await findRound(desk, season, round) }) };
+  const items = await desk.list(
+    (commands, cursor) =>
+      commands.call("GET /api/points/standings", { query: { ...query, ...(cursor && { cursor }) } }),
+    limit,
+  );
+  const nameOf = await namesOf(desk, items);
+  const rows = items.map(({ rank, userId, picks, right, points }) =>
+    [rank, nameOf(userId), picks, right, points].map(String),
+  );
+  output.answer({ items }, table([["rank", "member", "picks", "right", "points"], ...rows]));
+}
+
+/** @returns the round's id */
+async function findRound(desk: Context["desk"], season: number, typed: string): Promise<string> {
+  const { current, items } = await desk.ask((commands) =>
+    commands.call("GET /api/points/rounds", { query: { season } }),
+  );
+  const wanted = typed === "last" ? current : typed.toLowerCase();
+  const found = items.filter(({ id, number, name, week }) =>
+    [id, number?.toString(), name?.toLowerCase() ?? week].some((word) => word === wanted),
+  );
+  if (found[0] === undefined) throw new CommandError(`season ${season} has no round "${typed}"`);
+  if (found.length === 1) return found[0].id;
+  const ids = found.map(({ id, competition }) => `${id} (${competition})`).join(", ");
+  throw new CommandError(`several competitions have a round "${typed}". Give one of these ids: ${ids}`);
+}
+
+async function namesOf(desk: Context["desk"], rows: readonly { readonly userId: string }[]) {
+  const names = new Map<string, string>();
+  for (let at = 0; at < rows.length; at += 50) {
+    const ids = rows.slice(at, at + 50).map(({ userId }) => userId);
+    for (const { id, username } of (await desk.ask((commands) => commands.usersById(ids))).items)
+      names.set(id, username);
+  }
+  return (userId: string): string => names.get(userId) ?? `id:${userId}`;
 }
 
 function spanOf({ from, to }: Span): Span {

@@ -1,0 +1,45 @@
+// A fixture that was opened for picks, with all that says what it asks.
+
+import type { PointsGame } from "../../base/values.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import type { Coupon, PickOffer } from "../../state/tables/picks-tables.ts";
+import { decidesWhoGoesThrough } from "../competitions/knock-out.ts";
+
+export interface Contest {
+  readonly coupon: Coupon;
+  readonly fixture: FixtureRecord;
+  readonly game: PointsGame;
+  readonly asks: "winner" | "score";
+  readonly asksThrough: boolean;
+}
+
+export function contestOf(
+  { coupons, fixtures, seasons }: BookState,
+  fixtureId: number,
+  season = seasons.count,
+): Contest | undefined {
+  const [coupon, game] = [coupons.find(fixtureId), seasons.get(season)?.points];
+  if (coupon?.season !== season || game === undefined) return undefined;
+  const fixture = fixtures.get(fixtureId) as FixtureRecord;
+  // In a single match without a draw, the winner goes through.
+  const mayDiffer = coupon.market === "1x2" || fixture.tie?.leg !== undefined;
+  return {
+    coupon,
+    fixture,
+    game,
+    asks: game.pick === "score" && coupon.market !== "outright" ? "score" : "winner",
+    asksThrough: game.through > 0 && mayDiffer && decidesWhoGoesThrough(fixture),
+  };
+}
+
+/** What a pick can name as `winner`, in the order of the market's outcomes. */
+export function winnersOffered({ market }: PickOffer, { participants }: FixtureRecord): number[] {
+  return market === "1x2" ? [1, 0, 2] : participants.map((_, place) => place + 1);
+}
+
+/** The same without the non-runners. */
+export function winnersLeft({ coupon, fixture }: Contest): number[] {
+  const gone = new Set(fixture.withdrawn?.map(({ participant }) => participant));
+  return winnersOffered(coupon, fixture).filter((winner) => !gone.has(winner));
+}

@@ -1,0 +1,86 @@
+// Opens matches for picks, and so fixes their points. Rounds need a calendar, so the leader says when and which.
+
+import { fieldsOf, listOf, number, oneOf, optional } from "../../base/bytes/layout.ts";
+import { present } from "../../base/present.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Envelope } from "../../base/values.ts";
+import { SINCE } from "../../base/versions.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { isPlaceholder } from "../../markets/placeholders.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import { pickPhaseOf } from "../../state/tables/pick-times.ts";
+import type { PickOffer } from "../../state/tables/picks-tables.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { winnersOffered } from "./contest.ts";
+
+/** Adds matches to a round of the present season. It passes over those that are open, have begun, or lack a side. */
+export interface OpenRound extends Envelope {
+  readonly type: "openRound";
+  /** Matches with the same number share a joker. Season questions have 0. */
+  readonly round: number;
+  /** As `Points.offerOf` gives them. */
+  readonly offers: readonly PickOffer[];
+}
+
+export const OFFERS_MAX = 256;
+const since = SINCE.points;
+
+export const openRound: Declaration<OpenRound, Changed, false> = {
+  type: "openRound",
+  since,
+  actor: "any",
+  body: fieldsOf({
+    round: number,
+    offers: listOf(
+      fieldsOf<PickOffer>({
+        fixtureId: number,
+        market: oneOf(["1x2", "winner", "outright"], { "1x2": since, winner: since, outright: since }),
+        odds: optional(listOf(number)),
+      }),
+    ),
+  }),
+  keyLifetime: "hour",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: null,
+
+  decide(state, { round, offers }) {
+    const { coupons, fixtures, seasons } = state;
+    if (seasons.get(seasons.count)?.points === undefined) return { code: "picks_not_open" };
+    if (offers.length > OFFERS_MAX) return invalid("offers", `must be at most ${OFFERS_MAX}`);
+    const wrong = offers.findIndex((offer) => !fits(offer, fixtures.get(offer.fixtureId)));
+    if (wrong >= 0)
+      return invalid(`offers.${wrong}`, "must name a fixture, with a market and odds that fit it");
+    const before = coupons.count;
+    for (const { fixtureId, market, odds } of offers) {
+      if (!canOpen(state, fixtures.get(fixtureId) as FixtureRecord, state.at)) continue;
+      const id = coupons.count + 1;
+      coupons.put(id, {
+        id,
+        season: seasons.count,
+        round,
+        fixtureId,
+        market,
+        ...present("odds", odds?.slice()),
+      });
+      state.events.push({ type: "fixtureChanged", fixtureId });
+    }
+    return Math.sign(coupons.count - before);
+  },
+
+  answer: changedOrNot,
+};
+
+/** A match of an earlier season opens again if it turns out not to have begun. */
+export function canOpen({ coupons, seasons }: BookState, fixture: FixtureRecord, at: number): boolean {
+  const { id, participants } = fixture;
+  if (coupons.find(id)?.season === seasons.count || pickPhaseOf(fixture, at) !== "open") return false;
+  return participants.length > 2 || !participants.some(isPlaceholder);
+}
+
+function fits(offer: PickOffer, fixture: FixtureRecord | undefined): boolean {
+  if (fixture === undefined || (offer.market !== "outright" && fixture.participants.length > 2)) return false;
+  return offer.odds === undefined || offer.odds.length === winnersOffered(offer, fixture).length;
+}

@@ -1,0 +1,89 @@
+// What a club reads of its game for points. Points have at most one decimal.
+
+import type { UserId } from "../../base/units.ts";
+import type { PointsGame } from "../../base/values.ts";
+import type { Score } from "../../markets/facts.ts";
+import type { PickPhase } from "../../state/tables/pick-times.ts";
+import type { PickOffer } from "../../state/tables/picks-tables.ts";
+
+/** What a member expects of a match or a season question. */
+export interface MatchPick {
+  /** A participant, counted from 1, or 0 for a draw. */
+  readonly winner?: number;
+  readonly score?: Score;
+  /** The side that goes through: 1 or 2. */
+  readonly through?: number;
+}
+
+/** What picks are compared with. */
+export interface PickResult {
+  /** A draw is `[0]`, and a dead heat has several. */
+  readonly winners: readonly number[];
+  readonly score?: Score;
+  readonly through?: number;
+}
+
+/** A member's pick on one match. */
+export interface PickCell {
+  readonly pick: MatchPick | null;
+  readonly joker: boolean;
+  /** By the result or the live score, with the joker. It is null without either, or without a pick. */
+  readonly points: number | null;
+}
+
+/** A match as one member sees it. */
+export interface PickView extends PickCell {
+  /** It is `waiting` until its round opens. */
+  readonly state: PickPhase | "waiting";
+  /** It is null for a match that was not opened for picks. */
+  readonly asks: "winner" | "score" | null;
+  /** What each right `winner` gives. */
+  readonly options: readonly { readonly winner: number; readonly points: number }[];
+  readonly asksThrough: boolean;
+  readonly result: PickResult | null;
+  /** The member's last change came after the real start, and does not count. */
+  readonly isLate: boolean;
+}
+
+/** A row of a table of points. */
+export interface PointsStanding {
+  /** Equal points share a rank. It is null until one of the member's picks has a result. */
+  readonly rank: number | null;
+  readonly userId: UserId;
+  readonly points: number;
+  /** The picks that have a result, and those of them that gave points. */
+  readonly picks: number;
+  readonly right: number;
+}
+
+/** Limits a table of points to some fixtures, or leaves some out. */
+export interface PointsQuery {
+  readonly only?: readonly number[];
+  readonly without?: readonly number[];
+  /** Counts live scores too, and lists members whose picks have no result yet. */
+  readonly asItStands?: boolean;
+}
+
+/** The queries of a club that plays for points, from version 5 on. None of them reads the archive. */
+export interface Points {
+  /** The game of a season, by default the present one. It is undefined in a season for money. */
+  gameOf(season?: number): PointsGame | undefined;
+  /** The season and the round in which a fixture was opened for picks. A season question has the round 0. */
+  openedIn(fixtureId: number): { readonly season: number; readonly round: number } | undefined;
+  /** The fixtures that `openRound` could open at that time. */
+  unopened(at: number): readonly number[];
+  /** The terms that a fixture's present prices give. */
+  offerOf(fixtureId: number): PickOffer | undefined;
+  /** The fixtures that are a season's questions. */
+  questions(season: number): readonly number[];
+  /** A match with the member's pick. Show it to nobody else. */
+  viewOf(userId: UserId, season: number, fixtureId: number, at: number): PickView | undefined;
+  /** What the others may see of a member's pick: null if there is none, and an empty cell until the match has begun. */
+  shownOf(userId: UserId, season: number, fixtureId: number, at: number): PickCell | null;
+  /** Whether the match takes picks, and the member has not answered all that it asks. */
+  lacksPick(userId: UserId, fixtureId: number, at: number): boolean;
+  /** Whether the member could put the joker on this match. */
+  takesJoker(userId: UserId, fixtureId: number, at: number): boolean;
+  /** Ranks the members, the best first. */
+  table(season: number, query?: PointsQuery): readonly PointsStanding[];
+}

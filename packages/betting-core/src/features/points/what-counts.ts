@@ -1,0 +1,49 @@
+// Which of a member's changes count. That follows from the present starts, so a corrected start needs no undoing.
+
+import type { BookState } from "../../state/book-state.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import { lateFrom } from "../../state/tables/pick-times.ts";
+import type { Coupon } from "../../state/tables/picks-tables.ts";
+
+/** The code of the last pick before the match began. */
+export function countedPick(fixture: FixtureRecord, changes: readonly number[]): number {
+  const late = lateFrom(fixture);
+  let place = changes.length - 2;
+  while (place >= 0 && (changes[place] as number) >= late) place -= 2;
+  return place < 0 ? 0 : (changes[place + 1] as number);
+}
+
+/** The coupon that has the joker, or 0. A move counts if neither of its two matches had begun. */
+export function countedJoker(state: BookState, changes: readonly number[]): number {
+  const isInTime = (at: number, coupon: number): boolean =>
+    coupon === 0 || at < lateFrom(fixtureOfCoupon(state, coupon));
+  let holder = 0;
+  for (let place = 0; place < changes.length; place += 2) {
+    const [at, to] = [changes[place] as number, changes[place + 1] as number];
+    if (isInTime(at, holder) && isInTime(at, to)) holder = to;
+  }
+  return holder;
+}
+
+/** The coupon of this one's round that has the member's joker, or 0. */
+export function jokerOf(state: BookState, coupon: Coupon, account: number): number {
+  return countedJoker(state, state.jokers.changesOf(state.coupons.firstOfRound(coupon), account));
+}
+
+export function fixtureOfCoupon({ coupons, fixtures }: BookState, id: number): FixtureRecord {
+  return fixtures.get((coupons.get(id) as Coupon).fixtureId) as FixtureRecord;
+}
+
+/**
+ * Counts the members who made a change between a fixture's stored start and this one. Any move of the round's joker
+ * counts, because otherwise a dry run would tell where it is.
+ */
+export function membersBetweenStarts(state: BookState, moved: FixtureRecord): number {
+  const { coupons, picks, jokers } = state;
+  const coupon = coupons.find(moved.id);
+  if (coupon === undefined) return 0;
+  const [was, is] = [lateFrom(fixtureOfCoupon(state, coupon.id)), lateFrom(moved)];
+  const isBetween = (at: number, place: number): boolean => place % 2 === 0 && at < was !== at < is;
+  const all = [...picks.on(coupon.id), ...jokers.on(coupons.firstOfRound(coupon))];
+  return new Set(all.filter(({ changes }) => changes.some(isBetween)).map(({ account }) => account)).size;
+}

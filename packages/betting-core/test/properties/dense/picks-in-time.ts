@@ -1,0 +1,44 @@
+// A member's pick is the last one of its season from before the match's true start, whatever starts came between.
+
+import { equal, ok } from "node:assert/strict";
+import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
+
+export function picksInTime(stage: Stage): Watcher {
+  const picks: { key: string; at: number; winner: number | undefined }[] = [];
+  return {
+    afterEntry({ command, entry, applied }) {
+      if (command.type !== "setPick" || applied.outcome.status !== "accepted") return;
+      const key = `${stage.book.club.seasons().length} ${command.fixtureId} ${command.actor}`;
+      picks.push({ key, at: entry.at, winner: command.winner });
+    },
+    atEnd() {
+      const { book, now } = stage;
+      const { points } = book.club;
+      for (const member of CUSTOMERS) {
+        const jokers: number[] = [];
+        for (const id of FIXTURES) {
+          const season = points.openedIn(id)?.season;
+          const view = season === undefined ? undefined : points.viewOf(member, season, id, now);
+          if (view?.state !== "over") continue;
+          const { startsAt } = book.fixture(id)!;
+          const last = picks.findLast(({ key, at }) => key === `${season} ${id} ${member}` && at < startsAt);
+          equal(view.pick?.winner, last?.winner, `the pick of ${member} on fixture ${id}`);
+          if (view.isLate) stage.met.add("a late pick");
+          if (view.joker) jokers.push(season!);
+        }
+        ok(new Set(jokers).size === jokers.length, `${member} has two jokers in one round`);
+      }
+    },
+  };
+}
+
+/** Opens all fixtures as one round, and picks each. */
+export function pickRound(stage: Stage): void {
+  const { book, dice, now } = stage;
+  const { points } = book.club;
+  if (points.gameOf() === undefined) return;
+  stage.send("openRound", { round: 1, offers: points.unopened(now).map((id) => points.offerOf(id)!) });
+  const actor = stage.customer();
+  for (const fixtureId of FIXTURES) stage.send("setPick", { actor, fixtureId, winner: dice.between(0, 2) });
+  stage.send("setJoker", { actor, fixtureId: stage.fixtureId(), joker: true });
+}

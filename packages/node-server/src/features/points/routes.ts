@@ -1,0 +1,115 @@
+// The handlers of the routes in `contract.ts`.
+import { randomInt } from "node:crypto";
+import { userId as asUserId, type Score, type PointsStanding, type UserId } from "@quorumbook/betting-core";
+import { unchanged } from "../../contract/unchanged.ts";
+import type { App } from "../../http/app.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { FORM_ROUNDS, seasonHead } from "../club/answers.ts";
+import { type AskedSeason, askedSeason, notFound, tablePage } from "../club/asked-season.ts";
+import type { Round } from "../club/rounds.ts";
+import { POINTS_ROUTES } from "./contract.ts";
+import { listedWinners, pointsRound, roundInSight, roundSheet } from "./round-sheet.ts";
+import { isWinner, pointsOfRound, pointsOfSeason, standingIn } from "./tables.ts";
+
+const newSalt = (): number => randomInt(2 ** 48 - 1);
+
+export function pointsRoutes(app: App, services: Services): void {
+  serve(app, services, POINTS_ROUTES, {
+    "GET /api/round": ({ query }, { actor }) => roundSheet(askedSeason(services, query), actor),
+    async "POST /api/fixtures/:id/pick"({ params, body: { score, ...sides } }, { submit }) {
+      const { changed } = await submit("setPick", {
+        fixtureId: params.id,
+        ...sides,
+        ...(score && { score: [score[0], score[1]] as Score }),
+        salt: newSalt(),
+      });
+      return { changed };
+    },
+    async "POST /api/fixtures/:id/joker"({ params, body }, { submit }) {
+      const { changed } = await submit("setJoker", { fixtureId: params.id, ...body, salt: newSalt() });
+      return { changed };
+    },
+    "GET /api/points/grid"({ query }, { actor }) {
+      const isQuestions = query.round === "questions";
+      const asked = askedSeason(services, isQuestions ? { season: query.season } : query);
+      const { book, season, now } = asked;
+      const { points } = book.club;
+      const fixtureIds = [
+        ...(isQuestions ? points.questions(season) : (roundInSight(asked)?.fixtureIds ?? [])),
+      ];
+      const table = points.table(season, { only: fixtureIds, asItStands: true });
+      const ownCell = (id: number) => {
+        const view = points.viewOf(actor, season, id, now);
+        return view?.pick ? { pick: view.pick, joker: view.joker, points: view.points } : null;
+      };
+      const shown = (row: PointsStanding) => ({
+        ...row,
+        cells: fixtureIds.map((id) => points.shownOf(row.userId, season, id, now)),
+      });
+      const own = { ...standingIn(table, actor), cells: fixtureIds.map(ownCell) };
+      return unchanged({ fixtureIds, ...tablePage(table, query, shown), members: table.length, own });
+    },
+    "GET /api/points/standings"({ query }, { actor }) {
+      const asked = askedSeason(services, query);
+      const { book, season, round } = asked;
+      const table = round === undefined ? pointsOfSeason(book, season) : pointsOfRound(book, round);
+      const moved = withMovement(asked);
+      return {
+        ...tablePage(table, query, moved),
+        members: table.length,
+        own: moved(standingIn(table, actor)),
+      };
+    },
+    "GET /api/points/rounds"({ query }) {
+      const asked = askedSeason(services, query);
+      const current = (lastWithPoints(asked) ?? roundInSight(asked))?.id ?? null;
+      return { season: asked.season, current, items: asked.rounds.map((round) => pointsRound(asked, round)) };
+    },
+    "GET /api/points/seasons"() {
+      const { book } = askedSeason(services);
+      const items = book.club.seasons().map((season) =>
+        Object.assign(seasonHead(season), {
+          game: book.club.points.gameOf(season.number) ?? null,
+          winners: season.endedAt === null ? [] : listedWinners(pointsOfSeason(book, season.number)),
+        }),
+      );
+      return { items: items.toReversed() };
+    },
+    "GET /api/points/members/:id": ({ params }) => memberAnswer(askedSeason(services), asUserId(params.id)),
+  });
+}
+
+function lastWithPoints({ book, rounds }: AskedSeason): Round | undefined {
+  return rounds.findLast((round) => round.state !== "coming" && pointsOfRound(book, round).length > 0);
+}
+
+/** Compares the season's table before and after the round that was asked for, or else before the last round and now. */
+function withMovement(asked: AskedSeason) {
+  const { book, season, rounds, round } = asked;
+  const last = round ?? lastWithPoints(asked);
+  const place = last === undefined ? 0 : rounds.indexOf(last);
+  const before = pointsOfSeason(book, season, rounds.slice(place));
+  const after = pointsOfSeason(book, season, round && rounds.slice(place + 1));
+  return (row: PointsStanding) => {
+    const [was, is] = [standingIn(before, row.userId).rank, standingIn(after, row.userId).rank];
+    return { ...row, seasonRank: is, moved: was === null || is === null ? null : was - is };
+  };
+}
+
+function memberAnswer(asked: AskedSeason, id: UserId) {
+  const { book, season, rounds } = asked;
+  if (!book.hasAccount(id)) throw notFound(`There is no member ${id}.`);
+  const inRound = (round: Round) => standingIn(pointsOfRound(book, round), id);
+  const inSeason = (number: number) => standingIn(pointsOfSeason(book, number), id);
+  const played = rounds.filter((round) => round.state !== "coming" && pointsOfRound(book, round).length > 0);
+  const ended = book.club.seasons().slice(0, -1);
+  return {
+    standing: inSeason(season),
+    roundsWon: played.filter((round) => round.state === "over" && isWinner(inRound(round))).length,
+    seasonsWon: ended.map(({ number }) => number).filter((number) => isWinner(inSeason(number))),
+    form: played
+      .slice(-FORM_ROUNDS)
+      .map((round) => ({ round: pointsRound(asked, round), standing: inRound(round) })),
+  };
+}

@@ -1,0 +1,79 @@
+// The schemas of a club's game for points.
+import { Type } from "typebox";
+import { closed, Count, Id, orNull, Time, UserId } from "../../contract/scalars.ts";
+import { RoundAnswer } from "../club/schemas.ts";
+import { FixtureAnswer } from "../fixtures/schemas.ts";
+
+const worth = (description: string, minimum = 1) => Type.Integer({ minimum, maximum: 100, description });
+export const PointsGame = closed({
+  pick: Type.Enum(["result", "score"], { description: "What members pick" }),
+  cap: worth("The most points that a right result gives by its odds"),
+  unpriced: worth("The points of a right result in a match without a price"),
+  exact: worth("The points of the exact score"),
+  difference: worth("The points of a score with the right winner and goal difference"),
+  winner: worth("The points of a score with the right winner, or of another draw"),
+  through: worth("The points for who goes through; with 0 that is not asked", 0),
+  question: worth("The points of a season question"),
+  joker: Type.Boolean({ description: "Each member can double one match of a round" }),
+  openDays: Type.Integer({
+    minimum: 1,
+    maximum: 365,
+    description: "The days that a round is open before its first match",
+  }),
+});
+
+const Points = Type.Number({ minimum: 0, description: "Points, with at most one decimal" });
+const Winner = Type.Integer({
+  minimum: 0,
+  maximum: 32,
+  description: "A participant from 1 on, or 0 for a draw",
+});
+const score = Type.Optional(
+  Type.Array(Type.Integer({ minimum: 0, maximum: 999 }), { minItems: 2, maxItems: 2 }),
+);
+const through = Type.Optional(
+  Type.Integer({ minimum: 1, maximum: 2, description: "The side that goes through" }),
+);
+export const MatchPick = closed({ winner: Type.Optional(Winner), score, through });
+
+const cell = { pick: orNull(MatchPick), joker: Type.Boolean(), points: orNull(Points) };
+
+export const RoundMatch = closed({
+  fixture: FixtureAnswer,
+  state: Type.Enum(["waiting", "open", "locked", "running", "over", "off"], {
+    description: "It is locked once a provisional start has passed, and off while postponed or abandoned",
+  }),
+  asks: orNull(Type.Enum(["winner", "score"])),
+  options: Type.Array(closed({ winner: Winner, points: Points })),
+  asksThrough: Type.Boolean(),
+  result: orNull(closed({ winners: Type.Array(Winner), score, through })),
+  ...cell,
+  isLate: Type.Boolean({ description: "Your last change came after the real start, and does not count" }),
+});
+
+const standing = { rank: orNull(Id), userId: UserId, points: Points, picks: Count, right: Count };
+export const PointsStanding = closed(standing);
+export const MovedPointsStanding = closed({
+  ...standing,
+  seasonRank: orNull(Id),
+  moved: orNull(Type.Integer()),
+});
+export const GridRow = closed({ ...standing, cells: Type.Array(orNull(closed(cell))) });
+
+export const winners = Type.Array(PointsStanding, {
+  description: "Empty until it is over. At most 20 are listed",
+});
+export const PointsRound = closed({ ...RoundAnswer.properties, opensAt: Time, winners });
+
+export const RoundSheet = closed({
+  at: Time,
+  season: Id,
+  game: orNull(PointsGame),
+  round: orNull(PointsRound),
+  previous: orNull(PointsRound),
+  next: orNull(PointsRound),
+  matches: Type.Array(RoundMatch),
+  questions: Type.Array(RoundMatch),
+  missing: Type.With(Count, { description: "The round's open matches that lack your pick, or a part of it" }),
+  canMoveJoker: Type.Boolean(),
+});

@@ -1,0 +1,128 @@
+// A club's game for points, as it is on the wire.
+import { expect, it, onTestFinished } from "vitest";
+import type { PicksGrid, RoundSheet } from "../../src/contract/index.ts";
+import { roundsToOpen } from "../../src/features/points/open-rounds.ts";
+import { HOUR, MatchDay } from "../support/match-day.ts";
+import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
+
+const DAY = 24 * HOUR;
+const reason = "A test";
+type Match = { path: string };
+
+async function open(points: object | null = {}) {
+  const node = await startMemoryNode({ rules: { payments: "none", table: true, points } });
+  onTestFinished(() => node.close());
+  const day = new MatchDay(node);
+  const read = async (path: string) => (await node.get(path, { as: "ann" })).body;
+  /** Does the leader's duty without waiting for its timer. */
+  const lead = () =>
+    Promise.all(
+      roundsToOpen(node.node.services.machine.book, node.log.now()).map((each) => node.log.submit(each)),
+    );
+  let sides = 0;
+  return {
+    day,
+    read,
+    lead,
+    sheet: async (round?: string) =>
+      (await read(`/api/round${round ? `?round=${round}` : ""}`)) as RoundSheet,
+    match: async (ms: number, round?: string, more = {}) => {
+      const participants = [`Home ${++sides}`, `Away ${sides}`];
+      const made = await day.open({ participants, startsAt: day.time(ms), round, ...more });
+      await lead();
+      return made;
+    },
+    pick: ({ path }: Match, winner: number, as = "ann") => node.post(`${path}/pick`, { winner }, { as }),
+    joker: ({ path }: Match) => node.post(`${path}/joker`, { joker: true }, { as: "ann" }),
+    finish: ({ path }: Match, facts: object) =>
+      day.admin("POST", `${path}/facts`, { facts: { state: "final", ...facts }, reason }),
+  };
+}
+
+it("a club plays two rounds and a question, and keeps its champion in a season for money", async () => {
+  const { day, read, sheet, match, pick, joker, finish } = await open();
+  const [first, second, third] = [await match(HOUR, "1"), await match(2 * HOUR, "1"), await match(DAY, "2")];
+  const question = await match(HOUR, undefined, {
+    name: "Champion",
+    participants: ["A", "B", "C"],
+    markets: [],
+  });
+  for (const changed of [true, false]) expect((await pick(first, 1)).body).toEqual({ changed });
+  await Promise.all([
+    joker(first),
+    pick(first, 0, "bob"),
+    pick(second, 0, "bob"),
+    pick(third, 2, "bob"),
+    pick(question, 3),
+  ]);
+  expect(await sheet()).toMatchObject({
+    round: { number: 1, state: "coming" },
+    previous: null,
+    next: { number: 2 },
+    matches: [{ options: [{ points: 2 }, { points: 3.6 }, { points: 4 }], joker: true }, { pick: null }],
+    questions: [{ pick: { winner: 3 } }],
+    missing: 1,
+    canMoveJoker: true,
+  });
+
+  await day.pass(HOUR);
+  expectProblem(await pick(first, 2), 409, "pick_too_late");
+  expectProblem(await joker(second), 409, "joker_locked");
+  await finish(first, { state: "halfTime", halfTime: [0, 0] });
+  expect(await read("/api/points/grid?limit=1")).toMatchObject({
+    items: [{ userId: "bob", points: 3.6, cells: [{ pick: { winner: 0 } }, { pick: null }] }],
+    members: 2,
+    nextCursor: "1",
+    own: { rank: 2, cells: [{ joker: true, points: 0 }, null] },
+  });
+
+  await day.pass(HOUR);
+  await Promise.all([finish(first, { score: [1, 0] }), finish(second, { score: [0, 0] })]);
+  const { previous } = await sheet();
+  expect(previous?.winners).toEqual([{ rank: 1, userId: "ann", points: 4, picks: 1, right: 1 }]);
+  await day.pass(DAY);
+  await finish(third, { score: [0, 1] });
+  expect(await read("/api/points/standings")).toMatchObject({
+    items: [{ points: 7.6, moved: 1 }, { moved: -1 }],
+  });
+  expect(await read(`/api/points/standings?round=${previous?.id}`)).toMatchObject({ own: { seasonRank: 1 } });
+  expect(await read("/api/points/members/ann")).toMatchObject({ roundsWon: 1, form: [{}, {}] });
+  expect(await read("/api/standings")).toMatchObject({ items: [] });
+
+  const { body: rules } = await day.admin("PUT", "/api/admin/rules", { points: null, reason });
+  expect(rules).toMatchObject({ seasonGame: { pick: "result" } });
+  await day.admin("POST", "/api/admin/seasons", { season: 2 });
+  await finish(question, { order: [[3]] });
+  expect(await read("/api/points/seasons")).toMatchObject({
+    items: [{ game: null }, { winners: [{ userId: "ann", points: 9 }] }],
+  });
+  expect(((await read("/api/points/grid?round=questions&season=1")) as PicksGrid).own.points).toBe(5);
+  expectProblem(await pick(await match(HOUR, "3"), 1), 409, "picks_not_open");
+  expect(await sheet()).toMatchObject({ game: null, matches: [{ asks: null }], missing: 0 });
+});
+
+it("a round opens a week before its first match, or when the round before it begins", async () => {
+  const { day, lead, match, pick } = await open();
+  const matches = [await match(20 * DAY, "1"), await match(23 * DAY, "2"), await match(60 * DAY, "3")];
+  const openAfter = async (ms: number) => {
+    await day.pass(ms);
+    await lead();
+    return (await Promise.all(matches.map((each) => pick(each, 1)))).map(({ status }) => status === 200);
+  };
+  expect(await openAfter(16 * DAY - HOUR)).toEqual([true, false, false]);
+  expect(await openAfter(HOUR)).toEqual([true, true, false]);
+  expect(await openAfter(7 * DAY)).toEqual([false, false, true]);
+});
+
+it("a match that moves to another week stays in its round", async () => {
+  const { day, read, match } = await open({ openDays: 30 });
+  const [moved] = [await match(HOUR), await match(14 * DAY)];
+  expect((await day.admin("PATCH", moved.path, { startsAt: day.time(14 * DAY) })).status).toBe(200);
+  expect(await read("/api/points/rounds")).toMatchObject({ items: [{ matches: 1 }, { matches: 1 }] });
+});
+
+it("the leader opens a match by itself, once its model has priced it", async () => {
+  const { day, sheet } = await open();
+  await day.open({ markets: [{ type: "1x2" }], model: { expectedGoals: [2.6, 0.6] } });
+  await expect.poll(async () => (await sheet()).matches[0]?.options[2]).toEqual({ winner: 2, points: 4 });
+});

@@ -121,6 +121,26 @@ it("a match that moves to another week stays in its round", async () => {
   expect(await read("/api/points/rounds")).toMatchObject({ items: [{ matches: 1 }, { matches: 1 }] });
 });
 
+it("an old round comes to the front again when its moved match is the next", async () => {
+  const { day, sheet, match } = await open();
+  for (const [days, round] of [
+    [1, "1"],
+    [1, "1"],
+    [7, "2"],
+    [10, "1"],
+    [14, "3"],
+  ] as const)
+    await match(days * DAY, round);
+  for (const [days, number] of [
+    [3, 2],
+    [6, 1],
+    [2, 3],
+  ] as const) {
+    await day.pass(days * DAY);
+    expect((await sheet()).round).toMatchObject({ number });
+  }
+});
+
 it("the leader opens a match by itself, once its model has priced it", async () => {
   const { day, sheet } = await open();
   await day.open({ markets: [{ type: "1x2" }], model: { expectedGoals: [2.6, 0.6] } });

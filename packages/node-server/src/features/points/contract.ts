@@ -33,7 +33,7 @@ export const POINTS_ROUTES = {
     ...read,
     summary: "A round's matches and the season's questions, with your picks",
     description:
-      "It needs the rule `table`. The default is the round that is being played, or else the next one. In a " +
+      "It needs the rule `table`. The default is the round that is being played, or else that of the next match. In a " +
       "season for money, `game` is null and no match asks for a pick. `result` and `points` follow the live score.",
     query: closed({ round, consistency: Consistency }),
     answer: RoundSheet,

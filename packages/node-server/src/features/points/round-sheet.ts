@@ -18,6 +18,8 @@ import { opensAtOf } from "./open-rounds.ts";
 import type { PointsRound, RoundSheet } from "./schemas.ts";
 import { isWinner, pointsOfRound } from "./tables.ts";
 
+const PLAY_MS = 4 * 3_600_000;
+
 export function roundSheet(asked: AskedSeason, userId: UserId): Static<typeof RoundSheet> {
   const { book, season, rounds, now } = asked;
   const { points } = book.club;
@@ -46,11 +48,24 @@ export function roundSheet(asked: AskedSeason, userId: UserId): Static<typeof Ro
 }
 
 /** The round that was asked for, or else the one that matters now. An overdue result does not keep its round in front. */
-export function roundInSight({ round, rounds, now }: AskedSeason): Round | undefined {
+export function roundInSight({ book, round, rounds, now }: AskedSeason): Round | undefined {
   const running = rounds.findLast(
     ({ state, lastStartsAt }) => state === "running" && now < lastStartsAt + DAY_MS,
   );
-  return round ?? running ?? nextRound(rounds) ?? rounds.at(-1);
+  return round ?? running ?? roundOfNextMatch(book, rounds, now) ?? rounds.at(-1);
+}
+
+/** That may be a match of an old round that was moved. It stays the next one while it is being played. */
+function roundOfNextMatch(book: Book, rounds: readonly Round[], now: number): Round | undefined {
+  const [next] = book.club
+    .matches()
+    .filter(
+      ({ state, startsAt }) => (state === "scheduled" || state === "playing") && now < startsAt + PLAY_MS,
+    )
+    .sort((one, other) => one.startsAt - other.startsAt);
+  return (
+    rounds.find(({ fixtureIds }) => next !== undefined && fixtureIds.includes(next.id)) ?? nextRound(rounds)
+  );
 }
 
 export function pointsRound({ book, rounds }: AskedSeason, round: Round): Static<typeof PointsRound> {

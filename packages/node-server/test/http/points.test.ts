@@ -117,7 +117,7 @@ it("a round opens a week before its first match, or when the round before it beg
 it("a match that moves to another week stays in its round", async () => {
   const { day, read, match } = await open({ openDays: 30 });
   const [moved] = [await match(HOUR), await match(14 * DAY)];
-  expect((await day.admin("PATCH", moved.path, { startsAt: day.time(14 * DAY) })).status).toBe(200);
+  expect((await day.admin("POST", `${moved.path}/start`, { startsAt: day.time(14 * DAY) })).status).toBe(200);
   expect(await read("/api/points/rounds")).toMatchObject({ items: [{ matches: 1 }, { matches: 1 }] });
 });
 

@@ -1,6 +1,7 @@
 // The table of points of a season, or of some of its matches. It is counted afresh from picks and results.
 
 import type { BookState } from "../../state/book-state.ts";
+import { competes } from "../results/ranked.ts";
 import { contestOf } from "./contest.ts";
 import { pickOf } from "./pick-code.ts";
 import { finalResult, resultAsItStands } from "./pick-result.ts";
@@ -37,18 +38,18 @@ export function pointsTable(state: BookState, season: number, query: PointsQuery
       sum.right += Math.sign(tenths);
     }
   }
-  return ranked(state, sums);
+  return ranked(state, sums, season);
 }
 
 /** Equal points share a rank, and the older account comes first. Members without a result come last. */
-function ranked({ accounts }: BookState, sums: ReadonlyMap<number, Sum>): PointsStanding[] {
+function ranked(state: BookState, sums: ReadonlyMap<number, Sum>, season: number): PointsStanding[] {
   const merit = ({ tenths, picks }: Sum): number => (picks === 0 ? -1 : tenths);
-  const rows = [...sums];
+  const rows = [...sums].filter(([account]) => competes(state, account, season));
   rows.sort(([one, ones], [other, others]) => merit(others) - merit(ones) || one - other);
   let rank = 0;
   return rows.map(([account, { tenths, picks, right }], place) => {
     if (tenths !== rows[place - 1]?.[1].tenths) rank = place + 1;
-    const userId = accounts.nameOf(account);
+    const userId = state.accounts.nameOf(account);
     return { rank: picks === 0 ? null : rank, userId, points: tenths / TENTHS, picks, right };
   });
 }

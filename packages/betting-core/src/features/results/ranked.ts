@@ -25,7 +25,7 @@ export function addTo(sum: Sum, { result, staked, bets }: Tally, sign: 1 | -1 = 
 }
 
 /** Whether the account takes part in the tables of that season. */
-function competes({ disabledMembers }: BookState, account: number, season: number): boolean {
+export function competes({ disabledMembers }: BookState, account: number, season: number): boolean {
   return season < (disabledMembers.get(account)?.fromSeason ?? Number.POSITIVE_INFINITY);
 }
 

@@ -31,7 +31,7 @@ const BOOK_SUBJECTS = {
   Payments: /\/payments|\/payouts|\/payout-hold|\/restore/,
   "Fixtures and results": /\/fixtures|\/facts/,
   "Prices and models": /\/prices|\/model|\/live|\/control|\/limit$|\/odds-history|\/games\/\{id\}\/terms/,
-  "Teams and feeds": /\/teams|\/competitions|\/form|\/feeds/,
+  "Teams and feeds": /\/teams|\/competitions|\/ratings|\/form|\/feeds/,
   "Receipts and draws": /\/receipt|\/checkpoint|\/draw|\/reveal/,
   "A club":
     /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,

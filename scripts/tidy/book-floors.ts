@@ -41,6 +41,7 @@ const FLOORS = [
   "features/bets",
   "features/draws",
   "features/teams",
+  "features/ratings",
   "features/fixtures",
   "features/rule-changes",
   "features/market-limits",

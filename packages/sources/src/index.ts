@@ -35,3 +35,4 @@ export { lackingInWords } from "./sync/lacking.ts";
 export { previewResults } from "./sync/preview-results.ts";
 export { readOrder, readScore, readState, resultOf } from "./text/results.ts";
 export { cardNumbersOf } from "./sync/card-numbers.ts";
+export { type GivenRating, ratingsFromResults, readRatingsTable } from "./guess/ratings-file.ts";

@@ -1,5 +1,6 @@
 // The one shape that every source makes, and that the sync compares with a book. A source knows nothing of the book.
 import type { Sport } from "@quorumbook/betting-core";
+import type { Stage } from "@quorumbook/betting-core";
 import type { FileForm } from "./file-form.ts";
 import type { OpenQuestion } from "./open-question.ts";
 
@@ -74,6 +75,17 @@ export interface Match {
   readonly competition?: string | undefined;
   readonly season?: string | undefined;
   readonly round?: string | undefined;
+  /** The source's words, such as `Group stage` or `Play-offs`. */
+  readonly stageName?: string | undefined;
+  readonly group?: string | undefined;
+  readonly isNeutral?: boolean | undefined;
+  /** This and the next three follow from the whole competition: see `shape/`. */
+  readonly stage?: Stage | undefined;
+  readonly hasUnknownSide?: boolean | undefined;
+  /** Its place in a tie of two legs that the source does not name. */
+  readonly foundTie?: { readonly ref: string; readonly leg: number } | undefined;
+  /** In a second leg: the goals by which its home side leads, once the book has the result of the first. */
+  readonly lead?: number | undefined;
   /** The home side is first. Empty in a result that has only a ref. */
   readonly participants: readonly string[];
   /** For each side. An empty one is not known. */
@@ -98,6 +110,8 @@ export interface Match {
   readonly updatedAt?: number | undefined;
   readonly live?: Live | undefined;
   readonly result?: Result | undefined;
+  /** The side that won a shoot-out. In a second leg it goes through, even if it has lost the match. */
+  readonly shootOutWinner?: 1 | 2 | undefined;
   /** What `result.score` counts, if it may be more than regular time. With `unsaid`, that depends on the fixture. */
   readonly counts?: "overtime" | "perhapsExtraTime" | "unsaid" | undefined;
   /** It was awarded or broken off, so it takes no bets. A fault says that its result needs a person. */

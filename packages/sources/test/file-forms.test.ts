@@ -1,7 +1,7 @@
 // Sheets whose columns, names or prices can be misread.
 import { expect, test } from "vitest";
 import { type FileOptions, readSourceFile, UnclearForm, withForm } from "../src/index.ts";
-import { isPlaceholder } from "../src/text/names.ts";
+import { isPlaceholder } from "@quorumbook/betting-core/internal";
 import { readPrices } from "../src/text/odds.ts";
 
 const first = async (file: string, options?: FileOptions) => (await readSourceFile(file, options)).matches[0];

@@ -3,8 +3,9 @@ import type { Rules } from "@quorumbook/client";
 import { expect, test } from "vitest";
 import { readSourceFile } from "../src/index.ts";
 import type { Pair } from "../src/pairing/pair-rows.ts";
-import { History } from "../src/sync/modelled-markets.ts";
-import { type OfferContext, offerOf, withModel } from "../src/sync/offer.ts";
+import { History } from "../src/guess/history.ts";
+import { modelledPrices } from "../src/sync/made-prices.ts";
+import { type OfferContext, offerOf } from "../src/sync/offer.ts";
 import { withOverround } from "../src/sync/quoted-markets.ts";
 
 const PAIR = { ref: "a-b", renamedSides: new Map() } as unknown as Pair;
@@ -14,7 +15,7 @@ async function offer(odds: string, rules: object) {
   const text = `date,time,home,away,1,x,2\n2027-08-14,15:00,A,B,${odds}`;
   const listing = await readSourceFile(text, { zone: "UTC" });
   const all = { version: 4, pricing: { tick: 100, margin: 5_000 }, ...rules } as Rules;
-  const context: OfferContext = { listing, rules: all, now: 0, history: new History(listing, []) };
+  const context: OfferContext = { listing, rules: all, now: 0, history: new History(listing) };
   const [match] = listing.matches;
   return { ...offerOf(match!, match!.start!, PAIR, context), context };
 }
@@ -43,5 +44,8 @@ test.each([
   const { fixture, context } = await offer(",,", rules);
   expect(fixture?.model).toEqual({ expectedGoals: expect.any(Array), guessed: true, ...guessed });
   const from = [{ type: "1x2", odds: [1.8, 3.4, 4.2] }];
-  expect(withModel({}, { from }, undefined, context).model).toEqual({ from, ...fromOdds });
+  expect(modelledPrices(context.listing.matches[0]!, { from }, undefined, context).model).toEqual({
+    from,
+    ...fromOdds,
+  });
 });

@@ -157,6 +157,8 @@ export const SINCE = {
   stages: 5,
   /** The book keeps the guards, such as the second admin, for all of its servers. */
   guards: 5,
+  /** Teams can have ratings. An import can say that its prices are guessed, and then replaces an earlier guess. */
+  ratings: 5,
   /** A market keeps its prices from before the start, however often they change in play. */
   closingPrices: 5,
   /** No rule changes. Release 0.3.0 can neither run nor restore such a book, so its backup may be quiet while it is idle. */

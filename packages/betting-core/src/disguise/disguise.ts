@@ -90,6 +90,7 @@ function addNames(aliases: Aliases, { competitions, fixtures, teams }: BookState
     for (const name of participants) aliases.addTeam(name);
   }
   if (command.type === "joinTeams" || command.type === "partTeam") aliases.addTeam(command.name ?? "");
+  if (command.type === "rateTeams") for (const { name } of command.ratings) aliases.addTeam(name);
   if (command.type === "setCompetition") aliases.addCompetition(command.name ?? "");
 }
 

@@ -12,7 +12,8 @@ export { GUESSED_OVERROUND_BP, isGuessed } from "../match-model/fixture-model.ts
 export { canAllowFor, lowestQuotes } from "../match-model/red-card.ts";
 export { placesOf } from "../markets/market-kind.ts";
 export { competitionKeyOf, seasonOf, teamKeyOf } from "../markets/name-keys.ts";
-export { isPlaceholder } from "../markets/placeholders.ts";
+export { isOnlyPlaceholder, isPlaceholder } from "../markets/placeholders.ts";
+export { RATING_POINTS_MAX, RATINGS_MAX } from "../features/ratings/rate-teams.ts";
 export { REQUEST_LENGTH_MAX } from "../features/inbox/ask-approval.ts";
 export { OFFERS_MAX } from "../features/points/open-round.ts";
 export { NO_ROUND } from "../state/tables/picks-tables.ts";

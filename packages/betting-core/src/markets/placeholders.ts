@@ -14,3 +14,8 @@ const PLACEHOLDERS = [
 export function isPlaceholder(name: string): boolean {
   return name === "" || PLACEHOLDERS.some((form) => form.test(name));
 }
+
+/** Whether no team has such a name. `3A` and `W1` can also be a school class and a club's first side of women. */
+export function isOnlyPlaceholder(name: string): boolean {
+  return isPlaceholder(name) && !/^([WL] ?\d{1,3}|[1-4][A-L])$/i.test(name);
+}

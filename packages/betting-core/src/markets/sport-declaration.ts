@@ -48,6 +48,8 @@ export interface SportDeclaration {
   readonly markets: "goalModel" | readonly ("1x2" | "winner")[];
   /** The chance that equal sides are level after regular time. Only a guessed `1x2` uses it. */
   readonly drawChance: number;
+  /** What its own ground is worth to a side in a guess, in Elo points. With 70, it gets 60 % against an equal one. */
+  readonly homeAdvantage: number;
   /** The name of the market `winner` in English, as the book stores it. */
   readonly winnerTitle: string;
   /** The points in the standings. Without points, teams are ranked by their wins less their losses. */

@@ -87,6 +87,7 @@ export function winnerOf(part: TiePart | undefined, sport: Sport): 1 | 2 | undef
   if (!part?.facts) return undefined;
   const { winner, order, sets } = part.facts;
   const first = order?.[0]?.length === 1 ? order[0][0] : undefined;
+  // In tennis, the loser may have won more games, and in cricket made more runs.
   const { decidedBy } = SPORT[sport].score;
   const lead =
     decidedBy === "score" || (decidedBy === "sets" && sets !== undefined) ? leadOf(part) : undefined;

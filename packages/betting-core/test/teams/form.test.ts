@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { seasonsOfStarts } from "../../src/markets/calendar.ts";
 import { type Desk, deskWith, type Fields, reason } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";
 import { put } from "./teams-desk.ts";
@@ -116,4 +117,65 @@ test("a knock-out match names who went through once the facts do, and follows a 
     play(desk, "F v E", { score: [1, 0] }, { tie: { ref: "semi", leg: 2 } }),
   ];
   expect(others.map((id) => desk.book.fixture(id)?.knockOut)).toEqual([undefined, undefined, { through: 2 }]);
+});
+
+test("each group has its table, and knock-out matches form a bracket instead of giving points", () => {
+  const desk = deskWith();
+  const first = play(desk, "3A v B", { score: [1, 0] }, { stage: "league", group: "10" });
+  play(desk, "C v D", { score: [2, 2] }, { group: "9" });
+  play(desk, "3A v C", { score: [0, 0], winner: 1 }, { stage: "knockOut", round: "Semi" });
+  play(desk, "B v D", { score: [0, 3] }, { tie: { ref: "semi", leg: 1 }, round: "Semi" });
+  play(desk, "D v B", { score: [0, 1] }, { tie: { ref: "semi", leg: 2 } });
+  const final = put(desk, "D v 3A", { season: "2030", stage: "knockOut" });
+  expect([table(desk, first), table(desk, final)]).toEqual([["3A 1 0 0 1 0 3", "B 0 0 1 0 1 0"], []]);
+  const { groups = [], bracket = [] } = desk.book.form(final)!;
+  expect(groups.map(({ name }) => name)).toEqual(["9", "10"]);
+  const lines = bracket.flatMap(({ name = "-", ties }) =>
+    ties.map(({ teams, matches, through = "?" }) =>
+      [
+        name,
+        ...teams.map((team) => team.name),
+        ...matches.flatMap(({ score }) => score?.join(":") ?? []),
+        through,
+      ].join(" "),
+    ),
+  );
+  expect(lines).toEqual(["Semi B D 0:3 1:0 2", "Semi 3A C 0:0 1", "- D 3A ?"]);
+});
+
+test.each([
+  [
+    "a winter league",
+    "2027-08-14 2027-12-01 2028-03-01 2028-05-28 2028-07-25",
+    "2027/28 2027/28 2027/28 2027/28 2028/29",
+  ],
+  ["a summer league", "2027-06-12 2027-07-10 2027-08-01 2028-04-01", "2027 2027 2027 2028"],
+  ["a pause of 42 days", "2027-06-01 2027-07-13", "2027 2027"],
+  ["a pause of 43 days", "2027-06-01 2027-07-14", "2026/27 2027/28"],
+  ["a late end", "2019-08-10 2020-06-20 2020-07-26 2020-09-12", "2019/20 2019/20 2019/20 2020/21"],
+])("the seasons of %s follow its own calendar", (_, days, seasons) => {
+  expect([...seasonsOfStarts(days.split(" ").map(Date.parse)).values()].join(" ")).toBe(seasons);
+});
+
+test("a rating belongs to all names of a team, and a wrong list changes nothing", () => {
+  const desk = deskWith();
+  play(desk, "USA v Wales", { score: [2, 1] }, { neutral: true });
+  play(desk, "Ann v Bea", { winner: 1 }, { sport: "tennis" });
+  const [sport, wales] = ["football", { name: "Wales", points: 1 }] as const;
+  for (const ratings of [
+    [],
+    [wales, wales],
+    [wales, { name: "TBD", points: 1 }],
+    [wales, { name: "USA", points: 4001 }],
+  ])
+    expect(desk.refusal("rateTeams", { sport, ratings })).toMatchObject({ code: "invalid_request" });
+  const ratings = [{ name: "United States", points: 4000, at: desk.now - DAY }];
+  expect([1, 2].map(() => desk.accept("rateTeams", { sport, ratings }).changed)).toEqual([true, false]);
+  desk.accept("joinTeams", { teamId: 1, name: "United States", reason });
+  const { teams, results } = desk.book.knownResults(sport);
+  expect(teams.map(({ name, rating }) => [name, rating?.points])).toEqual([
+    ["USA", 4000],
+    ["Wales", undefined],
+  ]);
+  expect(results).toMatchObject([{ teamIds: [1, 2], score: [2, 1], result: "won", neutral: true }]);
 });

@@ -159,6 +159,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     ],
     "POST /api/teams/:id/join": [["two", 1, { name: "Tottenham", reason }]],
     "POST /api/teams/:id/part": [["two", 1, { competitionId: 1, reason }]],
+    "PUT /api/ratings": [["alone", 0, { ratings: [{ name: "Arsenal", points: 4000 }] }]],
     "PATCH /api/teams/:id": [["alone", 1, { shortName: "Gunners" }]],
     "PUT /api/competitions": [
       ["two", 0, { name: "Shield", sameAs: 1, reason }],

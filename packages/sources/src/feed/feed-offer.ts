@@ -1,12 +1,12 @@
 // What a feed imports: new matches, moved starts, new names and new prices. The book keeps what a person has set.
-import { isGuessed } from "@quorumbook/betting-core/internal";
 import type { Commands, FixtureToImport } from "@quorumbook/client";
 import { refusalInWords } from "@quorumbook/server-kit/text";
 import type { Match, Start } from "../match.ts";
 import type { Pair } from "../pairing/pair-rows.ts";
 import { BookError, type Fixture, hasBegun, isOver, wireTime } from "../sync/book.ts";
+import { hasOwnPrices, lateLegDoubt, modelledPrices } from "../sync/made-prices.ts";
 import { modelOfOdds } from "../sync/modelled-markets.ts";
-import { type OfferContext, offerOf, termsOf, withModel } from "../sync/offer.ts";
+import { type OfferContext, offerOf, termsOf } from "../sync/offer.ts";
 import { implausible } from "../sync/quoted-markets.ts";
 import { sendFixtures } from "../sync/send-fixtures.ts";
 import { type Finding, STOPS, unsure } from "./finding.ts";
@@ -35,8 +35,21 @@ export async function importMatch(
   if (fixture === undefined) return finding;
   const { updatedAt } = match;
   const feed = { name: context.name, ...(updatedAt !== undefined && { updatedAt: wireTime(updatedAt) }) };
-  const { participants, startsAt, model, markets, round, source, provisional } = fixture;
-  const wanted = JSON.stringify([participants, startsAt, model ?? markets, feed, round, source, provisional]);
+  const { participants, startsAt, model, markets, round, source, provisional, stage, group, neutral, guess } =
+    fixture;
+  const prices = [model, markets?.filter(({ pricing }) => pricing !== undefined) ?? [], guess];
+  const wanted = JSON.stringify([
+    participants,
+    startsAt,
+    prices,
+    feed,
+    round,
+    source,
+    provisional,
+    stage,
+    group,
+    neutral,
+  ]);
   // A person may give a value back at any time, and only an import then replaces it.
   const isByHand = (known?.feed?.byHand.length ?? 0) > 0;
   const isAsLeft = known !== undefined && !isByHand && pricesOf(known) === followed.pricesThen;
@@ -86,13 +99,13 @@ function wantedFixture(
   const isOpen = !isUnderWay && (standing === undefined || !isPlayed(standing));
   if (!isOpen) return standing === undefined ? {} : { fixture: terms };
   const priced = pricedFixture(match, start, { ...pair, fixture: standing }, context);
-  if (priced !== undefined) return { fixture: priced };
+  if (priced !== undefined) return { fixture: priced, waiting: lateLegDoubt(match, standing) };
   const waiting = doubtOfPrices(match);
   if (hasOdds || waiting !== undefined)
     return { ...(standing !== undefined && { fixture: terms }), stop: STOPS.unpriced, waiting };
   if (context.rules.refuseGuessedPrices !== true) return standing === undefined ? {} : { fixture: terms };
   // Its start and its result still come from this feed.
-  const isPriced = standing !== undefined && standing.gameIds.length > 0 && !isGuessed(standing.model ?? {});
+  const isPriced = standing !== undefined && hasOwnPrices(standing);
   return {
     fixture: terms,
     waiting: isPriced ? undefined : "it needs prices, because the book refuses guessed ones",
@@ -119,11 +132,15 @@ function isPlayed(fixture: Fixture): boolean {
 function pricedFixture(match: Match, start: Start, pair: Pair, context: FeedContext) {
   const { fixture: known } = pair;
   const isFootball = (match.sport ?? "football") === "football";
-  const hasOwnPrices = known !== undefined && known.gameIds.length > 0 && known.model === undefined;
-  const model = isFootball && !hasOwnPrices ? modelOfOdds(match) : undefined;
-  if (model !== undefined) return withModel(termsOf(match, start, pair, context), model, known, context);
+  const isQuoted = known !== undefined && known.gameIds.length > 0 && known.model === undefined;
+  const model = isFootball && !isQuoted ? modelOfOdds(match) : undefined;
+  if (model !== undefined)
+    return {
+      ...termsOf(match, start, pair, context),
+      ...modelledPrices(match, model, known, context),
+    } as FixtureToImport;
   // Quoted markets next to a model would keep its old prices open.
-  if (context.hasOdds && isFootball && !hasOwnPrices) return undefined;
+  if (context.hasOdds && isFootball && !isQuoted) return undefined;
   const { fixture } = offerOf(match, start, pair, { ...context, now: -Infinity });
   return fixture?.model === undefined && fixture?.markets === undefined ? undefined : fixture;
 }

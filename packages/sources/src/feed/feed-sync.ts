@@ -1,15 +1,16 @@
 // Brings the fixtures of one competition up to date with one answer of its source.
 import type { Commands } from "@quorumbook/client";
+import { History } from "../guess/history.ts";
 import type { Listing, Match } from "../match.ts";
 import { ROUND_MS } from "../pairing/evidence.ts";
 import { type Pair, pairRows } from "../pairing/pair-rows.ts";
 import { readFeedsShelf } from "../pairing/read-shelf.ts";
+import { withShape } from "../shape/with-shape.ts";
+import { withTies } from "../shape/with-ties.ts";
 import { ask, type Fixture, findFixture, isOver, wireTime } from "../sync/book.ts";
-import { History } from "../sync/modelled-markets.ts";
 import { nameOf } from "../sync/preview.ts";
 import { STARTS_VERSION } from "../sync/real-start.ts";
 import { withStaleStarts } from "../sync/stale-source.ts";
-import { isPlaceholder } from "../text/names.ts";
 import { type FeedContext, importMatch, pricesOf } from "./feed-offer.ts";
 import { type Finding, together, unsure } from "./finding.ts";
 import { FollowedMatch, lostFinding, NO_RESULT, overdueOf } from "./followed-match.ts";
@@ -75,16 +76,16 @@ export class FeedSync {
 
   async #sync(answer: Listing, now: number, validMs: number): Promise<void> {
     const { name: feed, service, inPlay } = this.#options;
-    const listing = withStaleStarts(answer, now);
+    const listing = withShape(withStaleStarts(answer, now), now);
     const commands = this.#commands;
-    const matches = listing.matches.filter(
-      ({ start, participants }) => start !== undefined && !participants.some(isPlaceholder),
+    const usable = listing.matches.filter(
+      ({ start, hasUnknownSide }) => start !== undefined && hasUnknownSide !== true,
     );
     const rules = await ask(() => commands.rules());
     const reports = await readReports(commands);
     const last = reports.find(({ name }) => name === feed);
     // A result can be corrected for as long as the source lists it.
-    const from = matches.reduce(
+    const from = usable.reduce(
       (first, { start }) => Math.min(first, (start?.at ?? now) - ROUND_MS),
       now - SEASON_MS,
     );
@@ -92,12 +93,15 @@ export class FeedSync {
       commands,
       rules.version,
       { feed, from: wireTime(from), nearFrom: wireTime(now - ROUND_MS) },
-      new Set(matches.flatMap(({ competition }) => competition ?? [])),
-      matches.filter((match) => this.#isSoon(match, now)).map(({ ref }) => ref),
+      new Set(usable.flatMap(({ competition }) => competition ?? [])),
+      usable.filter((match) => this.#isSoon(match, now)).map(({ ref }) => ref),
     );
     const { fixtures } = shelf;
+    const { matches } = withTies({ ...listing, matches: usable }, fixtures);
     const pairOf = pairRows({ ...listing, matches }, shelf, now, feed);
-    const history = service.hasOdds ? undefined : new History(listing, fixtures);
+    const history = service.hasOdds
+      ? undefined
+      : await History.read(commands, rules.version, listing, fixtures);
     const context: RoundContext = {
       commands,
       name: feed,

@@ -131,7 +131,10 @@ const openfootball: Service = {
   async ask(get, { competition, zone, now }) {
     const season = `${seasonOf(now)}-${String(seasonOf(now) + 1).slice(2)}`;
     const path = competition.includes("/") ? competition : `${season}/${competition}`;
-    const json = await get(`${path.replace(/\.json$/, "")}.json`);
+    // Each tournament is a project of its own, next to that of the leagues.
+    const [, tournament] = /^\d{4}\/(worldcup|euro)$/.exec(path) ?? [];
+    const project = tournament === undefined ? "" : `../../${tournament}.json/master/`;
+    const json = await get(`${project}${path.replace(/\.json$/, "")}.json`);
     if (!isOpenfootball(json)) throw unexpected(json);
     const country = /([a-z]+)\.[^/]*$/.exec(path)?.[1] ?? "";
     const listing = readOpenfootball(json, { zone: zone ?? ZONES[country] });

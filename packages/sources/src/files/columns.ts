@@ -51,7 +51,9 @@ const TITLES = {
   season: "season saison temporada",
   round:
     "round roundnumber matchday gameweek spieltag jornada week wk matchweek scheduleweek runde giornata journée rodada",
-  group: "group",
+  group: "group gruppe grupo girone pool",
+  stage: "stage phase fase",
+  neutral: "neutral neutralground neutralsite neutralvenue",
 } as const;
 
 export type Column = keyof typeof TITLES;

@@ -36,6 +36,7 @@ const SIDE: CellType<string> = {
   expected: `the name of a side: ${TEXT.expected}, and neither odds nor a score`,
   read: (text) => (/^([+-]\d+|\d+ ?[-.,:/] ?\d+)$/.test(text) ? undefined : TEXT.read(text)),
 };
+const NEUTRAL = /^(true|wahr|yes|y|x|1|ja|s[iíì]|neutral)$/i;
 const YES_OR_NO = oneOf(["true", "false", "yes", "no"]);
 
 /** @throws InputError if the table as a whole cannot be used */
@@ -191,6 +192,9 @@ function readMatch(cells: SheetRows, starts: StartReader): Match {
     competition: identity?.competition,
     season: cells.text("season") || undefined,
     round: cells.text("round") || undefined,
+    stageName: cells.text("stage") || undefined,
+    group: cells.text("group") || undefined,
+    isNeutral: cells.text("neutral") === "" ? undefined : NEUTRAL.test(cells.text("neutral")),
     participants,
     ...terms,
     start: cells.attempt("start", () => readStart(cells, starts)),

@@ -32,6 +32,7 @@ export function readApiFootball(json: unknown): Listing {
       "",
     ),
     round: textAt(match, "league.round") || undefined,
+    shootOutWinner: winnerOf(sidesScoreAt(match, "score.penalty")),
     participants: [textAt(match, "teams.home.name"), textAt(match, "teams.away.name")],
     start: exactStart(textAt(match, "fixture.date")),
     ...stateOf(match, place),

@@ -44,6 +44,7 @@ export function readEspn(json: unknown): Listing {
     return {
       ref: refOfId(textAt(event, "id")),
       competition,
+      isNeutral: valueAt(event, "competitions.0.neutralSite") === true || undefined,
       participants: sides.map((side) => textAt(side, "team.displayName")),
       shortNames: sides.map((side) => textAt(side, "team.shortDisplayName")),
       start: exactStart(textAt(event, "date")),

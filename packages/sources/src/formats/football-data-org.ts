@@ -1,5 +1,6 @@
 // football-data.org v4. Its `fullTime` is the running score, and counts extra time and the shoot-out too.
 import type { Listing, Live, Match, Score } from "../match.ts";
+import { stageIn } from "../shape/labels.ts";
 import { refOfId } from "../text/names.ts";
 import { exactStart } from "../text/starts.ts";
 import {
@@ -40,7 +41,8 @@ export function readFootballDataOrg(json: unknown): Listing {
       ref: refOfId(textAt(match, "id")),
       competition: textAt(match, "competition.name") || textAt(json, "competition.name"),
       season: seasonOf(match),
-      round: textAt(match, "matchday") || textAt(match, "stage") || undefined,
+      ...placeOf(match),
+      shootOutWinner: winnerOf(sidesScoreAt(match, "score.penalties")),
       shortNames: [textAt(match, "homeTeam.shortName"), textAt(match, "awayTeam.shortName")],
       participants: [textAt(match, "homeTeam.name"), textAt(match, "awayTeam.name")],
       start: exactStart(textAt(match, "utcDate")),
@@ -58,6 +60,14 @@ export function readFootballDataOrg(json: unknown): Listing {
     hasHalfTime: true,
     notes: [],
   };
+}
+
+/** A stage is written like `LAST_16`. In a knock-out stage, the match day only counts the legs. */
+function placeOf(match: unknown): Pick<Match, "round" | "stageName" | "group"> {
+  const stage = textAt(match, "stage").replaceAll("_", " ");
+  const stageName = stage.charAt(0) + stage.slice(1).toLowerCase() || undefined;
+  const day = stageIn(stageName) === "knockOut" ? "" : textAt(match, "matchday");
+  return { round: day || stageName, stageName, group: textAt(match, "group") || undefined };
 }
 
 function seasonOf(match: unknown): string | undefined {

@@ -27,6 +27,9 @@ export function readOpenfootball(json: unknown, options: TimeOptions): Listing {
   const matches = eachMatch(itemsOf(json), (match, place) => ({
     competition: textAt(json, "name") || undefined,
     round: textAt(match, "round") || undefined,
+    stageName: textAt(match, "stage") || undefined,
+    group: textAt(match, "group") || undefined,
+    shootOutWinner: winnerOf(scoreAt(match, "score.p.0", "score.p.1")),
     participants: ["team1", "team2"].map((side) => textAt(match, side) || textAt(match, `${side}.name`)),
     start: starts.read(`${textAt(match, "date")} ${textAt(match, "time")}`.trim()),
     ...stateOf(match, place),

@@ -1,8 +1,8 @@
 // The fixtures that one row may mean, each with its proof or its doubt. `pair-rows.ts` chooses among all rows' offers.
+import { isNamedAsUnknown, mayStandIn } from "../shape/unknown-sides.ts";
 import { isOver } from "../sync/book.ts";
 import type { Remark } from "../sync/preview.ts";
 import { namesKnockOut } from "../text/knock-outs.ts";
-import { isPlaceholder } from "../text/names.ts";
 import { DOUBTS } from "./doubts.ts";
 import {
   DAY_MS,
@@ -37,6 +37,8 @@ export class Offers {
   readonly #now: number;
   /** The rows of each round and pair of sides. */
   readonly #meetings: ReadonlyMap<string, readonly Row[]>;
+  /** The keys of the sides that the listing has as teams. */
+  readonly #teams: ReadonlySet<string>;
   /** The time that the listing covers. */
   readonly #span: readonly [number, number];
 
@@ -44,6 +46,7 @@ export class Offers {
     this.#evidence = evidence;
     this.#now = now;
     this.#meetings = Map.groupBy(rows, meetingOf);
+    this.#teams = new Set(rows.flatMap(({ match, sides }) => (match.hasUnknownSide === true ? [] : sides)));
     const starts = rows.flatMap(({ match }) => match.start?.at ?? []).sort((one, other) => one - other);
     this.#span = [(starts[0] ?? 0) - BESIDE_LIST_MS, (starts.at(-1) ?? 0) + BESIDE_LIST_MS];
   }
@@ -53,8 +56,7 @@ export class Offers {
     const evidence = this.#evidence;
     return evidence.candidatesOf(row).flatMap((known): Offer | [] => {
       const hasId = evidence.hasId(row, known);
-      const isDrawn = (side: number): boolean =>
-        hasId && isPlaceholder(known.fixture.participants[side] ?? "?");
+      const isDrawn = (side: number): boolean => hasId && this.#wasStandIn(row, known, side);
       const differing = differingSides(row, known).filter((side) => !isDrawn(side));
       // A race has no teams to follow, so its id and day carry one changed runner.
       const isRace =
@@ -140,6 +142,15 @@ export class Offers {
       const isAlike = isTyped || (isNear && (isReversed || (differing === 1 && isSlip)));
       return isAlike && differing > 0 ? { row, known, doubt: namesDoubt(row, known) } : [];
     });
+  }
+
+  /** A numbered name that has left the listing, while its match keeps its id and its start, stood for the new side. */
+  #wasStandIn(row: Row, known: Known, side: number): boolean {
+    const name = known.fixture.participants[side] ?? "?";
+    if (known.fixture.teams === undefined && isNamedAsUnknown(name)) return true;
+    const hasLeft = known.sides[side]?.some((key) => this.#teams.has(key)) === false;
+    const isInItsPlace = this.#evidence.isComplete && distanceOf(row, known) === 0;
+    return hasLeft && (isInItsPlace ? mayStandIn(name) : isNamedAsUnknown(name));
   }
 
   /** Sources use ids again, so an id does not carry a match that has begun to just any other day. */

@@ -53,9 +53,11 @@ export async function factsOf(
     return refusal("unknown_runner", `no participant has the number or name "${unknown}"`);
   const order = result.order?.map((tied) => tied.map((runner) => positionOf(runner, fixture)));
   const names = order?.map((tied) => tied.map((position) => fixture.participants[position - 1] ?? ""));
+  const isSecondLeg = result.state === "final" && fixture.tie?.leg === 2 && fixture.tie.bestOf === undefined;
   const facts = {
     ...result,
     order,
+    ...(isSecondLeg && { winner: match.shootOutWinner ?? result.winner }),
     ...(result.state === "final" && version >= PARTIAL_VERSION && { partial: true }),
     ...(result.state === "postponed" &&
       version >= LIVE_VERSION && { startsAt: postponedStart(match, fixture) }),

@@ -1,85 +1,22 @@
 // Matches that the book prices with its match model.
-import { GUESSED_OVERROUND_BP, marketNamed } from "@quorumbook/betting-core/internal";
+import { marketNamed } from "@quorumbook/betting-core/internal";
 import {
+  fairChances,
   fitMatch,
   type ModelSource,
   priceMarkets,
   QUARTERS,
   standardMarkets,
 } from "@quorumbook/betting-core";
-import type { Listing, Market, Match, Score } from "../match.ts";
-import { type Played, rateSides } from "../prices-from-results.ts";
-import { nameKey } from "../text/names.ts";
-import type { Fixture } from "./book.ts";
+import type { Market, Match, Score } from "../match.ts";
 import { implausible } from "./quoted-markets.ts";
 
 const ODDS_UNITS = 10_000;
-const DAY_MS = 86_400_000;
-/** With more goals a match on average, the results are not those of football. */
-const FOOTBALL_GOALS_MAX = 12;
+const CHANCE_MIN = 0.001;
 
 export type Model =
   | { readonly expectedGoals: Score; readonly overroundBp: number; readonly guessed?: true }
   | { readonly from: readonly Pick<Market, "type" | "line" | "odds">[] };
-
-/** The results that a source and a book know, by competition. */
-export class History {
-  readonly #played = new Map<string, Map<string, Played>>();
-  /** By day and competition. */
-  readonly #ratings = new Map<string, ReturnType<typeof ratingsOf>>();
-
-  constructor({ matches, competition: usual }: Listing, fixtures: readonly Fixture[]) {
-    for (const { competition, participants, startsAt, facts } of fixtures) {
-      if (facts?.state === "final") this.#add(competition, participants, Date.parse(startsAt), facts.score);
-    }
-    for (const { competition = usual ?? "", participants, start, result } of matches) {
-      if (result?.state === "final" && start) this.#add(competition, participants, start.at, result.score);
-    }
-  }
-
-  /** The model sees only the results of earlier days. Undefined for what is plainly not football. */
-  modelOf(competition: string, [home = "", away = ""]: readonly string[], at: number) {
-    const until = Math.floor(at / DAY_MS) * DAY_MS;
-    const key = `${until} ${nameKey(competition)}`;
-    const ratings = this.#ratings.get(key) ?? ratingsOf(this.#played.get(nameKey(competition)), until);
-    this.#ratings.set(key, ratings);
-    const { goalsOf, results } = ratings;
-    if (goalsOf === undefined) return undefined;
-    const model = {
-      expectedGoals: goalsOf(nameKey(home), nameKey(away)),
-      overroundBp: GUESSED_OVERROUND_BP,
-    };
-    return { model, results };
-  }
-
-  #add(
-    competition: string,
-    participants: readonly string[],
-    at: number,
-    score: readonly number[] | undefined,
-  ): void {
-    const [home, away] = participants.map(nameKey);
-    if (home === undefined || away === undefined || score?.[0] === undefined || score[1] === undefined)
-      return;
-    const played = this.#played.get(nameKey(competition)) ?? new Map<string, Played>();
-    // The book and the source often know the same match.
-    played.set(`${Math.floor(at / DAY_MS)} ${home} ${away}`, {
-      at,
-      sides: [home, away],
-      score: [score[0], score[1]],
-    });
-    this.#played.set(nameKey(competition), played);
-  }
-}
-
-function ratingsOf(played: ReadonlyMap<string, Played> | undefined, until: number) {
-  const all = [...(played?.values() ?? [])];
-  const goals = all.reduce((sum, { score }) => sum + score[0] + score[1], 0);
-  return {
-    goalsOf: goals > FOOTBALL_GOALS_MAX * all.length ? undefined : rateSides(all, until),
-    results: all.filter(({ at }) => at < until).length,
-  };
-}
 
 /** A model from the source's own prices: home, draw, away and a total, or the first alone. Undefined without a fit. */
 export function modelOfOdds({ markets = [] }: Match): Model | undefined {
@@ -110,12 +47,28 @@ export function openingOdds(model: Model & { readonly overroundBp: number }): (n
   return odds.map((price) => price && price / ODDS_UNITS);
 }
 
-/** The markets for a source that has no half-time scores. Others get the whole standard set. */
-export function fullTimeMarkets(model: Model): { type: string; line?: number }[] {
+/** The standard markets. A source without half-time scores gets none that needs one. */
+export function marketsOfModel(model: Model, hasHalfTime: boolean): Omit<Market, "odds">[] {
   const fit = fitMatch(sourceOf(model));
   return (fit === undefined ? [] : standardMarkets(fit))
-    .filter(({ type, period }) => period === undefined && marketNamed(type)?.gradedBy !== "bothScores")
-    .map(({ type, line }) => ({ type, ...(line !== undefined && { line: line / QUARTERS }) }));
+    .filter(
+      ({ type, period }) =>
+        hasHalfTime || (period === undefined && marketNamed(type)?.gradedBy !== "bothScores"),
+    )
+    .map(({ type, line, period }) => ({ type, line: line && line / QUARTERS, period }));
+}
+
+/** The fair odds of going through in a second leg. @param lead the home side's, in goals of the first leg */
+export function tieMarketOf(model: Model, lead: number): Market | undefined {
+  const fit = fitMatch(sourceOf(model));
+  if (fit === undefined) return undefined;
+  const [win = 0, draw = 1] = fairChances(fit, { type: "1x2" });
+  const [alone = 0] = fairChances(fit, { type: "winner" });
+  const [ahead = 0, level = 0] =
+    lead === 0 ? [win, draw] : fairChances(fit, { type: "europeanHandicap", line: lead * QUARTERS });
+  // Level goals lead to the same extra time as a draw does in a single match.
+  const chance = Math.min(1 - CHANCE_MIN, Math.max(CHANCE_MIN, ahead + (level * (alone - win)) / draw));
+  return { type: "winner", odds: [1 / chance, 1 / (1 - chance)] };
 }
 
 function toFourPlaces(price: number | null): number {

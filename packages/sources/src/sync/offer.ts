@@ -1,14 +1,15 @@
 // A match as the fixture that the book is asked to offer.
-import { isGuessed, isShortName, SINCE, sportAtVersion } from "@quorumbook/betting-core/internal";
+import { isShortName, SINCE, sportAtVersion, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { FixtureToImport, Rules } from "@quorumbook/client";
+import type { History } from "../guess/history.ts";
 import type { Listing, Match, Start } from "../match.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import type { Pair } from "../pairing/pair-rows.ts";
 import { TEAMS_VERSION } from "../pairing/read-shelf.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
-import { isPlaceholder } from "../text/names.ts";
+import { mayStandIn } from "../shape/unknown-sides.ts";
 import { type Fixture, hasBegun, wireTime } from "./book.ts";
-import { fullTimeMarkets, type History, type Model, openingOdds } from "./modelled-markets.ts";
+import { guessedOffer, lateLegDoubt } from "./made-prices.ts";
 import { refusal, refusalOfFault, type Remark } from "./preview.ts";
 import { implausible, marketInWords, roundedOdds, stakeMaxOf, withOverround } from "./quoted-markets.ts";
 import { STARTS_VERSION } from "./real-start.ts";
@@ -75,15 +76,16 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
     };
   }
   if (remarks.length > 0) return { ...offer, fixture: undefined };
-  const modelled = isClosed ? undefined : modelFromResults(match, start, known, context);
-  if (modelled === undefined)
+  const guessed = isClosed ? undefined : guessedOffer(match, start, known, context);
+  if (guessed === undefined)
     return { ...offer, fixture: onTheWire(terms), detail: known ? "" : "no markets" };
-  const odds = openingOdds({ ...modelled.model, ...overroundsOf(modelled.model, rules) });
+  const doubt = lateLegDoubt(match, known);
   return {
     ...offer,
-    fixture: withModel(terms, modelled.model, known, context),
-    detail: `${marketInWords({ type: "1x2", odds })}, from ${modelled.results} results`,
-    stakeMax: stakeMaxOf(odds, limitOf(rules)),
+    ...(doubt !== undefined && { remarks: [{ code: "second_leg", text: doubt }] }),
+    fixture: onTheWire({ ...terms, ...guessed.prices }),
+    detail: `${marketInWords(guessed.main)}, ${guessed.words}`,
+    stakeMax: stakeMaxOf(guessed.main.odds, limitOf(rules)),
   };
 }
 
@@ -103,7 +105,8 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
   const isCorrected = proof === "id" && (listing.origin !== "published" || match.participants.length > 2);
   const participants = match.participants.map((name, side) => {
     const kept = known?.participants[side] ?? name;
-    return isCorrected || renamedSides.has(side) || isPlaceholder(kept) ? name : kept;
+    const isDrawn = proof === "id" && mayStandIn(kept) && teamKeyOf(kept).key !== teamKeyOf(name).key;
+    return isCorrected || renamedSides.has(side) || isDrawn ? name : kept;
   });
   return {
     ref,
@@ -120,6 +123,7 @@ export function termsOf(match: Match, start: Start, pair: Pair, context: OfferCo
       numbers: match.numbers,
     }),
     ...(rules.version >= TEAMS_VERSION && marksOf(match, pair, listing)),
+    ...(rules.version >= SINCE.stages && shapeOf(match, known)),
   };
 }
 
@@ -151,37 +155,18 @@ function marksOf(match: Match, { renamedSides, competitionId }: Pair, { origin, 
   };
 }
 
-export function withModel(
-  terms: object,
-  model: Model,
-  known: Fixture | undefined,
-  { listing: { hasHalfTime }, rules }: OfferContext,
-): FixtureToImport {
-  const needsMarkets = !hasHalfTime && (known?.gameIds.length ?? 0) === 0;
-  return onTheWire({
-    ...terms,
-    model: { ...model, ...overroundsOf(model, rules) },
-    markets: needsMarkets ? fullTimeMarkets(model) : undefined,
-  });
-}
-
-/** What the rule `overroundBp` changes in a model. With real money, a guess and the prices in play keep their wide ones. */
-function overroundsOf(model: Model, { overroundBp, payments }: Rules) {
-  if (overroundBp === undefined) return {};
-  if (payments === "none") return { overroundBp, inPlayOverroundBp: overroundBp };
-  return { overroundBp: Math.max(overroundBp, "overroundBp" in model ? model.overroundBp : 0) };
-}
-
-function modelFromResults(match: Match, start: Start, known: Fixture | undefined, context: OfferContext) {
-  const { history, listing, rules } = context;
-  const isFootball = (match.sport ?? "football") === "football" && match.participants.length === 2;
-  // Prices from odds, or from a trader, are better.
-  const isPriced = known !== undefined && known.gameIds.length > 0 && !isGuessed(known.model ?? {});
-  if (!isFootball || isPriced || rules.version < LIVE_VERSION || rules.refuseGuessedPrices) return undefined;
-  const competition = match.competition ?? listing.competition ?? NO_COMPETITION;
-  const made = history?.modelOf(competition, match.participants, start.at);
-  const mark = rules.version >= SINCE.checkedPrices && { guessed: true as const };
-  return made && { ...made, model: { ...made.model, ...mark } };
+/** Another tie changes whom a result pays, so only a new fixture gets one that the source does not name. */
+function shapeOf(match: Match, known: Fixture | undefined) {
+  const { stage, group, isNeutral, tie, foundTie } = match;
+  // A later list may have only one of the legs.
+  const keepsStage =
+    (stage === "knockOut" && known?.stage === "series") || lateLegDoubt(match, known) !== undefined;
+  return {
+    stage: keepsStage ? undefined : stage,
+    group: group?.slice(0, LABEL_MAX).toWellFormed(),
+    neutral: isNeutral,
+    tie: tie ?? (known === undefined ? foundTie : undefined),
+  };
 }
 
 function limitOf({ pricing }: Rules): number {

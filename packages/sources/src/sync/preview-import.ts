@@ -3,15 +3,16 @@ import type { Commands, ImportItem, FixtureToImport } from "@quorumbook/client";
 import { InputError } from "@quorumbook/server-kit/text";
 import { textInWords } from "@quorumbook/server-kit/text";
 import { listAt, numberAt, textAt, valueAt } from "../formats/json.ts";
+import { History } from "../guess/history.ts";
 import type { Listing, Market, Match } from "../match.ts";
 import { type Pair, pairRows, type Shelf } from "../pairing/pair-rows.ts";
 import { readShelf } from "../pairing/read-shelf.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
-import { isPlaceholder } from "../text/names.ts";
 import { sportInWords } from "../sports/sport-words.ts";
 import { type SportAnswer, withSports } from "../sports/with-sports.ts";
+import { withShape } from "../shape/with-shape.ts";
+import { withTies } from "../shape/with-ties.ts";
 import { ask, type Fixture, findFixture, refusalIn, wireTime } from "./book.ts";
-import { History } from "./modelled-markets.ts";
 import { type OfferContext, offerOf } from "./offer.ts";
 import {
   nameOf,
@@ -79,8 +80,11 @@ export async function previewImport(
     isOwn && !refs.includes(undefined)
       ? { fixtures: [], competitions: [] }
       : await readShelf(commands, rules.version, wireTime(Math.min(now, last) - SEASON_MS), refs);
-  const listing = withSports(file, shelf, rules.version, sport);
-  const history = pricesFromResults && !isOwn ? new History(listing, shelf.fixtures) : undefined;
+  const listing = withTies(withShape(withSports(file, shelf, rules.version, sport), now), shelf.fixtures);
+  const history =
+    pricesFromResults && !isOwn
+      ? await History.read(commands, rules.version, listing, shelf.fixtures)
+      : undefined;
   // A publisher's plain list of fixtures never has results, so it says nothing by their absence.
   const isJudged = listing.origin === "published" && listing.matches.some(({ result }) => result);
   const asked = stepsOf(
@@ -101,7 +105,9 @@ export async function previewImport(
     steps.push(next);
   }
   const notes = [`The file is read as ${listing.format}.`, ...listing.notes];
-  if (steps.some(({ fixture }) => !isOwn && fixture !== undefined && "model" in fixture)) {
+  if (
+    steps.some(({ fixture }) => !isOwn && fixture !== undefined && ("model" in fixture || "guess" in fixture))
+  ) {
     notes.push("Matches without odds are priced from earlier results. Such prices are for play money.");
   }
   if (
@@ -162,7 +168,7 @@ function stepOf(match: Match, pair: Pair, context: OfferContext): Step {
   if (participants.length === 0)
     return { row: { ...row, remarks: [refusal("unreadable", "it names no sides")] } };
   if (listing.origin !== "own") {
-    if (participants.some(isPlaceholder)) return skipped(row, "sides_unknown", "its sides are not known yet");
+    if (match.hasUnknownSide === true) return skipped(row, "sides_unknown", "its sides are not known yet");
     if (match.isUnplayed && known?.main?.status === "open") {
       const remarks = [{ code: "called_off", text: "it is not played, so its betting is suspended" }];
       return { row: { ...row, result: "changed", remarks }, toSuspend: known.id };

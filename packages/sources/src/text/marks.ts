@@ -5,7 +5,7 @@ import type { Match } from "../match.ts";
 const WORDS = {
   // Whether such a match counts, and with which score, is for a person to say.
   awarded:
-    "(?:home |away )?walk-?over|w/o|awarded|forfeit(?:ed)?|conceded|abandoned|void|kampflos|abgebrochen|nichtantritt",
+    "(?:home |away )?walk-?over|w/o|awarded|forfeit(?:ed)?|conceded|abandoned|(?<!\\b(?:team|the|fc) )void(?! (?:fc|united|e-?sports|gaming)\\b)|kampflos|abgebrochen|nichtantritt",
   cancelled: "cancell?ed|called off|abgesagt|abgesetzt|annulée?|cancelad[oa]|annullata|afgelast",
   postponed: "postponed|ppd|p-p|verschoben|verlegt|reportée?|aplazad[oa]|adiad[oa]|rinviata|uitgesteld",
   extraTime:

@@ -1,7 +1,5 @@
 // Names of teams and competitions, and the refs that are made from them.
 
-export { isPlaceholder } from "@quorumbook/betting-core/internal";
-
 /** Sources add and drop these words from one week to the next. */
 const CLUB_WORDS = new Set(["fc", "afc", "cf", "sc", "and"]);
 const REF = /^[\w.~:/-]{1,64}$/;

@@ -6,6 +6,12 @@ import type { BetVerdict } from "../stores/receipts.ts";
 
 export const bettors = {
   form: {
+    group: (name: string) => `Group ${name}`,
+    groups: "Groups",
+    otherGroups: "Other groups",
+    bracket: "Knock-out stage",
+    round: (name: string) => `Round ${name}`,
+    unknownSides: (names: string) => `These odds are a rough guess, made without any results for ${names}.`,
     lastResults: "Last results",
     none: "No results yet",
     standings: "Standings",

@@ -184,6 +184,12 @@ export const de: typeof strings = {
     down: "gefallen",
   },
   form: {
+    group: (name) => `Gruppe ${name}`,
+    groups: "Gruppen",
+    otherGroups: "Weitere Gruppen",
+    bracket: "K.-o.-Runde",
+    round: (name) => `Runde ${name}`,
+    unknownSides: (names) => `Diese Quoten sind grob geschätzt, ohne Ergebnisse von ${names}.`,
     lastResults: "Letzte Ergebnisse",
     none: "Noch keine Ergebnisse",
     standings: "Tabelle",

@@ -183,6 +183,12 @@ export const es: typeof strings = {
     down: "baja",
   },
   form: {
+    group: (name) => `Grupo ${name}`,
+    groups: "Grupos",
+    otherGroups: "Otros grupos",
+    bracket: "Eliminatorias",
+    round: (name) => `Ronda ${name}`,
+    unknownSides: (names) => `Estas cuotas son una estimación, hecha sin resultados de ${names}.`,
     lastResults: "Últimos resultados",
     none: "Aún no hay resultados",
     standings: "Clasificación",

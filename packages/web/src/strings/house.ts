@@ -204,6 +204,7 @@ export const house = {
       renameFixture: "Renamed a match",
       joinTeams: "Joined two teams",
       partTeam: "Parted two teams",
+      rateTeams: "Gave teams ratings",
       describeTeam: "Changed how a team is shown",
       setCompetition: "Joined or parted competitions",
       withdrawRunner: "Withdrew a runner",

@@ -183,6 +183,12 @@ export const it: typeof strings = {
     down: "in calo",
   },
   form: {
+    group: (name) => `Girone ${name}`,
+    groups: "Gironi",
+    otherGroups: "Altri gironi",
+    bracket: "Eliminazione diretta",
+    round: (name) => `Turno ${name}`,
+    unknownSides: (names) => `Queste quote sono una stima, fatta senza risultati di ${names}.`,
     lastResults: "Ultimi risultati",
     none: "Ancora nessun risultato",
     standings: "Classifica",

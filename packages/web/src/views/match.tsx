@@ -40,6 +40,7 @@ function Match({ fixture }: { fixture: Fixture }) {
   useTitle(fixture.name);
   const [mainId] = fixture.gameIds;
   const facts = factsText(fixture);
+  const unknown = fixture.guess?.unknownSides.map((side) => fixture.participants[side - 1] ?? "") ?? [];
   return (
     <article class="page match">
       <MatchBoard fixture={fixture} />
@@ -49,6 +50,11 @@ function Match({ fixture }: { fixture: Fixture }) {
         <p class="note">
           <Icon name="flag" />
           {facts}
+        </p>
+      )}
+      {unknown.length > 0 && (
+        <p class="quiet" data-testid="unknown-sides">
+          {strings.form.unknownSides(formatList(unknown))}
         </p>
       )}
       <OwnBets gameIds={fixture.gameIds} isMatch={sidesOf(fixture) !== undefined} />

@@ -92,6 +92,8 @@ export const NODE_ROUTES = [
   "POST /api/admin/model",
   "GET /api/offer",
   "GET /api/teams",
+  "GET /api/ratings",
+  "PUT /api/ratings",
   "PATCH /api/teams/{id}",
   "POST /api/teams/{id}/join",
   "POST /api/teams/{id}/part",

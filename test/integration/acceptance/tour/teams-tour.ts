@@ -16,6 +16,10 @@ export async function tourTeams({ admin, anyone, name: stop }: Stop): Promise<vo
   expect((await admin.send("PATCH", team, { shortName: "Port" })).body).toMatchObject({ shortName: "Port" });
   expect((await admin.post(`${team}/join`, alias)).body).toMatchObject({ name: home, aliases: [alias.name] });
   expect((await admin.post(`${team}/part`, alias)).body).toMatchObject({ name: alias.name });
+  const ratings = [{ name: home, points: 1650 }];
+  expect((await admin.put("/api/ratings", { ratings })).body).toEqual({ changed: true });
+  const { teams } = (await anyone.get("/api/ratings")).body as { teams: { name: string }[] };
+  expect(teams.find(({ name }) => name === home)).toMatchObject({ rating: { points: 1650 } });
   const sameAs = await firstId("competitions", competition);
   expect((await admin.put("/api/competitions", { ...alias, sameAs })).body).toMatchObject({ id: sameAs });
   expect((await anyone.get(`/api/fixtures/${await firstId("fixtures", home)}/form`)).body).toEqual({

@@ -22,6 +22,7 @@ import {
   setDesk,
   STOP,
 } from "../../state/tables/game-record.ts";
+import { endGuess } from "../../state/tables/guessed-prices.ts";
 import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import type { AuditFacts } from "../../views.ts";
 import { implausibleFault } from "../house/refused-prices.ts";
@@ -109,6 +110,7 @@ export function applyPrices(
   const marks = marksAfter(state, game, actor);
   const askedUntil = validMs === undefined ? NONE : state.at + validMs;
   const validity = validityOf(state, game, askedUntil, marks.byModel === true);
+  endGuess(state.fixtures, game);
   // The game opens first, so that the event of the new odds has their caps.
   if (game.status !== "open") {
     reopenGame(

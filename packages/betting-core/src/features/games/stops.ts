@@ -19,7 +19,7 @@ import {
 } from "../../state/tables/game-record.ts";
 import { SWEEP } from "../../state/tables/sweeps-table.ts";
 import type { GameStatus } from "../../views.ts";
-import { refusesGuess } from "../house/refused-prices.ts";
+import { refusesPricesOf } from "../house/refused-prices.ts";
 import { noteClosing } from "./note-closing.ts";
 
 const EVENTS = { open: "gameResumed", suspended: "gameSuspended", closed: "gameClosed" } as const;
@@ -100,7 +100,7 @@ export function holdOn(state: BookState, game: GameRecord): Hold | undefined {
   if (fixture === undefined) return undefined;
   if (hasEndedFor(fixture, game.desk?.kind as MarketKind)) return ENDED;
   if (isAllDecided(game)) return DECIDED;
-  if (game.desk?.byModel === true && refusesGuess(state, fixture.model)) return UNPRICED;
+  if (refusesPricesOf(state, fixture, game)) return UNPRICED;
   return isOutOfDate(state, game) ? STALE : undefined;
 }
 
@@ -133,9 +133,10 @@ function awaitsSweep(state: BookState, game: GameRecord): boolean {
   const { sweeps } = state;
   const fixture = state.fixtures.of(game);
   if ((fixture?.gameIds ?? [game.text.id]).some((id) => sweeps.isAhead(SWEEP.restore, id))) return true;
+  if (fixture !== undefined && refusesPricesOf(state, fixture, game)) return true;
   if (fixture?.model === undefined || game.desk?.byModel !== true) return false;
   const { id, model } = fixture;
-  return refusesGuess(state, model) || (hasThinGuess(model) && sweeps.isAhead(SWEEP.thinGuesses, id));
+  return hasThinGuess(model) && sweeps.isAhead(SWEEP.thinGuesses, id);
 }
 
 /** Whether the fixture's feed is silent, and neither the book nor a person has dealt with that. */

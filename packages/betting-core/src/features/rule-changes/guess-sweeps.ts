@@ -1,20 +1,21 @@
 // The markets that a model prices from a guess follow two of the book's rules.
 
-import { hasThinGuess, isGuessed } from "../../match-model/fixture-model.ts";
+import { hasThinGuess } from "../../match-model/fixture-model.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { type FixtureRecord, isOver } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
+import { hasGuessedModel } from "../../state/tables/guessed-prices.ts";
 import { SWEEP } from "../../state/tables/sweeps-table.ts";
 import { workOn } from "../freezes/failed-work.ts";
 import { followFixture } from "../games/follow-fixture.ts";
 import type { Sweep } from "../games/sweep.ts";
 
-/** Suspends the markets of guessed models, or opens them again, after the rule `refuseGuessedPrices` has changed. */
+/** Suspends the markets with guessed prices, or opens them again, after the rule `refuseGuessedPrices` has changed. */
 export const REFUSED_GUESSES: Sweep = {
   row: SWEEP.refusedGuesses,
   visit(state, id) {
     const fixture = state.fixtures.get(id) as FixtureRecord;
-    if (fixture.model === undefined || isOver(fixture) || !isGuessed(fixture.model)) return 0;
+    if (isOver(fixture) || (!hasGuessedModel(fixture) && fixture.guess === undefined)) return 0;
     return eachMarket(state, fixture, (market) => followFixture(state, market));
   },
 };

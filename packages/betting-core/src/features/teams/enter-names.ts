@@ -2,7 +2,7 @@
 
 import { SINCE } from "../../base/versions.ts";
 import { competitionKeyOf, type NameKey, teamKeyOf } from "../../markets/name-keys.ts";
-import { isPlaceholder } from "../../markets/placeholders.ts";
+import { isOnlyPlaceholder, isPlaceholder } from "../../markets/placeholders.ts";
 import { type Sport, sportOf } from "../../markets/sport.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
@@ -61,7 +61,8 @@ function enter(state: BookState, fixture: FixtureRecord, hints: readonly TeamHin
   if (hasSport(fixture)) addIfNew(competitions, sport, competition, competitionKeyOf(competition));
   // The runners of a race would fill the table, and have no matches to show.
   if (participants.length !== 2) return;
-  for (const name of participants.filter((each) => !isPlaceholder(each)))
+  const isUnknown = fixture.stage === "league" ? isOnlyPlaceholder : isPlaceholder;
+  for (const name of participants.filter((each) => !isUnknown(each)))
     addIfNew(teams, sport, name, teamKeyOf(name, competition));
   for (const [side, id] of teamIdsOf(state, fixture).entries()) {
     const team = teams.mainOf(id);

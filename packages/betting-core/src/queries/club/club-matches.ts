@@ -1,6 +1,8 @@
 // The matches of a book, as rounds need them.
 
-import { competitionKeyOf, seasonOf } from "../../markets/name-keys.ts";
+import { append } from "../../base/append.ts";
+import { seasonsOfStarts } from "../../markets/calendar.ts";
+import { competitionKeyOf, namedSeasonOf } from "../../markets/name-keys.ts";
 import { sportOf } from "../../markets/sport.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
@@ -32,17 +34,30 @@ export class ClubMatches {
       // An outright lasts for the whole season, and belongs to no round.
       .filter((fixture) => fixture.participants.length === 2 || sportOf(fixture) === "racing")
       .map((fixture) => this.#known.get(fixture) ?? this.#read(fixture));
-    return (this.#all = all);
+    return (this.#all = inOwnSeasons(all, fixtures));
   }
 
   #read(fixture: FixtureRecord): ClubMatch {
     const { id, competition, round, startsAt } = fixture;
     const key = competitionIdOf(this.#state, fixture) || competitionKeyOf(competition).key;
-    const competitionKey = `${key} ${seasonOf(fixture)}`;
+    const competitionKey = `${key} ${namedSeasonOf(fixture) ?? ""}`;
     const match = { id, competition, competitionKey, round, startsAt, state: stateOf(fixture) };
     this.#known.set(fixture, match);
     return match;
   }
+}
+
+/** Completes the keys that lack a season, so that a round of a summer league can reach across 1 July. */
+function inOwnSeasons(matches: readonly ClubMatch[], fixtures: BookState["fixtures"]): ClubMatch[] {
+  const starts = new Map<string, number[]>();
+  for (const { id, competitionKey, startsAt } of matches)
+    if (namedSeasonOf(fixtures.get(id) as FixtureRecord) === undefined)
+      append(starts, competitionKey, startsAt);
+  const calendars = new Map(Array.from(starts, ([key, list]) => [key, seasonsOfStarts(list)]));
+  return matches.map((match) => {
+    const season = calendars.get(match.competitionKey)?.get(match.startsAt);
+    return season === undefined ? match : { ...match, competitionKey: match.competitionKey + season };
+  });
 }
 
 function stateOf(fixture: FixtureRecord): ClubMatch["state"] {

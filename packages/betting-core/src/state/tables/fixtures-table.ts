@@ -55,6 +55,7 @@ export interface FixtureRecord {
   /** The clock has abandoned it after a postponement, so a new start under its `ref` makes a new fixture. */
   readonly lapsed?: true;
   readonly feed?: FeedMarks;
+  readonly guess?: GuessMarks;
   readonly tie?: Tie;
   /** Those of its markets that the tie grades. */
   readonly tieMarkets?: readonly GameId[];
@@ -76,6 +77,14 @@ export interface FixtureRecord {
   readonly noticedAt?: number;
   /** In a fixture of a tie: when it got its first result. */
   readonly endedAt?: number;
+}
+
+/** What the last import with guessed prices has set. */
+interface GuessMarks {
+  /** The sides, 1 or 2, of which it knew neither a result nor a rating. */
+  readonly unknownSides: readonly number[];
+  /** Its quoted markets that nobody else has priced since. */
+  readonly markets: readonly number[];
 }
 
 /** When a match really began. Unless it is offered in play, what was staked from then on is void. */

@@ -19,6 +19,8 @@ export interface NameRecord {
   readonly onlyIn?: number;
   readonly shortName?: string;
   readonly colours?: readonly string[];
+  /** Elo points that somebody has given the team. They count its matches up to `at`. */
+  readonly rating?: { readonly points: number; readonly at: number };
 }
 
 export const TEAMS: TableDeclaration = { tag: 90, section: 70, digestPart: "games" };

@@ -54,6 +54,13 @@ export const MATCH_MOVES: Moves = {
       reason,
     }),
   ],
+  rateTeams: [
+    0.2,
+    ({ dice }) => ({
+      sport: "football",
+      ratings: [{ name: `Aton ${dice.below(25)}`, points: dice.between(1000, 4500) }],
+    }),
+  ],
   describeTeam: [0.2, ({ dice }) => ({ teamId: dice.between(1, 6), shortName: dice.pick(["A", "B"]) })],
   setCompetition: [
     0.3,
@@ -165,6 +172,12 @@ function fixture(scene: Scene): Fields<"putFixture"> {
     ...(isModelled && { model: model(scene) }),
     ...scene.since(3, 30, { updatePrices: true }),
     ...scene.since(4, 6, { provisional: true }),
+    ...(scene.book.version >= 5 &&
+      number % 6 === 1 && {
+        stage: "knockOut",
+        neutral: true,
+        ...(!isModelled && { guess: { unknownSides: [2] } }),
+      }),
     ...scene.since(4, 30, {
       round: `Round ${dice.below(3)}`,
       source: { name: dice.pick(["one", "two"]), id: String(dice.below(3)) },

@@ -3,7 +3,17 @@ import { Type } from "typebox";
 import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Id, pageOf, Sport, Text } from "../../contract/scalars.ts";
-import { CompetitionAnswer, FormAnswer, Kit, NamesQuery, ShortName, TeamAnswer } from "./schemas.ts";
+import {
+  CompetitionAnswer,
+  FormAnswer,
+  Kit,
+  NamesQuery,
+  RatingsAnswer,
+  RatingsBody,
+  RatingsQuery,
+  ShortName,
+  TeamAnswer,
+} from "./schemas.ts";
 
 const read = { access: "anyone", shared: true } as const;
 const write = { access: "admin", scopes: [], staff: ["trader"], key: "optional" } as const;
@@ -24,14 +34,29 @@ export const TEAM_ROUTES = {
   },
   "GET /api/fixtures/:id/form": {
     ...read,
-    summary: "The last results of a match's sides, and the standings of its competition",
+    summary: "The last results of a match's sides, and the tables and the bracket of its season",
     description:
-      "Both count only the book's own results. Football has three points for a win, and other sports are " +
-      "sorted by wins less losses. Goal difference breaks a tie, and then the goals do. A competition of " +
+      "All count only the book's own results. A table has the points of its sport, or is " +
+      "sorted by wins less losses. Goal difference breaks a tie, and then the goals do. A league of " +
       "more than 64 teams has no standings.",
     params: IdParams,
     query: ReadQuery,
     answer: FormAnswer,
+  },
+  "GET /api/ratings": {
+    ...read,
+    summary: "The given ratings and the results of a sport, from which imports and feeds guess prices",
+    query: RatingsQuery,
+    answer: RatingsAnswer,
+  },
+  "PUT /api/ratings": {
+    ...write,
+    summary: "Gives teams ratings",
+    description:
+      "A new name becomes a team. Guessed prices follow with the next import, or the next round of their feed.",
+    body: RatingsBody,
+    answer: closed({ changed: Type.Boolean() }),
+    secondPerson: null,
   },
   "PATCH /api/teams/:id": {
     ...ofTeam,

@@ -1,8 +1,9 @@
 // The handlers of the routes in `contract.ts`.
 
-import type { CompetitionView, TeamView } from "@quorumbook/betting-core";
+import type { BracketRound, CompetitionView, RatedTeam, TeamView } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
 import { unchanged } from "../../contract/unchanged.ts";
+import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { refused } from "../../http/route-steps.ts";
@@ -28,12 +29,34 @@ export function teamRoutes(app: App, services: Services): void {
     "GET /api/fixtures/:id/form"({ params: { id: fixtureId } }) {
       const form = machine.book.form(fixtureId);
       if (form === undefined) throw refused({ code: "fixture_not_found", fixtureId });
+      const { lastResults, bracket, ...tables } = form;
       return {
-        lastResults: form.lastResults.map((results) =>
+        lastResults: lastResults.map((results) =>
           results.map((result) => ({ ...unchanged(result), startsAt: timeToWire(result.startsAt) })),
         ),
-        standings: unchanged(form.standings),
+        ...unchanged(tables),
+        ...(bracket && { bracket: bracket.map(roundAnswer) }),
       };
+    },
+    "GET /api/ratings"({ query: { sport = "football" } }) {
+      const { teams, results } = machine.book.knownResults(sport);
+      return {
+        teams: teams.map(ratedAnswer),
+        results: Array.from(results, (result) => ({
+          ...unchanged(result),
+          startsAt: timeToWire(result.startsAt),
+        })),
+      };
+    },
+    async "PUT /api/ratings"({ body: { sport = "football", ratings } }, { submit }) {
+      const { changed } = await submit("rateTeams", {
+        sport,
+        ratings: ratings.map(({ at, ...rating }, place) => ({
+          ...rating,
+          ...(at !== undefined && { at: wireTime(at, `/ratings/${place}/at`) }),
+        })),
+      });
+      return { changed };
     },
     async "PATCH /api/teams/:id"({ params, body }, { submit }) {
       await submit("describeTeam", { teamId: params.id, ...body });
@@ -52,4 +75,18 @@ export function teamRoutes(app: App, services: Services): void {
       return unchanged(machine.book.competitionOf(sport, body.name) as CompetitionView);
     },
   });
+}
+
+function roundAnswer({ ties, ...round }: BracketRound) {
+  return {
+    ...round,
+    ties: ties.map(({ matches, ...tie }) => ({
+      ...unchanged(tie),
+      matches: matches.map((match) => ({ ...unchanged(match), startsAt: timeToWire(match.startsAt) })),
+    })),
+  };
+}
+
+function ratedAnswer({ rating, ...team }: RatedTeam) {
+  return { ...unchanged(team), ...(rating && { rating: { ...rating, at: timeToWire(rating.at) } }) };
 }

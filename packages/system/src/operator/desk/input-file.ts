@@ -85,9 +85,7 @@ export async function withListing(
   { zone, dates, competition, sport, team, column, title, forget }: FileFlags,
   work: (listing: Listing, remember: () => void) => Promise<void>,
 ): Promise<void> {
-  try {
-    // One byte more than a file may have is enough to refuse it.
-    const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
+  await withBytes(file, async (bytes) => {
     const options = { name: basename(file), zone, overrideZone: true, dateOrder: dates, competition, sport };
     const knownForms = forget ? [] : readKnownForms(context.env);
     const listing = await readSourceFile(bytes, {
@@ -100,7 +98,15 @@ export async function withListing(
     const remember = (): void => {
       if (listing.form && (column ?? title ?? forget)) rememberForm(context, listing.form);
     };
-    await withBookErrors(work(listing, remember));
+    await work(listing, remember);
+  });
+}
+
+/** Reads a file, and works with its bytes. Errors in the file name it. */
+export async function withBytes(file: string, work: (bytes: Uint8Array) => Promise<void>): Promise<void> {
+  try {
+    // One byte more than a file may have is enough to refuse it.
+    await withBookErrors(work(await buffer(createReadStream(file, { end: FILE_BYTES_MAX }))));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const message = [`${file}: ${error.message}`, ...adviceOn(error)].join(". ");

@@ -6,6 +6,7 @@ import { table } from "../../lib/table.ts";
 import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { printable } from "./format-report.ts";
+import { ratingsCommand } from "./ratings-command.ts";
 
 interface TeamOptions {
   readonly shortName?: string;
@@ -87,6 +88,7 @@ export function teamCommands(program: Command, onDesk: OnDesk, sports: readonly 
       .addHelpText("after", COMPETITION_EXAMPLE),
     nameCompetition,
   );
+  ratingsCommand(program, onDesk, sports);
 }
 
 async function changeTeam({ desk, output }: Context, name: string, options: TeamOptions): Promise<void> {

@@ -7,17 +7,18 @@ import { shortNameOf } from "../../format/play.ts";
 import { strings } from "../../strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Crest } from "../look/crest.tsx";
+import { Bracket } from "./bracket.tsx";
 
 const RESULTS = ["won", "drawn", "lost"] as const;
 
-/** Both sides' last results, and the standings. It is last on the page, so that its arrival moves no price. */
+/** Both sides' last results, the tables and the bracket. It is last on the page, so that its arrival moves no price. */
 export function MatchForm({ fixture }: { fixture: Fixture }) {
   const { id, competitionId } = fixture;
   const results = useComputed(() =>
     fixtures.all.value
       .flatMap(({ facts, ...one }) =>
         one.competitionId === competitionId && facts?.state === "final"
-          ? `${one.id} ${facts.score?.join()}`
+          ? `${one.id} ${JSON.stringify(facts)}`
           : [],
       )
       .join(),
@@ -27,6 +28,10 @@ export function MatchForm({ fixture }: { fixture: Fixture }) {
     [id, results],
   );
   if (!form) return null;
+  const { groups = [], bracket, season = fixture.season } = form;
+  const own = groups.find(({ name }) => name === fixture.group);
+  const others = groups.filter((group) => group !== own);
+  const rows = own?.standings ?? form.standings;
   const words = strings.form;
   return (
     <>
@@ -43,7 +48,25 @@ export function MatchForm({ fixture }: { fixture: Fixture }) {
           ))}
         </section>
       )}
-      {form.standings.length > 0 && <Standings rows={form.standings} fixture={fixture} />}
+      {rows.length > 0 && (
+        <section class="panel standings" data-testid="standings">
+          <h2>
+            {own ? words.group(own.name) : words.standings} <small class="quiet">{season}</small>
+          </h2>
+          <Standings rows={rows} fixture={fixture} caption={words.counted} />
+        </section>
+      )}
+      {bracket && <Bracket rounds={bracket} fixtureId={id} />}
+      {others.length > 0 && (
+        <details class="panel standings group-tables" data-testid="groups">
+          <summary>{own ? words.otherGroups : words.groups}</summary>
+          <div>
+            {others.map(({ name, standings }) => (
+              <Standings key={name} rows={standings} fixture={fixture} caption={words.group(name)} />
+            ))}
+          </div>
+        </details>
+      )}
     </>
   );
 }
@@ -52,7 +75,7 @@ function LastResults({ results }: { results: Form["lastResults"][number] }) {
   const words = strings.form;
   return (
     <ol>
-      {results.map(({ fixtureId, opponent, isHome, score, result }) => (
+      {results.map(({ fixtureId, opponent, isHome, neutral, score, result }) => (
         <li key={fixtureId}>
           <a href={`/matches/${fixtureId}`}>
             <b class={`form-mark ${result}`}>
@@ -64,7 +87,7 @@ function LastResults({ results }: { results: Form["lastResults"][number] }) {
             <span class="cut" title={opponent.name}>
               {opponent.shortName}
             </span>{" "}
-            <small>{isHome ? words.home : words.away}</small>
+            <small>{neutral ? "" : isHome ? words.home : words.away}</small>
           </a>
         </li>
       ))}
@@ -72,61 +95,64 @@ function LastResults({ results }: { results: Form["lastResults"][number] }) {
   );
 }
 
-function Standings({ rows, fixture }: { rows: Form["standings"]; fixture: Fixture }) {
+function Standings({
+  rows,
+  fixture,
+  caption,
+}: {
+  rows: Form["standings"];
+  fixture: Fixture;
+  caption: string;
+}) {
   const words = strings.form;
   const hasPoints = rows[0]?.points !== undefined;
   const results = RESULTS.filter(
     (result) => hasPoints || result !== "drawn" || rows.some(({ drawn }) => drawn > 0),
   );
   return (
-    <section class="panel standings" data-testid="standings">
-      <h2>
-        {words.standings} <small class="quiet">{fixture.season}</small>
-      </h2>
-      <table>
-        <caption>{words.counted}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{words.team}</th>
-            <th scope="col">
-              <Short text={words.playedShort} long={words.played} />
+    <table>
+      <caption>{caption}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{words.team}</th>
+          <th scope="col">
+            <Short text={words.playedShort} long={words.played} />
+          </th>
+          {results.map((result) => (
+            <th key={result} scope="col">
+              <Short text={words.letters[result]} long={words.results[result]} />
             </th>
+          ))}
+          <th scope="col">{hasPoints ? words.goals : "+:−"}</th>
+          {hasPoints && (
+            <th scope="col">
+              <Short text={words.pointsShort} long={words.points} />
+            </th>
+          )}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ team, points, ...row }, place) => (
+          <tr key={team.id} class={fixture.teams?.some(({ id }) => id === team.id) ? "playing" : undefined}>
+            <th scope="row" title={team.name}>
+              <span>
+                <small>{place + 1}</small> <Crest {...team} /> <span class="cut">{team.shortName}</span>
+              </span>
+            </th>
+            <td>{row.won + row.drawn + row.lost}</td>
             {results.map((result) => (
-              <th key={result} scope="col">
-                <Short text={words.letters[result]} long={words.results[result]} />
-              </th>
+              <td key={result}>{row[result]}</td>
             ))}
-            <th scope="col">{hasPoints ? words.goals : "+:−"}</th>
+            <td>{`${row.scored}:${row.conceded}`}</td>
             {hasPoints && (
-              <th scope="col">
-                <Short text={words.pointsShort} long={words.points} />
-              </th>
+              <td>
+                <b>{points}</b>
+              </td>
             )}
           </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ team, points, ...row }, place) => (
-            <tr key={team.id} class={fixture.teams?.some(({ id }) => id === team.id) ? "playing" : undefined}>
-              <th scope="row" title={team.name}>
-                <span>
-                  <small>{place + 1}</small> <Crest {...team} /> <span class="cut">{team.shortName}</span>
-                </span>
-              </th>
-              <td>{row.won + row.drawn + row.lost}</td>
-              {results.map((result) => (
-                <td key={result}>{row[result]}</td>
-              ))}
-              <td>{`${row.scored}:${row.conceded}`}</td>
-              {hasPoints && (
-                <td>
-                  <b>{points}</b>
-                </td>
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+        ))}
+      </tbody>
+    </table>
   );
 }
 

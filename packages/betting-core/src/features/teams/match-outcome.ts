@@ -1,0 +1,27 @@
+// How a match ended for one of its sides.
+
+import { present } from "../../base/present.ts";
+import { lastScore, type Score } from "../../markets/facts.ts";
+import { SPORT, sportOf } from "../../markets/sport.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import type { LastResult } from "./form.ts";
+
+/** Where draws are usual, a match that a shoot-out decides is one. In other sports the winner has won. */
+export function outcomeOf(
+  match: FixtureRecord,
+  side: number,
+): Pick<LastResult, "score" | "result"> | undefined {
+  if (match.facts?.state !== "final") return undefined;
+  const { order: [first] = [], winner = first?.length === 1 ? first[0] : undefined } = match.facts;
+  const sport = SPORT[sportOf(match)];
+  const goals = lastScore(match.facts);
+  const score: Score | undefined = side === 0 ? goals : goals && [goals[1], goals[0]];
+  const named = winner === undefined ? first && "drawn" : winner === side + 1 ? "won" : "lost";
+  const counted = score === undefined || sport.score.decidedBy === "winner" ? undefined : resultOf(score);
+  const result = sport.draws === "usual" ? (counted ?? named) : (named ?? counted);
+  return result && { ...present("score", score), result };
+}
+
+function resultOf([own, other]: Score): LastResult["result"] {
+  return own === other ? "drawn" : own > other ? "won" : "lost";
+}

@@ -1,0 +1,37 @@
+// The matches of a competition after which a side is out.
+import { areWhole, type Groups } from "./groups.ts";
+import { namedStageOf } from "./labels.ts";
+import { type Meeting, pairsOf, sidesOf } from "./meeting.ts";
+import { slotPatternOf } from "./slots.ts";
+
+export function knockOutsOf(meetings: readonly Meeting[], groups: Groups): Set<Meeting> {
+  const grouped = new Set([...groups.values()].flat());
+  const groupsEnd = areWhole([...groups.values()])
+    ? meetings.findLast((one) => grouped.has(one))?.at
+    : undefined;
+  const isCup = groups.size === 0 && isCupPlan(meetings);
+  const likely = meetings.filter((meeting) => {
+    const named = namedStageOf(meeting.match);
+    if (grouped.has(meeting) || named === "league") return false;
+    return named === "knockOut" || isCup || meeting.at > (groupsEnd ?? Infinity);
+  });
+  // Even with a match for third place, a knock-out stage has no more pairs than sides. A league has.
+  const rounds = [...Map.groupBy(likely, ({ match }) => match.round ?? match.stageName).values()];
+  return new Set(rounds.filter((round) => pairsOf(round) <= sidesOf(round).size).flat());
+}
+
+/** A whole cup has one tie less than it has teams, and perhaps a match for third place. Its rounds need no names. */
+function isCupPlan(meetings: readonly Meeting[]): boolean {
+  const last = meetings.at(-1);
+  const opening = meetings.slice(0, Math.floor((meetings.length + 1) / 2));
+  // In one club's calendar, each match brings one new side too.
+  if (last === undefined || meetings.length < 3 || sidesOf(meetings.slice(0, 2)).size < 4) return false;
+  const isToBeNamed = last.match.participants.every((name) => slotPatternOf(name) !== undefined);
+  const patterns = new Set(opening.flatMap(({ match }) => match.participants.map(slotPatternOf)));
+  const isTeam = (name: string): boolean =>
+    slotPatternOf(name) === undefined || patterns.has(slotPatternOf(name));
+  const teams = new Set(meetings.flatMap(({ match }) => match.participants.filter(isTeam)));
+  const hasFinal =
+    namedStageOf(last.match) === "knockOut" || (isToBeNamed && !last.match.participants.some(isTeam));
+  return hasFinal && [0, 1].includes(teams.size - pairsOf(meetings));
+}

@@ -1,0 +1,63 @@
+// Gives each match of a listing its place in its competition: see docs/guides/competitions.md.
+import { isPlaceholder } from "@quorumbook/betting-core/internal";
+import type { Listing, Match } from "../match.ts";
+import { areWhole, groupsOf } from "./groups.ts";
+import { knockOutsOf } from "./knock-outs.ts";
+import { namedGroupOf, namedStageOf, stageIn } from "./labels.ts";
+import { type Meeting, meetingsOf, roundRobinsOf } from "./meeting.ts";
+import { unknownSidesOf } from "./unknown-sides.ts";
+
+/** Groups that meet once within so short a time play in one place. A World Cup takes 39 days. */
+const TOURNAMENT_MS = 56 * 86_400_000;
+
+export function withShape(listing: Listing, now: number): Listing {
+  const { origin, matches } = listing;
+  if (origin === "own") return { ...listing, matches: matches.map(asWritten) };
+  const seasons = Map.groupBy(matches, ({ competition, season }) => `${competition}\n${season}`);
+  const shaped = new Map([...seasons.values()].flatMap((season) => shapesOf(meetingsOf(season), now)));
+  const asOther = (match: Match): Match => ({
+    ...match,
+    hasUnknownSide: match.participants.some(isPlaceholder),
+  });
+  return { ...listing, matches: matches.map((match) => shaped.get(match) ?? asOther(match)) };
+}
+
+function asWritten(match: Match): Match {
+  if (match.participants.length !== 2) return match;
+  const stage = match.stageName === "series" ? "series" : stageIn(match.stageName);
+  return { ...match, stage, group: match.group && namedGroupOf(match) };
+}
+
+function shapesOf(meetings: readonly Meeting[], now: number): (readonly [Match, Match])[] {
+  const groups = groupsOf(meetings);
+  const groupOf = new Map(
+    [...groups].flatMap(([name, own]) => own.map((meeting) => [meeting, name] as const)),
+  );
+  const knockOuts = knockOutsOf(meetings, groups);
+  const unknown = unknownSidesOf(meetings, groups, knockOuts, now);
+  const isInOnePlace =
+    areWhole([...groups.values()]) &&
+    [...groups.values()].every((group) => roundRobinsOf(group) === 1) &&
+    (meetings.at(-1)?.at ?? 0) - (meetings[0]?.at ?? 0) <= TOURNAMENT_MS;
+  return meetings.map((meeting) => {
+    const { match, sides } = meeting;
+    const group = groupOf.get(meeting);
+    // The book takes a match without a stage for one of a league, but makes a team of `3A` only where it is told so.
+    const isLeague =
+      group !== undefined ||
+      (match.stageName !== undefined && namedStageOf(match) === "league") ||
+      match.participants.some(isPlaceholder);
+    const shaped: Match = {
+      ...match,
+      group,
+      ...(isLeague && { stage: "league" }),
+      ...(knockOuts.has(meeting) && {
+        stage: "knockOut",
+        round: match.round ?? match.stageName ?? match.group,
+      }),
+      isNeutral: match.isNeutral ?? (isInOnePlace || undefined),
+      hasUnknownSide: sides.some((side) => unknown.has(side)),
+    };
+    return [match, shaped];
+  });
+}

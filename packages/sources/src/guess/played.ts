@@ -2,6 +2,7 @@
 import { competitionKeyOf, SPORT, teamKeyOf } from "@quorumbook/betting-core/internal";
 import type { Listing, Match, Sport } from "../match.ts";
 import { NO_COMPETITION } from "../pairing/row.ts";
+import { isBlank } from "../sports/in-sport.ts";
 import type { Played } from "./elo.ts";
 
 export function sportOfMatch({ sport }: Match): Sport {
@@ -27,10 +28,11 @@ export function playedIn(listing: Listing, sport: Sport): (Played & { readonly m
     const score = result.sets ?? result.scoreAfterOvertime ?? result.score;
     const isCounted = score !== undefined && SPORT[sport].score.decidedBy !== "winner";
     const byScore = isCounted ? (Math.sign(score[0] - score[1]) + 1) / 2 : undefined;
-    const byWinner = result.order?.[0]?.length === 2 ? 0.5 : result.winner && 2 - result.winner;
+    const byWinner = result.isDrawn === true ? 0.5 : result.winner && 2 - result.winner;
     // Where draws are usual, a shoot-out follows one.
     const share = SPORT[sport].draws === "usual" ? (byScore ?? byWinner) : (byWinner ?? byScore);
-    if (share === undefined || hasUnknownSide || sportOfMatch(match) !== sport) return [];
+    if (share === undefined || hasUnknownSide || isBlank(result, sport) || sportOfMatch(match) !== sport)
+      return [];
     const competition = competitionKeyOf(titleOf(match, listing)).key;
     return { match, at: start.at, sides: sideKeysOf(match, listing), competition, share, score, isNeutral };
   });

@@ -1,5 +1,5 @@
 // `quorumbook ratings`: see docs/guides/competitions.md.
-import { type Command, Option } from "commander";
+import type { Command } from "commander";
 import { RATINGS_MAX, teamKeyOf } from "@quorumbook/betting-core/internal";
 import { someOf } from "@quorumbook/server-kit/text";
 import {
@@ -20,21 +20,20 @@ type Options = PreviewOptions & FileFlags & { readonly sport: Sport };
 const SHOWN = 10;
 const EXAMPLE = `
 The file is a table with the columns team and rating, or any file of results that "quorumbook scores" reads.
-A rating is in Elo points. A team without one begins at 1500.
+It needs --sport. A rating is in Elo points. A team without one begins at 1500.
   quorumbook ratings last-season.csv --sport handball`;
 
-export function ratingsCommand(program: Command, onDesk: OnDesk, sports: readonly string[]): void {
+export function ratingsCommand(program: Command, onDesk: OnDesk): void {
   onDesk(
     withFileFlags(withPreview(program.command("ratings")))
       .description("tell the book how strong teams are, for guessed prices")
       .argument("<file>", "ratings, or past results")
-      .addOption(
-        new Option("--sport <sport>", "the sport of the teams").choices(sports).makeOptionMandatory(),
-      )
       .option("--competition <name>", "needed for women's and youth sides, if the file does not name it")
       .addHelpText("after", EXAMPLE),
-    (context, file: string, options: Options) =>
+    (context, file: string, flags: PreviewOptions & FileFlags) =>
       withBytes(file, async (bytes) => {
+        if (flags.sport === undefined) throw new CommandError("give --sport, such as --sport football");
+        const options = { ...flags, sport: flags.sport };
         const given = await readRatingsTable(bytes, options.competition);
         if (given !== undefined) return giveRatings(context, given, options);
         // Only the order of the results counts, so their zone does not.

@@ -88,7 +88,7 @@ export function teamCommands(program: Command, onDesk: OnDesk, sports: readonly 
       .addHelpText("after", COMPETITION_EXAMPLE),
     nameCompetition,
   );
-  ratingsCommand(program, onDesk, sports);
+  ratingsCommand(program, onDesk);
 }
 
 async function changeTeam({ desk, output }: Context, name: string, options: TeamOptions): Promise<void> {

@@ -22,6 +22,14 @@ for (const release of releasesWith("commands.json")) {
 // These seeds begin at the newest version, have corrections, and forget nothing.
 for (let seed = 6; ; seed += 420) {
   const life = new Life(seed, new Set());
+  // By chance alone, each new command would make such a life several times rarer.
+  life.wanted = lackingIn([], BOOK_VERSION);
+  const { onEntry } = life.replicas;
+  life.replicas.onEntry = (sent, applied) => {
+    onEntry(sent, applied);
+    if (applied.outcome.status === "accepted")
+      life.wanted = lackingIn([sent], BOOK_VERSION).filter((type) => life.wanted.includes(type));
+  };
   await life.live(1_000);
   const { entries } = life.replicas;
   const { book, accepted } = replay(entries, BOOK_VERSION);

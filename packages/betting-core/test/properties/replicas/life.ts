@@ -23,9 +23,12 @@ const BY_HAND = new Set(["settleGame", "resettleGame", "voidGame"]);
 
 export class Life {
   readonly replicas: ReplicaSet;
+  /** These commands come much more often than usual. */
+  wanted: readonly string[] = [];
   readonly #dice: Dice;
   readonly #scene: Scene;
   readonly #moves: [number, () => Command][];
+  readonly #typesOfMoves: readonly string[];
   readonly #met: Set<string>;
   readonly #restoreShare: number;
   readonly #forgets: boolean;
@@ -56,6 +59,7 @@ export class Life {
       ...(this.#isClub && POINTS_MOVES),
       ...(!this.#scene.isClean && CORRECTIONS),
     };
+    this.#typesOfMoves = Object.keys(moves);
     this.#moves = Object.entries(moves).map(([type, [weight, fields]]) => [
       weight,
       () => command(type as CommandType, fields(this.#scene)),
@@ -177,6 +181,8 @@ export class Life {
   /** A move, a repeat of an earlier command, or one that is invented from a layout, with edge values. */
   #nextCommand(): Command {
     const dice = this.#dice;
+    const wanted = this.wanted.flatMap((type) => this.#moves[this.#typesOfMoves.indexOf(type)]?.[1] ?? []);
+    if (wanted.length > 0 && dice.percent(25)) return dice.pick(wanted)();
     if (this.#sent.length > 0 && dice.percent(8))
       return dice.pick(this.#sent.slice(dice.pick([0, -15, -15])));
     const type = dice.pick(COMMAND_TYPES);

@@ -7,6 +7,7 @@ export { PROBLEM_FACTS } from "./http/open-api.ts";
 export { PROBLEMS } from "./http/problem.ts";
 export { createPasswordHasher } from "./passwords/password-hasher.ts";
 export { replaceKeysNow, rotateKeys, describeRotation } from "./rotate-keys.ts";
+export { listAccess } from "./rotation/staff.ts";
 export { SCOPES } from "./keys/program-key.ts";
 export { makeKey, makeResetLink, resetPasskeys, setDisabled } from "./server-commands.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";

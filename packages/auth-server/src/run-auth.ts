@@ -17,6 +17,7 @@ export async function runAuth(
     config: { ...config, misspelt },
     logger: { level: config.logLevel, stream: output },
     onFatal,
+    awaitsSecret: env["QUORUMBOOK_IN_CLUSTER"] === "1",
     onWait: (error) => say(`auth-server: waiting for the database: ${error.message}\n`),
   });
   for (const { text } of misspelt) server.app.log.warn(text);

@@ -1,5 +1,6 @@
 // The composition root: creates all parts of the server, and closes them in reverse order.
-import { ConfigError, Jobs } from "@quorumbook/server-kit";
+import { setTimeout as pause } from "node:timers/promises";
+import { type AccountsSecrets, ConfigError, Jobs, readAccountsSecrets } from "@quorumbook/server-kit";
 import type { FastifyServerOptions } from "fastify";
 import type { Accounts } from "./accounts/accounts.ts";
 import { ensureFirstAdmin } from "./accounts/first-admin.ts";
@@ -10,6 +11,8 @@ import type { AuthConfig } from "./config.ts";
 import type { Server } from "./http/fastify-types.ts";
 import { createServices } from "./http/services.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
+import { cookieSecretsAt } from "./rotation/cookie-secrets.ts";
+import { followRotation } from "./rotation/follow-rotation.ts";
 import { openJournal } from "./storage/journal/batches.ts";
 import { openDatabase } from "./storage/open-database.ts";
 import { openKeyRing } from "./tokens/key-ring.ts";
@@ -19,6 +22,8 @@ import { wallClock } from "./units.ts";
 /** How often the keys are read. A leaked key must stop working quickly. */
 const KEYS_REREAD_MS = 1_000;
 
+const SECRET_RETRY_MS = 1_000;
+
 export interface ServerOptions {
   readonly config: AuthConfig;
   readonly logger: FastifyServerOptions["logger"];
@@ -26,6 +31,8 @@ export interface ServerOptions {
   readonly onFatal: (error: Error) => void;
   /** Called each time the database is unavailable during the start. */
   readonly onWait?: (error: Error) => void;
+  /** A machine of a cluster may have missed a rotation. Its server then waits for the new secret instead of failing. */
+  readonly awaitsSecret?: boolean;
 }
 
 export interface AuthServer {
@@ -43,10 +50,19 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
   try {
     await openJournal(database, clock());
     const keyRing = await openKeyRing(config, database);
-    const keys = await keyRing.read();
+    let rotated: AccountsSecrets | undefined;
+    const readKeys = async () => {
+      rotated = readAccountsSecrets(config.dataDir);
+      await followRotation({ database, ring: keyRing, dataDir: config.dataDir }, rotated);
+      return await keyRing.read();
+    };
+    const [keys, deviceSecret] = await untilSecretFits(
+      async () => [await readKeys(), await keyRing.deviceSecret()] as const,
+      options,
+    );
     const hasher = await createPasswordHasher();
-    const deviceSecret = await keyRing.deviceSecret();
-    const services = createServices({ config, database, keys, deviceSecret, hasher, clock });
+    const cookieSecrets = () => cookieSecretsAt(deviceSecret, rotated, clock());
+    const services = createServices({ config, database, keys, deviceSecret, cookieSecrets, hasher, clock });
     const beforeServing = async (): Promise<void> => {
       const username = await makeFirstAdmin(services.accounts, config.admin);
       if (username !== undefined) app.log.info({ username }, "made the first admin");
@@ -62,7 +78,7 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
     }
 
     const rereadKeys = async () => {
-      const found = await keyRing.read();
+      const found = await readKeys();
       const alive = new Set(publishedKeysAt(found, clock(), config.accessLifetime * 1000));
       services.accessTokens.replaceKeys([...alive]);
       const dead = found.filter((key) => !alive.has(key));
@@ -88,6 +104,26 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
   } catch (error) {
     await database.close();
     throw error;
+  }
+}
+
+async function untilSecretFits<Keys>(
+  read: () => Promise<Keys>,
+  { awaitsSecret, onWait }: ServerOptions,
+): Promise<Keys> {
+  for (let tries = 0; ; tries += 1) {
+    try {
+      return await read();
+    } catch (error) {
+      if (awaitsSecret !== true || !(error instanceof ConfigError)) throw error;
+      if (tries === 0)
+        onWait?.(
+          new Error(
+            "this machine's secret does not open the signing keys. After a rotation, another member must run and send the new one",
+          ),
+        );
+      await pause(SECRET_RETRY_MS);
+    }
   }
 }
 

@@ -2,7 +2,7 @@
 // touches `process.env`, so what a node depends on is on this page.
 import type { KeyObject } from "node:crypto";
 import { join } from "node:path";
-import type { ArchivePolicy, RulesChange } from "@quorumbook/betting-core";
+import type { ArchivePolicy, RetiredKey, RulesChange } from "@quorumbook/betting-core";
 import {
   CLOCK_WAIT,
   ConfigError,
@@ -25,7 +25,7 @@ import type { ArchiveSettings } from "./archive/node-archive.ts";
 import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
 import { readRules } from "./features/house/rules-change.ts";
-import { originIn, receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
+import { originIn, receiptKeyFor, receiptKeyOf, retiredIn } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
 
 /** The configuration of a game node. */
@@ -59,6 +59,7 @@ export interface NodeConfig {
   readonly saleGainMax: number | undefined;
   /** This key signs checkpoints of the history. It is the same on every node. */
   readonly receiptKey: KeyObject;
+  readonly retiredReceiptKeys?: readonly RetiredKey[] | undefined;
   /** Checkpoints carry this name. By default, it is made from the cluster's id. */
   readonly receiptOrigin?: string | undefined;
   readonly backup?: BackupSettings;
@@ -174,6 +175,11 @@ export const VARIABLES: Variables = [
     "",
     "PEM file: the cluster's private Ed25519 key for [receipts](docs/rules/receipts.md); if unset, it is derived from the cluster's secret",
   ],
+  [
+    "QUORUMBOOK_SECRETS_FILE",
+    "",
+    "set by `quorumbook start`: the file through which [rotate-secrets](docs/operate/secrets.md) replaces the cluster's secret and that key",
+  ],
   ...BACKUP_VARIABLES,
   CLOCK_WAIT,
   [
@@ -258,7 +264,7 @@ export function readConfig(env: Environment): NodeConfig {
     ),
     saleGainMax: readSaleGainMax(optional(env, "QUORUMBOOK_SALE_GAIN_MAX")),
     receiptKey: readReceiptKey(env),
-    receiptOrigin: readReceiptOrigin(optional(env, "QUORUMBOOK_RECEIPT_KEY")),
+    ...readKeyHistory(optional(env, "QUORUMBOOK_RECEIPT_KEY")),
     backup: readBackupSettings(env),
     raftTls: readRaftTls(env),
     nats,
@@ -373,8 +379,10 @@ function readReceiptKey(env: Environment): KeyObject {
   }
 }
 
-function readReceiptOrigin(path: string): string | undefined {
-  return path === "" ? undefined : originIn(readPemFile("QUORUMBOOK_RECEIPT_KEY", path));
+function readKeyHistory(path: string): Pick<NodeConfig, "receiptOrigin" | "retiredReceiptKeys"> {
+  if (path === "") return { receiptOrigin: undefined };
+  const pem = readPemFile("QUORUMBOOK_RECEIPT_KEY", path);
+  return { receiptOrigin: originIn(pem), retiredReceiptKeys: retiredIn(pem) };
 }
 
 /** All three files must be named, or none. The transport checks their contents. */

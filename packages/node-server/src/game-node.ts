@@ -1,7 +1,7 @@
 // A game node put together: machine, log, gateway, routes, sockets. `main.ts` gives it a replicated log and the
 // real clock; tests a log in memory.
 import type { KeyObject } from "node:crypto";
-import type { RulesChange } from "@quorumbook/betting-core";
+import type { RetiredKey, RulesChange } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { askTimeService, clientAddressBy, isSynchronized, Jobs } from "@quorumbook/server-kit";
 import { ArchiveAccess } from "./archive/archive-access.ts";
@@ -34,7 +34,7 @@ import { asksForReports, encodeReports, PeerReporter } from "./peer-reports.ts";
 import { peerUrls } from "./peer-urls.ts";
 import { startHashing } from "./receipts/hash-history.ts";
 import { Notary, originOf } from "./receipts/notary.ts";
-import { receiptKeyFile } from "./receipts/receipt-key.ts";
+import { publicKeyIn, receiptKeyFile } from "./receipts/receipt-key.ts";
 import { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import { watchBookId } from "./replication/book/book-id.ts";
 import { watchBookTime } from "./replication/book/book-time.ts";
@@ -81,6 +81,7 @@ export interface GameNodeOptions<Log extends ReplicatedLog> extends CredentialsO
   readonly restoreNote?: RestoreNote | undefined;
   /** This private Ed25519 key signs checkpoints of the history. */
   readonly receiptKey: KeyObject;
+  readonly retiredReceiptKeys?: readonly RetiredKey[] | undefined;
   /** Checkpoints carry this name. By default, it is made from the cluster's id. */
   readonly receiptOrigin?: string | undefined;
   readonly backup?: BackupSettings;
@@ -99,11 +100,15 @@ export interface GameNodeOptions<Log extends ReplicatedLog> extends CredentialsO
   readonly onFatal: (error: unknown) => void;
 }
 
+type NodeKeys = Pick<GameNodeOptions<ReplicatedLog>, "memberKey" | "receiptKey" | "retiredReceiptKeys">;
+
 export interface GameNode<Log extends ReplicatedLog = ReplicatedLog> {
   readonly app: App;
   readonly log: Log;
   readonly services: Services;
   readonly broadcaster: Broadcaster;
+  /** Uses these keys from now on. */
+  replaceKeys(keys: NodeKeys): void;
   /** Starts to listen; returns the port. */
   listen(host: string, port: number): Promise<number>;
   /** Stops in good order: no new connections, sockets closed with 1001, leadership handed over. */
@@ -196,14 +201,22 @@ export async function createGameNode<Log extends ReplicatedLog>(
     onChange: (now) => logger.info({ readiness: now }, "readiness changed"),
   });
   const origin = options.receiptOrigin ?? originOf(options.clusterId);
+  let keys: NodeKeys = options;
   const secrets = new Secrets(
     options.backup?.publicKeys ?? [],
-    () => ({ clusterId: options.clusterId, receiptKey: receiptKeyFile(options.receiptKey, origin) }),
+    () => ({
+      clusterId: options.clusterId,
+      receiptKey: receiptKeyFile(keys.receiptKey, origin, keys.retiredReceiptKeys),
+    }),
     options.revocationsUrl ?? options.jwksUrl,
     options.fetchAccounts ?? credentials.fetchFromAuth,
   );
   const standing: Standing = new Standing({
     ...options,
+    get receiptKey() {
+      return keys.receiptKey;
+    },
+    retiredKeys: () => (keys.retiredReceiptKeys ?? []).map(({ key }) => publicKeyIn(key)),
     log,
     bookId,
     place: options.backup?.place,
@@ -306,12 +319,15 @@ export async function createGameNode<Log extends ReplicatedLog>(
     guards,
     reportToAccounts: async () => await accountsWatch?.report(),
     payUrl: options.payUrl,
-    memberKey: options.memberKey,
-    secondPerson: new SecondPerson(guards, options.receiptKey, options.clusterId, now),
+    get memberKey() {
+      return keys.memberKey;
+    },
+    secondPerson: new SecondPerson(guards, () => keys.receiptKey, options.clusterId, now),
     accessLog: new AccessLog(logger, post),
     notary: new Notary({
       book: () => machine.book,
       key: options.receiptKey,
+      retired: options.retiredReceiptKeys,
       origin,
       now: () => performance.now(),
     }),
@@ -407,6 +423,12 @@ export async function createGameNode<Log extends ReplicatedLog>(
     log,
     services,
     broadcaster,
+    replaceKeys(renewed) {
+      keys = renewed;
+      services.notary.replaceKey(keys.receiptKey, keys.retiredReceiptKeys);
+      secrets.areKeysUnsent = true;
+      standing.noteNewKey();
+    },
     async listen(host, port) {
       await credentials.start();
       peers.start();

@@ -35,6 +35,7 @@ export {
   readBrakeFile,
 } from "./outage/brake-file.ts";
 export { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
-export { receiptKeyOf } from "./receipts/receipt-key.ts";
+export { originOf } from "./receipts/notary.ts";
+export { nextReceiptKeyFile, receiptKeyFile, receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 export { type FailureHead, readFailureFile, writeFailureFile } from "./failures/failure-file.ts";
 export { keptFailurePath, keptFailures } from "./failures/kept-failures.ts";

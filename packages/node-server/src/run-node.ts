@@ -15,6 +15,7 @@ import { SteadyClock } from "./machine/steady-clock.ts";
 import { readRestoreNote } from "./replication/book/restore-note.ts";
 import { openLog } from "./replication/log/open-log.ts";
 import { tlsReloader } from "./security/reload-tls.ts";
+import { rotatedSecrets } from "./security/rotated-secrets.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
 
 /** The TLS files are also read this often, because Kubernetes and others send no SIGHUP after a renewal. */
@@ -23,7 +24,8 @@ const TLS_RELOAD_MS = 60_000;
 /** @throws ConfigError for a wrong setting, and RaftError for data that cannot be used */
 export async function runNode({ env, output, onFatal }: PartHost): Promise<RunningPart> {
   keepTicksFast();
-  const config = readConfig(env);
+  const rotated = rotatedSecrets(env);
+  const config = readConfig({ ...env, ...rotated });
   const risk = whyNotDurable(config.dataDir);
   if (risk !== undefined) throw new ConfigError("QUORUMBOOK_NODE_DATA", risk);
   const { uws, sockets, why } = chooseSockets(config.sockets);
@@ -55,7 +57,7 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
   });
   const port = await node.listen(config.host, config.httpPort);
   logger.info({ host: config.host, port, sockets, why }, "the node listens");
-  const reload = tlsReloader(
+  const reloadTls = tlsReloader(
     config.raftTls,
     () => readRaftTls(env),
     (files) => {
@@ -65,6 +67,23 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
     },
     logger,
   );
+  const reloadSecrets = tlsReloader(
+    rotated,
+    () => rotatedSecrets(env),
+    (secrets) => {
+      const renewed = readConfig({ ...env, ...secrets });
+      if (renewed.clusterSecret !== undefined) node.log.replaceSecret?.(renewed.clusterSecret);
+      node.replaceKeys(renewed);
+    },
+    logger,
+    "secrets",
+  );
+  const reload = (): void => {
+    reloadTls();
+    reloadSecrets();
+  };
+  // A rotation may have come while the node opened its log.
+  reload();
   const reloading = setInterval(reload, TLS_RELOAD_MS).unref();
   return {
     reload,

@@ -414,6 +414,21 @@ export class RaftStore<Command, Result> {
     this.#transport.reloadTls(credentials);
   }
 
+  /**
+   * Admits only peers with this secret from now on, without a restart. Call it on all members at about the same time.
+   *
+   * @param graceMs connections that are open last for at least half of this time, and no longer than all of it
+   * @throws RaftError `RAFT_CONFIG_INVALID` for an empty secret or a negative time
+   */
+  replaceSecret(secret: string, graceMs = 4_000): void {
+    if (typeof secret !== "string" || secret === "" || !Number.isFinite(graceMs) || graceMs < 0)
+      throw new RaftError(
+        "RAFT_CONFIG_INVALID",
+        "the secret must not be empty, and graceMs must be 0 or more",
+      );
+    this.#transport.replaceSecret(secret, graceMs);
+  }
+
   /** This node's current view of itself and the cluster. */
   status(): StoreStatus {
     const {

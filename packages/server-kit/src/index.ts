@@ -117,6 +117,13 @@ export {
 } from "./bulletin.ts";
 export { type Job, Jobs } from "./jobs.ts";
 export { readTrial, TRIAL } from "./trial.ts";
+export {
+  type AccountsSecrets,
+  accountsSecretsFile,
+  readAccountsSecrets,
+  renewedFile,
+  renewedGeneration,
+} from "./accounts-secrets.ts";
 export { memberKeyOf } from "./member-key.ts";
 export { PAGE_POLICY, SPARE_PAGE } from "./web-page.ts";
 export { OWN_FEEDS_KEY } from "./own-feeds-key.ts";

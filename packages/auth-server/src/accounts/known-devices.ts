@@ -1,6 +1,7 @@
 // Recognises browsers that have logged in before by a signed cookie (OWASP's "device cookies"). Nothing is stored, so
 // it works after restarts and on every server with the same secret.
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
+import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
 import type { Clock } from "../units.ts";
 
 /** Seconds that a device stays known without a login: half a year. */
@@ -23,9 +24,8 @@ export interface KnownDevices {
   recognise(cookie: string, account: Account): string | undefined;
 }
 
-/** @param secret 256 bits that only the servers know */
-export function knownDevices(secret: Buffer, clock: Clock): KnownDevices {
-  const macOf = (id: string, issuedAt: number, { name, passwordHash }: Account): Buffer =>
+export function knownDevices(secrets: CookieSecrets, clock: Clock): KnownDevices {
+  const macOf = (secret: Buffer, id: string, issuedAt: number, { name, passwordHash }: Account): Buffer =>
     createHmac("sha256", secret)
       .update(JSON.stringify(["device", id, issuedAt, name, passwordHash]))
       .digest();
@@ -33,14 +33,17 @@ export function knownDevices(secret: Buffer, clock: Clock): KnownDevices {
     issue(account) {
       const id = randomBytes(ID_BYTES).toString("base64url");
       const issuedAt = clock();
-      return `${id}.${issuedAt}.${macOf(id, issuedAt, account).toString("base64url")}`;
+      return `${id}.${issuedAt}.${macOf(secrets()[0], id, issuedAt, account).toString("base64url")}`;
     },
     recognise(cookie, account) {
       const { id, issuedAt, mac } = FORM.exec(cookie)?.groups ?? {};
       if (id === undefined || issuedAt === undefined || mac === undefined) return undefined;
       const at = Number(issuedAt);
       if (at > clock() || at <= clock() - DEVICE_LIFETIME * 1000) return undefined;
-      return timingSafeEqual(Buffer.from(mac, "base64url"), macOf(id, at, account)) ? id : undefined;
+      const given = Buffer.from(mac, "base64url");
+      return secrets().some((secret) => timingSafeEqual(given, macOf(secret, id, at, account)))
+        ? id
+        : undefined;
     },
   };
 }

@@ -29,6 +29,7 @@ import { createLinker, type Linker } from "../persons/linker.ts";
 import { type Marks, sqlMarks } from "../persons/marks.ts";
 import { type Recovery, sqlRecovery } from "../recovery/recovery.ts";
 import { createSecondFactors, type SecondFactors } from "../second-factor/second-factors.ts";
+import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
 import type { SessionRepository } from "../sessions/session-repository.ts";
 import { type SiteStore, sqlSiteStore } from "../site/site.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
@@ -110,6 +111,8 @@ export interface ServiceParts {
   readonly keys: readonly SigningKey[];
   /** 256 bits that sign device cookies, derive refresh tokens and the key for push, and seal the flows of OpenID Connect. */
   readonly deviceSecret: Buffer;
+  /** After a rotation, these take over all of that but push, because browsers bind their subscriptions to its key. */
+  readonly cookieSecrets?: CookieSecrets;
   readonly hasher: PasswordHasher;
   readonly clock: Clock;
   readonly challenge?: Challenge;
@@ -117,6 +120,7 @@ export interface ServiceParts {
 
 export function createServices(parts: ServiceParts): Services {
   const { config, database, keys, deviceSecret, hasher, clock, challenge = NO_CHALLENGE } = parts;
+  const cookieSecrets: CookieSecrets = parts.cookieSecrets ?? (() => [deviceSecret]);
   const hashing = workQueue({ concurrent: HASHES_AT_ONCE, waiting: HASHES_WAITING_MAX });
   const guards = new AccountGuards(config, database);
   const programKeys = sqlKeyRepository(database);
@@ -132,13 +136,13 @@ export function createServices(parts: ServiceParts): Services {
       hasher,
       hashing,
       registering: workQueue({ concurrent: 1, waiting: REGISTRATIONS_WAITING_MAX }),
-      devices: knownDevices(deviceSecret, clock),
+      devices: knownDevices(cookieSecrets, clock),
       clock,
     },
     accessTokens,
     refreshTokens: createRefreshTokens(
       sqlRefreshTokenRepository(database),
-      deviceSecret,
+      cookieSecrets,
       {
         idle: config.sessionIdle,
         longest: config.sessionLifetime,
@@ -171,7 +175,7 @@ export function createServices(parts: ServiceParts): Services {
       bookUrl === undefined ? undefined : bookOfPersons(bookUrl, accessTokens),
       clock,
     ),
-    flows: flowCookies(deviceSecret, clock),
+    flows: flowCookies(cookieSecrets, clock),
     pageOrigin,
     passwordLengthMin: config.passwordLengthMin,
     wrongAttempts: attemptLimiter(Math.ceil(WRONG_LOGINS_MAX * config.rateLimit), clock),

@@ -2,6 +2,7 @@
 import { createHmac } from "node:crypto";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { EncryptJWT, jwtDecrypt } from "jose";
+import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
 import type { Clock } from "../units.ts";
 import type { Checks } from "./provider.ts";
 
@@ -22,14 +23,14 @@ export interface FlowCookies {
   ticketOf(request: FastifyRequest): string;
 }
 
-export function flowCookies(secret: Buffer, clock: Clock): FlowCookies {
-  const key = createHmac("sha256", secret).update("flows of OpenID Connect").digest();
+export function flowCookies(secrets: CookieSecrets, clock: Clock): FlowCookies {
+  const keyOf = (secret: Buffer) => createHmac("sha256", secret).update("flows of OpenID Connect").digest();
   return {
     async setFlow(reply, flow) {
       const sealed = await new EncryptJWT({ flow })
         .setProtectedHeader({ alg: "dir", enc: "A256GCM" })
         .setExpirationTime(Math.floor(clock() / 1000) + STEP_SECONDS)
-        .encrypt(key);
+        .encrypt(keyOf(secrets()[0]));
       // The provider's redirect comes from another site, and a browser sends no Strict cookie with it.
       reply.setCookie(nameOf("flow", reply.request), sealed, attributes(reply.request, "lax"));
     },
@@ -37,9 +38,11 @@ export function flowCookies(secret: Buffer, clock: Clock): FlowCookies {
       const name = nameOf("flow", reply.request);
       reply.clearCookie(name, attributes(reply.request, "lax"));
       const sealed = reply.request.cookies[name] ?? "";
-      const opened = await jwtDecrypt<{ flow: Flow }>(sealed, key, { currentDate: new Date(clock()) }).catch(
-        () => undefined,
-      );
+      const opened = await Promise.any(
+        secrets().map((secret) =>
+          jwtDecrypt<{ flow: Flow }>(sealed, keyOf(secret), { currentDate: new Date(clock()) }),
+        ),
+      ).catch(() => undefined);
       return opened?.payload.flow;
     },
     setTicket(reply, token) {

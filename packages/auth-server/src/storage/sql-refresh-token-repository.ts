@@ -85,8 +85,11 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
         // The update's condition decides, because another transaction may have changed the row since it was read.
         const renewal = { user: toUser(found), family, isProved: found.second_factor !== 0 };
         if (numUpdatedRows !== 1n) {
-          const expiresAt = await expiryOfRepeat(trx, next.tokenHash, found.used_at ?? at, at);
-          if (expiresAt !== undefined) return { ...renewal, expiresAt };
+          for (const hash of [next.tokenHash, ...(next.otherHashes ?? [])]) {
+            const expiresAt = await expiryOfRepeat(trx, hash, found.used_at ?? at, at);
+            if (expiresAt !== undefined)
+              return { ...renewal, expiresAt, ...(hash !== next.tokenHash && { otherHash: hash }) };
+          }
           await revokeFamily(trx, family, at);
           return "reused";
         }

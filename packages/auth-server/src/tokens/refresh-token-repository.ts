@@ -19,12 +19,16 @@ export interface NewRefreshFamily extends Origin {
 }
 
 export interface NewRefreshToken {
+  /** Around a rotation of secrets, the first try of a repeated renewal may have stored one of these instead. */
+  readonly otherHashes?: readonly string[];
   readonly tokenHash: string;
   readonly expiresAt: UnixMillis;
 }
 
 /** What a refresh token was exchanged for. */
 export interface Renewal {
+  /** The successor is this one of `otherHashes`. */
+  readonly otherHash?: string;
   /** The current state of the account. */
   readonly user: User;
   readonly family: string;

@@ -1,5 +1,6 @@
 // Refresh tokens: opaque, used once, kept as hashes only.
 import { createHash, createHmac, randomBytes, randomUUID } from "node:crypto";
+import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
 import type { Origin } from "../sessions/session.ts";
 import { type Clock, type UnixMillis, type UserId, unixMillis } from "../units.ts";
 import type { Credentials, User } from "../users/user.ts";
@@ -50,10 +51,10 @@ export interface RefreshTokens {
   endAll(userId: UserId, origin: Origin): Promise<void>;
 }
 
-/** @param secret derives each token from the one before, so that a repeated renewal gets the same answer */
+/** @param secrets derive each token from the one before, so that a repeated renewal gets the same answer */
 export function createRefreshTokens(
   repository: RefreshTokenRepository,
-  secret: Buffer,
+  secrets: CookieSecrets,
   limits: SessionLimits,
   clock: Clock,
   onReuse: () => void,
@@ -76,15 +77,23 @@ export function createRefreshTokens(
     },
     async rotate(used) {
       if (!TOKEN_FORM.test(used)) return undefined;
-      const { token, ...stored } = newToken(
-        createHmac("sha256", secret).update(`renewal of ${used}`).digest(),
+      const successorBy = (secret: Buffer) =>
+        newToken(createHmac("sha256", secret).update(`renewal of ${used}`).digest());
+      const [signing, ...accepted] = secrets();
+      const [{ token, ...stored }, others] = [successorBy(signing), accepted.map(successorBy)];
+      const otherHashes = others.map(({ tokenHash }) => tokenHash);
+      const renewal = await repository.rotate(
+        hashOf(used),
+        { ...stored, otherHashes },
+        clock(),
+        limits.renewals,
       );
-      const renewal = await repository.rotate(hashOf(used), stored, clock(), limits.renewals);
       if (renewal === "reused") onReuse();
       if (renewal === "too_often") return renewal;
       if (typeof renewal === "string") return undefined;
       const { user, family: sessionId, expiresAt, isProved } = renewal;
-      return { token, sessionId, expiresAt, isProved, user };
+      const other = others.find(({ tokenHash }) => tokenHash === renewal.otherHash);
+      return { token: other?.token ?? token, sessionId, expiresAt, isProved, user };
     },
     async end(token) {
       if (TOKEN_FORM.test(token)) await repository.revokeFamilyOf(hashOf(token), clock());

@@ -2,7 +2,7 @@
 // key that somebody writes into the table without the secret is never used.
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { ConfigError } from "@quorumbook/server-kit";
+import { type AccountsSecrets, ConfigError, readAccountsSecrets } from "@quorumbook/server-kit";
 import type { Kysely } from "kysely";
 import { KeyStoreError } from "../errors.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
@@ -27,15 +27,62 @@ export async function hasSharedKeys(database: SqlDatabase): Promise<boolean> {
 
 export class SharedKeys {
   readonly #database: SqlDatabase;
-  readonly #seal: Seal;
+  /** The settings have this secret, which holds until the first rotation. */
+  readonly #firstSecret: string;
+  readonly #dataDir: string;
   readonly #folder: string;
   /** The ids of the keys that the folder was last compared with. */
   #compared = "";
 
   constructor(database: SqlDatabase, secret: string, dataDir: string) {
     this.#database = database;
-    this.#seal = sealOf(secret);
+    this.#firstSecret = secret;
+    this.#dataDir = dataDir;
     this.#folder = keyFolderOf(dataDir);
+  }
+
+  get #seal(): Seal {
+    return sealOf(readAccountsSecrets(this.#dataDir)?.keysSecrets[0] ?? this.#firstSecret);
+  }
+
+  /** Returns the generation whose secret seals the table. @throws ConfigError if there is none */
+  async generationBy(rotated: AccountsSecrets): Promise<number> {
+    const sealed = (await rowsOf(this.#database)).get(DEVICES) ?? "";
+    const generations = [...rotated.keysSecrets.map((_, age) => rotated.generation - age), 0];
+    const found = generations.find((one) => this.#sealIn(one, rotated).open(DEVICES, sealed) !== undefined);
+    if (found === undefined) throw wrongSecret();
+    return found;
+  }
+
+  /** Moves the table to the rotation's secret and adds a key, in one transaction. Returns false if another server was faster. */
+  async sealAgain(
+    rotated: AccountsSecrets,
+    from: number,
+    { signsFrom, stays }: { readonly signsFrom: UnixMillis; readonly stays: (key: SigningKey) => boolean },
+  ): Promise<boolean> {
+    const [former, next] = [this.#sealIn(from, rotated), sealOf(rotated.keysSecrets[0])];
+    const [rows, key] = await Promise.all([rowsOf(this.#database), generateSigningKey(signsFrom)]);
+    const sealed = rows.get(DEVICES) ?? "";
+    const devices = former.open(DEVICES, sealed);
+    if (devices === undefined) return false;
+    const old = [...rows].flatMap(([name, row]) => (name.startsWith(KEY) && former.open(name, row)) || []);
+    const keys = [...old.map((text) => JSON.parse(text) as SigningKey).filter(stays), key];
+    return await inTransaction(this.#database, async (trx) => {
+      const { numUpdatedRows } = await trx
+        .updateTable("shared_secrets")
+        .set({ sealed: next.close(DEVICES, devices) })
+        .where("name", "=", DEVICES)
+        .where("sealed", "=", sealed)
+        .executeTakeFirstOrThrow();
+      if (numUpdatedRows === 0n) return false;
+      await trx.deleteFrom("shared_secrets").where("name", "!=", DEVICES).execute();
+      for (const one of keys) await this.#insert(trx, KEY + one.kid, one, next);
+      return true;
+    });
+  }
+
+  #sealIn(generation: number, rotated: AccountsSecrets): Seal {
+    return sealOf(rotated.keysSecrets[rotated.generation - generation] ?? this.#firstSecret);
   }
 
   /** Fills an empty table. Of several servers that start at once, one wins, and the others use its keys. */
@@ -160,15 +207,11 @@ export class SharedKeys {
   #open(name: string, sealed: string): unknown {
     const text = this.#seal.open(name, sealed);
     if (text !== undefined) return JSON.parse(text);
-    throw new ConfigError(
-      KEYS_SECRET,
-      "does not open the signing keys in the database. Set it as on the other auth-servers. " +
-        "If that secret is lost, give all a new one, and run: quorumbook rotate-keys --now",
-    );
+    throw wrongSecret();
   }
 
-  async #insert(db: Kysely<Schema>, name: string, value: unknown): Promise<void> {
-    const sealed = this.#seal.close(name, JSON.stringify(value));
+  async #insert(db: Kysely<Schema>, name: string, value: unknown, seal = this.#seal): Promise<void> {
+    const sealed = seal.close(name, JSON.stringify(value));
     await db.insertInto("shared_secrets").values({ name, sealed }).execute();
   }
 
@@ -178,6 +221,14 @@ export class SharedKeys {
       if (!this.#database.isUniqueViolation(error)) throw error;
     });
   }
+}
+
+function wrongSecret(): ConfigError {
+  return new ConfigError(
+    KEYS_SECRET,
+    "does not open the signing keys in the database. Set it as on the other auth-servers. " +
+      "If that secret is lost, give all a new one, and run: quorumbook rotate-keys --now",
+  );
 }
 
 async function rowsOf(database: SqlDatabase): Promise<ReadonlyMap<string, string>> {

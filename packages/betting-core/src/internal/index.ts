@@ -1,6 +1,7 @@
 // What only Quorumbook's own packages need of the book: re-exports only. The package `quorumbook` does not publish this
 // entry, so a name here may change in any release. Each name in `../index.ts` is a promise to users.
 
+export { handoverText } from "../features/receipts/retired-keys.ts";
 export { SINCE } from "../base/versions.ts";
 /** Without the checks of the public one, for commands that the compiler has checked. */
 export { encodeCommand } from "../dispatch/command-codec.ts";

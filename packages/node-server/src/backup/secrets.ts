@@ -49,6 +49,8 @@ interface AccountsWanted {
 }
 
 export class Secrets {
+  /** The keys were replaced, and this node has not stored them since. */
+  areKeysUnsent = false;
   readonly #publicKeys: readonly string[];
   readonly #keys: () => BookKeys;
   readonly #accountsUrl: URL;

@@ -126,8 +126,9 @@ export class Shipment {
 
   /** @returns whether a restore would now reach everything that was committed at the call */
   async sendEntries(): Promise<boolean> {
-    const { log, publicKeys } = this.#from;
+    const { log, publicKeys, secrets } = this.#from;
     const { commitIndex } = log.status();
+    if (secrets.areKeysUnsent) await sendKeys(this.copy, secrets);
     while (this.#end < commitIndex) {
       const after = this.#end;
       const entries = (await this.#hasForked())
@@ -259,7 +260,15 @@ export class Shipment {
 
 async function sendKeys(copy: BookCopy, secrets: Secrets): Promise<void> {
   const keys = secrets.keys();
-  if (keys !== undefined) await copy.place.put(copy.keysName, keys);
+  const wereUnsent = secrets.areKeysUnsent;
+  // A rotation during the upload sets it again.
+  secrets.areKeysUnsent = false;
+  try {
+    if (keys !== undefined) await copy.place.put(copy.keysName, keys);
+  } catch (error) {
+    secrets.areKeysUnsent ||= wereUnsent;
+    throw error;
+  }
 }
 
 async function* paced(data: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

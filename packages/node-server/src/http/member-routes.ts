@@ -12,12 +12,14 @@ import type { Services } from "../services.ts";
 import type { App } from "./app.ts";
 import { bearer } from "./authorize.ts";
 
-export function memberRoutes(app: App, services: Services, memberKey: string): void {
+export function memberRoutes(app: App, services: Services): void {
   const digestOf = (text: string): Buffer => hash("sha256", text, "buffer");
   const options = {
     config: { internal: true },
     onRequest: async (request: FastifyRequest): Promise<void> => {
-      if (!timingSafeEqual(digestOf(bearer(request)), digestOf(memberKey))) throw unauthenticated();
+      const { memberKey } = services;
+      if (memberKey === undefined || !timingSafeEqual(digestOf(bearer(request)), digestOf(memberKey)))
+        throw unauthenticated();
     },
   };
   const members = () => {

@@ -26,5 +26,5 @@ export function operationRoutes(app: App, services: Services): void {
   app.get("/figuresz", { config }, (_request, reply) => reply.send(services.ownFigures()));
   app.get("/machinez", { config }, async (_request, reply) => reply.send(await services.machines.own()));
 
-  if (services.memberKey !== undefined) memberRoutes(app, services, services.memberKey);
+  if (services.memberKey !== undefined) memberRoutes(app, services);
 }

@@ -1,15 +1,16 @@
 // Signs checkpoints of the history. The book holds only committed commands, so a checkpoint is final and equal on all
 // nodes.
-import { createPublicKey, type KeyObject, sign } from "node:crypto";
+import { type KeyObject, sign } from "node:crypto";
 import {
   type BetId,
   type Book,
   checkpointBody,
   makeReceipt,
   type Receipt,
+  type RetiredKey,
   signedCheckpoint,
-  verifierKey,
 } from "@quorumbook/betting-core";
+import { verifierKeyOf } from "./receipt-key.ts";
 
 /** This many leaves are hashed in one go, which takes some 5 ms. Between two slices, the node does other work. */
 const SLICE_LEAVES = 2_000;
@@ -29,6 +30,7 @@ export interface NotaryOptions {
   readonly book: () => Book;
   /** This is a private Ed25519 key. */
   readonly key: KeyObject;
+  readonly retired?: readonly RetiredKey[] | undefined;
   /** This name stands for the history and the key. It is printable, and has no space or plus. */
   readonly origin: string;
   /** Returns monotonic milliseconds. */
@@ -37,14 +39,24 @@ export interface NotaryOptions {
 
 export class Notary {
   /** This is the public key with its name, as `verifyReceipt` takes it. */
-  readonly verifierKey: string;
-  readonly #options: NotaryOptions;
+  verifierKey: string;
+  #options: NotaryOptions;
   #newest: (SignedCheckpoint & { readonly madeAt: number }) | undefined;
 
   constructor(options: NotaryOptions) {
     this.#options = options;
-    const { x = "" } = createPublicKey(options.key).export({ format: "jwk" });
-    this.verifierKey = verifierKey(options.origin, Buffer.from(x, "base64url"));
+    this.verifierKey = verifierKeyOf(options.key, options.origin);
+  }
+
+  /** These keys signed before, the oldest first. */
+  get retired(): readonly RetiredKey[] {
+    return this.#options.retired ?? [];
+  }
+
+  replaceKey(key: KeyObject, retired: NotaryOptions["retired"]): void {
+    this.#options = { ...this.#options, key, retired };
+    this.verifierKey = verifierKeyOf(key, this.#options.origin);
+    this.#newest = undefined;
   }
 
   /** The checkpoint covers everything that this node had applied a second ago. */

@@ -1,4 +1,4 @@
-// Gives renewed certificates to the Raft transport, without a restart.
+// Gives renewed certificates and secrets to the node, without a restart.
 import { isDeepStrictEqual } from "node:util";
 import type { BaseLogger } from "pino";
 
@@ -8,6 +8,7 @@ export function tlsReloader<Files>(
   read: () => Files,
   apply: (files: Files) => void,
   logger: Pick<BaseLogger, "info" | "error">,
+  what = "TLS files for Raft",
 ): () => void {
   let current = initial;
   return () => {
@@ -16,9 +17,9 @@ export function tlsReloader<Files>(
       if (isDeepStrictEqual(files, current)) return;
       apply(files);
       current = files;
-      logger.info("loaded new TLS files for Raft");
+      logger.info(`loaded new ${what}`);
     } catch (error) {
-      logger.error({ err: error }, "the new TLS files for Raft cannot be used; the old ones stay in use");
+      logger.error({ err: error }, `the new ${what} cannot be used; the old ones stay in use`);
     }
   };
 }

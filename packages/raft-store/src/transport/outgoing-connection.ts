@@ -15,7 +15,7 @@ export class OutgoingConnection {
   #addresses: readonly string[];
   /** The address being dialled, or connected to. */
   #address: string;
-  readonly #options: ResolvedTcpOptions;
+  #options: ResolvedTcpOptions;
   readonly #runtime: Runtime;
   readonly #link: TcpLink;
   readonly #peer: NodeId;
@@ -60,6 +60,12 @@ export class OutgoingConnection {
     if (this.#socket !== undefined) return;
     this.#address = addresses[0];
     this.dialNow();
+  }
+
+  /** The next dial uses these options. Returns the socket that was opened with the old ones. */
+  replaceOptions(options: ResolvedTcpOptions): FramedSocket | undefined {
+    this.#options = options;
+    return this.#socket;
   }
 
   /** Whether the handshake is complete and the connection is open. */

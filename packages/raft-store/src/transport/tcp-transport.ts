@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import type { Server, Socket } from "node:net";
 import type { Sender } from "../core/effects.ts";
 import { RaftError } from "../errors.ts";
-import type { Runtime } from "../runtime.ts";
+import type { Runtime, Timer } from "../runtime.ts";
 import type { NodeId } from "../units.ts";
 import { FramedSocket, FrameKind, HANDSHAKE_FRAME_BYTES_MAX } from "./framed-socket.ts";
 import { listenerHandshake } from "./handshake-session.ts";
@@ -30,7 +30,7 @@ interface Caller {
  * connections, and neither has to agree with the other about which one to keep.
  */
 export class TcpTransport implements Transport {
-  readonly #options: ResolvedTcpOptions;
+  #options: ResolvedTcpOptions;
   readonly #runtime: Runtime;
   readonly #link: TcpLink;
   readonly #outgoing = new Map<NodeId, OutgoingConnection>();
@@ -43,6 +43,7 @@ export class TcpTransport implements Transport {
   readonly #process = randomBytes(12).toString("base64url");
   #peers: ReadonlyMap<NodeId, readonly string[]> = new Map();
   #lastRefusal = "";
+  readonly #graces = new Set<Timer>();
 
   /** @throws RaftError `RAFT_CONFIG_INVALID` if there are TLS credentials and they are not this node's */
   constructor(options: TcpTransportOptions, runtime: Runtime) {
@@ -54,6 +55,28 @@ export class TcpTransport implements Transport {
   /** Uses these credentials for every connection from now on. @throws RaftError `RAFT_CONFIG_INVALID` */
   reloadTls(credentials: TlsCredentials): void {
     this.#link.reload(credentials);
+  }
+
+  /** See `RaftStore.replaceSecret`. */
+  replaceSecret(secret: string, graceMs: number): void {
+    this.#options = { ...this.#options, secret, otherSecret: undefined };
+    const why = "the secret was replaced";
+    for (const socket of this.#unauthenticated) socket.close(why);
+    // Members dial again early, and one at a time. So no node loses both connections to a peer at once.
+    for (const [at, [peer, connection]] of [...this.#outgoing].entries()) {
+      const old = connection.replaceOptions(this.#self);
+      const share = (peer < this.#options.nodeId ? 0.55 : 0.75) + (0.2 * at) / this.#outgoing.size;
+      this.#after(graceMs * share, () => old?.finish(why));
+    }
+    for (const { socket } of this.#incoming.values()) this.#after(graceMs, () => socket.close(why));
+  }
+
+  #after(ms: number, then: () => void): void {
+    const timer = this.#runtime.scheduler.after(ms, () => {
+      this.#graces.delete(timer);
+      then();
+    });
+    this.#graces.add(timer);
   }
 
   /** Where this node listens, `host:port`, once started. */
@@ -113,6 +136,7 @@ export class TcpTransport implements Transport {
 
   async close(): Promise<void> {
     this.#handler = undefined;
+    for (const timer of this.#graces) timer.cancel();
     for (const connection of this.#outgoing.values()) connection.close("this node is closing");
     const callers = [...this.#incoming.values()].map(({ socket }) => socket);
     for (const socket of [...callers, ...this.#unauthenticated]) socket.close("this node is closing");

@@ -5,6 +5,7 @@ import {
   fromHex,
   openCheckpoint,
   verifyConsistency,
+  verifyHandovers,
 } from "@quorumbook/betting-core";
 import type { Answer, Checkpoint, Consistency, ReceiptKey } from "@quorumbook/client";
 import type { HouseKey } from "./house-key.ts";
@@ -45,7 +46,7 @@ export async function checkClosing(
   if (root === undefined) return "unsigned";
   const key = await source.receiptKey();
   if (!key.ok) return "unknown";
-  if (!houseKey.keep(key.value.key)) return "other-key";
+  if (!(await houseKey.follow(key.value.key, (kept) => verifyHandovers(kept, key.value)))) return "other-key";
   for (let attempt = 1; ; attempt += 1) {
     const newest = await source.checkpoint();
     if (!newest.ok) return "unknown";

@@ -15,4 +15,10 @@ export class HouseKey {
     if (this.#storage.getItem(KEY) === null) this.#storage.setItem(KEY, key);
     return this.#storage.getItem(KEY) === key;
   }
+
+  /** As `keep`, but a key to which the kept one has handed over takes its place. */
+  async follow(key: string, followsFrom: (kept: string) => Promise<boolean>): Promise<boolean> {
+    if (await followsFrom(this.#storage.getItem(KEY) ?? key)) this.#storage.setItem(KEY, key);
+    return this.keep(key);
+  }
 }

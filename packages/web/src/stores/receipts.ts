@@ -5,9 +5,10 @@ import {
   type NamedPick,
   ODDS_SCALE,
   type Receipt,
+  verifyHandovers,
   verifyReceipt,
 } from "@quorumbook/betting-core";
-import type { Answer, Bet, Multiple, Problem } from "@quorumbook/client";
+import type { Answer, Bet, Multiple, Problem, ReceiptKey } from "@quorumbook/client";
 import type { HouseKey } from "./house-key.ts";
 
 /** What the receipt of a bet has shown. */
@@ -31,7 +32,7 @@ export type BetVerdict =
 
 export interface ReceiptSource {
   receipt(id: number): Promise<Answer<Receipt>>;
-  receiptKey(): Promise<Answer<{ key: string }>>;
+  receiptKey(): Promise<Answer<ReceiptKey>>;
 }
 
 export interface ShownNames {
@@ -61,7 +62,10 @@ export class Receipts {
     const [key, receipt] = await Promise.all([this.#source.receiptKey(), this.#source.receipt(id)]);
     if (!key.ok) return key;
     if (!receipt.ok) return receipt;
-    this.#houseKey.keep(key.value.key);
+    await this.#houseKey.follow(
+      key.value.key,
+      async (kept) => this.#canVerify && (await verifyHandovers(kept, key.value)),
+    );
     return { ...receipt, value: { receipt: receipt.value, verifierKey: key.value.key } };
   }
 

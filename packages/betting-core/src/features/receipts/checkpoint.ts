@@ -123,7 +123,7 @@ function parsedNote(note: string): ParsedNote | undefined {
   return { origin, size: Number(size), root, body, signatures };
 }
 
-function parsedKey(
+export function parsedKey(
   key: string,
 ): { readonly name: string; readonly id: Uint8Array; readonly publicKey: Uint8Array } | undefined {
   const [name = "", idText = "", ...rest] = key.split("+");

@@ -3,6 +3,7 @@
 // A node has a lease on payouts for a minute from the start of its last read that found no mark. A successor offers none
 // until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
 // Released successors wait just that minute, so the lease cannot grow. An idle node may let it lapse, and renews it for a payout.
+import type { KeyObject } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
@@ -24,6 +25,8 @@ export interface StandingOptions extends SignsOptions {
   readonly peers: () => readonly PeerReport[];
   readonly onWarning: (message: string) => void;
   readonly watchMs?: number;
+  /** The book signed with these public keys before. */
+  readonly retiredKeys?: () => readonly KeyObject[];
 }
 
 const LEASE_MS = 60_000;
@@ -169,6 +172,11 @@ export class Standing {
   /** An ended book that is asked for writes looks for a lift as often as a busy one looks for a mark. */
   noteRefusedWrite(): void {
     this.#isWritten = true;
+  }
+
+  /** The anchor has the old key's signature, which the next read finds out. The leader then writes it again. */
+  noteNewKey(): void {
+    this.#anchored = undefined;
   }
 
   start(): void {
@@ -317,7 +325,9 @@ export class Standing {
   /** Whoever can only write to the store must not be able to stop the book. */
   async #own<Kind extends keyof Notes>(notes: BookNotes, kind: Kind): Promise<Note<Kind> | undefined> {
     const note = await notes.read(kind);
-    return note?.isSignedBy(this.#options.receiptKey) === true ? note : undefined;
+    // A book begins only once, and its key may have been replaced since.
+    const retired = kind === "began" ? (this.#options.retiredKeys?.() ?? []) : [];
+    return [this.#options.receiptKey, ...retired].some((key) => note?.isSignedBy(key)) ? note : undefined;
   }
 
   #noteBeginning(began: Notes["began"] | undefined): void {

@@ -17,7 +17,10 @@ export function receiptRoutes(app: App, services: Services): void {
     return { ...receipt, path: [...receipt.path] };
   };
   serve(app, services, RECEIPT_ROUTES, {
-    "GET /api/receipt-key": () => ({ key: notary.verifierKey }),
+    "GET /api/receipt-key": () => ({
+      key: notary.verifierKey,
+      ...(notary.retired.length > 0 && { retired: [...notary.retired] }),
+    }),
     async "GET /api/checkpoint"() {
       const { size, root, note } = await notary.checkpoint();
       return { size, root: base64(root), note };

@@ -17,6 +17,11 @@ export const ReceiptKeyAnswer = closed({
   key: Type.String({
     description: "<name>+<key id>+<base64 of 1 and the Ed25519 key>, as in C2SP signed-note",
   }),
+  retired: Type.Optional(
+    Type.Array(closed({ key: Type.String(), handover: Base64 }), {
+      description: "The keys that signed before, the oldest first. Each has signed the next in `handover`",
+    }),
+  ),
 });
 export const CheckpointAnswer = closed({
   size: Count,

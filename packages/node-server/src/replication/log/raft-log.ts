@@ -279,6 +279,10 @@ export class RaftLog implements ReplicatedLog {
     this.#store.reloadTls(credentials);
   }
 
+  replaceSecret(secret: string): void {
+    this.#store.replaceSecret(secret);
+  }
+
   now(): number {
     return this.#store.now();
   }

@@ -180,4 +180,6 @@ export interface ReplicatedLog extends LogAdministration {
   keepsUp?(timeoutMs: number): Promise<void>;
   /** Uses these PEM texts for new connections between members. Throws and keeps the old ones if they are unusable. */
   reloadTls?(files: { readonly key: string; readonly cert: string; readonly ca: string }): void;
+  /** Admits only members with this secret. Connections that are open end within seconds. */
+  replaceSecret?(secret: string): void;
 }

@@ -15,7 +15,7 @@ import { SteadyClock } from "./machine/steady-clock.ts";
 import { readRestoreNote } from "./replication/book/restore-note.ts";
 import { openLog } from "./replication/log/open-log.ts";
 import { tlsReloader } from "./security/reload-tls.ts";
-import { rotatedSecrets } from "./security/rotated-secrets.ts";
+import { rotatedSecrets, watchSecrets } from "./security/rotated-secrets.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
 
 /** The TLS files are also read this often, because Kubernetes and others send no SIGHUP after a renewal. */
@@ -72,6 +72,7 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
     () => rotatedSecrets(env),
     (secrets) => {
       const renewed = readConfig({ ...env, ...secrets });
+      reloadTls();
       if (renewed.clusterSecret !== undefined) node.log.replaceSecret?.(renewed.clusterSecret);
       node.replaceKeys(renewed);
     },
@@ -82,14 +83,16 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
     reloadTls();
     reloadSecrets();
   };
+  const stopWatching = watchSecrets(env, reloadSecrets);
   // A rotation may have come while the node opened its log.
-  reload();
+  reloadSecrets();
   const reloading = setInterval(reload, TLS_RELOAD_MS).unref();
   return {
     reload,
     async close(signal) {
       logger.info({ signal }, "the node stops");
       clearInterval(reloading);
+      stopWatching();
       await node.close();
       logger.info("the node has stopped");
     },

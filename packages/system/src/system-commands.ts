@@ -49,7 +49,7 @@ export const systemCommands: readonly SystemCommand[] = [
     description: "print a token with which one more machine can join this one's cluster",
     run: async (words) => {
       const { tokenCommand } = await import("./join/token-command.ts");
-      return tokenCommand(words, process.env, toOutput, (text) => process.stderr.write(text));
+      return await tokenCommand(words, process.env, toOutput, (text) => process.stderr.write(text));
     },
   },
   {
@@ -77,6 +77,15 @@ export const systemCommands: readonly SystemCommand[] = [
     run: async (words) => {
       const { settingsCommand } = await import("./settings/settings-command.ts");
       return settingsCommand(words, process.env, { input: process.stdin, write: toOutput });
+    },
+  },
+  {
+    name: "rotate-secrets",
+    usage: "[--stolen NAME] [--log-out]",
+    description: "replace the book's certificates, keys and secrets on every machine, while it runs",
+    run: async (words) => {
+      const { rotateCommand } = await import("./secrets/rotate-command.ts");
+      return rotateCommand(words, process.env, toOutput);
     },
   },
   {

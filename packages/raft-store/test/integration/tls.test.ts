@@ -73,6 +73,17 @@ const warned = (end: End, text: string): Promise<true> =>
 const connected = (...ends: readonly End[]): Promise<true> =>
   waitFor(() => ends.every((end) => end.connected === 1));
 
+test("a new secret ends the connections of a node that lacks it, until it has it too", async () => {
+  const { one, other } = await pair([undefined, undefined]);
+  await connected(one, other);
+  one.transport.replaceSecret("a new secret", 50);
+  expect(one.transport.send(b, [Buffer.from("within the grace")])).toBe(true);
+  await waitFor(() => one.connected + other.connected === 0);
+  await warned(one, "does not know the cluster's secret");
+  other.transport.replaceSecret("a new secret", 50);
+  await connected(one, other);
+});
+
 describe("nodes with certificates", () => {
   test("connect, and refuse a caller without TLS", async () => {
     const authority = new Authority();

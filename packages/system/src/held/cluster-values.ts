@@ -21,7 +21,7 @@ export interface Member {
 }
 
 /** The revision is 0 until the values are sealed to this machine. */
-export interface View extends Held, Pick<Records, "records" | "leader"> {
+export interface View extends Held, Pick<Records, "records" | "leader" | "isTakingOver"> {
   readonly self: string;
   readonly members: readonly Member[];
 }
@@ -73,7 +73,7 @@ export class ClusterValues {
       };
     });
     const held = await this.newest(records.find(({ name }) => name === "values")?.text);
-    return { ...held, self, leader, members, records };
+    return { ...held, self, leader, members, records, isTakingOver: found.isTakingOver };
   }
 
   /** Opens a record of values. A recovered log may be behind this machine's copy, and then the copy counts. */

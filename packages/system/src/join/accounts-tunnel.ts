@@ -8,11 +8,13 @@ import { joinAddressBeside, listenAt } from "./addresses.ts";
 import type { KeyPair, Machine } from "./machine.ts";
 import { ACCOUNTS_PROTOCOL } from "./messages.ts";
 import { refuseUnsent } from "./refuse-unsent.ts";
+import { endAfterGrace, type OnRenewal } from "./renewal.ts";
 
 export interface TunnelOptions {
   readonly port: number;
   readonly own: KeyPair;
   readonly ca: string;
+  readonly onRenewal?: OnRenewal;
   readonly machine: () => Pick<Machine, "peers" | "accountsAt">;
   /** The accounts are at another member now, which has replaced their machine. */
   readonly onMoved: (nodeId: string) => void;
@@ -27,8 +29,9 @@ export async function openAccountsTunnel({
   ca,
   machine,
   onMoved,
+  onRenewal,
 }: TunnelOptions): Promise<() => void> {
-  const secureContext = createSecureContext({ ...own, ca, minVersion: "TLSv1.3" });
+  let secureContext = createSecureContext({ ...own, ca, minVersion: "TLSv1.3" });
   const dial = async (raft: string): Promise<TLSSocket | undefined> => {
     const socket = connect({
       ...joinAddressBeside(raft),
@@ -56,6 +59,10 @@ export async function openAccountsTunnel({
     return undefined;
   };
   const sockets = new Set<Socket>();
+  onRenewal?.((renewed) => {
+    secureContext = createSecureContext({ ...renewed.own, ca: renewed.ca, minVersion: "TLSv1.3" });
+    endAfterGrace(sockets);
+  });
   const pass = async (local: Socket): Promise<void> => {
     sockets.add(local);
     local.on("error", () => local.destroy()).once("close", () => sockets.delete(local));

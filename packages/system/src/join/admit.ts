@@ -1,6 +1,7 @@
 // A member decides on a request to join. Nothing leaves it before the log has the new learner.
 import { isIP } from "node:net";
 import { minuteOf } from "@quorumbook/server-kit";
+import { seal } from "../held/seal.ts";
 import type { ChangeRefusal, ClusterMember, MemberChange, OwnNode } from "../launcher/own-node.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { until } from "../lib/until.ts";
@@ -15,6 +16,8 @@ export interface Admitter {
   /** This member's Raft address. The log of a book that has just grown still has the one on loopback. */
   readonly address: string;
   readonly secrets: () => Omit<Grant, "peers" | "replaces">;
+  /** Seals the cluster's values to the new learner, and returns them. */
+  readonly enrol?: (nodeId: string, memberKey: string) => Promise<string | undefined>;
   /** How long an election or another change may delay a join. */
   readonly patienceMs: number;
 }
@@ -35,9 +38,12 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
   if (issued.endsAt <= Date.now())
     throw new CommandError(`the token ended at ${minuteOf(issued.endsAt)}. Print a new one`);
   const { nodeId } = token;
-  const { address } = request;
+  const { address, memberKey } = request;
   if (isIP(addressIn(address).host) === 0)
     throw new CommandError(`${address} must be an IP address and a port`);
+  // Nothing could be sealed any more while a member has such a key.
+  if (memberKey !== undefined && !(await seal({}, [memberKey]).catch(() => false)))
+    throw new CommandError("the new machine's key is malformed");
 
   const seen = await until(() => node.members(), admitter.patienceMs);
   if (seen === undefined)
@@ -66,6 +72,7 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
   const takesAccounts = old !== undefined && old.nodeId === secrets.accountsAt;
   return {
     ...secrets,
+    ...(memberKey !== undefined && { sealed: await admitter.enrol?.(nodeId, memberKey) }),
     peers: Object.fromEntries(peers),
     replaces: old?.nodeId,
     accountsAt: takesAccounts ? nodeId : secrets.accountsAt,

@@ -35,7 +35,7 @@ export async function findMember(token: Token): Promise<FoundMember> {
   if (issuer !== undefined && fingerprintOf(issuer) === token.authority)
     return { ca: new X509Certificate(issuer).toString(), ownHost };
   throw new CommandError(
-    `${textOf(token.address)} does not belong to the cluster that the token names, so the token was not sent`,
+    `${textOf(token.address)} does not belong to the cluster that the token names, so the token was not sent. If the cluster has replaced its secrets since, print a new token`,
   );
 }
 

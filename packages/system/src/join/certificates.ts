@@ -1,4 +1,4 @@
-// The cluster's authority, and the certificates that it signs. Only `init` and `join` load this.
+// The cluster's authority, and the certificates that it signs. Only `init`, `join` and a rotation load this.
 import "reflect-metadata";
 import { createPrivateKey, KeyObject, webcrypto } from "node:crypto";
 import {

@@ -1,8 +1,9 @@
 // What `quorumbook start` does besides on a machine of a cluster.
 import { setTimeout as sleep } from "node:timers/promises";
 import { join } from "node:path";
+import { ClusterValues } from "../held/cluster-values.ts";
 import { asksAuthority, planCaddy } from "../launcher/caddy.ts";
-import type { Marker } from "../launcher/data-folder.ts";
+import type { DataFolder } from "../launcher/data-folder.ts";
 import { unlessDiskFails } from "../launcher/log-file.ts";
 import { hasData, membersOf } from "../launcher/members.ts";
 import { type Membership, OwnNode } from "../launcher/own-node.ts";
@@ -12,6 +13,8 @@ import type { Settings } from "../launcher/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
+import { answerForValues, askForValues } from "../secrets/catch-up.ts";
+import { enrol, followMembers } from "../secrets/follow-members.ts";
 import { openAccountsTunnel } from "./accounts-tunnel.ts";
 import { addressIn, joinAddress, raftAddress, requireOwnPorts } from "./addresses.ts";
 import { openChallengeRelay } from "./challenge-relay.ts";
@@ -19,6 +22,7 @@ import { IssuedTokens } from "./issued-tokens.ts";
 import { openJoinPort } from "./join-port.ts";
 import { type Machine, machineFile, readKeyPair, writeMachine } from "./machine.ts";
 import { nextChange, remembered } from "./next-step.ts";
+import type { Certificates, OnRenewal } from "./renewal.ts";
 import { sharedSettings } from "./shared-settings.ts";
 
 const LOOK_EVERY_MS = 1_000;
@@ -27,23 +31,29 @@ const JOIN_PATIENCE_MS = 15_000;
 export class ClusterMachine {
   #machine: Machine;
   readonly #settings: Settings;
-  readonly #marker: Marker;
+  readonly #folder: Pick<DataFolder, "marker">;
   #env: NodeJS.ProcessEnv;
   readonly #node: OwnNode;
   readonly #closing = new AbortController();
   readonly #closers: (() => void)[] = [];
+  readonly #renewals: Parameters<OnRenewal>[0][] = [];
   /** The port of this machine's node, on loopback. */
   readonly httpPort: number;
 
   /** @throws CommandError if the machine must not start like this */
-  constructor(machine: Machine, settings: Settings, marker: Marker, env: NodeJS.ProcessEnv) {
+  constructor(
+    machine: Machine,
+    settings: Settings,
+    folder: Pick<DataFolder, "marker">,
+    env: NodeJS.ProcessEnv,
+  ) {
     this.#machine = machine;
     this.#settings = settings;
-    this.#marker = marker;
+    this.#folder = folder;
     this.#env = { ...env, QUORUMBOOK_DOMAIN: settings.domain?.origin.slice("https://".length) };
-    const [{ name, number } = { name: "node1", number: 1 }] = membersOf(marker);
+    const [{ name, number } = { name: "node1", number: 1 }] = membersOf(folder.marker);
     this.httpPort = portsFrom(settings.port).nodeHttp(number);
-    this.#node = new OwnNode(this.httpPort, marker.clusterSecret);
+    this.#node = new OwnNode(this.httpPort, () => folder.marker.clusterSecret);
     const lacking = this.hasDatabase
       ? "QUORUMBOOK_KEYS_SECRET"
       : machine.accountsAt
@@ -118,31 +128,47 @@ export class ClusterMachine {
     };
   }
 
-  /** Opens the machine's ports, and begins to follow the members. @throws CommandError */
-  async open(say: (line: string) => void): Promise<void> {
+  /** The machine's ports use the certificates that its folder has now. */
+  renewCertificates(): void {
+    for (const renew of this.#renewals) renew(this.#certificates());
+  }
+
+  #certificates(): Certificates {
+    const { dataDir } = this.#settings;
+    return { own: readKeyPair(dataDir, "node"), ca: readKeyPair(dataDir, "authority").cert };
+  }
+
+  /**
+   * Opens the machine's ports, and begins to follow the members.
+   *
+   * @param offer gets the cluster's values if this machine has missed a change of them
+   * @throws CommandError
+   */
+  async open(say: (line: string) => void, offer: (sealed: string) => void): Promise<void> {
     const { dataDir, domain, acmeUrl, port } = this.#settings;
     const { host } = this.#machine;
     const ports = portsFrom(port);
-    const [authority, own] = [readKeyPair(dataDir, "authority"), readKeyPair(dataDir, "node")];
-    const { clusterId, clusterSecret } = this.#marker;
     await requireOwnPorts(host, port);
     const admitter = {
       node: this.#node,
       tokens: new IssuedTokens(dataDir),
       address: raftAddress(host, port),
       patienceMs: JOIN_PATIENCE_MS,
+      enrol: (nodeId: string, key: string) => enrol(ClusterValues.at(dataDir), nodeId, key),
       secrets: () => ({
-        clusterId,
-        clusterSecret,
-        authority,
+        clusterId: this.#folder.marker.clusterId,
+        clusterSecret: this.#folder.marker.clusterSecret,
+        authority: readKeyPair(dataDir, "authority"),
         settings: sharedSettings(this.#env, dataDir),
         accountsAt: this.hasDatabase ? undefined : this.#machine.accountsAt,
       }),
     };
-    const tls = { own, ca: authority.cert };
+    const onRenewal: OnRenewal = (listener) => void this.#renewals.push(listener);
+    const tls = { ...this.#certificates(), onRenewal };
+    const values = (request: unknown) => answerForValues(dataDir, request);
     const accountsPort = this.hasAccounts && !this.hasDatabase ? ports.auth : undefined;
     this.#closers.push(
-      await openJoinPort({ ...tls, address: joinAddress(host, port), admitter, accountsPort, say }),
+      await openJoinPort({ ...tls, address: joinAddress(host, port), admitter, values, accountsPort, say }),
     );
     if (!this.hasAccounts) {
       const onMoved = (accountsAt: string): void => this.#remember({ ...this.#machine, accountsAt });
@@ -158,6 +184,7 @@ export class ClusterMachine {
       this.#closers.push(await openChallengeRelay(ports.challenges, domain.hostname, others));
     }
     void this.#follow(say);
+    void this.#followSecrets(say, offer);
   }
 
   close(): void {
@@ -171,6 +198,32 @@ export class ClusterMachine {
       const seen = await this.#node.members();
       const hasChanged = seen !== undefined && !signal.aborted && (await this.#step(seen, say));
       if (!hasChanged) await sleep(LOOK_EVERY_MS, undefined, { ref: false });
+    }
+  }
+
+  /** This has a loop of its own, because a step can wait long for a majority. */
+  async #followSecrets(say: (line: string) => void, offer: (sealed: string) => void): Promise<void> {
+    const { dataDir } = this.#settings;
+    const cluster = ClusterValues.at(dataDir);
+    let lastLine = "";
+    const sayOnce = (line: string): void => {
+      if (line !== lastLine && !this.#closing.signal.aborted) say(line);
+      lastLine = line;
+    };
+    for (; !this.#closing.signal.aborted; await sleep(LOOK_EVERY_MS, undefined, { ref: false })) {
+      const seen = await this.#node.members();
+      try {
+        if (seen === undefined || !hasLeader(seen)) await askForValues(dataDir, this.#machine.peers, offer);
+        else {
+          const gone = await followMembers(cluster, seen, this.#env["QUORUMBOOK_RECEIPT_KEY"]);
+          if (gone.length > 0)
+            sayOnce(
+              `${gone.join(" and ")} left, so the cluster replaces its secrets. ${typedCommand("check")} names the passwords that only you can change`,
+            );
+        }
+      } catch (error) {
+        sayOnce(`the cluster's secrets do not follow its members yet: ${(error as Error).message}`);
+      }
     }
   }
 
@@ -190,4 +243,8 @@ export class ClusterMachine {
     this.#machine = machine;
     unlessDiskFails(() => writeMachine(this.#settings.dataDir, machine));
   }
+}
+
+function hasLeader({ nodeId, leader, members }: Membership): boolean {
+  return leader === nodeId || members.some((member) => member.nodeId === leader && member.reachable);
 }

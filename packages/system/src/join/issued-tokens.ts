@@ -52,6 +52,8 @@ export class IssuedTokens {
   }
 
   #write(token: Token, issued: IssuedToken): void {
+    // A rotation removes the folder.
+    makeFolderSync(this.#folder);
     writeFileDurably(this.#fileOf(token), JSON.stringify(issued));
   }
 

@@ -1,4 +1,5 @@
 // The port at which a member admits new machines, and passes other members on to its accounts.
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { pipeline } from "node:stream";
@@ -7,7 +8,6 @@ import { HOST } from "../launcher/ports.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { type Address, listenAt } from "./addresses.ts";
 import { type Admitter, admit } from "./admit.ts";
-import type { KeyPair } from "./machine.ts";
 import {
   ACCOUNTS_PROTOCOL,
   JOIN_PROTOCOL,
@@ -15,14 +15,17 @@ import {
   type JoinRequest,
   lineOf,
   readMessage,
+  VALUES_PROTOCOL,
+  type ValuesAnswer,
 } from "./messages.ts";
 import { refuseUnsent } from "./refuse-unsent.ts";
+import { type Certificates, endAfterGrace, type OnRenewal } from "./renewal.ts";
 
-export interface JoinPortOptions {
+export interface JoinPortOptions extends Certificates {
   readonly address: Address;
-  readonly own: KeyPair;
-  /** The authority's certificate. */
-  readonly ca: string;
+  readonly onRenewal?: OnRenewal;
+  /** Answers a machine that may have missed a rotation. */
+  readonly values?: (request: unknown) => Promise<ValuesAnswer>;
   readonly admitter: Admitter;
   /** auth-server's port, if this machine has the only copy of the accounts. */
   readonly accountsPort: number | undefined;
@@ -31,27 +34,35 @@ export interface JoinPortOptions {
 
 /** A stranger can hold a connection for so long: once for the handshake, and once for its request. */
 const STRANGER_MS = 5_000;
-const REQUEST_LENGTH_MAX = 1_024;
+const REQUEST_LENGTH_MAX = 2_048;
 const CONNECTIONS_MAX = 4_096;
 
 /** Returns a function that closes the port and its connections. @throws CommandError if it cannot listen */
 export async function openJoinPort(options: JoinPortOptions): Promise<() => void> {
-  const { own, ca, accountsPort } = options;
+  const { accountsPort, values } = options;
   const server = createServer({
-    key: own.key,
-    // A new machine knows only the authority's fingerprint, so it needs the whole chain.
-    cert: own.cert + ca,
-    ca,
-    minVersion: "TLSv1.3",
+    ...contextOf(options),
     requestCert: true,
     rejectUnauthorized: false,
     handshakeTimeout: STRANGER_MS,
-    ALPNProtocols: accountsPort === undefined ? [JOIN_PROTOCOL] : [JOIN_PROTOCOL, ACCOUNTS_PROTOCOL],
+    ALPNProtocols: [
+      JOIN_PROTOCOL,
+      VALUES_PROTOCOL,
+      ...(accountsPort === undefined ? [] : [ACCOUNTS_PROTOCOL]),
+    ],
   });
   server.maxConnections = CONNECTIONS_MAX;
   const sockets = new Set<Socket>();
+  const ofMembers = new Set<Socket>();
+  let authority = new X509Certificate(options.ca);
+  options.onRenewal?.((renewed) => {
+    server.setSecureContext(contextOf(renewed));
+    authority = new X509Certificate(renewed.ca);
+    endAfterGrace(ofMembers);
+  });
   let turn: Promise<unknown> = Promise.resolve();
-  const inTurn = (request: JoinRequest): Promise<JoinAnswer> => {
+  const inTurn = (request: unknown): Promise<JoinAnswer> => {
+    if (!isRequest(request)) return Promise.resolve({ refusal: "the request is malformed" });
     const answer = turn.then(() => answerTo(request, options));
     turn = answer;
     return answer;
@@ -63,8 +74,13 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
   server.on("tlsClientError", (_error, socket) => socket.destroy());
   server.on("secureConnection", (socket) => {
     socket.on("error", () => socket.destroy());
-    if (socket.alpnProtocol === JOIN_PROTOCOL) void serveJoin(socket, inTurn);
-    else if (socket.alpnProtocol === ACCOUNTS_PROTOCOL && socket.authorized && accountsPort !== undefined)
+    // A handshake that began before a rotation has used the old authority.
+    const isMember =
+      socket.authorized && socket.getPeerX509Certificate()?.verify(authority.publicKey) === true;
+    if (isMember) ofMembers.add(socket.once("close", () => ofMembers.delete(socket)));
+    if (socket.alpnProtocol === JOIN_PROTOCOL) void serveLine(socket, inTurn);
+    else if (socket.alpnProtocol === VALUES_PROTOCOL && values !== undefined) void serveLine(socket, values);
+    else if (socket.alpnProtocol === ACCOUNTS_PROTOCOL && isMember && accountsPort !== undefined)
       void passToAccounts(socket, accountsPort);
     else socket.destroy();
   });
@@ -73,6 +89,11 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
     server.close();
     for (const socket of sockets) socket.destroy();
   };
+}
+
+function contextOf({ own, ca }: Certificates) {
+  // A new machine knows only the authority's fingerprint, so it needs the whole chain.
+  return { key: own.key, cert: own.cert + ca, ca, minVersion: "TLSv1.3" } as const;
 }
 
 async function passToAccounts(member: TLSSocket, port: number): Promise<void> {
@@ -85,20 +106,21 @@ async function passToAccounts(member: TLSSocket, port: number): Promise<void> {
   else refuseUnsent(member);
 }
 
-async function serveJoin(
+async function serveLine(
   socket: TLSSocket,
-  decide: (request: JoinRequest) => Promise<JoinAnswer>,
+  decide: (request: unknown) => Promise<JoinAnswer | ValuesAnswer>,
 ): Promise<void> {
   const timer = setTimeout(() => socket.destroy(), STRANGER_MS);
   const request = await readMessage(socket, REQUEST_LENGTH_MAX);
   clearTimeout(timer);
-  const answer = isRequest(request) ? await decide(request) : { refusal: "the request is malformed" };
+  const answer = await decide(request).catch(() => ({}));
+  socket.setTimeout(STRANGER_MS, () => socket.destroy());
   socket.end(lineOf(answer), () => socket.destroy());
 }
 
 function isRequest(value: unknown): value is JoinRequest {
-  const { token, address, replaces = "" } = (value ?? {}) as Record<string, unknown>;
-  return [token, address, replaces].every((field) => typeof field === "string");
+  const { token, address, replaces = "", memberKey = "" } = (value ?? {}) as Record<string, unknown>;
+  return [token, address, replaces, memberKey].every((field) => typeof field === "string");
 }
 
 async function answerTo(request: JoinRequest, { admitter, say }: JoinPortOptions): Promise<JoinAnswer> {

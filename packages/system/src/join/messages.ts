@@ -2,9 +2,10 @@
 import type { KeyPair } from "./machine.ts";
 import type { SharedSettings } from "./shared-settings.ts";
 
-/** The names of the join port's two protocols, for ALPN. */
+/** The names of the join port's protocols, for ALPN. */
 export const JOIN_PROTOCOL = "quorumbook-join/1";
 export const ACCOUNTS_PROTOCOL = "quorumbook-accounts/1";
+export const VALUES_PROTOCOL = "quorumbook-values/1";
 
 export interface JoinRequest {
   readonly token: string;
@@ -12,6 +13,8 @@ export interface JoinRequest {
   readonly address: string;
   /** The id or IP address of a dead member. */
   readonly replaces?: string | undefined;
+  /** The public half of the machine's own key. Release 0.3.0 has none. */
+  readonly memberKey?: string | undefined;
 }
 
 /** All that a machine needs to be a member. */
@@ -23,6 +26,20 @@ export interface Grant {
   readonly peers: Readonly<Record<string, string>>;
   readonly replaces?: string | undefined;
   readonly accountsAt?: string | undefined;
+  /** The cluster's values, sealed to the new machine too. Their secrets win over those above. */
+  readonly sealed?: string | undefined;
+}
+
+export interface ValuesRequest {
+  /** The machine that asks has this revision. */
+  readonly revision: number;
+  /** A nonce, sealed to the member that is asked. */
+  readonly challenge: string;
+}
+
+export interface ValuesAnswer {
+  readonly sealed?: string;
+  readonly proof?: string;
 }
 
 export type JoinAnswer = { readonly grant: Grant } | { readonly refusal: string };
@@ -42,7 +59,7 @@ export function readMessage(socket: NodeJS.ReadableStream, lengthMax: number): P
   });
 }
 
-export function lineOf(message: JoinRequest | JoinAnswer): string {
+export function lineOf(message: JoinRequest | JoinAnswer | ValuesRequest | ValuesAnswer): string {
   return `${JSON.stringify(message)}\n`;
 }
 

@@ -1,9 +1,11 @@
 // `quorumbook join-token`: lets one more machine join.
+import { ClusterValues } from "../held/cluster-values.ts";
 import { readSettings } from "../launcher/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { readOptions, wholeNumber } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
+import { untilRotated } from "../secrets/follow-members.ts";
 import { joinAddress } from "./addresses.ts";
 import { IssuedTokens } from "./issued-tokens.ts";
 import { readMachine } from "./machine.ts";
@@ -19,15 +21,16 @@ Usage: ${typedCommand("join-token [OPTIONS]")}
   --minutes N  how long it lasts, up to ${MINUTES_MAX} (${MINUTES})
 
 The token works once, and only while this member runs. Whoever uses it gets all secrets of the cluster.
+A rotation of the secrets ends it, and so does the removal of a machine.
 `;
 
 /** The token alone goes to `out`. @returns the exit code */
-export function tokenCommand(
+export async function tokenCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,
   out: (text: string) => unknown,
   tell: (text: string) => unknown,
-): number {
+): Promise<number> {
   const options = readOptions(argv, ["minutes"]);
   if (options.has("help")) {
     out(HELP);
@@ -41,6 +44,7 @@ export function tokenCommand(
       `${dataDir} belongs to no cluster. Run this in a member's folder, or begin a cluster with: ${typedCommand("init --cluster ADDRESS")}`,
     );
   }
+  await untilRotated(ClusterValues.at(dataDir));
   const token = new IssuedTokens(dataDir).issue(joinAddress(machine.host, port), minutes * 60_000);
   tell(
     `Give this to "quorumbook join" on the new machine within ${minutes} min. It works once. Keep it secret.\n`,

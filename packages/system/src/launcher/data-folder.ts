@@ -46,11 +46,13 @@ export type LogEngine = "raft-store" | "nats" | "other-nats";
 const MARKER = "quorumbook.json";
 /** `join` writes this empty file first, and deletes it once the folder has its marker. */
 const JOINING = "join.unfinished";
-/** Only a restored system has it. Others make the key of their secret. */
+/** After a rotation, the nodes read their secrets from this file. */
+export const SECRETS_FILE = "secrets.json";
+/** Only a system that was restored or rotated has it. Others make the key of their secret. */
 export const RECEIPT_KEY_FILE = "receipts.key";
 /** Everything that a system puts into its data folder. `--fresh` deletes these names and no others. */
 const OWN_ENTRIES =
-  /^(node[1-9](\.aside-[\dTZ-]+)?|nats[1-9]|auth|machine|held|gateway|logs|cluster\.json|control\.token|receipts\.key)$/;
+  /^(node[1-9](\.aside-[\dTZ-]+)?|nats[1-9]|auth|machine|held|gateway|logs|cluster\.json|control\.token|receipts\.key|secrets\.json)$/;
 
 /** One system's data folder, held by this process until `release`. */
 export class DataFolder {
@@ -120,7 +122,9 @@ export class DataFolder {
     writeMarker(this.path, this.#marker);
   }
 
-  remember(change: Pick<Marker, "joined" | "rebuilt" | "rebuilding" | "removed">): void {
+  remember(
+    change: Partial<Pick<Marker, "joined" | "rebuilt" | "rebuilding" | "removed" | "clusterSecret">>,
+  ): void {
     const changed = { ...this.#marker, ...change };
     const hasLostMember = (changed.rebuilding ?? changed.rebuilt ?? changed.removed) !== undefined;
     const marker: Marker = { ...changed, format: hasLostMember ? 2 : changed.format };

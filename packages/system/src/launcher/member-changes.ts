@@ -251,7 +251,7 @@ export class MemberChanges {
   }
 
   #linkTo({ spec }: LocalNode): OwnNode {
-    return new OwnNode(spec.httpPort, this.#options.folder.marker.clusterSecret);
+    return new OwnNode(spec.httpPort, () => this.#options.folder.marker.clusterSecret);
   }
 
   #atOnce(change: () => Promise<string>): Promise<string> {

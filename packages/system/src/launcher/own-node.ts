@@ -17,6 +17,8 @@ export interface Membership {
   readonly nodeId: string;
   readonly leader: string | null;
   readonly members: readonly ClusterMember[];
+  /** A restored or recovered book has not yet taken the address of its backup. */
+  readonly isTakingOver?: boolean | undefined;
 }
 
 export type MemberChange =
@@ -31,11 +33,16 @@ export interface ChangeRefusal {
 
 export class OwnNode {
   readonly #url: string;
-  readonly #headers: Readonly<Record<string, string>>;
+  readonly #clusterSecret: () => string;
 
-  constructor(httpPort: number, clusterSecret: string) {
+  /** @param clusterSecret a function, if this object may outlive a rotation */
+  constructor(httpPort: number, clusterSecret: string | (() => string)) {
     this.#url = `http://${HOST}:${httpPort}/memberz`;
-    this.#headers = { authorization: `Bearer ${memberKeyOf(clusterSecret)}` };
+    this.#clusterSecret = typeof clusterSecret === "string" ? () => clusterSecret : clusterSecret;
+  }
+
+  get #headers(): Record<string, string> {
+    return { authorization: `Bearer ${memberKeyOf(this.#clusterSecret())}` };
   }
 
   /** Returns undefined while the node does not answer. */

@@ -1,10 +1,10 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { sourceFlags } from "../lib/program-files.ts";
 import { balancersIn, caddyHost, planCaddy } from "./caddy.ts";
 import type { AuthCommand } from "./create-admin.ts";
-import { type Marker, RECEIPT_KEY_FILE } from "./data-folder.ts";
+import { type Marker, RECEIPT_KEY_FILE, SECRETS_FILE } from "./data-folder.ts";
 import type { ProcessSpec } from "./managed-process.ts";
 import { memberOf, membersEver, membersOf } from "./members.ts";
 import { THRIFTY_ALLOCATOR } from "./memory.ts";
@@ -114,12 +114,15 @@ export function planProcesses(
   const nats = natsProgram === undefined ? [] : planNats(dataDir, logs, ports, natsProgram);
   const logUrl = nats.length === 0 ? undefined : natsUrl(ports);
   const receiptKey = join(dataDir, RECEIPT_KEY_FILE);
+  // After a restore, the settings may still name a key that a rotation has retired.
+  const isRotated = existsSync(receiptKey) && /^retired: /m.test(readFileSync(receiptKey, "utf8"));
   const planNode = (i: number, known: Marker): NodeSpec => ({
     name: `node${i}`,
     args: [...childFlags, run.node, "--name-damage"],
     env: {
       ...(existsSync(receiptKey) && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),
       ...nodeShared,
+      ...(isRotated && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),
       QUORUMBOOK_NODE_ID: memberOf(known, i).id,
       ...(logUrl !== undefined && { QUORUMBOOK_LOG: logUrl }),
       QUORUMBOOK_HTTP_PORT: String(ports.nodeHttp(i)),
@@ -132,6 +135,7 @@ export function planProcesses(
       QUORUMBOOK_NODE_DATA: folder(dataDir, `node${i}`),
       QUORUMBOOK_CLUSTER_ID: marker.clusterId,
       QUORUMBOOK_CLUSTER_SECRET: marker.clusterSecret,
+      QUORUMBOOK_SECRETS_FILE: join(dataDir, SECRETS_FILE),
       QUORUMBOOK_WEB_ROOT: webRoot,
       QUORUMBOOK_JWKS_URL: `http://${HOST}:${ports.auth}/api/auth/.well-known/jwks.json`,
       QUORUMBOOK_REVOCATIONS_URL: `http://${HOST}:${ports.auth}/internal/revocations`,

@@ -30,6 +30,8 @@ import type { Programs } from "../launcher/programs.ts";
 import { DEFAULT_NODES, readDataDir, readSettings, type Settings } from "../launcher/settings.ts";
 import { stopOrphans, Supervisor, type Together } from "../launcher/supervisor.ts";
 import { asTrial, TRIAL_WORDS } from "../launcher/trial.ts";
+import { installSecrets } from "../secrets/install-secrets.ts";
+import { secretsTaker } from "../secrets/secrets-taker.ts";
 import { withHeld } from "../settings/held-settings.ts";
 import { OwnServers } from "./own-servers.ts";
 import { START_VARIABLES } from "./start-variables.ts";
@@ -173,6 +175,7 @@ async function runSystem(
   const nodes = membersOf(folder.marker).length;
   await requireFreePorts(ports, membersEver(folder.marker).length, nats === undefined ? 0 : NATS_SERVERS);
   folder.begin();
+  await installSecrets(folder, readHeld(folder.path).values);
   // The nodes would wait too, but they would say so only in their logs.
   await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say: print, signal: stop });
   if (stop.aborted) return;
@@ -193,7 +196,7 @@ async function runSystem(
     restartAll: () => again.abort(),
     say: print,
   });
-  const takers: Taker[] = [];
+  const takers: Taker[] = [secretsTaker(folder, machine, print)];
   const keeper = new Keeper({ cluster: ClusterValues.at(folder.path), servers, takers, say: print });
   stop.addEventListener("abort", () => keeper.stop());
   const demo = settings.demo
@@ -210,7 +213,7 @@ async function runSystem(
   });
   try {
     supervisor.announce();
-    await machine?.open(print);
+    await machine?.open(print, (sealed) => keeper.offer(sealed));
     print(
       together !== undefined
         ? "starting the game node, auth-server and the entry point in one process …"
@@ -257,12 +260,7 @@ async function clusterMachineOf(
 ): Promise<ClusterMachine | undefined> {
   const machine = readMachine(folder.path);
   if (machine === undefined) return undefined;
-  return new (await import("../join/cluster-machine.ts")).ClusterMachine(
-    machine,
-    settings,
-    folder.marker,
-    env,
-  );
+  return new (await import("../join/cluster-machine.ts")).ClusterMachine(machine, settings, folder, env);
 }
 
 /** In a cluster, the feeds need the accounts for their key. If all machines have those, the leader's runs them. */

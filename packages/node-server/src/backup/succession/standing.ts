@@ -99,6 +99,11 @@ export class Standing {
     return this.#began?.hasGap === true ? this.#began.lifts : undefined;
   }
 
+  /** The book that this one replaces knows only the present key, so a rotation must wait. */
+  get needsItsKey(): boolean {
+    return this.#place !== undefined && this.#isTakingOver;
+  }
+
   /** Such a book sends no message to anybody. */
   get isSilent(): boolean {
     return this.isTrial || this.#mark !== undefined;

@@ -13,13 +13,14 @@ import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { printable } from "../desk/format-report.ts";
 import type { Shell } from "../shell.ts";
+import { signerAt } from "./ask-the-book.ts";
 
 /** The receipt of the largest multiple is far smaller. */
 const FILE_BYTES_MAX = 4 * 1024 * 1024;
 
 const FAULTS: Readonly<Record<ReceiptFault, string>> = {
   malformed: "the receipt or the key cannot be read. It is incomplete, or from a newer release",
-  unknown_key: "the receipt is not signed with this key",
+  unknown_key: "the receipt is not signed with this key. If the house has replaced its key, add --book URL",
   bad_signature: "the signature does not fit the checkpoint",
   not_in_history: "the bet or its names are not in the history that was signed",
 };
@@ -36,12 +37,25 @@ export function receiptCommand(program: Command, shell: Shell): void {
       shell.readPath,
     )
     .requiredOption("--key <key>", "the house's public key, as GET /api/receipt-key has it")
-    .action(async (file: string, { key }: { readonly key: string }, command: Command) => {
-      const verdict = await verifyReceipt<"bet" | "multiple">(await receiptIn(file), key.trim());
-      if (!verdict.valid) throw new CommandError(`${file}: ${FAULTS[verdict.fault]}`, exitCodes.damaged);
-      const checkpoint = { origin: verdict.checkpoint.origin, size: verdict.checkpoint.size };
-      shell.of(command).output.answer({ ...verdict, checkpoint }, printable(describe(verdict)));
-    });
+    .option(
+      "--book <url>",
+      "ask the book whether the key is retired, and then whether its history has the receipt",
+    )
+    .action(
+      async (
+        file: string,
+        { key, book }: { readonly key: string; readonly book?: string },
+        command: Command,
+      ) => {
+        const receipt = await receiptIn(file);
+        const note: unknown = receipt.checkpoint;
+        const signer = book === undefined ? key.trim() : await signerAt(book, key.trim(), String(note));
+        const verdict = await verifyReceipt<"bet" | "multiple">(receipt, signer);
+        if (!verdict.valid) throw new CommandError(`${file}: ${FAULTS[verdict.fault]}`, exitCodes.damaged);
+        const checkpoint = { origin: verdict.checkpoint.origin, size: verdict.checkpoint.size };
+        shell.of(command).output.answer({ ...verdict, checkpoint }, printable(describe(verdict)));
+      },
+    );
 }
 
 async function receiptIn(file: string): Promise<Receipt> {

@@ -9,6 +9,10 @@ import { CommandError } from "../../lib/command-error.ts";
 /** The default wait for a learner to catch up, and for copies of the archive. */
 const CATCH_UP_S = "600";
 
+const AFTER_REMOVAL = `
+A cluster that was made with join now replaces its secrets. quorumbook check names the passwords that only you can change.
+If the machine is in other hands, follow docs/operate/stolen-machine.md.`;
+
 export function membersCommands(program: Command, shell: Shell): void {
   const members = program.command("members").description("list and change the members of the cluster");
 
@@ -66,7 +70,10 @@ export function membersCommands(program: Command, shell: Shell): void {
     .action(async (nodeId: string, options: { readonly wait: number }, command) => {
       const { api, output } = shell.of(command);
       const view = await removeWhenCopied(api, nodeId, options.wait * 1000, output.progress);
-      output.answer(view, `${nodeId} was removed: stop its process\n\n${formatCluster(view)}`);
+      output.answer(
+        view,
+        `${nodeId} was removed: stop its process\n\n${formatCluster(view)}\n${AFTER_REMOVAL}`,
+      );
     });
 
   shell

@@ -1,0 +1,63 @@
+// A retired key may be in other hands. So its checkpoint counts only as a part of the history that the present key signs.
+import { fromBase64, openCheckpoint, verifyConsistency, verifyHandovers } from "@quorumbook/betting-core";
+import type { Checkpoint, Consistency, ReceiptKey } from "@quorumbook/client";
+import { CommandError } from "../../lib/command-error.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
+import { until } from "../../lib/until.ts";
+
+const ANSWER_MS = 10_000;
+/** A node signs a new checkpoint once a second, so a very new receipt can be ahead of it. */
+const SIGNING_MS = 1_500;
+
+/**
+ * Returns the book's key that has signed the note, or its present key if none has.
+ *
+ * @param trusted any key that the book has had
+ * @throws CommandError if the book is another one, or the note is not of its history
+ */
+export async function signerAt(book: string, trusted: string, note: string): Promise<string> {
+  const keys = await get<ReceiptKey>(book, "receipt-key");
+  if (!(await verifyHandovers(trusted, keys)))
+    throw new CommandError(`the key of ${book} does not follow from the one in --key`, exitCodes.damaged);
+  for (const { key } of keys.retired ?? []) {
+    const old = await openCheckpoint(note, key);
+    if (typeof old === "string") continue;
+    const covering = async () => {
+      const signed = await openCheckpoint((await get<Checkpoint>(book, "checkpoint")).note, keys.key);
+      return typeof signed !== "string" && signed.size >= old.size && signed;
+    };
+    const present = await until(covering, SIGNING_MS, SIGNING_MS);
+    if (present !== undefined) {
+      const { path } = await get<Consistency>(
+        book,
+        `checkpoint/consistency?from=${old.size}&to=${present.size}`,
+      );
+      if (
+        verifyConsistency(
+          old,
+          present,
+          path.map((hash) => fromBase64(hash) ?? new Uint8Array()),
+        )
+      )
+        return key;
+    }
+    throw new CommandError(
+      "a retired key has signed this receipt, and its checkpoint is not in the book's history",
+      exitCodes.damaged,
+    );
+  }
+  return keys.key;
+}
+
+async function get<Answer>(book: string, path: string): Promise<Answer> {
+  try {
+    const response = await fetch(new URL(`/api/${path}`, book), { signal: AbortSignal.timeout(ANSWER_MS) });
+    const answer = (await response.json()) as Answer & { readonly detail?: string };
+    if (!response.ok) throw new Error(answer.detail ?? `status ${response.status}`);
+    return answer;
+  } catch (cause) {
+    throw new CommandError(`${book} has not answered /api/${path}: ${(cause as Error).message}`, undefined, {
+      cause,
+    });
+  }
+}

@@ -1,0 +1,61 @@
+// Takes a stolen machine out of the cluster, through this machine's node. It needs no account, because those are in doubt.
+import type { ClusterValues, View } from "../held/cluster-values.ts";
+import { addressIn } from "../join/addresses.ts";
+import { readMarker } from "../launcher/data-folder.ts";
+import { membersOf } from "../launcher/members.ts";
+import { OwnNode } from "../launcher/own-node.ts";
+import { portsFrom } from "../launcher/ports.ts";
+import { readRunningSystem } from "../launcher/running-system.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { departed, type Holder, holdersIn, withHolders } from "./secrets.ts";
+
+/** The others may have to copy the archive first. */
+const REMOVAL_MS = 600_000;
+
+/** @param name an id or IP address, also of a machine that was removed before. @throws CommandError */
+export async function removeStolen(
+  cluster: ClusterValues,
+  name: string,
+  say: (line: string) => void,
+): Promise<void> {
+  const { id } = stolenIn(await cluster.require(), name);
+  await cluster.change((values, { members }) => withHolders(values, members));
+  let lastDetail = "";
+  await cluster.insist(async ({ members }) => {
+    if (!members.some((member) => member.id === id)) return true;
+    const refusal = await ownNode(cluster.dataDir).change({ type: "remove", nodeId: id });
+    if (refusal?.code === "membership_invalid")
+      throw new CommandError(`${id} cannot be removed: ${refusal.detail}`);
+    if (refusal !== undefined && refusal.detail !== lastDetail)
+      say(`waiting: ${(lastDetail = refusal.detail)}`);
+    return undefined;
+  }, REMOVAL_MS);
+  say(`${id} is no longer a member`);
+}
+
+/** A successor may have the stolen machine's address, so a name that fits two machines is refused. */
+function stolenIn({ self, members, values }: View, name: string): Holder {
+  const known = [...members, ...departed(values, members), ...holdersIn(values).former];
+  const [only, other] = known.filter(({ id, address }) =>
+    [id, address, addressIn(address).host].includes(name),
+  );
+  if (only === undefined || other !== undefined) {
+    const list = known.map(
+      ({ id, address }, at) => `${id} at ${address}${at < members.length ? "" : " (removed)"}`,
+    );
+    throw new CommandError(
+      `--stolen must name one machine, not "${name}". Nothing was changed. The machines are ${list.join(", ")}`,
+    );
+  }
+  if (only.id === self) throw new CommandError(`${name} is this machine. Run the command on another member`);
+  return only;
+}
+
+function ownNode(dataDir: string): OwnNode {
+  const [marker, system] = [readMarker(dataDir), readRunningSystem(dataDir)];
+  if (marker === undefined || system === undefined) throw new CommandError(`no book runs in ${dataDir}`);
+  return new OwnNode(
+    portsFrom(system.entryPort).nodeHttp(membersOf(marker)[0]?.number ?? 1),
+    marker.clusterSecret,
+  );
+}

@@ -1,0 +1,121 @@
+// `quorumbook rotate-secrets`: replaces every secret that the book has made.
+import { minuteOf, recordIn } from "@quorumbook/server-kit";
+import { ClusterValues, type View } from "../held/cluster-values.ts";
+import { readMachine } from "../join/machine.ts";
+import { ControlClient } from "../launcher/control-client.ts";
+import { readDataDir } from "../launcher/settings.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+import { readOptions } from "../lib/options.ts";
+import { table } from "../lib/table.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { until } from "../lib/until.ts";
+import { printable } from "../operator/desk/format-report.ts";
+import { removeStolen } from "./remove-stolen.ts";
+import { rotate } from "./rotate.ts";
+import { secretsIn } from "./secrets.ts";
+
+const HELP = `Replaces the certificates, keys and secrets that the book has made, while it runs. Run it in the book's folder, on any member.
+
+Usage: ${typedCommand("rotate-secrets [OPTIONS]")}
+
+  --stolen NAME  first remove this machine, named by its id or IP address; then end the old signing keys and the
+                 sessions of staff at once, and list all staff and program keys. Close the database to it beforehand
+  --log-out      end the old signing keys and everybody's sessions at once, and print the same list
+
+Without an option, nobody is logged out. A machine that is down gets the new secrets when it returns.
+If the command is interrupted, run it again.
+`;
+
+/** @returns the exit code */
+export async function rotateCommand(
+  argv: readonly string[],
+  env: NodeJS.ProcessEnv,
+  write: (text: string) => unknown,
+): Promise<number> {
+  const options = readOptions(argv, ["stolen"], ["log-out"]);
+  if (options.has("help")) {
+    write(HELP);
+    return exitCodes.ok;
+  }
+  // Only the last one would count, and the others would get the new secrets.
+  if (argv.filter((word) => word.startsWith("--stolen")).length > 1)
+    throw new CommandError("--stolen names one machine. Run the command once for each");
+  const say = (line: string): void => void write(`${line}\n`);
+  const [dataDir, stolen] = [readDataDir(env), options.get("stolen")?.trim()];
+  if (stolen !== undefined && readMachine(dataDir) === undefined)
+    throw new CommandError(
+      `${dataDir} belongs to no cluster, so there is no machine to remove. See docs/operate/stolen-machine.md`,
+    );
+  const cluster = ClusterValues.at(dataDir);
+  if (stolen !== undefined) await removeStolen(cluster, stolen, say);
+  const logsOut = options.has("log-out") ? "all" : stolen === undefined ? undefined : "staff";
+  const running = await ControlClient.find(dataDir)?.ownSettings();
+  const revision = await rotate(cluster, { receiptKeyPath: running?.["QUORUMBOOK_RECEIPT_KEY"], logsOut });
+  say("The new secrets are in the log, sealed to each member.");
+  for (const id of await cluster.untilTaken(revision, say))
+    say(`${id} is down, and takes them when it returns`);
+  const hasAccountsFollowed = await untilAccountsFollow(cluster);
+  for (const line of passwordsToChange(await cluster.require())) say(line);
+  if (!hasAccountsFollowed)
+    throw new CommandError(
+      "the old signing keys and sessions still work, because the accounts are out of reach. They follow once they are back",
+    );
+  if (logsOut === undefined) {
+    say("All secrets are replaced. The old signing key ends after its last token, so nobody is logged out.");
+    return exitCodes.ok;
+  }
+  say(
+    `All secrets are replaced. The old signing keys have ended, and ${logsOut === "all" ? "everybody" : "staff"} must log in again.`,
+  );
+  say(
+    await accessToReview(env).catch(
+      ({ message }: Error) => `Staff and program keys cannot be listed: ${message}`,
+    ),
+  );
+  return exitCodes.ok;
+}
+
+async function untilAccountsFollow(cluster: ClusterValues): Promise<boolean> {
+  const generation = secretsIn((await cluster.require()).values)?.accounts.generation ?? 0;
+  const haveFollowed = async (): Promise<boolean> => {
+    const members = (await cluster.look())?.members.filter(({ isReachable }) => isReachable) ?? [];
+    const reached = members.flatMap(({ report }) => report?.facts["accounts"] ?? []);
+    return reached.length > 0 && reached.every((one) => Number(one) >= generation);
+  };
+  return (await until(haveFollowed, cluster.pace.patienceMs, cluster.pace.lookMs)) === true;
+}
+
+function passwordsToChange({ records, members }: View): string[] {
+  const known = Object.entries(recordIn(records, "leaked") ?? {}).filter(([name, leaks]) =>
+    leaks.some(({ digest }) => members.some(({ report }) => report?.passwords?.[name] === digest)),
+  );
+  if (known.length === 0) return [];
+  return [
+    "\nA removed machine knows these passwords, which only you can change. Get new ones, set them, and revoke the old ones:",
+    ...known.map(([name]) => `  ${typedCommand(`settings set ${name}`)}`),
+    "",
+  ];
+}
+
+async function accessToReview(env: NodeJS.ProcessEnv): Promise<string> {
+  const { listAccess } = await import("@quorumbook/auth-server");
+  const { storeOf } = await import("../operator/accounts/account-commands.ts");
+  const { staff, keys } = await listAccess(storeOf({ env }));
+  const staffRows = staff.map(({ username, role, createdAt }) => [username, role, minuteOf(createdAt)]);
+  const keyRows = keys.map((key) => [
+    String(key.id),
+    key.name,
+    key.scope,
+    key.username,
+    minuteOf(key.createdAt),
+  ]);
+  const text = [
+    `\nReview who can act for the house. ${typedCommand("disable NAME")} ends an account and its keys.`,
+    table([["staff", "role", "created"], ...staffRows]),
+    keys.length === 0
+      ? "There are no program keys."
+      : table([["key", "name", "scope", "account", "created"], ...keyRows]),
+  ];
+  return printable(text.join("\n\n").split("\n"));
+}

@@ -1,0 +1,237 @@
+// A book replaces its secrets alone, grows to four machines, and loses one. Each try with that machine's files is made
+// before its removal too, where it must succeed.
+import { hash, sign } from "node:crypto";
+import { once } from "node:events";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { connect, createServer, type TLSSocket } from "node:tls";
+import { checkpointBody, type Receipt, signedCheckpoint } from "@quorumbook/betting-core";
+import { type Answer, QuorumbookClient } from "@quorumbook/client";
+import { receiptKeyOf } from "@quorumbook/node-server/operations";
+import { freePort, newFolder, waitFor } from "@quorumbook/test-support";
+import { newSystem, type System } from "@quorumbook/test-support/system";
+import { beforeAll, describe, expect, it } from "vitest";
+import { ClusterValues } from "../../src/held/cluster-values.ts";
+import { readHeld } from "../../src/held/held-files.ts";
+import { certify } from "../../src/join/certificates.ts";
+import { readKeyPair, readMachine } from "../../src/join/machine.ts";
+import { ACCOUNTS_PROTOCOL, lineOf, VALUES_PROTOCOL } from "../../src/join/messages.ts";
+import { readMarker } from "../../src/launcher/data-folder.ts";
+import { OwnNode } from "../../src/launcher/own-node.ts";
+import { portsFrom } from "../../src/launcher/ports.ts";
+import { httpJson } from "../../src/lib/http-json.ts";
+import { signerAt } from "../../src/operator/offline/ask-the-book.ts";
+import { askForValues } from "../../src/secrets/catch-up.ts";
+
+const PASSWORD = "a quiet harbour at dawn";
+const scratch = newFolder();
+const [backup, loot] = [join(scratch, "backup"), join(scratch, "loot")];
+
+let first: System;
+let admin: QuorumbookClient;
+let firstKey: string;
+let receipt: Receipt;
+
+function valueOf<Value>(answer: Answer<Value>): Value {
+  return answer.ok ? answer.value : expect.fail(answer.problem.detail);
+}
+
+const idOf = (system: System) => readMachine(system.dataDir)?.nodeId ?? "";
+const keyAt = async ({ origin }: System) =>
+  ((await httpJson(`${origin}/api/receipt-key`)).json as { key: string }).key;
+const membersBy = (dataDir: string) =>
+  new OwnNode(portsFrom(first.port).nodeHttp(1), readMarker(dataDir)?.clusterSecret ?? "").members();
+const expectVoters = (count: number) =>
+  expect
+    .poll(
+      async () =>
+        (await membersBy(first.dataDir))?.members.filter((one) => one.voter && one.reachable).length,
+    )
+    .toBe(count);
+
+function verify(saved: Receipt) {
+  const file = join(scratch, "receipt.json");
+  writeFileSync(file, JSON.stringify(saved));
+  return first.run(["verify-receipt", file, "--key", firstKey, "--book", first.origin]);
+}
+
+async function enter(how: "login" | "register", username: string) {
+  const { json, headers } = await httpJson(`${first.origin}/api/auth/${how}`, {
+    method: "POST",
+    body: { username, password: PASSWORD },
+  });
+  const authorization = `Bearer ${(json as { accessToken: string }).accessToken}`;
+  const cookie = (headers["set-cookie"] as string[]).map((line) => line.split(";")[0]).join("; ");
+  return {
+    read: async () => (await httpJson(`${first.origin}/api/balance`, { headers: { authorization } })).status,
+    refresh: async () =>
+      (await httpJson(`${first.origin}/api/auth/refresh`, { method: "POST", body: {}, headers: { cookie } }))
+        .status,
+  };
+}
+
+beforeAll(async () => {
+  mkdirSync(backup);
+  first = await newSystem({
+    isShared: true,
+    settings: { QUORUMBOOK_REGISTRATION: "open", QUORUMBOOK_RATE_LIMIT: "0" },
+  });
+  await first.command(`init --yes --recommended --feeds none --backup ${backup}`.split(" "));
+  await first.start([], { QUORUMBOOK_ADMIN: `chief:${PASSWORD}` });
+  admin = new QuorumbookClient({ url: first.origin });
+  await admin.login("chief", PASSWORD);
+  const game = valueOf(
+    await admin.commands.createGame(
+      { question: "Who?", category: "real", outcomes: ["A", "B"] },
+      "game-number-1",
+    ),
+  );
+  await admin.placeBet({ gameId: game.id, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" });
+  [firstKey, receipt] = [await keyAt(first), valueOf(await admin.commands.receipt(1))];
+});
+
+it("a book of one machine replaces its secrets while it runs, and keeps its logins and receipts", async () => {
+  const session = await enter("login", "chief");
+  expect(await first.command(["rotate-secrets"])).toContain("nobody is logged out");
+  expect([await session.read(), await session.refresh()]).toEqual([200, 200]);
+  expect(await keyAt(first)).not.toBe(firstKey);
+  const { checkpoint } = valueOf(await admin.commands.receipt(1));
+  expect(await signerAt(first.origin, firstKey, checkpoint)).toBe(await keyAt(first));
+  expect(await signerAt(first.origin, firstKey, receipt.checkpoint)).toBe(firstKey);
+  await expect(signerAt(first.origin, "another book's key", checkpoint)).rejects.toThrow("does not follow");
+});
+
+describe("a cluster of four machines", () => {
+  let second: System;
+  let down: System;
+  let stolen: System;
+  let stolenKey: string;
+
+  /** Calls the first machine with a certificate that the stolen authority has made for the member that is down. */
+  async function callAsDownMember(port: "raft" | "accounts"): Promise<TLSSocket | undefined> {
+    const socket = connect({
+      ...(await certify(readKeyPair(loot, "authority"), idOf(down))),
+      host: "127.0.0.1",
+      port: first.port + (port === "raft" ? 21 : 20),
+      ALPNProtocols: [ACCOUNTS_PROTOCOL],
+      rejectUnauthorized: false,
+    });
+    if (port === "accounts") socket.write("GET /healthz HTTP/1.1\r\nhost: book\r\n\r\n");
+    // Raft pings a silent caller whose certificate it has accepted.
+    return await new Promise((resolve) => {
+      socket
+        .on("data", () => resolve(socket))
+        .on("error", () => socket.destroy())
+        .on("close", () => resolve(undefined));
+    });
+  }
+
+  /** A receipt from a history of one bet, which the book never had. */
+  function inventedReceipt(): Receipt {
+    const root = hash("sha256", Buffer.concat([Buffer.of(0), Buffer.from(receipt.leaf, "base64")]), "buffer");
+    const body = checkpointBody({ origin: stolenKey.split("+")[0] ?? "", size: 1, root });
+    const signature = sign(
+      null,
+      Buffer.from(body),
+      receiptKeyOf(readFileSync(join(loot, "receipts.key"), "utf8")),
+    );
+    return { ...receipt, leafIndex: 0, path: [], checkpoint: signedCheckpoint(body, stolenKey, signature) };
+  }
+
+  async function whatTheFilesOpen(): Promise<string[]> {
+    const { sealed } = readHeld(first.dataDir);
+    const tries = {
+      raft: (await callAsDownMember("raft"))?.destroy(),
+      accounts: (await callAsDownMember("accounts"))?.destroy(),
+      members: await membersBy(loot),
+      values: (await ClusterValues.at(loot).newest(sealed)).sealed === sealed,
+      receipts: (await verify(inventedReceipt())).code === 0,
+    };
+    return Object.entries(tries).flatMap(([name, works]) => (works ? [name] : []));
+  }
+
+  it("lets in machines that have missed a rotation between their join and their first start", async () => {
+    await first.stop();
+    await first.command(["init", "--cluster", "127.0.0.1"]);
+    await first.start();
+    const joined = async () => {
+      const system = await newSystem({ isShared: true });
+      await system.command(["join"], { input: await first.command(["join-token"]) });
+      return system;
+    };
+    [second, down, stolen] = [await joined(), await joined(), await joined()];
+    expect(await first.command(["rotate-secrets"])).toContain(`${idOf(down)} is down`);
+    await Promise.all([second, down, stolen].map((system) => system.start()));
+    await expectVoters(4);
+  });
+
+  it("takes no values from a server that lacks a member's own key", async () => {
+    const answer = lineOf({ sealed: readHeld(first.dataDir).sealed, proof: "a guess" });
+    const heard: string[] = [];
+    const server = createServer(
+      { ...readKeyPair(stolen.dataDir, "node"), ALPNProtocols: [VALUES_PROTOCOL] },
+      (socket) => {
+        heard.push("asked");
+        socket
+          .on("error", () => undefined)
+          .resume()
+          .end(answer);
+      },
+    );
+    const port = await freePort();
+    await once(server.listen(port, "127.0.0.1"), "listening");
+    await askForValues(down.dataDir, { node1: `127.0.0.1:${port + 1}` }, () => heard.push("offered"));
+    server.close();
+    expect(heard).toEqual(["asked"]);
+  });
+
+  it("removes no machine for a name that fits several", async () => {
+    expect(await first.run(["rotate-secrets", "--stolen", "127.0.0.1"])).toMatchObject({
+      code: 1,
+      err: expect.stringContaining("Nothing was changed"),
+    });
+  });
+
+  it("makes the files of a stolen machine worthless, while it runs and another member is down", async () => {
+    for (const name of ["machine", "held", "quorumbook.json", "receipts.key"])
+      cpSync(join(stolen.dataDir, name), join(loot, name), { recursive: true });
+    stolenKey = await keyAt(stolen);
+    await down.stop();
+    const token = await first.command(["join-token"]);
+    const [staff, customer] = [await enter("login", "chief"), await enter("register", "ann")];
+    expect(await whatTheFilesOpen()).toEqual(["raft", "accounts", "members", "values", "receipts"]);
+    const open = (await callAsDownMember("accounts")) ?? expect.fail("no connection");
+
+    const said = await first.command(["rotate-secrets", "--stolen", idOf(stolen)]);
+    expect(said).toMatch(/^chief +admin/m);
+    expect(said).not.toMatch(/^ann /m);
+    expect(await whatTheFilesOpen()).toEqual([]);
+    // The requests keep it from ending as an idle one.
+    await waitFor("the old connection has ended", () => {
+      open.write("GET /healthz HTTP/1.1\r\nhost: book\r\n\r\n");
+      return open.destroyed;
+    });
+    await expect.poll(() => staff.read()).toBe(401);
+    expect([await staff.refresh(), await customer.refresh()]).toEqual([401, 200]);
+    expect((await (await newSystem()).run(["join"], { input: token })).err).toContain("print a new token");
+    expect((await verify(receipt)).out).toContain("Valid");
+    expect(readMarker(stolen.dataDir)).toEqual(readMarker(loot));
+    await stolen.stop();
+  });
+
+  it("gives the new secrets to the member that returns", async () => {
+    await down.start();
+    await expectVoters(3);
+    await expect.poll(() => keyAt(down)).toBe(await keyAt(second));
+  });
+
+  it("is restored with its bets from before the rotations, and its present key", async () => {
+    const key = await keyAt(first);
+    await Promise.all([first, second, down].map((system) => system.stop()));
+    const heir = await newSystem({ settings: { QUORUMBOOK_NODES: "1" } });
+    await heir.command(["restore", backup, "--trial", "--key", join(first.folder, "backup.key")]);
+    await heir.start();
+    expect(await keyAt(heir)).toBe(key);
+    expect(await signerAt(heir.origin, firstKey, receipt.checkpoint)).toBe(firstKey);
+  });
+});

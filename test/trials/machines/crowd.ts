@@ -29,6 +29,8 @@ export class Crowd {
   readonly #acknowledged = new Map<Visitor, Bet[]>();
   readonly #working: Promise<void>[] = [];
   #isStopping = false;
+  #acknowledgedAt = 0;
+  #seen = { pauseMs: 0, refusedTokens: 0 };
 
   /** @param hosts the name's addresses; a dead machine stays among them until it is replaced */
   static async start(ca: string, hosts: readonly string[], gameId: number): Promise<Crowd> {
@@ -47,15 +49,34 @@ export class Crowd {
       const { bet } = await eventually("a bet", () =>
         visitor
           .json<{ bet: Bet }>(hosts[turn % hosts.length] ?? "", "/api/bets", call)
-          .catch((error: unknown) => {
+          .catch(async (error: unknown) => {
+            if (String(error).includes(": 401 ")) {
+              this.#seen.refusedTokens += 1;
+              await visitor.enter(hosts[turn % hosts.length] ?? "", "refresh").catch(() => undefined);
+            }
             turn += 1;
             throw error;
           }),
       );
+      this.#notePause();
       bets.push({ id: bet.id, stake: bet.stake });
       if (bets.length % 20 === 0) turn += 1;
       await pause(PACE_MS);
     }
+  }
+
+  #notePause(): void {
+    const now = performance.now();
+    this.#seen.pauseMs = Math.max(this.#seen.pauseMs, now - this.#acknowledgedAt);
+    this.#acknowledgedAt = now;
+  }
+
+  /** Returns the longest time without an acknowledged bet during the work, and how many tokens were refused. */
+  async watch(work: () => Promise<void>): Promise<{ pauseMs: number; refusedTokens: number }> {
+    [this.#seen, this.#acknowledgedAt] = [{ pauseMs: 0, refusedTokens: 0 }, performance.now()];
+    await work();
+    this.#notePause();
+    return { ...this.#seen };
   }
 
   /** Stops, and checks that each machine has exactly the acknowledged bets. Returns their number. */

@@ -8,6 +8,7 @@ import { runCluster } from "./run-cluster.ts";
 
 const HELP = `Builds a cluster in three network namespaces, with the installed package and the commands of docs/operate/cluster.md.
 Then it cuts each machine's power in turn while people bet, and replaces the machine.
+At last it rotates the secrets, kills the leader in a second rotation, and treats that machine as stolen.
 
   npm run machines
   npm run machines -- --patient    reports how long each recovery took, and accepts a slow one; for a busy computer

@@ -99,6 +99,32 @@ export class Network {
     if (!isReady()) throw new CommandError(`${host} has not started:\n${this.output(host)}`);
   }
 
+  /**
+   * Runs a script on a machine. The files of a dead machine are used from the hub.
+   *
+   * @param onOutput gets all that the script has printed so far
+   * @returns its output. @throws CommandError with the output if it fails
+   */
+  async runOn(host: string, script: string, onOutput?: (said: string) => void): Promise<string> {
+    const pid = this.#running.get(host)?.pid;
+    const cwd = pid === undefined ? `${this.#home(host)}-dead` : this.#home(host);
+    const inside = ["net=/proc/PID/ns/net", "pid=/proc/PID/ns/pid_for_children", "mount=/proc/PID/ns/mnt"];
+    const enter =
+      pid === undefined ? [] : ["nsenter", ...inside.map((one) => `--${one.replace("PID", String(pid))}`)];
+    const child = spawn("env", [...enter, "bash", "-eo", "pipefail", "-c", `cd\nexec 2>&1\n${script}`], {
+      env: { ...this.#env, HOME: cwd },
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    let said = "";
+    child.stdout.setEncoding("utf8").on("data", (text: string) => {
+      said += text;
+      onOutput?.(said);
+    });
+    await once(child, "close");
+    if (child.exitCode !== 0) throw new CommandError(`${script} has failed on ${host}:\n${said}`);
+    return said;
+  }
+
   /** The machine falls silent first, so nobody learns of its end from a closed connection. It never returns. */
   async cutPower(host: string): Promise<void> {
     const child = this.#running.get(host);

@@ -9,6 +9,7 @@ import { eventually } from "../deployments/checks.ts";
 import { betOn, Crowd, newCustomer } from "./crowd.ts";
 import { HUB, Network } from "./network.ts";
 import { ACME_URL, rootFileIn, type Source, startAuthority, startDatabase, startSource } from "./services.ts";
+import { handleTheft, rotateUnderLoad } from "./rotations.ts";
 import { Visitor } from "./visitor.ts";
 
 const FIRST = ["10.0.0.1", "10.0.0.2", "10.0.0.3"] as const;
@@ -49,7 +50,7 @@ export async function runCluster(
   const [database, ca, source] = await Promise.all([startDatabase(), startAuthority(folder), startSource()]);
   source.addMatch();
   // Only the first machine is told where the trial's services are. The others learn it by joining.
-  await network.boot(FIRST[0], manualFor(FIRST[0]).replace(HUB, database), {
+  await network.boot(FIRST[0], manualFor(FIRST[0]).replace(HUB, database.address), {
     QUORUMBOOK_ACME_URL: ACME_URL,
     QUORUMBOOK_OPENFOOTBALL_URL: source.url,
     QUORUMBOOK_RATE_LIMIT: "0",
@@ -116,6 +117,11 @@ export async function runCluster(
     records.splice(records.indexOf(dead), 1, successor);
     say(`${successor} has replaced it after ${seconds(since())}`);
   }
+  const scene = { network, crowd, admin, database, ca, isPatient, say };
+  const stolen = await rotateUnderLoad(scene);
+  records.splice(records.indexOf(stolen), 1);
+  await handleTheft(scene, stolen);
+  await expectThreeVoters(network, admin);
   say(
     `all three machines have each of the ${await crowd.audit(network.hosts)} acknowledged bets, and no other`,
   );

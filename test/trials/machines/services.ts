@@ -8,8 +8,8 @@ import { installSqlServer } from "../../../packages/auth-server/test/integration
 import { eventually } from "../deployments/checks.ts";
 import { HUB } from "./network.ts";
 
-/** The database and its user are those of the manual. Returns its address. */
-export async function startDatabase(): Promise<string> {
+/** The database and its user are those of the manual. */
+export async function startDatabase(): Promise<Database> {
   const mariadb = await installSqlServer();
   await mariadb.start("--skip-name-resolve", "--bind-address=0.0.0.0");
   const url = await mariadb.newDatabase();
@@ -18,8 +18,13 @@ export async function startDatabase(): Promise<string> {
   await root.query("create user quorumbook@'10.0.0.%' identified by 'PASSWORD'");
   const rights = "select, insert, update, delete, create, alter, index, references";
   await root.query(`grant ${rights} on quorumbook.* to quorumbook@'10.0.0.%'`);
-  await root.end();
-  return `${HUB}:${new URL(url).port}`;
+  return { address: `${HUB}:${new URL(url).port}`, run: (statement) => root.query(statement) };
+}
+
+export interface Database {
+  readonly address: string;
+  /** Runs a statement as root. */
+  readonly run: (statement: string) => Promise<unknown>;
 }
 
 export const ACME_URL = `https://${HUB}:9443/acme/local/directory`;

@@ -229,7 +229,14 @@ describe("a cluster of four machines", () => {
     const key = await keyAt(first);
     await Promise.all([first, second, down].map((system) => system.stop()));
     const heir = await newSystem({ settings: { QUORUMBOOK_NODES: "1" } });
-    await heir.command(["restore", backup, "--trial", "--key", join(first.folder, "backup.key")]);
+    await heir.command([
+      "restore",
+      backup,
+      "--trial",
+      "--no-start",
+      "--key",
+      join(first.folder, "backup.key"),
+    ]);
     await heir.start();
     expect(await keyAt(heir)).toBe(key);
     expect(await signerAt(heir.origin, firstKey, receipt.checkpoint)).toBe(firstKey);

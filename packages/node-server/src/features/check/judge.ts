@@ -50,7 +50,7 @@ export function judge(observed: Observed): Finding[] {
             nodeId,
             certificate,
             now,
-            "Renew it, or its authority's. The node reads new files within a minute.",
+            "Renew it, or its authority's. The node reads new files within a minute. In a joined cluster, run: quorumbook rotate-secrets",
           )
         : [],
     ),

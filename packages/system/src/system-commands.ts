@@ -49,7 +49,8 @@ export const systemCommands: readonly SystemCommand[] = [
     description: "print a token with which one more machine can join this one's cluster",
     run: async (words) => {
       const { tokenCommand } = await import("./join/token-command.ts");
-      return await tokenCommand(words, process.env, toOutput, (text) => process.stderr.write(text));
+      const { untilRotated } = await import("./secrets/follow-members.ts");
+      return tokenCommand(words, process.env, toOutput, (text) => process.stderr.write(text), untilRotated);
     },
   },
   {

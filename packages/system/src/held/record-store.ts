@@ -1,7 +1,6 @@
 // The cluster's records, through a node of this machine.
-import { readMachine } from "../join/machine.ts";
 import { ControlClient } from "../launcher/control-client.ts";
-import { readMarker } from "../launcher/data-folder.ts";
+import { isClusterFolder, readMarker } from "../launcher/data-folder.ts";
 import { membersOf } from "../launcher/members.ts";
 import { type ChangeRefusal, type Membership, OwnNode } from "../launcher/own-node.ts";
 import { portsFrom } from "../launcher/ports.ts";
@@ -44,7 +43,7 @@ export function recordStoreAt(dataDir: string): RecordStore {
       const answer = await call();
       if (!("json" in answer)) return answer;
       const found = answer.json as Records;
-      if (readMachine(dataDir) !== undefined) return found;
+      if (isClusterFolder(dataDir)) return found;
       const members = [{ nodeId: LONE, address: "", voter: true, reachable: true }];
       return { ...found, nodeId: LONE, leader: LONE, members };
     },

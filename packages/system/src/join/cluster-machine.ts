@@ -1,7 +1,6 @@
 // What `quorumbook start` does besides on a machine of a cluster.
 import { setTimeout as sleep } from "node:timers/promises";
 import { join } from "node:path";
-import { ClusterValues } from "../held/cluster-values.ts";
 import { asksAuthority, planCaddy } from "../launcher/caddy.ts";
 import type { DataFolder } from "../launcher/data-folder.ts";
 import { unlessDiskFails } from "../launcher/log-file.ts";
@@ -13,8 +12,7 @@ import type { Settings } from "../launcher/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { answerForValues, askForValues } from "../secrets/catch-up.ts";
-import { enrol, followMembers } from "../secrets/follow-members.ts";
+import type { MemberSecrets } from "../secrets/member-secrets.ts";
 import { openAccountsTunnel } from "./accounts-tunnel.ts";
 import { addressIn, joinAddress, raftAddress, requireOwnPorts } from "./addresses.ts";
 import { openChallengeRelay } from "./challenge-relay.ts";
@@ -138,13 +136,8 @@ export class ClusterMachine {
     return { own: readKeyPair(dataDir, "node"), ca: readKeyPair(dataDir, "authority").cert };
   }
 
-  /**
-   * Opens the machine's ports, and begins to follow the members.
-   *
-   * @param offer gets the cluster's values if this machine has missed a change of them
-   * @throws CommandError
-   */
-  async open(say: (line: string) => void, offer: (sealed: string) => void): Promise<void> {
+  /** Opens the machine's ports, and begins to follow the members. @throws CommandError */
+  async open(say: (line: string) => void, secrets: MemberSecrets): Promise<void> {
     const { dataDir, domain, acmeUrl, port } = this.#settings;
     const { host } = this.#machine;
     const ports = portsFrom(port);
@@ -154,7 +147,7 @@ export class ClusterMachine {
       tokens: new IssuedTokens(dataDir),
       address: raftAddress(host, port),
       patienceMs: JOIN_PATIENCE_MS,
-      enrol: (nodeId: string, key: string) => enrol(ClusterValues.at(dataDir), nodeId, key),
+      enrol: secrets.enrol,
       secrets: () => ({
         clusterId: this.#folder.marker.clusterId,
         clusterSecret: this.#folder.marker.clusterSecret,
@@ -165,7 +158,7 @@ export class ClusterMachine {
     };
     const onRenewal: OnRenewal = (listener) => void this.#renewals.push(listener);
     const tls = { ...this.#certificates(), onRenewal };
-    const values = (request: unknown) => answerForValues(dataDir, request);
+    const { values } = secrets;
     const accountsPort = this.hasAccounts && !this.hasDatabase ? ports.auth : undefined;
     this.#closers.push(
       await openJoinPort({ ...tls, address: joinAddress(host, port), admitter, values, accountsPort, say }),
@@ -184,7 +177,7 @@ export class ClusterMachine {
       this.#closers.push(await openChallengeRelay(ports.challenges, domain.hostname, others));
     }
     void this.#follow(say);
-    void this.#followSecrets(say, offer);
+    void this.#followSecrets(secrets);
   }
 
   close(): void {
@@ -202,28 +195,10 @@ export class ClusterMachine {
   }
 
   /** This has a loop of its own, because a step can wait long for a majority. */
-  async #followSecrets(say: (line: string) => void, offer: (sealed: string) => void): Promise<void> {
-    const { dataDir } = this.#settings;
-    const cluster = ClusterValues.at(dataDir);
-    let lastLine = "";
-    const sayOnce = (line: string): void => {
-      if (line !== lastLine && !this.#closing.signal.aborted) say(line);
-      lastLine = line;
-    };
-    for (; !this.#closing.signal.aborted; await sleep(LOOK_EVERY_MS, undefined, { ref: false })) {
-      const seen = await this.#node.members();
-      try {
-        if (seen === undefined || !hasLeader(seen)) await askForValues(dataDir, this.#machine.peers, offer);
-        else {
-          const gone = await followMembers(cluster, seen, this.#env["QUORUMBOOK_RECEIPT_KEY"]);
-          if (gone.length > 0)
-            sayOnce(
-              `${gone.join(" and ")} left, so the cluster replaces its secrets. ${typedCommand("check")} names the passwords that only you can change`,
-            );
-        }
-      } catch (error) {
-        sayOnce(`the cluster's secrets do not follow its members yet: ${(error as Error).message}`);
-      }
+  async #followSecrets(secrets: MemberSecrets): Promise<void> {
+    while (!this.#closing.signal.aborted) {
+      await secrets.follow(await this.#node.members(), this.#machine.peers);
+      await sleep(LOOK_EVERY_MS, undefined, { ref: false });
     }
   }
 
@@ -243,8 +218,4 @@ export class ClusterMachine {
     this.#machine = machine;
     unlessDiskFails(() => writeMachine(this.#settings.dataDir, machine));
   }
-}
-
-function hasLeader({ nodeId, leader, members }: Membership): boolean {
-  return leader === nodeId || members.some((member) => member.nodeId === leader && member.reachable);
 }

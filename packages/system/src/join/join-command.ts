@@ -1,25 +1,18 @@
 // `quorumbook join`: makes this machine a member of a cluster.
 import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { ClusterValues } from "../held/cluster-values.ts";
-import { writeHeldFile } from "../held/held-files.ts";
+import { heldFile, writeHeldFile } from "../held/held-files.ts";
 import { requireCaddy } from "../launcher/caddy.ts";
-import {
-  hasUnfinishedJoin,
-  markJoined,
-  markJoining,
-  SECRETS_FILE,
-  writeFileDurably,
-} from "../launcher/data-folder.ts";
+import { hasUnfinishedJoin, markJoined, markJoining, writeFileDurably } from "../launcher/data-folder.ts";
 import { ENV_FILE, envLine } from "../launcher/env-file.ts";
 import { DEFAULT_PORT, readDataDir, readSettings } from "../launcher/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { readOptions } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { installSecrets } from "../secrets/install-secrets.ts";
 import { JOIN_PORT_OFFSET, raftAddress, readOwnAddress, requireOwnPorts } from "./addresses.ts";
 import { askToJoin, findMember } from "./ask-to-join.ts";
 import { certify } from "./certificates.ts";
@@ -84,8 +77,8 @@ export async function joinCommand(
     replaces: options.get("replace")?.trim(),
   });
   const { peers, replaces, accountsAt } = grant;
-  // An unfinished join may have left these.
-  for (const name of ["held", SECRETS_FILE]) rmSync(join(dataDir, name), { recursive: true, force: true });
+  // An unfinished join may have left values that are sealed to another key.
+  rmSync(heldFile(dataDir, ""), { recursive: true, force: true });
   writeHeldFile(dataDir, "member.key", JSON.stringify(memberKey));
   const held = await ClusterValues.at(dataDir).newest(grant.sealed);
   if (held.revision > 0) writeHeldFile(dataDir, "values.json", JSON.stringify(held));
@@ -107,13 +100,8 @@ export async function joinCommand(
       "",
     ].join("\n"),
   );
-  const marker = { ...grant };
-  await installSecrets(
-    { path: dataDir, remember: (change) => void Object.assign(marker, change) },
-    held.values,
-  );
   // The marker comes last, so that a join that was interrupted cannot be started.
-  markJoined(dataDir, marker);
+  markJoined(dataDir, grant);
 
   write(`This machine has joined as ${nodeId}, at ${address}. Start it with: ${typedCommand("start")}\n`);
   write(`It votes once it has caught up${replaces === undefined ? "" : `, and then removes ${replaces}`}.\n`);

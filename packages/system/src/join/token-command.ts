@@ -1,11 +1,9 @@
 // `quorumbook join-token`: lets one more machine join.
-import { ClusterValues } from "../held/cluster-values.ts";
 import { readSettings } from "../launcher/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { readOptions, wholeNumber } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { untilRotated } from "../secrets/follow-members.ts";
 import { joinAddress } from "./addresses.ts";
 import { IssuedTokens } from "./issued-tokens.ts";
 import { readMachine } from "./machine.ts";
@@ -30,6 +28,7 @@ export async function tokenCommand(
   env: NodeJS.ProcessEnv,
   out: (text: string) => unknown,
   tell: (text: string) => unknown,
+  untilRotated: (dataDir: string) => Promise<void>,
 ): Promise<number> {
   const options = readOptions(argv, ["minutes"]);
   if (options.has("help")) {
@@ -44,7 +43,7 @@ export async function tokenCommand(
       `${dataDir} belongs to no cluster. Run this in a member's folder, or begin a cluster with: ${typedCommand("init --cluster ADDRESS")}`,
     );
   }
-  await untilRotated(ClusterValues.at(dataDir));
+  await untilRotated(dataDir);
   const token = new IssuedTokens(dataDir).issue(joinAddress(machine.host, port), minutes * 60_000);
   tell(
     `Give this to "quorumbook join" on the new machine within ${minutes} min. It works once. Keep it secret.\n`,

@@ -159,6 +159,10 @@ export class DataFolder {
   }
 }
 
+export function isClusterFolder(path: string): boolean {
+  return existsSync(join(path, "machine", "machine.json"));
+}
+
 export function isTrialFolder(path: string): boolean {
   return readMarker(path)?.isTrial === true;
 }

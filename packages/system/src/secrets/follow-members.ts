@@ -1,5 +1,5 @@
 // Keeps the secrets with the members: a new one gets them, and a departure replaces them, whichever way it was removed.
-import type { ClusterValues } from "../held/cluster-values.ts";
+import { ClusterValues } from "../held/cluster-values.ts";
 import { readHeld } from "../held/held-files.ts";
 import { readMarker } from "../launcher/data-folder.ts";
 import type { Membership } from "../launcher/own-node.ts";
@@ -39,7 +39,8 @@ export async function enrol(cluster: ClusterValues, id: string, key: string): Pr
 }
 
 /** Waits for a rotation that is due or under way here, because it would end a token that was printed now. */
-export async function untilRotated(cluster: ClusterValues): Promise<void> {
+export async function untilRotated(dataDir: string): Promise<void> {
+  const cluster = ClusterValues.at(dataDir);
   const isOver = async (): Promise<boolean> => {
     const view = await cluster.look();
     if (view === undefined) return true;

@@ -14,10 +14,7 @@ import {
 import { secretsIn } from "./secrets.ts";
 
 /** @returns whether the secrets are new to this machine */
-export async function installSecrets(
-  folder: Pick<DataFolder, "path" | "remember">,
-  values: Values,
-): Promise<boolean> {
+export async function installSecrets(folder: DataFolder, values: Values): Promise<boolean> {
   const secrets = secretsIn(values);
   if (secrets === undefined) return false;
   const { clusterSecret, authority } = secrets;

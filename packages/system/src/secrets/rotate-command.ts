@@ -1,16 +1,18 @@
 // `quorumbook rotate-secrets`: replaces every secret that the book has made.
+import { join } from "node:path";
 import { minuteOf, recordIn } from "@quorumbook/server-kit";
 import { ClusterValues, type View } from "../held/cluster-values.ts";
 import { readMachine } from "../join/machine.ts";
 import { ControlClient } from "../launcher/control-client.ts";
+import { isTrialFolder } from "../launcher/data-folder.ts";
 import { readDataDir } from "../launcher/settings.ts";
+import { asTrial } from "../launcher/trial.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { readOptions } from "../lib/options.ts";
 import { table } from "../lib/table.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
-import { printable } from "../operator/desk/format-report.ts";
 import { removeStolen } from "./remove-stolen.ts";
 import { rotate } from "./rotate.ts";
 import { secretsIn } from "./secrets.ts";
@@ -99,9 +101,15 @@ function passwordsToChange({ records, members }: View): string[] {
 }
 
 async function accessToReview(env: NodeJS.ProcessEnv): Promise<string> {
-  const { listAccess } = await import("@quorumbook/auth-server");
-  const { storeOf } = await import("../operator/accounts/account-commands.ts");
-  const { staff, keys } = await listAccess(storeOf({ env }));
+  const dataDir = readDataDir(env);
+  const { nodeId, accountsAt = nodeId } = readMachine(dataDir) ?? {};
+  if (accountsAt !== nodeId && !env["DATABASE_URL"])
+    throw new CommandError(`the accounts are on the machine of ${accountsAt}. Run this command again there`);
+  const { listAccess, readStoreConfig } = await import("@quorumbook/auth-server");
+  const own = isTrialFolder(dataDir) ? asTrial(env) : env;
+  const { staff, keys } = await listAccess(
+    readStoreConfig({ ...own, QUORUMBOOK_AUTH_DATA: join(dataDir, "auth") }),
+  );
   const staffRows = staff.map(({ username, role, createdAt }) => [username, role, minuteOf(createdAt)]);
   const keyRows = keys.map((key) => [
     String(key.id),
@@ -117,5 +125,6 @@ async function accessToReview(env: NodeJS.ProcessEnv): Promise<string> {
       ? "There are no program keys."
       : table([["key", "name", "scope", "account", "created"], ...keyRows]),
   ];
-  return printable(text.join("\n\n").split("\n"));
+  // A planted name must not move the cursor, and hide its own line.
+  return text.join("\n\n").replaceAll(/[^\P{C}\n]/gu, "?");
 }

@@ -213,7 +213,11 @@ async function runSystem(
   });
   try {
     supervisor.announce();
-    await machine?.open(print, (sealed) => keeper.offer(sealed));
+    if (machine !== undefined) {
+      const { memberSecrets } = await import("../secrets/member-secrets.ts");
+      const offer = (sealed: string): void => keeper.offer(sealed);
+      await machine.open(print, memberSecrets(ClusterValues.at(folder.path), env, offer, print));
+    }
     print(
       together !== undefined
         ? "starting the game node, auth-server and the entry point in one process …"

@@ -6,7 +6,7 @@ import { fromBase64 } from "../../base/hash/base64.ts";
 import { parsedKey } from "./checkpoint.ts";
 import { ed25519Verifies } from "./ed25519.ts";
 
-/** A key that no longer signs. It may be in other hands, so its signature alone proves nothing. */
+/** A key that has a successor. It may be in other hands, so its signature alone proves nothing. */
 export interface RetiredKey {
   readonly key: string;
   /** Its signature over the next key, in base64. */

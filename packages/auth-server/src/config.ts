@@ -158,6 +158,11 @@ export const VARIABLES: Variables = [
     "0",
     "`1`: accounts without customers serve only after a node has [compared them with its book](docs/operate/recovery.md#lost-accounts); `quorumbook start` sets it",
   ],
+  [
+    "QUORUMBOOK_IN_CLUSTER",
+    "0",
+    "`1`: if its secret does not open the signing keys, the server waits for that of a [rotation](docs/operate/secrets.md) which it has missed; `join` sets it",
+  ],
   TRIAL,
   SHARED_VARIABLES.logLevel,
 ];

@@ -1,8 +1,9 @@
 // Several auth-servers on one MariaDB, each with a folder of its own.
-import { readdir } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { accountsSecretsFile } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { copyAccounts, tagOfAccounts } from "../../src/backup/copy-accounts.ts";
@@ -172,4 +173,33 @@ test("a backup has the keys as files, so it is restored with any secret or none"
     expect((await restored.post("/api/auth/login", ANN)).statusCode).toBe(200);
     expect(await restored.takes(token)).toBe(false);
   }
+});
+
+test("a server that has missed a rotation waits for its secret, and then starts with the others' keys", async () => {
+  const url = await sql.newDatabase();
+  const [folder, config] = [newFolder(), await configOf(url, SECRET)];
+  const rotated = {
+    generation: 1,
+    at: 0,
+    keysSecrets: [OTHER],
+    cookieSecret: "A".repeat(43),
+    ended: { staff: 0, all: 0 },
+  };
+  const handOver = (dataDir: string) => writeFile(accountsSecretsFile(dataDir), JSON.stringify(rotated));
+  await (await machine(url, SECRET, folder)).close();
+  await handOver(folder);
+  await machine(url, SECRET, folder);
+  const waits = Promise.withResolvers<Error>();
+  const starting = createAuthServer({
+    config,
+    logger: false,
+    onFatal: waits.reject,
+    onWait: waits.resolve,
+    awaitsSecret: true,
+  });
+  expect((await waits.promise).message).toContain("does not open");
+  await handOver(config.dataDir);
+  const late = await starting;
+  onTestFinished(() => late.close());
+  expect((await late.app.inject("/api/auth/.well-known/jwks.json")).json().keys).toHaveLength(2);
 });

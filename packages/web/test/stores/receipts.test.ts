@@ -10,6 +10,7 @@ import {
   minorUnits,
   odds,
   type Receipt,
+  type RetiredKey,
   signedCheckpoint,
   unixMillis,
   userId,
@@ -61,18 +62,22 @@ function house() {
   const { size } = book.history;
   const body = checkpointBody({ origin: "house", size, root: book.history.root() });
   const note = signedCheckpoint(body, key, sign(null, Buffer.from(body), privateKey));
-  return { key, receipt: makeReceipt(book, betId(1), size, note) as Receipt };
+  const retireFor = (next: string): RetiredKey => ({
+    key,
+    handover: sign(null, Buffer.from(`quorumbook hands over to\n${next}\n`), privateKey).toString("base64"),
+  });
+  return { key, retireFor, receipt: makeReceipt(book, betId(1), size, note) as Receipt };
 }
 
 function receiptsOf(
-  { key, receipt }: ReturnType<typeof house>,
+  { key, receipt, retired = [] }: { key: string; receipt: Receipt; retired?: RetiredKey[] },
   kept = new Map<string, string>(),
   can = true,
 ) {
   return new Receipts(
     {
       receipt: async () => ({ ok: true, value: receipt, index: 2 }),
-      receiptKey: async () => ({ ok: true, value: { key }, index: 2 }),
+      receiptKey: async () => ({ ok: true, value: { key, retired }, index: 2 }),
     },
     new HouseKey({
       getItem: (name) => kept.get(name) ?? null,
@@ -111,6 +116,15 @@ describe("the receipt of a bet", () => {
     const kept = new Map<string, string>();
     expect(await receiptsOf(house(), kept).verify(shown)).toMatchObject({ type: "proven" });
     expect(await receiptsOf(house(), kept).verify(shown)).toEqual({ type: "other-key" });
+  });
+
+  it("is proven by a key to which the known one has handed over, and then never by the old one", async () => {
+    const [kept, old, next] = [new Map<string, string>(), house(), house()];
+    await receiptsOf(old, kept).verify(shown);
+    const retired = [old.retireFor(next.key)];
+    expect(await receiptsOf({ ...house(), retired }, kept).verify(shown)).toEqual({ type: "other-key" });
+    expect(await receiptsOf({ ...next, retired }, kept).verify(shown)).toMatchObject({ type: "proven" });
+    expect(await receiptsOf(old, kept).verify(shown)).toEqual({ type: "other-key" });
   });
 
   it("is not checked without WebCrypto", async () => {

@@ -10,7 +10,8 @@ import { CommandError } from "../../lib/command-error.ts";
 const CATCH_UP_S = "600";
 
 const AFTER_REMOVAL = `
-A cluster that was made with join now replaces its secrets. quorumbook check names the passwords that only you can change.
+A cluster that was made with join now replaces its secrets, if its book has version 5 or later.
+quorumbook check names the passwords that only you can change.
 If the machine is in other hands, follow docs/operate/stolen-machine.md.`;
 
 export function membersCommands(program: Command, shell: Shell): void {

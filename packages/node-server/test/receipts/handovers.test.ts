@@ -8,7 +8,7 @@ import {
   receiptKeyOf,
   retiredIn,
   verifierKeyOf,
-} from "../src/receipts/receipt-key.ts";
+} from "../../src/receipts/receipt-key.ts";
 
 const keysIn = (pem: string) => ({ key: verifierKeyOf(receiptKeyOf(pem), "house"), retired: retiredIn(pem) });
 const first = receiptKeyFile(receiptKeyFor("house", "a secret"), "house");

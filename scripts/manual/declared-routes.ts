@@ -35,6 +35,7 @@ const BOOK_SUBJECTS = {
   "Receipts and draws": /\/receipt|\/checkpoint|\/draw|\/reveal/,
   "A club":
     /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,
+  "A game for points": /^\/api\/(?:round$|points\/.*)|\/(?:pick|joker)$/,
   Customers: /\/users|\/search|\/winners/,
   "The house": /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|reports|admin\/results)/,
   "The cluster and its archive": /\/cluster|\/archive/,

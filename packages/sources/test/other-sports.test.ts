@@ -47,6 +47,8 @@ test.each([
   ["Match;Result", "Hill v Vale;2-1", ", final 2-1"],
   ["Begegnung", "Hill - Vale (verlegt)", ", postponed"],
   ["Game;Matchup", "7;Vale @ Hill", ""],
+  ["Match", "Hill vs Vale, 2nd Test", ""],
+  ["Match", "U13: Hill v Vale\nU15: Hill v Vale", "\nHill v Vale"],
   ["Fixture", "Hill 24-7 Vale", ", final 24-7"],
   ["Opponent;H/A;Result", "Hill;A;W 3-1", ", final 1-3"],
   ["Opponent;Venue;Result", "Hill;Away;L 3-1", ", final 3-1"],

@@ -20,6 +20,8 @@ const GROUNDS = [
 const GROUND_BY_OPPONENT = /^(@) ?|^(at|[vV]s\.?) | \(([HANhan]|[Hh]ome|[Aa]way)\)$/;
 const OUTCOME = /^(?:(w|won|win)|(l|lost|loss)|d|t|drew|drawn?|tied?)(?:[, ]+|$|(?=\d))/i;
 const LEADING_SCORE = /^\d+ ?[-–:] ?\d+/;
+/** As in `India v England, 2nd Test`. */
+const NUMBER_IN_SERIES = /, \d+(st|nd|rd|th) (match|test|odi|t20i?)\b.*/i;
 /** Words that `takeMark` knows. */
 const MARK_WORDS = {
   awarded: "awarded",
@@ -45,15 +47,15 @@ export function withSideColumns(layout: Layout, rows: readonly Row[], team: stri
   const width = layout.header.length;
   const widened = rows.map((row): Row => {
     const text = (one: Column): string => cellOf(layout, row, one);
+    const [title] = readTitles([text("sides").replace(NUMBER_IN_SERIES, "")], []);
     const { cells, fault } =
-      column === "sides"
-        ? sidesOfTitle(text, readTitles([text("sides")], [])[0])
-        : sidesOfTeam(text, team, marksOnlyAway);
+      column === "sides" ? sidesOfTitle(text, title) : sidesOfTeam(text, team, marksOnlyAway);
     return {
       number: row.number,
       cells: [
         ...layout.header.map((_, place) => row.cells[place] ?? ""),
         ...cells,
+        text("competition") || (title?.competition ?? ""),
         ...row.cells.slice(width),
       ],
       fault: fault && {
@@ -63,11 +65,18 @@ export function withSideColumns(layout: Layout, rows: readonly Row[], team: stri
       },
     };
   });
-  const header = [...layout.header, titleOf(column), titleOf(column), titleOf("score")];
+  const header = [
+    ...layout.header,
+    titleOf(column),
+    titleOf(column),
+    titleOf("score"),
+    titleOf("competition"),
+  ];
   const places = new Map(layout.places)
     .set("home", width)
     .set("away", width + 1)
-    .set("score", width + 2);
+    .set("score", width + 2)
+    .set("competition", width + 3);
   return { layout: { ...layout, header, places }, rows: widened };
 }
 

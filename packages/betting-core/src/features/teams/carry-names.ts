@@ -17,9 +17,9 @@ export function carryNames(state: BookState, old: FixtureRecord, sport: Sport): 
 function copy(table: NamesTable, id: number, sport: Sport): void {
   const main = table.mainOf(id);
   if (main === undefined || table.find(sport, main) !== undefined) return;
-  const { id: _, ...fields } = amended(main, { sport, onlyIn: undefined });
-  const added = table.add(fields);
+  const added = table.add({ sport, name: main.name, key: main.key, group: main.group });
   if (added === undefined) return;
+  table.put(added.id, amended(added, { shortName: main.shortName, colours: main.colours }));
   for (const { name, key, group } of table.aliasesOf(main)) {
     if (table.find(sport, { key, group }) === undefined)
       table.add({ sport, name, key, group, sameAs: added.id });

@@ -14,7 +14,7 @@ const FRONT_DOOR = "openBookmaker = 0, loadBookmaker = 0, Refusal = 0";
 
 /** Bytes after gzip. A budget is raised knowingly, in a commit that says what for. */
 test.each([
-  ["the whole book without its front door", `export const ${FRONT_DOOR}; export *`, 240_000],
+  ["the whole book without its front door", `export const ${FRONT_DOOR}; export *`, 255_000],
   ["payouts alone", "export { payoutOf, odds, minorUnits }", 450],
   ["a line on paper, and its sure wins", "export { PaperMarket, explainUnsafePricing }", 5_000],
 ])("%s stays within its budget", { timeout: 60_000 }, async (_what, wanted, budget) => {

@@ -5,7 +5,7 @@ const UNMARKED =
 
 /**
  * The test of the installed package runs blocks with `run` after the language, or with the first line `# run on one machine`. `npm run lifecycle` runs those that
- * start with the line `# run`, and `npm run machines` those with `# run on ADDRESS`.
+ * start with the line `# run`, and `npm run machines` and `moving.test.ts` those with `# run on ADDRESS`.
  */
 export const testedExamples: Rule = {
   name: "a test runs every example, or the example says why not",

@@ -14,6 +14,7 @@ export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.t
 export { tryDatabase } from "./try-database.ts";
 export { tryMailServer } from "./mail/outbox.ts";
 export { terminalCode } from "./terminal/terminal-code.ts";
+export { moveAccounts } from "./backup/move-accounts.ts";
 export { recreateUser } from "./backup/recreate-user.ts";
 export { checkAccounts, type CopiedAccounts, restoreAccounts } from "./backup/restore-accounts.ts";
 export { ChangedAccounts, type ReadChanges, readChanges } from "./backup/changed-accounts.ts";

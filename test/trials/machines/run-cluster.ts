@@ -56,6 +56,9 @@ export async function runCluster(
     QUORUMBOOK_RATE_LIMIT: "0",
     QUORUMBOOK_REGISTRATION: "open",
     QUORUMBOOK_RULES: "{}",
+    // The trial's admin has no passkey, and an operator's book has no feed by default.
+    QUORUMBOOK_ADMIN_SECOND_FACTOR: "0",
+    QUORUMBOOK_FEEDS: "openfootball:en.1",
   });
   for (const host of FIRST.slice(1)) await network.boot(host, manualFor(host));
   for (const host of FIRST) {

@@ -30,10 +30,14 @@ export const COPY_FORMAT = 1;
 
 const PAGE_ROWS = 1_000;
 
-/** The accounts at one moment, unencrypted. It uses a connection of its own, so no login waits for it. */
-export function copyAccounts(store: Store): AsyncIterable<Uint8Array> {
+/**
+ * The accounts at one moment, unencrypted. It uses a connection of its own, so no login waits for it.
+ *
+ * @param more tables that a backup leaves out
+ */
+export function copyAccounts(store: Store, more: readonly (keyof Schema)[] = []): AsyncIterable<Uint8Array> {
   async function* texts(): AsyncGenerator<string> {
-    for await (const some of lines(store)) yield textOf(some);
+    for await (const some of lines(store, more)) yield textOf(some);
   }
   return through(texts(), createGzip({ level: 1 }));
 }
@@ -52,7 +56,7 @@ export async function tagOfAccounts(store: Store): Promise<string> {
   return `"${hash.digest("base64url")}"`;
 }
 
-async function* lines(store: Store): AsyncGenerator<readonly Line[]> {
+async function* lines(store: Store, more: readonly string[] = []): AsyncGenerator<readonly Line[]> {
   const { dataDir, keysSecret } = store;
   const database = await connectTo(store);
   try {
@@ -66,12 +70,12 @@ async function* lines(store: Store): AsyncGenerator<readonly Line[]> {
     if (database.kind === "sqlite") {
       // An ordinary transaction would take the write lock.
       await sql`begin deferred`.execute(database.queries);
-      yield* linesIn(database.queries, files);
+      yield* linesIn(database.queries, files, more);
       return;
     }
     const view = await database.queries.startTransaction().setIsolationLevel("repeatable read").execute();
     try {
-      yield* linesIn(view, files);
+      yield* linesIn(view, files, more);
     } finally {
       await view.rollback().execute();
     }
@@ -80,10 +84,14 @@ async function* lines(store: Store): AsyncGenerator<readonly Line[]> {
   }
 }
 
-async function* linesIn(db: Kysely<Schema>, files: readonly Line[]): AsyncGenerator<readonly Line[]> {
+async function* linesIn(
+  db: Kysely<Schema>,
+  files: readonly Line[],
+  more: readonly string[],
+): AsyncGenerator<readonly Line[]> {
   yield [{ format: COPY_FORMAT, at: Date.now(), upTo: await lastBatchIn(db) }, ...files];
   for (const { name: table, columns: described } of await db.introspection.getTables()) {
-    if (keyColumnOf(table) === undefined) continue;
+    if (keyColumnOf(table) === undefined && !more.includes(table)) continue;
     const columns = described.map(({ name }) => name);
     // An empty table is left out, so a copy names nothing of a feature that the book has not used.
     let head: Line[] = [{ table, columns }];

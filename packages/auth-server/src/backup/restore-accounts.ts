@@ -47,11 +47,13 @@ export function readRows(
  * Fills an empty database, of either kind, from a copy. All rows arrive or none. A new key then replaces the signing
  * keys, because tokens from before the restore could otherwise outlive their logins.
  *
+ * @param isCurrent nothing has happened since the copy, so the keys stay and no news can be repeated
  * @returns undefined if the database has users; nothing is changed then
  */
 export async function restoreAccounts(
   copy: AsyncIterable<Uint8Array>,
   store: Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret">,
+  { isCurrent = false } = {},
 ): Promise<CopiedAccounts | undefined> {
   const database = await openDatabase(store);
   try {
@@ -74,12 +76,12 @@ export async function restoreAccounts(
         file: (name, content) => files.set(basename(name), content),
         rows: (table, columns, rows) => insert(trx, known.get(table), table, columns, rows),
       });
-      await holdNews(trx);
+      if (!isCurrent) await holdNews(trx);
       const folder = keyFolderOf(store.dataDir);
       await makeFolder(folder);
       for (const [name, content] of files)
         await writeFile(join(folder, name), content, { mode: 0o600, flush: true });
-      await replaceKeysOf(folderKeys(store.dataDir));
+      if (!isCurrent) await replaceKeysOf(folderKeys(store.dataDir));
       // A server that has started on the empty database has left its keys there.
       await trx.deleteFrom("shared_secrets").execute();
       if (store.keysSecret !== undefined)

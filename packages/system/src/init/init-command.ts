@@ -44,6 +44,7 @@ Usage: ${typedCommand("init [OPTIONS]")}
   --backup PLACE   where the continuous backup goes: a folder on another disk, or s3://bucket/prefix (none)
   --admins COUNT   2: results and money wait for a second admin; a terminal asks an operator (1)
   --cluster ADDRESS  make this machine, at this IP address, the first of a cluster; see docs/operate/cluster.md
+                   on a stopped member: give it this new address
   --try            ask those sources once, and say what they have today; a terminal offers that by itself
   --recommended    turn on what is recommended for that kind; a terminal that asks does so by itself
   --yes            take the default for each question that has no option

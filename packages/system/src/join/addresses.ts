@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer, isIP, type Server } from "node:net";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
+import { typedCommand } from "../lib/typed-command.ts";
 
 export interface Address {
   readonly host: string;
@@ -53,7 +54,7 @@ export async function listenAt(server: Server, address: Address): Promise<void> 
     const { code } = cause as NodeJS.ErrnoException;
     const isForeign = code === "EADDRNOTAVAIL";
     const why = isForeign
-      ? `${address.host} is not an address of this machine`
+      ? `${address.host} is not an address of this machine. If a member's address has changed, run ${typedCommand("init --cluster ADDRESS")} on it`
       : `${code}. Stop what listens there, or choose other ports with PORT`;
     throw new CommandError(`cannot listen on ${textOf(address)}: ${why}`, undefined, { cause });
   }

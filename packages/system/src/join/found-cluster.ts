@@ -1,7 +1,7 @@
 // `quorumbook init --cluster ADDRESS`: makes this machine the first of a cluster. A book of one node grows the same way.
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { DataFolder, writeFileDurably } from "../launcher/data-folder.ts";
+import { DataFolder, hasUnfinishedJoin, writeFileDurably } from "../launcher/data-folder.ts";
 import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../launcher/env-file.ts";
 import { membersOf } from "../launcher/members.ts";
 import { readSettings } from "../launcher/settings.ts";
@@ -11,6 +11,7 @@ import { typedCommand } from "../lib/typed-command.ts";
 import { decodeText } from "@quorumbook/server-kit";
 import { joinAddress, readOwnAddress, requireOwnPorts } from "./addresses.ts";
 import { certify, createAuthority } from "./certificates.ts";
+import { changeAddress } from "./change-address.ts";
 import { MACHINE_SETTINGS, readMachine, refuseSecondBook, writeKeyPair, writeMachine } from "./machine.ts";
 import { isPersonal } from "./shared-settings.ts";
 
@@ -42,7 +43,12 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
       "a book on NATS has no members that join. See docs/operate/nats.md",
       exitCodes.config,
     );
-  if (readMachine(dataDir) !== undefined)
+  const machine = readMachine(dataDir);
+  if (machine !== undefined && machine.host !== host && words.length === 0 && !hasUnfinishedJoin(dataDir)) {
+    write(await changeAddress(machine, host, { dataDir, port }));
+    return exitCodes.ok;
+  }
+  if (machine !== undefined)
     throw new CommandError(
       `this machine belongs to a cluster already. ${typedCommand("join-token")} lets another join`,
     );

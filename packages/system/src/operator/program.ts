@@ -2,6 +2,7 @@ import { Command } from "commander";
 import { feedCommands } from "./feeds/feed-command.ts";
 import { accountCommands } from "./accounts/account-commands.ts";
 import { loginCommands } from "./accounts/login-commands.ts";
+import { moveAccountsCommand } from "./accounts/move-command.ts";
 import { archiveCommands } from "./archive/archive-commands.ts";
 import { approveCommand } from "./desk/approve-command.ts";
 import { customerCommands } from "./desk/customer-commands.ts";
@@ -87,6 +88,7 @@ export function createProgram(
   replayCommand(program, shell);
   program.commandsGroup("Manage accounts and keys, where auth-server runs:");
   accountCommands(program, shell);
+  moveAccountsCommand(program, shell);
   program.commandsGroup("Run one part of a system, with settings from the environment:");
   listed(program, partCommands);
   return program;

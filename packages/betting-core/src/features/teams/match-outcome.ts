@@ -12,11 +12,13 @@ export function outcomeOf(
   side: number,
 ): Pick<LastResult, "score" | "result"> | undefined {
   if (match.facts?.state !== "final") return undefined;
-  const { order: [first] = [], winner = first?.length === 1 ? first[0] : undefined } = match.facts;
+  const { order, winner } = match.facts;
   const sport = SPORT[sportOf(match)];
+  // Where no score can tell a draw, both sides come first.
+  const drawn = sport.score.decidedBy === "winner" && order?.[0]?.length === 2 ? "drawn" : undefined;
   const goals = lastScore(match.facts);
   const score: Score | undefined = side === 0 ? goals : goals && [goals[1], goals[0]];
-  const named = winner === undefined ? first && "drawn" : winner === side + 1 ? "won" : "lost";
+  const named = winner === undefined ? drawn : winner === side + 1 ? "won" : "lost";
   const counted = score === undefined || sport.score.decidedBy === "winner" ? undefined : resultOf(score);
   const result = sport.draws === "usual" ? (counted ?? named) : (named ?? counted);
   return result && { ...present("score", score), result };

@@ -46,7 +46,7 @@ import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { AnswerPeer, ReplicatedLog } from "./replication/log/replicated-log.ts";
 import { startTimelySnapshots } from "./replication/log/timely-snapshots.ts";
 import { AccessLog } from "./security/access-log.ts";
-import { followDisabled } from "./features/club/follow-disabled.ts";
+import { disabledMembersJob } from "./features/club/disabled-members-job.ts";
 import { AccountsWatch } from "./security/accounts-watch.ts";
 import { authLink } from "./security/auth-link.ts";
 import { type CredentialsOptions, openCredentials } from "./security/credentials.ts";
@@ -236,7 +236,6 @@ export async function createGameNode<Log extends ReplicatedLog>(
     new AccountsWatch({
       post,
       onPasskeysAsked: () => guards.tighten({ staffPasskeys: true }, "auth-server"),
-      followAccounts: (): Promise<void> => followDisabled(services),
       book: () => (log.status().ready ? machine.book : undefined),
       standing() {
         const id = bookId();
@@ -436,6 +435,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       backup?.start();
       standing.start();
       accountsWatch?.start();
+      if (post !== undefined) jobs.start(disabledMembersJob(services));
       jobs.start(guards.job);
       const gate = createSocketGate(services);
       front =

@@ -17,6 +17,8 @@ export interface BulletinRow {
   readonly userId: string;
   /** Winnings less stakes, in minor units. */
   readonly result: number;
+  /** In a season for points, which then make the rank. */
+  readonly points?: number;
 }
 
 /** A member's part in the round or the day that was asked for. */
@@ -24,8 +26,13 @@ export interface BulletinMember {
   readonly userId: string;
   readonly isOnBreak: boolean;
   readonly hasBet: boolean;
-  /** The matches of today and tomorrow that lack their bet, with the first few names and the first deadline. */
-  readonly lacking?: { readonly count: number; readonly names: readonly string[]; readonly closesAt: string };
+  /** The matches of today and tomorrow that lack their pick or bet, with the first few names and the first deadline. */
+  readonly lacking?: {
+    readonly isPick: boolean;
+    readonly count: number;
+    readonly names: readonly string[];
+    readonly closesAt: string;
+  };
   readonly inRound?: BulletinRow;
   readonly inSeason?: BulletinRow;
 }

@@ -35,11 +35,11 @@ export function reminderOf(
   now: number,
 ): Message {
   const words = WORDS[voice.language];
-  const { count, names, closesAt } = lacking;
+  const { isPick, count, names, closesAt } = lacking;
   return {
     title: voice.siteName,
     lines: [
-      words.lacking(count, false),
+      words.lacking(count, isPick),
       listOf(voice, names, count),
       words.deadline(timeOf(voice, closesAt, DAY_AND_TIME)),
     ],
@@ -76,13 +76,13 @@ export function resultOf(
   const [first] = round.winners;
   const winners = listOf(voice, round.winners.map(who));
   const place = (row: BulletinRow | undefined, say: typeof words.inRound) =>
-    row ? [say(row.rank, moneyOf(voice, row))] : [];
-  const table = round.season.map((row) => `${row.rank}. ${who(row)} ${moneyOf(voice, row)}`);
+    row ? [say(row.rank, scoreOf(voice, row))] : [];
+  const table = round.season.map((row) => `${row.rank}. ${who(row)} ${scoreOf(voice, row)}`);
   return {
     title: titleOf(voice, round),
     lines: [
       words.ended(nameOf(voice, round)),
-      ...(first ? [words.winners(winners, moneyOf(voice, first), round.winners.length)] : []),
+      ...(first ? [words.winners(winners, scoreOf(voice, first), round.winners.length)] : []),
       ...(member
         ? [...place(member.inRound, words.inRound), ...place(member.inSeason, words.inSeason)]
         : [words.table, ...table]),
@@ -131,7 +131,9 @@ function listOf({ language }: Voice, names: readonly string[], count = names.len
   return new Intl.ListFormat(locale).format([...names.slice(0, NAMES_MAX), ...more]);
 }
 
-function moneyOf({ language, currency: { code, exponent } }: Voice, { result }: BulletinRow): string {
+function scoreOf({ language, currency: { code, exponent } }: Voice, { result, points }: BulletinRow): string {
+  if (points !== undefined)
+    return `${points.toLocaleString(WORDS[language].locale)} ${WORDS[language].points(points)}`;
   return new Intl.NumberFormat(WORDS[language].locale, {
     ...(code !== NO_CURRENCY && { style: "currency", currency: code }),
     minimumFractionDigits: exponent,

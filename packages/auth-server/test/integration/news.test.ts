@@ -36,7 +36,7 @@ const soon = (...rounds: ReturnType<typeof round>[]) => ({
     dueAt,
   })),
 });
-const LACKING = { count: 1, names: ["A – B"], closesAt: at(14) };
+const LACKING = { isPick: false, count: 1, names: ["A – B"], closesAt: at(14) };
 
 async function club() {
   const book = {
@@ -166,10 +166,10 @@ it("each receiver gets what he asked for, in his language and once, however many
   ]);
 
   await put(boss, "/site", { showNames: false });
-  say({ ended: [{ ...round(2, at(1)), winners: rows.slice(0, 1), season: rows }] });
+  say({ ended: [{ ...round(2, at(1)), winners: [{ ...rows[0]!, points: 7.5 }], season: rows }] });
   await pass();
   expect(outside.chatAt(outside.webhooks.slack)[2]?.["text"]).toMatch(
-    /^(?!.*(Jürgen|bob)).*Winner: Member \d{4} /s,
+    /^(?!.*(Jürgen|bob)).*Winner: Member \d{4} \(7\.5 points\)/s,
   );
 });
 
@@ -183,12 +183,12 @@ it("a member gets one reminder about a day and one on a day, also for a match th
   };
   book.members.set(bob.id, { hasBet: true });
   expect(await countsAfter("Friday", "Saturday", "1")).toEqual([1, 0]);
-  book.members.set(bob.id, { lacking: { ...LACKING, count: 12, names: ["A", "B", "C", "D"] } });
+  book.members.set(bob.id, { lacking: { ...LACKING, isPick: true, count: 12, names: ["A", "B", "C", "D"] } });
   expect(await countsAfter("Saturday", "Saturday", "1,2")).toEqual([1, 1]);
   expect(await countsAfter("Saturday", "Sunday", "3")).toEqual([2, 1]);
   expect(await countsAfter("Monday", "Tuesday", "4")).toEqual([3, 2]);
   expect(bob.bodies()[0]).toBe(
-    "12 matches lack your bet.\nA, B, C and 9 more\nThe next deadline is Thursday 1 January at 15:00 CET.",
+    "12 matches lack your pick.\nA, B, C and 9 more\nThe next deadline is Thursday 1 January at 15:00 CET.",
   );
 });
 

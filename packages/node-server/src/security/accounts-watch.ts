@@ -19,8 +19,6 @@ export interface AccountsWatchOptions {
   readonly members?: () => readonly string[] | undefined;
   /** Returns the book's standing, once this node has looked for a mark. */
   readonly standing: () => { readonly bookId: string; readonly hasEnded: boolean } | undefined;
-  /** Brings the accounts' changes into the book. After a failure, the next turn calls it again. */
-  readonly followAccounts?: () => Promise<void>;
   readonly post: PostToAuth;
   readonly onPasskeysAsked?: () => Promise<void>;
 }
@@ -53,7 +51,6 @@ export class AccountsWatch {
       if (hasArrived !== undefined) {
         quickTries = hasArrived ? 0 : quickTries - 1;
         await this.#reportMembers();
-        await this.#options.followAccounts?.().catch(() => undefined);
       }
       const pauseMs = quickTries > 0 ? QUICK_MS : ASK_EVERY_MS;
       await sleep(pauseMs, undefined, { signal, ref: false }).catch(() => undefined);

@@ -1,6 +1,8 @@
 // What the book offers to auth-server as news.
+import { SYSTEM, userId } from "@quorumbook/betting-core";
 import { AUTH_SERVER, type Bulletin } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { roundsToOpen } from "../../src/features/points/open-rounds.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { startMemoryNode } from "../support/memory-node.ts";
 
@@ -147,6 +149,33 @@ it("a round that begins on Tuesday also has a reminder for its Saturday, by the 
     [2, 0, 2],
     [2, 1, 2],
   ]);
+});
+
+it("in a season for points a bet is no pick, and the winner is the enabled member with the most points", async () => {
+  const { node, day, read, finish } = await open({ points: {} });
+  const matches = [
+    await day.open({ round: "1" }),
+    await day.open({ round: "1", participants: ["A", "B"], markets: [] }),
+  ] as const;
+  for (const opening of roundsToOpen(node.node.services.machine.book, node.log.now()))
+    await node.log.submit(opening);
+  for (const { path } of matches) await node.post(`${path}/pick`, { winner: 1 }, { as: "1" });
+  await node.post(`${matches[0].path}/pick`, { winner: 1 }, { as: "2" });
+  await day.bet("3", matches[0].result);
+  const { members } = await read(`?round=${(await read()).days?.[0]?.id}&ids=1,2,3`);
+  expect(members.map(({ lacking }) => lacking)).toMatchObject([
+    undefined,
+    { isPick: true, names: ["A – B"] },
+    { count: 2 },
+  ]);
+  await day.pass(3 * HOUR);
+  expect((await node.get("/api/overdue-results", { as: "1" })).body["items"]).toHaveLength(2);
+  for (const match of matches) await finish(match);
+  expect((await read()).ended).toMatchObject([{ winners: [{ userId: "1", points: 4, result: 0 }] }]);
+  await node.log.submit({ type: "setMemberDisabled", actor: SYSTEM, userId: userId("1"), disabled: true });
+  const second = [{ rank: 1, userId: "2", points: 2 }];
+  expect((await read()).ended).toMatchObject([{ winners: second, season: second }]);
+  expect((await node.get("/api/points/grid", { as: "2" })).body).toMatchObject({ items: second });
 });
 
 it("auth-server's own token opens no account", async () => {

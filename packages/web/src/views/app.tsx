@@ -7,7 +7,6 @@ import { isOrganiser, rights } from "../may.ts";
 import { SideFilters } from "../parts/day/filters.tsx";
 import { LatestGoals } from "../parts/day/latest-goals.tsx";
 import { SameDay } from "../parts/day/same-day.tsx";
-import { Brand } from "../parts/frame/brand.tsx";
 import { Footer } from "../parts/frame/footer.tsx";
 import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
@@ -63,8 +62,7 @@ const hasRules = computed(() => refreshes.value > 0);
 
 export function App() {
   useShortcuts();
-  const route = router.route.value;
-  if (isStranger.value) return <Gate route={route} />;
+  const route = shownRoute();
   const withSlip = hasSlip(route);
   return (
     <div class={withSlip && mayBet() && slip.entries.value.length > 0 ? "app with-sheet" : "app"}>
@@ -93,24 +91,10 @@ export function App() {
   );
 }
 
-/** All that a stranger sees of a private club. The settings stay open, because a mail's link to unsubscribe leads there. */
-function Gate({ route }: { route: Route }) {
-  return (
-    <div class="app">
-      <header class="top">
-        <div class="top-row">
-          <Brand />
-        </div>
-      </header>
-      <div class="frame">
-        <main id={CONTENT_ID} tabIndex={-1}>
-          {["doors", "settings", "rules"].includes(route.page) ? <Page route={route} /> : <LoginPage />}
-        </main>
-      </div>
-      <Footer />
-      <NoticeList />
-    </div>
-  );
+/** A stranger to a private club is asked to sign in. The settings stay open, because a mail's link to unsubscribe leads there. */
+function shownRoute(): Route {
+  const route = router.route.value;
+  return isStranger.value && !["doors", "settings", "rules"].includes(route.page) ? { page: "login" } : route;
 }
 
 /** A club's admins read what waits for them where they arrive: on the first screen, and on the desk's. */

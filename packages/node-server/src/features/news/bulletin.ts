@@ -1,17 +1,11 @@
 // What is news at one moment. It follows from the book alone, so every node says the same.
-import {
-  type Book,
-  type FixtureView,
-  type Standing,
-  type UserId,
-  unixMillis,
-} from "@quorumbook/betting-core";
+import { type Book, type FixtureView, type UserId, unixMillis } from "@quorumbook/betting-core";
 import type { Bulletin } from "@quorumbook/server-kit";
 import { timeToWire } from "../../contract/times.ts";
 import { type Round, roundsOf } from "../club/rounds.ts";
-import { roundTable, rowOf, seasonTable, winnersOf } from "../club/tables.ts";
 import { DAY_MS } from "../results/days.ts";
 import { AHEAD_MS, closingOf, matchDays, REMINDER_MS } from "./match-days.ts";
+import { rankingOf } from "./ranking.ts";
 
 /** A result stays news for so long, so a server that was off for a weekend still sends it. */
 const FRESH_MS = 3 * DAY_MS;
@@ -20,8 +14,6 @@ const WATCHED_MS = 30 * DAY_MS;
 /** A feed gets as long as it waits before it reports a missing result. */
 const OVERDUE_MS = { byHand: 4 * 3_600_000, byFeed: 2 * DAY_MS };
 const OVERDUE_MAX = 50;
-const TABLE_ROWS = 10;
-const WINNERS_MAX = 200;
 
 interface About {
   readonly round: string | undefined;
@@ -73,12 +65,11 @@ function asEnded(book: Book, round: Round, now: number) {
   if (round.state !== "over" || round.lastStartsAt < now - WATCHED_MS) return [];
   // The lost system may have had these results, and sent them.
   if (round.lastStartsAt < (book.restores().at(-1)?.lacksUntil ?? 0)) return [];
-  const winners = winnersOf(roundTable(book, round));
+  const winners = rankingOf(book, round, "round").winners();
   if (winners.length === 0) return [];
   const dueAt = endOf(book, round);
   if (dueAt < now - FRESH_MS) return [];
-  const season = seasonTable(book, round.season).slice(0, TABLE_ROWS).map(shortRow);
-  return [{ ...headOf(round, dueAt), winners: winners.slice(0, WINNERS_MAX).map(shortRow), season }];
+  return [{ ...headOf(round, dueAt), winners, season: rankingOf(book, round, "season").top() }];
 }
 
 /** The time of the last result. A correction, or a match that was moved to a later day, makes no old round news again. */
@@ -87,7 +78,8 @@ function endOf(book: Book, { fixtureIds, lastStartsAt }: Round): number {
     const match = book.fixture(id);
     if (match === undefined || match.startsAt > lastStartsAt) return 0;
     const isCorrected = match.replacedFacts?.some(({ facts }) => facts.state === "final") === true;
-    return isCorrected ? match.startsAt : (match.main?.settledAt ?? 0);
+    // A match for points may have no market, and then the book does not know when its result came.
+    return isCorrected || match.main === undefined ? match.startsAt : (match.main.settledAt ?? 0);
   });
   return Math.max(0, ...times);
 }
@@ -124,12 +116,12 @@ function shortMatch({ id, name, startsAt }: FixtureView) {
 }
 
 function partIn(book: Book, round: Round, userId: UserId) {
-  const inRound = rowOf(roundTable(book, round), userId);
-  const inSeason = rowOf(seasonTable(book, round.season), userId);
+  const inRound = rankingOf(book, round, "round").of(userId);
+  const inSeason = rankingOf(book, round, "season").of(userId);
   return {
     hasBet: book.club.hasBetOn(userId, round.fixtureIds),
-    ...(inRound.rank !== null && { inRound: shortRow(inRound) }),
-    ...(inSeason.rank !== null && { inSeason: shortRow(inSeason) }),
+    ...(inRound && { inRound }),
+    ...(inSeason && { inSeason }),
   };
 }
 
@@ -142,8 +134,4 @@ function headOf({ id, competition, name, number, startsAt }: Round, dueAt: numbe
     startsAt: timeToWire(unixMillis(startsAt)),
     dueAt: timeToWire(unixMillis(dueAt)),
   };
-}
-
-function shortRow({ rank, userId, result }: Standing) {
-  return { rank: rank ?? 0, userId, result };
 }

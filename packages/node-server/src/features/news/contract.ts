@@ -13,7 +13,12 @@ const round = {
   dueAt: Type.With(Time, { description: "When this became news" }),
 };
 const Match = closed({ fixtureId: Id, name: Type.String(), startsAt: Time });
-const Row = closed({ rank: Id, userId: UserId, result: Balance });
+const Row = closed({
+  rank: Id,
+  userId: UserId,
+  result: Balance,
+  points: Type.Optional(Type.Number({ description: "In a season for points. The rank then goes by them" })),
+});
 
 export const NEWS_ROUTES = {
   "GET /api/admin/bulletin": {
@@ -48,7 +53,9 @@ export const NEWS_ROUTES = {
           userId: UserId,
           isOnBreak: Type.Boolean(),
           hasBet: Type.Boolean(),
-          lacking: Type.Optional(closed({ count: Id, names: Type.Array(Type.String()), closesAt: Time })),
+          lacking: Type.Optional(
+            closed({ isPick: Type.Boolean(), count: Id, names: Type.Array(Type.String()), closesAt: Time }),
+          ),
           inRound: Type.Optional(Row),
           inSeason: Type.Optional(Row),
         }),

@@ -10,10 +10,14 @@ export const REMINDER_MS = DAY_MS;
 export const AHEAD_MS = 7 * DAY_MS;
 const NAMES_MAX = 10;
 
-/** When the match stops taking bets; undefined if it takes none. With a provisional start, that is days before it. */
+/** When the match stops taking picks, or bets in a season for money. Undefined if it takes none. */
 export function closingOf(book: Book, fixtureId: number): number | undefined {
   const match = book.fixture(fixtureId);
+  const { points } = book.club;
+  if (points.gameOf() !== undefined)
+    return points.openedIn(fixtureId) && match?.state === "scheduled" ? match.startsAt : undefined;
   if (match?.main?.status !== "open") return undefined;
+  // With a provisional start, betting ends days before the match.
   return Math.min(match.main.closesAt ?? match.startsAt, match.startsAt);
 }
 
@@ -36,13 +40,15 @@ export function matchDays(book: Book, now: number) {
   });
   return {
     days,
-    /** Undefined unless a match of that day lacks the member's bet. A day has one message, so it covers both days. */
+    /** Undefined unless a match of that day lacks the member's pick or bet. A day has one message, so it covers both days. */
     lackingOf(userId: UserId, date: string) {
-      const picked = book.club.openMatchesOf(userId);
-      const lacking = open.filter(({ id }) => !picked.has(id));
+      const { points } = book.club;
+      const bets = points.gameOf() === undefined ? book.club.openMatchesOf(userId) : undefined;
+      const lacking = open.filter(({ id }) => (bets ? !bets.has(id) : points.lacksPick(userId, id, now)));
       const [first] = lacking;
       if (!first || !lacking.some(({ closesAt }) => dayToWire(dayOf(closesAt)) === date)) return undefined;
       return {
+        isPick: bets === undefined,
         count: lacking.length,
         names: lacking.slice(0, NAMES_MAX).flatMap(({ id }) => book.fixture(id)?.name ?? []),
         closesAt: timeToWire(unixMillis(first.closesAt)),

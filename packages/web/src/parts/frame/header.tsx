@@ -1,4 +1,4 @@
-import { account, session } from "../../client.ts";
+import { account, isStranger, session } from "../../client.ts";
 import { isListReady } from "../../demonstration.ts";
 import { formatMoney } from "../../format/money.ts";
 import { router } from "../../routing.ts";
@@ -16,6 +16,14 @@ import { JoinButton } from "./welcome.tsx";
 export function Header() {
   const who = session.state.value.type;
   const path = router.path.value;
+  if (isStranger.value)
+    return (
+      <header class="top">
+        <div class="top-row">
+          <Brand />
+        </div>
+      </header>
+    );
   return (
     <header class="top">
       <div class="top-row">

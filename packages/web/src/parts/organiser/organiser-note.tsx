@@ -32,7 +32,7 @@ export function OrganiserNote() {
 
 function Note({ text, link }: { text: string; link: string }) {
   return (
-    <p class="note warn" role="status" lang="en">
+    <p class="note warn organiser-note" role="status" lang="en">
       {text} <a href="/admin/club">{link}</a>
     </p>
   );

@@ -2,6 +2,7 @@
 // a command on the server, an outage and a restore.
 import { SYSTEM, userId as asUserId } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
+import type { Job } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { compileGuard } from "../../contract/validation.ts";
 import { Deadline } from "../../replication/log/deadline.ts";
@@ -12,13 +13,25 @@ const CHANGES_MAX = 50;
 
 const guard = compileGuard(Type.Object({ userIds: Type.Array(Type.String()) }));
 
-/** @throws if auth-server or the log does not answer; a repeat is safe */
-export async function followDisabled({ machine, log, gateway, postToAuth }: Services): Promise<void> {
-  if (log.status().role !== "leader" || machine.version < SINCE.membership) return;
+export function disabledMembersJob(services: Services): Job {
+  return {
+    name: "disabled-members",
+    purpose: "take disabled members out of the tables",
+    subject: "accounts",
+    everyMs: 3_000,
+    quietMs: 30_000,
+    run: () => followDisabled(services),
+  };
+}
+
+async function followDisabled({ machine, log, gateway, standing, postToAuth }: Services): Promise<void> {
+  const { role, ready } = log.status();
+  if (role !== "leader" || !ready || standing.ended !== undefined || machine.version < SINCE.membership)
+    return;
   const { table, payments } = machine.book.rules();
   const known = new Set(machine.book.club.disabledMembers());
   const answer = table === true && payments === "none" ? await postToAuth("disabled", {}) : { userIds: [] };
-  if (!guard.accepts(answer)) return;
+  if (!guard.accepts(answer)) throw new Error("auth-server did not return a list of users");
   const disabled = new Set(answer.userIds.map(asUserId).filter((id) => machine.book.hasAccount(id)));
   const changed = [...known, ...disabled].filter((id) => known.has(id) !== disabled.has(id));
   for (const userId of changed.slice(0, CHANGES_MAX))

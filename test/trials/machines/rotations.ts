@@ -66,6 +66,7 @@ export async function handleTheft(
   stolen: string,
 ): Promise<void> {
   const [member = ""] = network.hosts;
+  network.pointNameAt(member);
   const page = readFileSync(join(projectRoot, "docs/operate/stolen-machine.md"), "utf8");
   const [remove = "", newLogin = "", setLogin = "", dropLogin = "", replace = ""] = Array.from(
     page.matchAll(/```(?:sh\n# run.*|sql)\n([^`]+)```/g),

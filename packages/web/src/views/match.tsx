@@ -53,7 +53,7 @@ function Match({ fixture }: { fixture: Fixture }) {
         </p>
       )}
       {unknown.length > 0 && (
-        <p class="quiet" data-testid="unknown-sides">
+        <p class="note" data-testid="unknown-sides">
           {strings.form.unknownSides(formatList(unknown))}
         </p>
       )}

@@ -48,7 +48,10 @@ it("each route by which a customer stakes is a move of the search", () => {
       ("secondPerson" in route && route.secondPerson === "noStaff") ||
       ("scopes" in route && route.scopes.includes("bets")),
   );
-  expect(staking.map(([name]) => name).toSorted()).toEqual(Object.keys(MOVES).toSorted());
+  const withoutStake = ["POST /api/fixtures/:id/pick", "POST /api/fixtures/:id/joker"];
+  expect(staking.map(([name]) => name).toSorted()).toEqual(
+    [...Object.keys(MOVES), ...withoutStake].toSorted(),
+  );
 });
 
 it("no other route of a customer gives him more than he has paid in", async () => {

@@ -165,7 +165,10 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
   let listening: Promise<number> | undefined;
   // A node that listens logs its guards. That must not happen in the middle of a test.
   const port = (): Promise<number> =>
-    (listening ??= node.listen("127.0.0.1", 0).finally(node.services.guards.job.run));
+    (listening ??= node.listen("127.0.0.1", 0).then(async (bound) => {
+      await node.services.guards.job.run();
+      return bound;
+    }));
   let send: Send | undefined;
   const tokens = new Map<string, Promise<string>>();
   const self: TestNode = {

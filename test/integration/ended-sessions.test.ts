@@ -4,7 +4,13 @@ import { generateKeyPairSync } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type AuthServer, createAuthServer, readConfig, replaceKeysNow } from "@quorumbook/auth-server";
+import {
+  type AuthServer,
+  createAdmin,
+  createAuthServer,
+  readConfig,
+  replaceKeysNow,
+} from "@quorumbook/auth-server";
 import { type KeyScope, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { createGameNode, type GameNode, type GameNodeOptions, MemoryLog } from "@quorumbook/node-server";
 import { waitFor } from "@quorumbook/test-support";
@@ -58,7 +64,6 @@ beforeAll(async () => {
     clusterId: "sessions",
     receiptKey: generateKeyPairSync("ed25519").privateKey,
     rateLimit: 0,
-    secondPerson: ["bankroll", "settle"],
     logger: silent,
     onFatal: fail,
   });
@@ -121,9 +126,11 @@ interface Victim {
 
 /** Another admin, who may call every route. */
 async function newAdmin(username: string): Promise<Victim> {
-  const { user } = (await (await post("/api/auth/register", { ...ADMIN, username })).json()) as Entered;
-  await post(`/api/auth/users/${user.id}`, { role: "admin" }, await logIn(), "PATCH");
-  return { id: user.id, token: await logIn(username) };
+  await createAdmin({ dataDir: folder, databaseUrl: undefined }, username, ADMIN.password);
+  const { user, accessToken } = (await (
+    await post("/api/auth/login", { ...ADMIN, username })
+  ).json()) as Entered;
+  return { id: user.id, token: accessToken };
 }
 
 function post(
@@ -244,14 +251,24 @@ async function createKey(scope: KeyScope) {
   return { ...created.value, admin };
 }
 
+/** This comes late, because afterwards no admin can promote, demote or disable another. */
+async function requireTwoAdmins(): Promise<void> {
+  const body = { secondPerson: ["bankroll" as const, "settle" as const], reason: "A test" };
+  expect(await commandsWith(await logIn()).call("PUT /api/admin/guards", { body })).toMatchObject({
+    ok: true,
+  });
+}
+
 describe("the key of a program", () => {
+  beforeAll(requireTwoAdmins);
+
   it.each<[KeyScope, RegExp]>([
     ["prices", /^(?!GET|\w+ \/api\/auth\/).*\/(prices|suspend|resume|live|model)$/],
     ["results", /^POST .*\/(close|settle|facts)(\/preview)?$/],
     [
       "bets",
       // The key is an admin's, and staff place no bets on a book that needs two admins.
-      /^GET \/api\/(balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|rounds|standings|members|visit)|api\/(multiples\/preview|caps)|\/picks$/,
+      /^GET \/api\/(balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|round|points|overdue-results|standings|members|visit)|api\/(multiples\/preview|caps)|\/(picks?|joker)$/,
     ],
     ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {
@@ -293,6 +310,7 @@ describe("the key of a program", () => {
 });
 
 it("the audit log shows who approved, exported, copied the book or was refused at a node", async () => {
+  await requireTwoAdmins();
   const { id, token } = await newAdmin("second");
   const url = `http://127.0.0.1:${nodePort}`;
   const first = new QuorumbookClient({ url, key: await logIn() });

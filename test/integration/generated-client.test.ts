@@ -5,8 +5,7 @@ import { copyFile, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/pro
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { type AuthServer, createAuthServer, readConfig } from "@quorumbook/auth-server";
-import { QuorumbookClient } from "@quorumbook/client";
+import { type AuthServer, createAdmin, createAuthServer, readConfig } from "@quorumbook/auth-server";
 import { createGameNode, type GameNode, MemoryLog } from "@quorumbook/node-server";
 import type { OpenApiDocument } from "@quorumbook/server-kit";
 import { projectRoot } from "@quorumbook/system/command";
@@ -82,15 +81,7 @@ test.each(["auth", "node"])(
 );
 
 test("a generated client compiles and runs the manual's examples", { timeout: 120_000 }, async () => {
-  const [admin, second] = [
-    new QuorumbookClient({ url: urls.auth }),
-    new QuorumbookClient({ url: urls.auth }),
-  ];
-  await Promise.all([admin.login("admin", PASSWORD), second.register("second", PASSWORD)]);
-  const promoted = await admin.http.request("PATCH", `/api/auth/users/${second.user?.id}`, {
-    body: { role: "admin" },
-  });
-  expect(promoted).toMatchObject({ ok: true });
+  await createAdmin({ dataDir: join(folder, "auth"), databaseUrl: undefined }, "second", PASSWORD);
 
   await symlink(join(projectRoot, "node_modules"), join(folder, "node_modules"));
   await writeFile(join(folder, "package.json"), '{ "type": "module" }');

@@ -3,6 +3,8 @@ import { type ReadonlySignal, computed, signal } from "@preact/signals";
 
 export type Route =
   | { readonly page: "games" }
+  /** The first screen of a club that plays for points. */
+  | { readonly page: "round" }
   | { readonly page: "match"; readonly fixtureId: number }
   | { readonly page: "game"; readonly gameId: number }
   /** The draw of a game; without one, of whatever values the reader has. */
@@ -24,9 +26,10 @@ export type Route =
 
 const PLAIN_PAGES = ["bets", "settings", "rules", "account", "table", "honours", "cluster", "login"] as const;
 
-export function parsePath(address: string): Route {
+export function parsePath(address: string, isRoundFirst = false): Route {
   const path = address.replace(/\/+$/, "");
-  if (path === "") return { page: "games" };
+  if (path === "" && isRoundFirst) return { page: "round" };
+  if (path === "" || path === "/matches") return { page: "games" };
   if (path === "/join") return { page: "login" };
   if (/^\/(reset|login\/(forgot|confirm|elsewhere|terminal|notice))$/.test(path)) return { page: "doors" };
   if (path === "/draw") return { page: "draw", gameId: null };
@@ -53,13 +56,16 @@ export const CONTENT_ID = "content";
 export class Router {
   readonly #path = signal(location.pathname);
   readonly path: ReadonlySignal<string> = this.#path;
-  readonly route: ReadonlySignal<Route> = computed(() => parsePath(this.#path.value));
+  readonly route: ReadonlySignal<Route>;
+  readonly #query = signal(location.search);
+  readonly query: ReadonlySignal<string> = this.#query;
   readonly #isSheetOpen = signal(history.state === SHEET);
   readonly isSheetOpen: ReadonlySignal<boolean> = this.#isSheetOpen;
   /** The page before this one. */
   previousPath = "/";
 
-  constructor() {
+  constructor(isRoundFirst: ReadonlySignal<boolean>) {
+    this.route = computed(() => parsePath(this.#path.value, isRoundFirst.value));
     addEventListener("popstate", () => {
       // Closing the sheet must not scroll the list back to where it was when the sheet opened.
       const top = scrollY;
@@ -92,6 +98,7 @@ export class Router {
   /** Moves the focus to the new page, so that screen readers announce it. */
   #show(): void {
     this.#isSheetOpen.value = history.state === SHEET;
+    this.#query.value = location.search;
     if (this.#path.peek() === location.pathname) return;
     // A sign-in returns to the page before the ways in.
     if (!["login", "doors"].includes(this.route.peek().page)) this.previousPath = this.#path.peek();

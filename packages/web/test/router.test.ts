@@ -3,6 +3,7 @@ import { type Route, parsePath } from "../src/router.ts";
 
 test.each<[string, Route]>([
   ["/", { page: "games" }],
+  ["/matches", { page: "games" }],
   ["/games/12", { page: "game", gameId: 12 }],
   ["/games/12/draw", { page: "draw", gameId: 12 }],
   ["/matches/7/", { page: "match", fixtureId: 7 }],

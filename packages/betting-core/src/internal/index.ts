@@ -16,6 +16,7 @@ export { competitionKeyOf, seasonOf, teamKeyOf } from "../markets/name-keys.ts";
 export { isOnlyPlaceholder, isPlaceholder } from "../markets/placeholders.ts";
 export { RATING_POINTS_MAX, RATINGS_MAX } from "../features/ratings/rate-teams.ts";
 export { REQUEST_LENGTH_MAX } from "../features/inbox/ask-approval.ts";
+export { filledPointsGame } from "../features/house/points-rules.ts";
 export { OFFERS_MAX } from "../features/points/open-round.ts";
 export { NO_ROUND } from "../state/tables/picks-tables.ts";
 export { isShortName } from "../features/teams/looks.ts";

@@ -25,6 +25,8 @@ export interface Line {
   readonly fixture?: Fixture;
   /** The id of a fixture that only the outline has named so far. Such a line is counted, but cannot be drawn. */
   readonly unread?: number;
+  /** The customer has an open bet on it, so it is never left out. */
+  readonly isAtStake?: boolean;
 }
 
 export interface Group {
@@ -40,12 +42,17 @@ export const LATE_MATCH_MS = 3 * 3_600_000;
 
 const STAGES: readonly Stage[] = ["live", "later", "over", "off"];
 
-/** A line for every fixture and game that the page knows, and for every other fixture of the outline. */
+/**
+ * A line for every fixture and game that the page knows, and for every other fixture of the outline.
+ *
+ * @param atStake the markets on which the customer has an open bet
+ */
 export function linesOf(
   fixtures: readonly Fixture[],
   games: readonly CatalogEntry[],
   now: number,
   outlined: readonly Outlined[] = [],
+  atStake: ReadonlySet<number> = new Set(),
 ): Line[] {
   const ended = new Set(games.filter((game) => !isOnOffer(game)).map(({ id }) => id));
   const known = new Set(fixtures.map(({ id }) => id));
@@ -58,7 +65,22 @@ export function linesOf(
   return [...matches, ...games.filter((game) => game.fixtureId === undefined).map(gameLine)].map((line) => ({
     ...line,
     day: dayOf(line.at, now),
+    ...((line.fixture?.gameIds ?? [line.gameId]).some((id) => atStake.has(id)) && {
+      isAtStake: true,
+      stage: line.stage === "off" ? stageAtStake(line.fixture, now) : line.stage,
+    }),
   }));
+}
+
+/** Where a match is listed that only a bet keeps in sight. One that waits for its result stands with the finished ones. */
+function stageAtStake(fixture: Fixture | undefined, now: number): Stage {
+  const stage = fixture && !awaitsResult(fixture, now) ? stageOf(fixture, now) : "over";
+  return stage === "off" ? "over" : stage;
+}
+
+/** Whether a match that nobody reports must have ended by now. */
+export function awaitsResult({ state, live, inPlay, startsAt }: Fixture, now: number): boolean {
+  return state === "scheduled" && !live && !inPlay && Date.parse(startsAt) + LATE_MATCH_MS <= now;
 }
 
 /** The day under which a start is listed. */

@@ -14,7 +14,7 @@ export class KeptPlaces {
    */
   arrange(wanted: readonly Line[], all: readonly Line[], showsAllResults: boolean): Line[] {
     const results = groupBy(
-      inOrder(wanted.filter(({ stage }) => stage === "over")),
+      inOrder(wanted.filter(({ stage, isAtStake }) => stage === "over" && !isAtStake)),
       (line) => line.competition,
     );
     const older = new Set(showsAllResults ? [] : results.flatMap(([, lines]) => lines.slice(RESULTS_SHOWN)));

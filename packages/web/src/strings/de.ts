@@ -5,6 +5,8 @@ import type { strings } from "../strings.ts";
 export const de: typeof strings = {
   skipToContent: "Zum Inhalt",
   nav: {
+    round: "Spieltag",
+    betting: "Wetten",
     table: "Tabelle",
     label: "Hauptmenü",
     matches: "Spiele",
@@ -73,6 +75,8 @@ export const de: typeof strings = {
     inPlay: "Live",
     today: "Heute",
     tomorrow: "Morgen",
+    yourBet: "Ihre Wette",
+    resultDue: "Erg. folgt",
     anyTime: "Ohne Termin",
     specials: "Spezialwetten",
     columns: ["1", "X", "2"],

@@ -5,6 +5,8 @@ import type { strings } from "../strings.ts";
 export const es: typeof strings = {
   skipToContent: "Ir al contenido",
   nav: {
+    round: "Jornada",
+    betting: "Apuestas",
     table: "Clasificación",
     label: "Principal",
     matches: "Partidos",
@@ -72,6 +74,8 @@ export const es: typeof strings = {
     inPlay: "En directo",
     today: "Hoy",
     tomorrow: "Mañana",
+    yourBet: "Tu apuesta",
+    resultDue: "Falta result.",
     anyTime: "Sin fecha",
     specials: "Especiales",
     columns: ["1", "X", "2"],

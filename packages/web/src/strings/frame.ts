@@ -5,6 +5,8 @@ import type { OddsFormat } from "../format/odds.ts";
 export const frame = {
   skipToContent: "Skip to content",
   nav: {
+    round: "Round",
+    betting: "Bets",
     table: "Table",
     label: "Main",
     matches: "Matches",

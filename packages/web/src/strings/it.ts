@@ -5,6 +5,8 @@ import type { strings } from "../strings.ts";
 export const it: typeof strings = {
   skipToContent: "Vai al contenuto",
   nav: {
+    round: "Giornata",
+    betting: "Scommesse",
     table: "Classifica",
     label: "Principale",
     matches: "Partite",
@@ -72,6 +74,8 @@ export const it: typeof strings = {
     inPlay: "Live",
     today: "Oggi",
     tomorrow: "Domani",
+    yourBet: "La tua giocata",
+    resultDue: "Esito atteso",
     anyTime: "Senza data",
     specials: "Speciali",
     columns: ["1", "X", "2"],

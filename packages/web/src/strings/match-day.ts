@@ -12,6 +12,8 @@ export const matchDay = {
     inPlay: "In play",
     today: "Today",
     tomorrow: "Tomorrow",
+    yourBet: "Your bet",
+    resultDue: "Result due",
     anyTime: "Any time",
     specials: "Specials",
     columns: ["Home", "Draw", "Away"],

@@ -1,9 +1,10 @@
-import { computed } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { isStranger, limits, refreshes, rules, session, slip } from "../client.ts";
 import { isListReady, isOpenDemo } from "../demonstration.ts";
 import { isOrganiser, rights } from "../may.ts";
+import { isRoundFirst } from "../parts/club/has-rounds.ts";
 import { SideFilters } from "../parts/day/filters.tsx";
 import { LatestGoals } from "../parts/day/latest-goals.tsx";
 import { SameDay } from "../parts/day/same-day.tsx";
@@ -23,6 +24,7 @@ import { strings } from "../strings/first-load.ts";
 import { MatchDayPage } from "./match-day.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 
+const RoundPage = lazyPage(async () => (await import("./round.tsx")).RoundPage);
 const MatchPage = lazyPage(async () => (await import("./match.tsx")).MatchPage);
 const GamePage = lazyPage(async () => (await import("./game.tsx")).GamePage);
 const MyBetsPage = lazyPage(async () => (await import("./my-bets.tsx")).MyBetsPage);
@@ -62,6 +64,8 @@ const hasRules = computed(() => refreshes.value > 0);
 
 export function App() {
   useShortcuts();
+  // The round brings the outbox, which sends the picks that an earlier visit left, whichever page is open.
+  useLayoutEffect(() => effect(() => (isRoundFirst.value ? RoundPage.preload() : undefined)), []);
   const route = shownRoute();
   const withSlip = hasSlip(route);
   return (
@@ -130,6 +134,12 @@ function Page({ route }: { route: Route }) {
   switch (route.page) {
     case "games":
       return <MatchDayPage />;
+    case "round":
+      return (
+        <SignedIn>
+          <RoundPage />
+        </SignedIn>
+      );
     case "bets":
       return (
         <SignedIn>

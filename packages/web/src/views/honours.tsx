@@ -1,8 +1,7 @@
-import type { RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands } from "../client.ts";
-import { MemberLink, Result, roundName, roundPath, Unread } from "../parts/club/club-parts.tsx";
+import { MemberLink, roundName, roundPath, Tally, Unread } from "../parts/club/club-parts.tsx";
 import { NewSeasonForOrganiser } from "../parts/club/for-organiser.tsx";
+import { readRounds, readSeasons, type Season } from "../parts/club/read-tables.ts";
 import { useClubChanges } from "../parts/club/use-club-changes.ts";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
@@ -18,10 +17,7 @@ const words = club.honours;
 export function HonoursPage() {
   useTitle(words.title);
   const [wanted, setWanted] = useState(SEASONS_AT_ONCE);
-  const { value, problem } = useAnswer(
-    () => commands.call("GET /api/seasons", { query: {} }),
-    [useClubChanges()],
-  );
+  const { value, problem } = useAnswer(readSeasons, [useClubChanges()]);
   return (
     <div class="page club-page" data-testid="honours">
       <header class="spread wraps">
@@ -29,11 +25,11 @@ export function HonoursPage() {
         <NewSeasonForOrganiser />
       </header>
       {value ? (
-        value.items.slice(0, wanted).map((season) => <Season key={season.number} {...season} />)
+        value.slice(0, wanted).map((season) => <SeasonHonours key={season.number} {...season} />)
       ) : (
         <Unread problem={problem} />
       )}
-      {value && value.items.length > wanted && (
+      {value && value.length > wanted && (
         <button type="button" class="button wide" onClick={() => setWanted(wanted + SEASONS_AT_ONCE)}>
           {strings.loadMore}
         </button>
@@ -42,11 +38,9 @@ export function HonoursPage() {
   );
 }
 
-function Season({ number, endedAt, winners }: RouteAnswer<"GET /api/seasons">["items"][number]) {
-  const { value } = useAnswer(
-    () => commands.call("GET /api/rounds", { query: { season: number } }),
-    [useClubChanges()],
-  );
+function SeasonHonours(season: Season) {
+  const { number, endedAt, winners } = season;
+  const { value } = useAnswer(() => readRounds(season), [useClubChanges()]);
   const rounds = value?.items.filter((round) => round.winners.length > 0).toReversed();
   const isOneOfSeveral = new Set(rounds?.map(({ competition }) => competition)).size > 1;
   return (
@@ -56,14 +50,14 @@ function Season({ number, endedAt, winners }: RouteAnswer<"GET /api/seasons">["i
         <a href={`/table?season=${number}`}>{endedAt === null ? money.table.title : words.finalTable}</a>
       </header>
       {winners.length === 0 && <p class="hint">{endedAt === null ? words.running : words.noWinner}</p>}
-      {winners.map(({ userId, result }) => (
-        <p key={userId} class="champion">
+      {winners.map((winner) => (
+        <p key={winner.userId} class="champion">
           <Icon name="cup" />
           <span>
             <small>{words.champion}</small>
-            <MemberLink userId={userId} />
+            <MemberLink userId={winner.userId} />
           </span>
-          <Result amount={result} />
+          <Tally of={winner} />
         </p>
       ))}
       {rounds?.length === 0 && endedAt === null && <p class="hint">{words.noRounds}</p>}
@@ -78,7 +72,7 @@ function Season({ number, endedAt, winners }: RouteAnswer<"GET /api/seasons">["i
                 <MemberLink key={userId} userId={userId} />
               ))}
             </span>
-            <Result amount={round.winners[0]?.result ?? 0} />
+            {round.winners[0] && <Tally of={round.winners[0]} />}
           </li>
         ))}
       </ul>

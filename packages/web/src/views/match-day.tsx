@@ -6,7 +6,7 @@ import { isListReady } from "../demonstration.ts";
 import { ANY_TIME, firstOf, type Group, groupsOf, inOrder, type Line } from "../format/match-day.ts";
 import { formatRemaining } from "../format/time.ts";
 import { may } from "../may.ts";
-import { hasRounds } from "../parts/club/has-rounds.ts";
+import { hasRounds, isRoundFirst } from "../parts/club/has-rounds.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { LagNotice } from "../parts/care/lag-notice.tsx";
 import { BreakBanner } from "../parts/day/break-banner.tsx";
@@ -23,14 +23,17 @@ import {
   listedLines,
   search,
   searchFor,
+  shownInRound,
   today,
 } from "../parts/day/listing.ts";
 import { columnsOf, FeaturedMatch, GameLine, MatchLine } from "../parts/day/match-line.tsx";
+import { useMatchesAtStake } from "../parts/day/own-stakes.ts";
 import { useLines } from "../parts/day/use-lines.ts";
 import { useOnScreen } from "../parts/day/use-on-screen.ts";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { isWide } from "../parts/frame/screen-width.ts";
 import { Icon } from "../parts/look/icon.tsx";
+import { mayBet } from "../parts/payments/has-money.ts";
 import { KeptPlaces } from "../stores/kept-places.ts";
 import { strings } from "../strings/first-load.ts";
 
@@ -84,10 +87,11 @@ function Matches() {
   const goesOn = lastDay >= firstUnknownDay.value;
   const lacksLines = goesOn && lines.length < linesDrawn.value;
   useLines(inSight, lacksLines);
+  useMatchesAtStake();
   const isReading =
     lacksLines || inSight.some(({ unread }) => unread) || (search.value !== "" && !offer.isWhole.value);
   const goesBack = wanted.when === "over" && search.value === "";
-  const member = isWhole && hasRounds() && session.user.value?.role === "bettor" && session.user.value.id;
+  const member = isWhole && hasRounds() && !isRoundFirst.value && mayBet() && session.user.value?.id;
   const visit = member && <Visit userId={member} />;
   if (lines.length === 0 && !isReading && !goesBack)
     return (
@@ -96,11 +100,14 @@ function Matches() {
         {listedLines.value.length === 0 ? <NoMatches /> : <NoneFits />}
       </>
     );
-  const featured = boards.flatMap((path) => lines.find((line) => line.path === path)?.fixture ?? []);
+  const isBelowRound = ({ fixture }: Line): boolean => !shownInRound.value.includes(fixture?.id ?? 0);
+  const featured = boards.flatMap(
+    (path) => lines.find((line) => line.path === path && isBelowRound(line))?.fixture ?? [],
+  );
   const groups = first
     .map((group) => ({
       ...group,
-      lines: group.lines.filter(({ path, unread }) => !unread && !chosen.includes(path)),
+      lines: group.lines.filter((line) => !line.unread && !chosen.includes(line.path) && isBelowRound(line)),
     }))
     .filter((group) => group.lines.length > 0);
   return (

@@ -1,9 +1,9 @@
-import { commands } from "../client.ts";
 import { matchName, pathOf, pickName } from "../format/market-names.ts";
-import { Result, roundName, roundPath, Unread } from "../parts/club/club-parts.tsx";
+import { roundName, roundPath, Tally, Unread } from "../parts/club/club-parts.tsx";
 import { showsPicks } from "../parts/club/has-rounds.ts";
 import { memberName } from "../parts/club/member-name.ts";
 import { PickEnd, termsOf } from "../parts/club/pick-facts.tsx";
+import { readMember } from "../parts/club/read-tables.ts";
 import { useClubChanges } from "../parts/club/use-club-changes.ts";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
@@ -18,10 +18,7 @@ const words = club.member;
 export function MemberPage({ userId }: { userId: string }) {
   const name = memberName(userId);
   useTitle(name);
-  const { value, problem } = useAnswer(
-    () => commands.call("GET /api/members/:id", { params: { id: userId }, query: {} }),
-    [useClubChanges()],
-  );
+  const { value, problem } = useAnswer(() => readMember(userId), [useClubChanges()]);
   if (!value) return <Unread problem={problem} />;
   const { standing, roundsWon, seasonsWon, form, picks } = value;
   return (
@@ -42,7 +39,7 @@ export function MemberPage({ userId }: { userId: string }) {
           {(
             [
               [words.rank, standing.rank ?? "–"],
-              [money.table.columns.result, <Result key="result" amount={standing.result} />],
+              [money.table.columns.result, <Tally key="result" of={standing} />],
               [words.roundsWon, roundsWon],
             ] as const
           ).map(([term, figure]) => (
@@ -60,18 +57,19 @@ export function MemberPage({ userId }: { userId: string }) {
         </header>
         {form.length === 0 && <p class="hint">{words.noForm}</p>}
         <ul class="club-rows">
-          {form.toReversed().map(({ round, standing: { rank, result } }) => (
+          {form.toReversed().map(({ round, standing: row }) => (
             <li key={round.id}>
               <a href={roundPath(round)}>{roundName(round)}</a>
               <small>
-                {rank === 1 && round.state === "over" && <Icon name="crown" />} {words.rank} {rank ?? "–"}
+                {row.rank === 1 && round.state === "over" && <Icon name="crown" />} {words.rank}{" "}
+                {row.rank ?? "–"}
               </small>
-              {rank === null ? <span /> : <Result amount={result} />}
+              {row.rank === null ? <span /> : <Tally of={row} />}
             </li>
           ))}
         </ul>
       </section>
-      {showsPicks() && (
+      {showsPicks() && (picks.length > 0 || "result" in standing) && (
         <section class="card panel">
           <h2>{club.picks.title}</h2>
           {picks.length === 0 && <p class="hint">{words.noPicks}</p>}

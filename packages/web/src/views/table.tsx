@@ -1,14 +1,20 @@
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { commands, serverClock } from "../client.ts";
 import { firstDayOf, type Period } from "../format/periods.ts";
 import { Allowance } from "../parts/club/allowance.tsx";
+import { Unread } from "../parts/club/club-parts.tsx";
 import { NewsLink } from "../parts/news/news-link.tsx";
 import { NewSeasonForOrganiser } from "../parts/club/for-organiser.tsx";
 import { hasRounds } from "../parts/club/has-rounds.ts";
 import { League } from "../parts/club/league.tsx";
-import { RoundTables } from "../parts/club/round-tables.tsx";
+import { readSeasons } from "../parts/club/read-tables.ts";
+import { RoundTables, seasonAskedFor } from "../parts/club/round-tables.tsx";
+import { useClubChanges } from "../parts/club/use-club-changes.ts";
 import { Segmented } from "../parts/controls/segmented.tsx";
+import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
+import { GameRules } from "../parts/round/game-rules.tsx";
 import { club } from "../strings/club.ts";
 import { money } from "../strings/money.ts";
 
@@ -17,13 +23,34 @@ const words = money.table;
 
 export function TablePage() {
   useTitle(words.title);
+  return hasRounds() ? (
+    <SeasonTables />
+  ) : (
+    <WithRules how={<p class="hint">{words.how}</p>}>
+      <PeriodTables />
+    </WithRules>
+  );
+}
+
+function SeasonTables() {
+  const { value: seasons, problem } = useAnswer(readSeasons, [useClubChanges()]);
+  if (!seasons) return <Unread problem={problem} />;
+  const { game } = seasonAskedFor(seasons);
+  return (
+    <WithRules how={game ? <GameRules game={game} /> : <p class="hint">{club.table.how}</p>}>
+      <RoundTables seasons={seasons} />
+    </WithRules>
+  );
+}
+
+function WithRules({ how, children }: { how: ComponentChildren; children: ComponentChildren }) {
   return (
     <div class="with-aside">
-      <div class="page">{hasRounds() ? <RoundTables /> : <PeriodTables />}</div>
+      <div class="page">{children}</div>
       <div class="rail">
         <section class="card panel">
           <h2>{words.howTitle}</h2>
-          <p class="hint">{hasRounds() ? club.table.how : words.how}</p>
+          {how}
           <Allowance />
           <NewsLink />
           {hasRounds() && <NewSeasonForOrganiser />}

@@ -69,8 +69,8 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
   await step("the organiser turns the picks on, and the joining page says so", async () => {
     const { admin } = suite;
     await admin.goto("/admin/payments");
-    await admin.getByRole("button", { name: "Change the club's game" }).click();
-    await admin.getByRole("dialog").getByLabel("Members see each other's picks").check();
+    await admin.getByRole("button", { name: "Change the club's rules" }).click();
+    await admin.getByRole("dialog").getByLabel("Members see each other's bets").check();
     for (const [name, value] of Object.entries({ timeZone: "Europe/Rome", saleCutBp: "1,5", reason }))
       await admin.locator(`[name=${name}]`).fill(value);
     await admin.getByRole("button", { name: "Save" }).click();
@@ -86,7 +86,10 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
   await step("before the first round, every screen leads on, and none speaks of payments", async () => {
     await bet("ann", 0, 1, 2_000);
     await ann.goto("/");
-    await textOf("visit").toMatch(/Round 1 starts in 1 d \d h\. 1 match lacks your bet:Everton – Fulham$/);
+    await textOf("round").toMatch(
+      /^Round 1starts in 1 d \d hYou have a bet on 1 of 2 matches.*Arsenal 20\.00 @ 1\.95.*Everton/,
+    );
+    await look("bets");
     await ann.getByRole("button", { name: "Results" }).click();
     await ann.getByRole("button", { name: "To the matches" }).click();
     await ann.getByRole("link", { name: "Table", exact: true }).click();
@@ -121,8 +124,9 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
       await play(3, [0, 0]);
       await ann.goto("/");
       await textOf("visit").toMatch(
-        /\+57\.00 1 won, 1 lost.*number 1 of 4 ▲1Ann won Round 2.*2 matches lack/,
+        /\+57\.00 1 won, 1 lost.*Chelsea 0–1 Everton.*number 1 of 4 ▲1Ann won Round 2/,
       );
+      await textOf("round").toMatch(/^Round 3.*0 of 2/);
       await look("visit");
       await ann.getByRole("button", { name: "Results" }).click();
       await textOf("earlier-results").toMatch(/Matchday 2.*Matchday 1/);
@@ -170,7 +174,12 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
     await bet("ann", 4, 1, 10_000);
     await play(4, [0, 1]);
     await ann.goto("/");
-    await ann.getByTestId(`game-${matches[5]!.gameIds[0]}`).getByRole("button").first().click();
+    await ann
+      .getByTestId("round")
+      .getByTestId(`game-${matches[5]!.gameIds[0]}`)
+      .getByRole("button")
+      .first()
+      .click();
     await stakeField(ann).fill("10");
     await ann.getByTestId("allowance").waitFor();
     await look("slip");

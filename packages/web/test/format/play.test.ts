@@ -85,3 +85,15 @@ test("the page notes a goal and a goal that is taken back, but not the score tha
   expect(after([1, 1], 2)).toEqual({ side: 1, isTakenBack: false, at: NOW });
   expect(after([1, 0], 3)).toMatchObject({ side: 1, isTakenBack: true });
 });
+
+test("a match that takes no bets stays listed only for a customer who has a bet on it", () => {
+  const closed = [
+    match(1, -3_000, { inPlay: false }),
+    match(2, -20, { inPlay: false }),
+    match(3, 30, { state: "postponed" }),
+  ];
+  const stages = (...atStake: number[]) =>
+    linesOf(closed, [], NOW, [], new Set(atStake)).map(({ stage }) => stage);
+  expect(stages()).toEqual(["off", "off", "off"]);
+  expect(stages(1, 2, 3)).toEqual(["over", "live", "over"]);
+});

@@ -7,6 +7,7 @@ import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
 import { strings } from "../../strings/first-load.ts";
 import { useArrow } from "../controls/use-arrow.ts";
+import { openStakes } from "../day/own-stakes.ts";
 import { mayBet } from "../payments/has-money.ts";
 import { afterPick, focusStake } from "../slip/slip-view.ts";
 
@@ -24,6 +25,7 @@ export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sig
   const isPriced = odds !== null && game.status !== "suspended";
   const price = isPriced ? formatOdds(odds, preferences.oddsFormat.value) : "–";
   const isWinner = hasWon(game, key);
+  const isBacked = openStakes.value.some((bet) => bet.gameId === game.id && bet.outcome === key);
   const words = strings.outcome;
   const press = (event: MouseEvent): void => {
     if (odds === null) return;
@@ -36,12 +38,19 @@ export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sig
   return (
     <button
       type="button"
-      class={["outcome", isPriced && arrow, isWinner && "won", outcome.withdrawn && "withdrawn"]
+      class={[
+        "outcome",
+        isPriced && arrow,
+        isWinner && "won",
+        outcome.withdrawn && "withdrawn",
+        isBacked && "backed",
+      ]
         .filter(Boolean)
         .join(" ")}
       aria-pressed={isSelected}
       disabled={odds === null || game.status !== "open" || breakUntil.value !== null || !mayBet()}
       data-testid={`outcome-${game.id}-${key}`}
+      title={isBacked ? strings.day.yourBet : undefined}
       data-sign={props.sign}
       onClick={press}
     >

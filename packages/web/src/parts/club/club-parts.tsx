@@ -1,15 +1,18 @@
 // The small parts that a club's screens share.
 import "../../styles/club.css";
 import "../../styles/seasons.css";
-import type { Problem, RouteAnswer, Standing } from "@quorumbook/client";
+import type { Problem, RouteAnswer } from "@quorumbook/client";
 import { formatList } from "../../format/list.ts";
 import { formatMoney } from "../../format/money.ts";
+import { formatPoints } from "../../format/picks.ts";
 import { problemText, strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
+import { words } from "../../strings/round.ts";
 import { Crest } from "../look/crest.tsx";
 import { memberName } from "./member-name.ts";
+import type { Ranked } from "./read-tables.ts";
 
-export type Round = RouteAnswer<"GET /api/rounds">["items"][number];
+export type Round = Omit<RouteAnswer<"GET /api/rounds">["items"][number], "winners">;
 
 const dayAndMonth = new Intl.DateTimeFormat(undefined, { day: "numeric", month: "short", timeZone: "UTC" });
 
@@ -22,7 +25,7 @@ export function roundPath({ id }: Round): string {
 }
 
 /** Such as `Ann won Round 3`. */
-export function winnersText(winners: readonly Standing[], what: string): string {
+export function winnersText(winners: readonly Ranked[], what: string): string {
   return club.won(formatList(winners.map(({ userId }) => memberName(userId))), winners.length, what);
 }
 
@@ -38,6 +41,15 @@ export function MemberLink({ userId }: { userId: string }) {
 export function Result({ amount }: { amount: number }) {
   const tone = amount > 0 ? "gain" : amount < 0 ? "loss" : "";
   return <span class={`number ${tone}`}>{formatMoney(amount, { sign: true })}</span>;
+}
+
+/** Such as `12.5 pts`, or `+€20.00` in a season of money. */
+export function tallyText(row: Ranked): string {
+  return "points" in row ? words.points(formatPoints(row.points)) : formatMoney(row.result, { sign: true });
+}
+
+export function Tally({ of }: { of: Ranked }) {
+  return "points" in of ? <span class="number">{tallyText(of)}</span> : <Result amount={of.result} />;
 }
 
 /** An arrow with the ranks that a member rose or fell. */

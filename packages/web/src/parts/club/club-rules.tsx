@@ -6,15 +6,17 @@ import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
-import { hasRounds } from "./has-rounds.ts";
+import { GameChoice } from "./game-choice.tsx";
+import { hasPoints, hasRounds } from "./has-rounds.ts";
 import { NewSeason } from "./new-season.tsx";
 
 const PERCENT_MAX = 50;
 const words = {
-  title: "The club's game",
-  change: "Change the club's game",
-  showPicks: "Members see each other's picks once a match has begun",
-  hint: "Picks are shown only for bets that are placed from now on, and only with play money.",
+  game: "The club's game",
+  title: "The club's rules",
+  change: "Change the club's rules",
+  showPicks: "Members see each other's bets once a match has begun",
+  hint: "Only bets that are placed from now on are shown, and only with play money.",
   timeZone: "Time zone of the weeks",
   overround: "What prices from feeds and files keep, in percent",
   saleCut: "What a cash-out keeps, in percent",
@@ -28,45 +30,57 @@ export function ClubRules() {
   if (!rules || !hasRounds()) return null;
   const { showPicks = false, timeZone = "UTC", overroundBp, saleCutBp } = rules;
   return (
-    <Panel
-      title={words.title}
-      tools={
-        <ActionButton
-          title={words.change}
-          action={strings.save}
-          hint={words.hint}
-          send={(entered) => sendRules(rules, entered)}
-          onDone={(changed) => (knownRules.value = changed)}
-        >
-          <Checkbox name="showPicks" label={words.showPicks} initial={showPicks} />
-          <Field
-            name="timeZone"
-            label={words.timeZone}
-            hint="Such as Europe/Rome"
-            initial={timeZone}
-            required
-          />
-          <Field
-            name="overroundBp"
-            label={words.overround}
-            inputMode="decimal"
-            initial={percentOf(overroundBp)}
-          />
-          <Field name="saleCutBp" label={words.saleCut} inputMode="decimal" initial={percentOf(saleCutBp)} />
-        </ActionButton>
-      }
-    >
-      <Facts
-        testId="club-rules"
-        facts={[
-          [words.showPicks, showPicks ? "Yes" : "No"],
-          [words.timeZone, timeZone],
-          [words.overround, percentOf(overroundBp) || words.unset],
-          [words.saleCut, percentOf(saleCutBp)],
-        ]}
-      />
-      <NewSeason />
-    </Panel>
+    <>
+      <Panel title={words.game}>
+        <div class="stack">
+          {hasPoints() && <GameChoice />}
+          <NewSeason />
+        </div>
+      </Panel>
+      <Panel
+        title={words.title}
+        tools={
+          <ActionButton
+            title={words.change}
+            action={strings.save}
+            hint={words.hint}
+            send={(entered) => sendRules(rules, entered)}
+            onDone={(changed) => (knownRules.value = changed)}
+          >
+            <Checkbox name="showPicks" label={words.showPicks} initial={showPicks} />
+            <Field
+              name="timeZone"
+              label={words.timeZone}
+              hint="Such as Europe/Rome"
+              initial={timeZone}
+              required
+            />
+            <Field
+              name="overroundBp"
+              label={words.overround}
+              inputMode="decimal"
+              initial={percentOf(overroundBp)}
+            />
+            <Field
+              name="saleCutBp"
+              label={words.saleCut}
+              inputMode="decimal"
+              initial={percentOf(saleCutBp)}
+            />
+          </ActionButton>
+        }
+      >
+        <Facts
+          testId="club-rules"
+          facts={[
+            [words.showPicks, showPicks ? "Yes" : "No"],
+            [words.timeZone, timeZone],
+            [words.overround, percentOf(overroundBp) || words.unset],
+            [words.saleCut, percentOf(saleCutBp)],
+          ]}
+        />
+      </Panel>
+    </>
   );
 }
 

@@ -1,36 +1,46 @@
-import type { Answer, Standing } from "@quorumbook/client";
+import type { Answer } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { readPages } from "../../api/read-pages.ts";
 import { formatMoney } from "../../format/money.ts";
 import { strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";
+import { words as inPoints } from "../../strings/round.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Crest } from "../look/crest.tsx";
 import { hasMoney } from "../payments/has-money.ts";
-import { MemberLink, Moved, Result, Unread } from "./club-parts.tsx";
+import { ShareButton } from "../round/share-button.tsx";
+import { MemberLink, Moved, Tally, tallyText, Unread } from "./club-parts.tsx";
 import { hasRounds } from "./has-rounds.ts";
 import { memberName } from "./member-name.ts";
+import { type Ranked, readRows } from "./read-tables.ts";
 import { useClubChanges } from "./use-club-changes.ts";
 
 const ROWS_FIRST = 50;
 const PODIUM = 3;
 const words = money.table;
 
-type Row = Standing & { readonly seasonRank?: number | null; readonly moved?: number | null };
+type Row = Ranked & { readonly seasonRank?: number | null; readonly moved?: number | null };
 type ReadPage = (cursor: {
   cursor?: string;
 }) => Promise<Answer<{ items: readonly Row[]; nextCursor: string | null; own: Row }>>;
 
 /** A table. The reader's own row is always in it, and sticks to the edge of the screen. Give another table another `key`. */
-export function League(props: { read: ReadPage; isRound?: boolean; ifEmpty: ComponentChildren }) {
+export function League(props: {
+  read: ReadPage;
+  isRound?: boolean;
+  ifEmpty: ComponentChildren;
+  sharedAs?: { title: string; isOver: boolean };
+}) {
   const [wanted, setWanted] = useState(ROWS_FIRST);
   const { value, problem } = useAnswer(() => readRows(props.read, wanted), [wanted, useClubChanges()]);
   if (!value) return <Unread problem={problem} />;
   const { rows, own, hasMore } = value;
-  const isOwn = ({ userId }: Row): boolean => userId === own?.userId;
-  const { columns } = words;
+  const isOwn = ({ userId }: Row): boolean => userId === own.userId;
+  const columns =
+    "points" in own
+      ? { ...words.columns, bets: inPoints.right, staked: club.picks.title, result: inPoints.pointsTitle }
+      : words.columns;
   return (
     <>
       {rows.length === 0 && props.ifEmpty}
@@ -54,7 +64,7 @@ export function League(props: { read: ReadPage; isRound?: boolean; ifEmpty: Comp
             </tr>
           </thead>
           <tbody>
-            {(own === undefined || !hasMoney() || rows.some(isOwn) ? rows : [...rows, own]).map((row) => (
+            {(!hasMoney() || rows.some(isOwn) ? rows : [...rows, own]).map((row) => (
               <LeagueRow key={row.userId} row={row} isOwn={isOwn(row)} isRound={props.isRound === true} />
             ))}
           </tbody>
@@ -65,32 +75,21 @@ export function League(props: { read: ReadPage; isRound?: boolean; ifEmpty: Comp
           {strings.loadMore}
         </button>
       )}
+      {props.sharedAs && <ShareButton {...props.sharedAs} rows={rows} own={own} />}
     </>
   );
-}
-
-async function readRows(read: ReadPage, wanted: number) {
-  let own: Row | undefined;
-  const pages = await readPages(async (cursor) => {
-    const page = await read(cursor ? { cursor } : {});
-    if (page.ok) ({ own } = page.value);
-    return page;
-  }, wanted);
-  return pages.ok
-    ? { ...pages, value: { rows: pages.value.items, own, hasMore: !!pages.value.nextCursor } }
-    : pages;
 }
 
 function Podium({ rows }: { rows: readonly Row[] }) {
   return (
     // The table below has the same facts.
     <ol class="podium" aria-hidden="true">
-      {rows.map(({ userId, result, rank }) => (
-        <li key={userId}>
-          <Crest name={memberName(userId)} round />
-          <span class="cut">{memberName(userId)}</span>
-          <span class="number">{formatMoney(result, { sign: true })}</span>
-          <span class="step">{rank}</span>
+      {rows.map((row) => (
+        <li key={row.userId}>
+          <Crest name={memberName(row.userId)} round />
+          <span class="cut">{memberName(row.userId)}</span>
+          <span class="number">{tallyText(row)}</span>
+          <span class="step">{row.rank}</span>
         </li>
       ))}
     </ol>
@@ -98,7 +97,7 @@ function Podium({ rows }: { rows: readonly Row[] }) {
 }
 
 function LeagueRow({ row, isOwn, isRound }: { row: Row; isOwn: boolean; isRound: boolean }) {
-  const { rank, userId, bets, staked, result, seasonRank, moved } = row;
+  const { rank, userId, seasonRank, moved } = row;
   return (
     <tr class={isOwn ? "own" : undefined}>
       <td class="number">{rank ?? "–"}</td>
@@ -114,10 +113,10 @@ function LeagueRow({ row, isOwn, isRound }: { row: Row; isOwn: boolean; isRound:
           <Moved ranks={moved} /> {seasonRank ? `#${seasonRank}` : "–"}
         </td>
       )}
-      <td class={isRound ? "number wide-only" : "number"}>{bets}</td>
-      <td class="number wide-only">{formatMoney(staked)}</td>
+      <td class={isRound ? "number wide-only" : "number"}>{"points" in row ? row.right : row.bets}</td>
+      <td class="number wide-only">{"points" in row ? row.picks : formatMoney(row.staked)}</td>
       <td>
-        <Result amount={result} />
+        <Tally of={row} />
       </td>
     </tr>
   );

@@ -3,6 +3,8 @@ import { formatMoney } from "../../format/money.ts";
 import { counted } from "../../strings/counted.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
+import { GameFields, saveGame } from "./game-choice.tsx";
+import { hasPoints } from "./has-rounds.ts";
 import { seasonsStarted, useClubChanges } from "./use-club-changes.ts";
 
 /** The organiser's button. It shows nothing in a book that can have no further season. */
@@ -21,14 +23,21 @@ export function NewSeason() {
         reason="none"
         isDangerous={openBets > 0}
         hint={`Season ${season - 1} ends, and its winners stay under Honours. Every member starts again with ${formatMoney(level)}. This cannot be undone.`}
-        send={({ key }) =>
-          commands.call("POST /api/admin/seasons", { body: { season, voidOpen: openBets > 0 } }, key)
-        }
+        send={async ({ form, key }) => {
+          const chosen = hasPoints() ? await saveGame(form) : undefined;
+          if (chosen?.ok === false) return chosen;
+          return await commands.call(
+            "POST /api/admin/seasons",
+            { body: { season, voidOpen: openBets > 0 } },
+            key,
+          );
+        }}
         onDone={() => {
           notices.show("good", `Season ${season} has begun.`);
           seasonsStarted.value++;
         }}
       >
+        {hasPoints() && <GameFields />}
         {openBets > 0 && (
           <p class="note warn">
             This voids {counted(openBets, "open bet")}. To have them count, wait for their results first.

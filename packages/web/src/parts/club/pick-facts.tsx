@@ -5,18 +5,21 @@ import { formatOdds } from "../../format/odds.ts";
 import { club } from "../../strings/club.ts";
 import { Result } from "./club-parts.tsx";
 
-export type Pick = RouteAnswer<"GET /api/fixtures/:id/picks">["items"][number];
+export type Terms = Pick<
+  RouteAnswer<"GET /api/fixtures/:id/picks">["items"][number],
+  "single" | "odds" | "grade"
+>;
 
 const words = club.picks;
 
 /** Such as `€10.00 @ 2.10`, or `in a multiple @ 2.10`. */
-export function termsOf({ single, odds }: Pick): string {
+export function termsOf({ single, odds }: Terms): string {
   const stake = single ? formatMoney(single.stake) : words.inMultiple;
   return odds === undefined ? stake : `${stake} @ ${formatOdds(odds, preferences.oddsFormat.value)}`;
 }
 
 /** What a single has gained, or else how the pick has ended. */
-export function PickEnd({ pick: { single, grade } }: { pick: Pick }) {
+export function PickEnd({ pick: { single, grade } }: { pick: Terms }) {
   const status = single?.status ?? grade;
   if (status === undefined || status === "open") return <span />;
   if (status === "void" || status === "cashedOut") return <span class="badge">{words.grades[status]}</span>;

@@ -1,14 +1,19 @@
+import type { RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, serverClock } from "../../client.ts";
 import { formatDay, formatRemaining } from "../../format/time.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";
+import { words as inPoints } from "../../strings/round.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Icon } from "../look/icon.tsx";
-import { type Round, roundName, Unread, winnersText } from "./club-parts.tsx";
+import { roundName, Unread, winnersText } from "./club-parts.tsx";
 import { League } from "./league.tsx";
+import { readRounds, type Season } from "./read-tables.ts";
 import { useClubChanges } from "./use-club-changes.ts";
+
+type Round = RouteAnswer<"GET /api/rounds" | "GET /api/points/rounds">["items"][number];
 
 const VIEWS = ["round", "season"] as const;
 const words = club.table;
@@ -21,20 +26,29 @@ function askedFor(): { round?: string; season?: number } {
   return { ...(round && { round }), ...(season > 0 && { season }) };
 }
 
+/** The server refuses a season that does not exist. */
+export function seasonAskedFor(seasons: readonly Season[]): Season {
+  const { season = seasons.length } = askedFor();
+  return seasons.find(({ number }) => number === season) ?? { number: season, endedAt: null, winners: [] };
+}
+
 /** The tables of one season. The address keeps the choice, so "Back" from a member's page returns to it. */
-export function RoundTables() {
+export function RoundTables({ seasons }: { seasons: readonly Season[] }) {
   const [asked, setAsked] = useState(askedFor);
   const ask = (query: string): void => {
     history.replaceState(null, "", `/table${query}`);
     setAsked(askedFor());
   };
+  const shown = seasonAskedFor(seasons);
   const { value, problem } = useAnswer(
-    () => commands.call("GET /api/rounds", { query: asked.season ? { season: asked.season } : {} }),
-    [asked.season, useClubChanges()],
+    () => readRounds(shown),
+    [shown.number, !shown.game, useClubChanges()],
   );
   if (!value) return <Unread problem={problem} />;
-  const { season, current, items: rounds } = value;
-  const isSeason = asked.season !== undefined && asked.round === undefined;
+  const { season, current } = value;
+  const rounds: readonly Round[] = value.items;
+  // With points, the first screen has the round's table already.
+  const isSeason = (asked.season !== undefined || !!shown.game) && asked.round === undefined;
   const round = isSeason
     ? undefined
     : (rounds.find(({ id }) => id === asked.round) ?? rounds.find(({ id }) => id === current));
@@ -64,12 +78,17 @@ export function RoundTables() {
       <League
         key={round?.id ?? season}
         read={(page) =>
-          commands.call("GET /api/standings", {
+          commands.call(shown.game ? "GET /api/points/standings" : "GET /api/standings", {
             query: { ...page, ...(round ? { round: round.id } : { season }) },
           })
         }
         isRound={round !== undefined}
-        ifEmpty={<NoResults round={round} />}
+        ifEmpty={<NoResults round={round} text={shown.game ? inPoints.nobody : words.nobody} />}
+        sharedAs={
+          round
+            ? { title: roundName(round), isOver: round.state === "over" }
+            : { title: club.season(season), isOver: shown.endedAt !== null }
+        }
       />
     </>
   );
@@ -117,13 +136,13 @@ function RoundHead(props: { round: Round; rounds: readonly Round[]; onChoose: (r
   );
 }
 
-function NoResults({ round }: { round: Round | undefined }) {
+function NoResults({ round, text }: { round: Round | undefined; text: string }) {
   const remaining =
     round?.state === "coming" && formatRemaining(Date.parse(round.startsAt) - serverClock.now.value);
   return (
     <div class="card empty">
       <Icon name="cup" />
-      <p>{remaining ? words.startsIn(remaining) : words.nobody}</p>
+      <p>{remaining ? words.startsIn(remaining) : text}</p>
       <a class="button" href="/">
         {club.toMatches}
       </a>

@@ -1,24 +1,35 @@
 import type { RouteAnswer } from "@quorumbook/client";
-import { useMemo, useState } from "preact/hooks";
-import { breakUntil, browserStorage, commands, rules, serverClock, tabStorage } from "../../client.ts";
+import { useMemo } from "preact/hooks";
+import {
+  breakUntil,
+  browserStorage,
+  commands,
+  fixtures,
+  outline,
+  rules,
+  serverClock,
+  tabStorage,
+} from "../../client.ts";
 import { matchName, pathOf, pickName } from "../../format/market-names.ts";
-import { formatRemaining } from "../../format/time.ts";
+import { scoreOf } from "../../format/play.ts";
 import { LastVisit, type Look } from "../../stores/last-visit.ts";
 import { strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { useAnswer } from "../controls/use-answer.ts";
+import { useReading } from "../controls/use-reading.ts";
 import { choose } from "../day/listing.ts";
 import { Icon } from "../look/icon.tsx";
+import { useSheet } from "../round/use-sheet.ts";
 import { Moved, Result, roundName, roundPath, winnersText } from "./club-parts.tsx";
+import { MoneyRound } from "./money-round.tsx";
 import { useClubChanges } from "./use-club-changes.ts";
 
 type News = RouteAnswer<"GET /api/visit"> & { readonly before: Look | undefined };
 
 const BETS_SHOWN = 3;
-const LACKING_SHOWN = 3;
 const words = club.visit;
 
-/** The top of a member's first screen: what has happened, how he stands, and what he can do next. */
+/** The top of a member's first screen: what has happened, how they stand, and the round. */
 export function Visit({ userId }: { userId: string }) {
   const last = useMemo(() => new LastVisit(browserStorage, tabStorage, userId), [userId]);
   const { value: news, reload } = useAnswer(async () => {
@@ -30,22 +41,31 @@ export function Visit({ userId }: { userId: string }) {
     if (!document.hidden) last.note({ at, season, rank: own.rank });
     return { ...answer, value: { ...answer.value, before } };
   }, [userId, useClubChanges()]);
+  const { value: sheet } = useSheet(null);
   if (!news) return null;
   const dismiss = (): void => {
     last.end();
     reload();
   };
+  // Only play money invites to bet, and never during a break.
+  const invites = rules.value?.payments === "none" && breakUntil.value === null;
   return (
-    <section class="card visit" aria-label={words.label} data-testid="visit">
-      {news.decided.items.length > 0 && <Decided {...news.decided} onSeen={dismiss} />}
-      <Standing {...news} />
-      {/* Only play money invites to bet, and never during a break. */}
-      {rules.value?.payments === "none" && breakUntil.value === null && <Next {...news} />}
-    </section>
+    <>
+      <section class="card visit" aria-label={words.label} data-testid="visit">
+        {news.decided.items.length > 0 && <Decided {...news.decided} onSeen={dismiss} />}
+        <Standing {...news} />
+        {invites && !news.isBettingOpen && <NothingOpen />}
+      </section>
+      {invites && sheet?.round && (
+        <MoneyRound round={sheet.round} fixtureIds={sheet.matches.map(({ fixture }) => fixture.id)} />
+      )}
+    </>
   );
 }
 
 function Decided({ won, lost, result, items, onSeen }: News["decided"] & { onSeen: () => void }) {
+  const fixtureIds = [...new Set(items.flatMap(({ game }) => game?.fixtureId ?? []))];
+  useReading(() => outline.readFixtures(fixtureIds), [fixtureIds.join()]);
   return (
     <div class={result > 0 ? "visit-news is-good" : "visit-news"}>
       <header class="spread">
@@ -63,7 +83,7 @@ function Decided({ won, lost, result, items, onSeen }: News["decided"] & { onSee
             <a class="spread" href={game ? pathOf(game) : "/bets"}>
               <span class="cut">
                 <b>{game ? pickName(game, label) : words.multiple(legs)}</b>{" "}
-                {game && <span class="quiet">{matchName(game)}</span>}
+                {game && <span class="quiet">{withScore(matchName(game), game.fixtureId)}</span>}
               </span>
               <Result amount={gain} />
             </a>
@@ -72,6 +92,13 @@ function Decided({ won, lost, result, items, onSeen }: News["decided"] & { onSee
       </ul>
     </div>
   );
+}
+
+/** `Arsenal 2–0 Chelsea` */
+function withScore(match: string, fixtureId = 0): string {
+  const fixture = fixtures.find(fixtureId);
+  const score = fixture && scoreOf(fixture);
+  return score ? match.replace(" – ", ` ${score.join("–")} `) : match;
 }
 
 function Standing({ own, members, season, before, lastRound, lastSeason }: News) {
@@ -104,44 +131,17 @@ function Standing({ own, members, season, before, lastRound, lastSeason }: News)
   );
 }
 
-function Next({ nextRound, lacking, isBettingOpen }: News) {
-  const [isWhole, setWhole] = useState(false);
-  const remaining = nextRound && formatRemaining(Date.parse(nextRound.startsAt) - serverClock.now.value);
-  const shown = isWhole ? lacking : lacking.slice(0, LACKING_SHOWN);
-  const isComplete = isBettingOpen && lacking.length === 0;
+function NothingOpen() {
   return (
     <div class="visit-row">
-      <Icon name={isComplete ? "check" : "day"} />
+      <Icon name="day" />
       <div>
-        <p>
-          {remaining && words.next(roundName(nextRound), remaining)}{" "}
-          {lacking.length > 0 ? (
-            <b>{words.lacking(lacking.length)}</b>
-          ) : isComplete ? (
-            words.complete
-          ) : (
-            words.nothingOpen
-          )}
-        </p>
+        <p>{words.nothingOpen}</p>
         <p class="chips">
-          {shown.map(({ fixtureId, match }) => (
-            <a key={fixtureId} class="cut" href={`/matches/${fixtureId}`}>
-              {match}
-            </a>
-          ))}
-          {shown.length < lacking.length && (
-            <button type="button" onClick={() => setWhole(true)}>
-              {words.more(lacking.length - shown.length)}
-            </button>
-          )}
-          {!isBettingOpen && (
-            <>
-              <button type="button" onClick={() => choose({ when: "over" })}>
-                {strings.day.results}
-              </button>
-              <a href="/honours">{club.honours.title}</a>
-            </>
-          )}
+          <button type="button" onClick={() => choose({ when: "over" })}>
+            {strings.day.results}
+          </button>
+          <a href="/honours">{club.honours.title}</a>
         </p>
       </div>
     </div>

@@ -2,7 +2,7 @@ import type { Answer, Problem } from "@quorumbook/client";
 import { useRef, useState } from "preact/hooks";
 import { useReading } from "./use-reading.ts";
 
-interface Reading<Value> {
+export interface Reading<Value> {
   /** The last value that was read. It stays when a later request fails. */
   readonly value: Value | undefined;
   readonly problem: Problem | null;

@@ -6,6 +6,7 @@ import { ANY_TIME, dayOf, type Line, linesOf } from "../../format/match-day.ts";
 import { matchesWords } from "../../format/search.ts";
 import { formatDay, startOfDay } from "../../format/time.ts";
 import { strings } from "../../strings/first-load.ts";
+import { marketsAtStake } from "./own-stakes.ts";
 
 export interface Filter {
   /** A day, or a stage. */
@@ -20,6 +21,9 @@ export const filter = signal<Filter>({});
 /** The list has this many lines, and gets as many more whenever its end comes near. */
 export const LINES_STEP = 40;
 export const linesDrawn = signal(LINES_STEP);
+
+/** The fixtures that a club's round shows above the list, which therefore leaves them out. */
+export const shownInRound = signal<readonly number[]>([]);
 
 export const today = computed(() => startOfDay(serverClock.now.value));
 
@@ -44,7 +48,13 @@ export const reach = computed(() =>
 export const firstUnknownDay = computed(() => dayOf(reach.value.until, today.value));
 
 export const allLines = computed(() =>
-  linesOf(fixtures.all.value, games.catalog.value, lastStart.value, outline.known.value.rows),
+  linesOf(
+    fixtures.all.value,
+    games.catalog.value,
+    lastStart.value,
+    outline.known.value.rows,
+    marketsAtStake.value,
+  ),
 );
 /** A match beyond the outline, which a message or a bet has brought, is left out: `later` counts it already. */
 export const listedLines = computed(() =>

@@ -1,9 +1,10 @@
 import type { Fixture } from "@quorumbook/client";
+import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import { games, preferences } from "../../client.ts";
-import { marketName } from "../../format/market-names.ts";
+import { marketName, pickName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { isProvisional, sidesOf, stageOf } from "../../format/play.ts";
+import { isProvisional, sidesOf, stageOf, withShortNames } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import type { LiveGame } from "../../stores/games.ts";
@@ -11,12 +12,14 @@ import { strings } from "../../strings/first-load.ts";
 import { OutcomeGroup, statusText } from "../betting/outcome-group.tsx";
 import { Icon } from "../look/icon.tsx";
 import { Clock, Score, Team, useGoal } from "./match-parts.tsx";
+import { openStakes } from "./own-stakes.ts";
 import { boardColours, endText, Scoreboard } from "./scoreboard.tsx";
 import { useOnScreen } from "./use-on-screen.ts";
 
 const PRICES_MAX = 3;
 
-export function MatchLine({ fixture }: { fixture: Fixture }) {
+/** @param children the customer's bets, below the match. Without them, the bets take the place of closed prices */
+export function MatchLine({ fixture, children }: { fixture: Fixture; children?: ComponentChildren }) {
   const goal = useGoal(fixture.id);
   const [gameId = 0, ...others] = fixture.gameIds;
   const path = `/matches/${fixture.id}`;
@@ -41,7 +44,14 @@ export function MatchLine({ fixture }: { fixture: Fixture }) {
           <Clock fixture={fixture} /> <span class="cut">{fixture.name}</span>
         </a>
       )}
-      <MainPrices fixture={fixture} goal={goal} layout="columns" isOffScreen={!isOnScreen} />
+      <MainPrices
+        fixture={fixture}
+        goal={goal}
+        layout="columns"
+        isOffScreen={!isOnScreen}
+        showsBets={!children}
+      />
+      {children}
     </li>
   );
 }
@@ -89,6 +99,7 @@ function MainPrices(props: {
   goal: ScoreChange | undefined;
   layout: "columns" | "signs";
   isOffScreen?: boolean;
+  showsBets?: boolean;
 }) {
   const { fixture, goal } = props;
   const [gameId = 0] = fixture.gameIds;
@@ -99,6 +110,15 @@ function MainPrices(props: {
   if (!game) return null;
   if (game.status === "closed" && isProvisional(fixture))
     return <p class="no-prices">{strings.match.provisional.short}</p>;
+  const backed = props.showsBets && game.status === "closed" && backedText(fixture);
+  if (backed)
+    return (
+      <p class="no-prices backed">
+        <span>
+          {strings.day.yourBet}: <b>{backed}</b>
+        </span>
+      </p>
+    );
   if (goal && game.status === "suspended")
     return (
       <p class="no-prices goal">
@@ -109,6 +129,15 @@ function MainPrices(props: {
     );
   const layout = columnsOf(game).length > 0 ? props.layout : "stacked";
   return <Prices game={game} path={`/matches/${fixture.id}`} layout={layout} />;
+}
+
+function backedText(fixture: Fixture): string {
+  const names = openStakes.value.flatMap(({ gameId, outcome }) => {
+    const game = fixture.gameIds.includes(gameId) ? games.find(gameId)?.value : undefined;
+    const label = game?.outcomes.find(({ key }) => key === outcome)?.label;
+    return game && label ? pickName(game, withShortNames(label, fixture)) : [];
+  });
+  return [...new Set(names)].join(", ");
 }
 
 function afterText(fixture: Fixture): string {

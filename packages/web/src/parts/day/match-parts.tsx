@@ -3,6 +3,7 @@ import { useComputed } from "@preact/signals";
 import type { Fixture } from "@quorumbook/client";
 import { fixtures, serverClock } from "../../client.ts";
 import { bearerOf } from "../../format/crest.ts";
+import { awaitsResult } from "../../format/match-day.ts";
 import {
   FULL_TIME,
   isProvisional,
@@ -51,6 +52,8 @@ export function Clock({ fixture }: { fixture: Fixture }) {
     );
   }
   if (stage !== "live") return <time class="clock">{formatTimeOfDay(Date.parse(fixture.startsAt))}</time>;
+  if (awaitsResult(fixture, serverClock.now.value))
+    return <span class="clock in-words">{strings.day.resultDue}</span>;
   const minute =
     fixture.live?.halfTime === undefined && fixture.live?.phase !== "firstHalf"
       ? undefined

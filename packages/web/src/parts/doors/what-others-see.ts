@@ -1,8 +1,10 @@
+import { rules } from "../../client.ts";
 import { club } from "../../strings/club.ts";
 import { doors } from "../../strings/doors.ts";
 import { showsPicks } from "../club/has-rounds.ts";
 
 /** Says what other members will see of somebody who joins. It is empty if they see nothing. */
 export function whatOthersSee(showNames: boolean): string {
-  return [showNames && doors.namesShown, showsPicks() && club.picks.joining].filter(Boolean).join(" ");
+  const areShown = showsPicks() || rules.value?.seasonGame !== undefined;
+  return [showNames && doors.namesShown, areShown && club.picks.joining].filter(Boolean).join(" ");
 }

@@ -1,9 +1,10 @@
 import { cluster, streamState } from "../../client.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
+import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
 import { polling } from "../../sync.ts";
 
-/** Shows connection problems in place of the search field. */
+/** Shows connection problems in place of the search field. The round says by itself what becomes of a pick. */
 export function ConnectionNotice() {
   const [state, title, detail] = describe();
   return (
@@ -15,7 +16,7 @@ export function ConnectionNotice() {
     >
       {title !== undefined && (
         <>
-          <strong>{title}</strong> <span>{detail}</span>
+          <strong>{title}</strong> {router.route.value.page !== "round" && <span>{detail}</span>}
         </>
       )}
     </p>

@@ -3,6 +3,7 @@ import { isListReady } from "../../demonstration.ts";
 import { formatMoney } from "../../format/money.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
+import { listPath } from "../club/has-rounds.ts";
 import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
 import { FilterRow } from "../day/filters.tsx";
 import { search, searchFor } from "../day/listing.ts";
@@ -50,7 +51,7 @@ export function Header() {
           )}
         </div>
       </div>
-      {path === "/" && !isWide.value && <FilterRow isReady={isListReady.value} />}
+      {router.route.value.page === "games" && !isWide.value && <FilterRow isReady={isListReady.value} />}
     </header>
   );
 }
@@ -67,8 +68,8 @@ function SearchField() {
       aria-keyshortcuts="/"
       onInput={({ currentTarget: field }) => {
         searchFor(field.value);
-        if (router.path.peek() === "/") scrollTo(0, 0);
-        else router.go("/");
+        if (router.route.peek().page === "games") scrollTo(0, 0);
+        else router.go(listPath());
         field.focus();
       }}
       onKeyDown={(event) => {

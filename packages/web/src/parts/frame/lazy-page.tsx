@@ -36,6 +36,12 @@ export function lazyPage<Props extends object>(
       };
       void fetchPage();
     }, []);
+    useEffect(() => {
+      if (state !== "failed" || isQuiet) return undefined;
+      const retry = (): void => void reloadIf(() => true);
+      addEventListener("online", retry);
+      return () => removeEventListener("online", retry);
+    }, [state]);
     if (Loaded) return <Loaded {...props} />;
     if (state !== "failed") return isQuiet ? null : <p class="empty">{strings.loading}</p>;
     return (

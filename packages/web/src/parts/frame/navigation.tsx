@@ -4,6 +4,7 @@ import { isOrganiser, may, mayUseDesk } from "../../may.ts";
 import { hasSlip } from "../../router.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
+import { isRoundFirst, listPath } from "../club/has-rounds.ts";
 import { Icon } from "../look/icon.tsx";
 import type { IconName } from "../look/icons.ts";
 import { mayBet } from "../payments/has-money.ts";
@@ -23,17 +24,30 @@ export function Navigation() {
       {text}
     </a>
   );
+  const table =
+    rules.value?.table === true &&
+    link("/table", "cup", words.table, /^\/(table|honours|members)/.test(path));
+  const hasPrices = hasSlip(router.route.value);
+  // Where the round comes first, the links about bets appear when the member turns to betting.
+  const isBetting = !isRoundFirst.value || hasPrices || path === "/bets";
   const toggleSlip = (): void => {
-    if (!hasSlip(router.route.peek())) router.go("/");
+    if (!hasSlip(router.route.peek())) router.go(listPath());
     if (isCovered) router.closeSheet();
     else showSlip();
   };
   return (
     <nav class="top-nav" aria-label={words.label}>
-      {link("/", "pitch", words.matches, hasSlip(router.route.value))}
-      {link("/bets", "bets", strings.bets.title)}
-      {rules.value?.table === true &&
-        link("/table", "cup", words.table, /^\/(table|honours|members)/.test(path))}
+      {isRoundFirst.value ? (
+        <>
+          {link("/", "pitch", words.round)}
+          {table}
+          {link(listPath(), "coin", words.betting, hasPrices)}
+        </>
+      ) : (
+        link("/", "pitch", words.matches, hasPrices)
+      )}
+      {isBetting && link("/bets", "bets", strings.bets.title)}
+      {!isRoundFirst.value && table}
       {isOrganiser() ? (
         link("/admin/club", "people", "Club", /^\/(admin|cluster)/.test(path))
       ) : (
@@ -45,7 +59,7 @@ export function Navigation() {
           {may("GET /api/cluster/figures") && link("/cluster", "server", words.cluster)}
         </>
       )}
-      {mayBet() && (
+      {mayBet() && isBetting && (
         <button
           type="button"
           class="tab sheet-only"

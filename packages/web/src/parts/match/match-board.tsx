@@ -6,6 +6,7 @@ import { FULL_TIME, minuteOf, sidesOf, sportOf, stageOf } from "../../format/pla
 import { formatRemaining, formatTime } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { isOnOffer } from "../../stores/games.ts";
+import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
 import { statusText } from "../betting/outcome-group.tsx";
 import { useGoal } from "../day/match-parts.tsx";
@@ -56,7 +57,7 @@ export function TitleBoard(props: {
 function BoardTop({ back, state }: { back: string; state: ComponentChildren }) {
   return (
     <p class="board-top">
-      <a href="/">
+      <a href={router.previousPath === "/matches" ? "/matches" : "/"}>
         <Icon name="left" />
         <span class="cut">{back}</span>
       </a>

@@ -1,0 +1,130 @@
+// The organiser chooses what the table counts: results, scores or money.
+import "../../styles/game-choice.css";
+import { filledPointsGame } from "@quorumbook/betting-core/internal";
+import type { PointsGame } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, rules } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { strings } from "../../strings/staff.ts";
+import { Checkbox } from "../controls/field.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { ActionButton } from "../staff/action-dialog.tsx";
+import { presentGame } from "./has-rounds.ts";
+import { readSeasons } from "./read-tables.ts";
+import { useClubChanges } from "./use-club-changes.ts";
+
+const KINDS = ["result", "score", "money"] as const;
+const GAMES = {
+  result: {
+    name: "Pick the result",
+    hint: "One tap a match. An outsider gives more points.",
+    numbers: ["cap", "unpriced", "through", "question"],
+  },
+  score: {
+    name: "Pick the score",
+    hint: "The closer the score, the more points it gives.",
+    numbers: ["exact", "difference", "winner", "through", "question"],
+  },
+  money: {
+    name: "Bet play money",
+    hint: "The table counts winnings. One lucky bet can decide it.",
+    numbers: [],
+  },
+} as const;
+const NUMBERS = {
+  cap: "Most for a result",
+  unpriced: "Result without odds",
+  exact: "Exact score",
+  difference: "Goal difference",
+  winner: "Winner",
+  through: "Who goes through",
+  question: "Season question",
+};
+
+/** Says which game is played now and which one next, and lets the organiser choose. */
+export function GameChoice() {
+  const chosen = rules.value?.points ?? null;
+  useAnswer(readSeasons, [chosen, useClubChanges()]);
+  const present = presentGame.value;
+  if (present === undefined) return null;
+  const waits = Object.keys({ ...chosen, ...present }).some(
+    (name) => chosen?.[name as keyof PointsGame] !== present?.[name as keyof PointsGame],
+  );
+  return (
+    <div class="spread wraps">
+      <p data-testid="club-game">
+        This season: <b>{GAMES[present?.pick ?? "money"].name}</b>.
+        {waits &&
+          ` From the next season: ${chosen?.pick === present?.pick ? "your new settings" : GAMES[chosen?.pick ?? "money"].name}.`}
+      </p>
+      <ActionButton
+        title="Choose the game"
+        action={strings.save}
+        reason="none"
+        hint="Your choice applies at once if nobody has played in this season yet, and otherwise from the next season."
+        send={({ form }) => saveGame(form)}
+        onDone={() => undefined}
+      >
+        <GameFields />
+      </ActionButton>
+    </div>
+  );
+}
+
+export function GameFields() {
+  const before = rules.value?.points;
+  const [kind, setKind] = useState<(typeof KINDS)[number]>(before?.pick ?? "money");
+  const game = filledPointsGame(before ?? {});
+  return (
+    <>
+      <fieldset class="game-kinds" aria-label="The game">
+        {KINDS.map((each) => (
+          <label key={each}>
+            <input
+              type="radio"
+              name="pick"
+              value={each}
+              checked={each === kind}
+              onInput={() => setKind(each)}
+            />
+            <b>{GAMES[each].name}</b> <small>{GAMES[each].hint}</small>
+          </label>
+        ))}
+      </fieldset>
+      {kind !== "money" && (
+        <>
+          <fieldset class="game-points">
+            <legend>Points</legend>
+            {GAMES[kind].numbers.map((name) => (
+              <label key={name}>
+                <span>{NUMBERS[name]}</span>
+                <input
+                  name={name}
+                  type="number"
+                  min={name === "through" ? 0 : 1}
+                  max={100}
+                  defaultValue={game[name]}
+                  required
+                />
+              </label>
+            ))}
+          </fieldset>
+          <Checkbox name="joker" label="A joker doubles one match in each round" initial={game.joker} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** Stores what `GameFields` holds. A repeat changes nothing, so it needs no key. */
+export async function saveGame(form: FormData) {
+  const pick = KINDS.find((kind) => kind === formText(form, "pick")) ?? "money";
+  const numbers = Object.fromEntries(GAMES[pick].numbers.map((name) => [name, Number(formText(form, name))]));
+  const points =
+    pick === "money" ? null : { ...rules.peek()?.points, ...numbers, pick, joker: form.has("joker") };
+  const answer = await commands.call("PUT /api/admin/rules", {
+    body: { points, reason: "The organiser chose the game" },
+  });
+  if (answer.ok) rules.value = answer.value;
+  return answer;
+}

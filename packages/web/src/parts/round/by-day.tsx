@@ -1,0 +1,27 @@
+import type { Fixture } from "@quorumbook/client";
+import type { ComponentChildren } from "preact";
+import { groupBy } from "../../format/match-day.ts";
+import { startOfDay } from "../../format/time.ts";
+import { dayName } from "../day/listing.ts";
+
+/** A round's matches under the names of their days. @param columns the names above the buttons */
+export function ByDay<Match extends { readonly fixture: Fixture }>(props: {
+  matches: readonly Match[];
+  columns?: readonly string[] | undefined;
+  line: (match: Match) => ComponentChildren;
+}) {
+  const days = groupBy(props.matches, ({ fixture }) => startOfDay(Date.parse(fixture.startsAt)));
+  return days.map(([day, matches]) => (
+    <div key={day}>
+      <div class="match-group">
+        <h2>{dayName(day)}</h2>
+        <p aria-hidden="true">
+          {props.columns?.map((name) => (
+            <span key={name}>{name}</span>
+          ))}
+        </p>
+      </div>
+      <ul>{matches.map(props.line)}</ul>
+    </div>
+  ));
+}

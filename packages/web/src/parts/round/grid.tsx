@@ -1,0 +1,125 @@
+import type { PicksGrid, RoundMatch } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands } from "../../client.ts";
+import { formatPoints, hasBegun, isDuel, sideCode } from "../../format/picks.ts";
+import { strings } from "../../strings.ts";
+import { club } from "../../strings/club.ts";
+import { money } from "../../strings/money.ts";
+import { words } from "../../strings/round.ts";
+import { Unread } from "../club/club-parts.tsx";
+import { memberName } from "../club/member-name.ts";
+import { readRows } from "../club/read-tables.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { PickMark } from "./pick-mark.tsx";
+import { ShareButton } from "./share-button.tsx";
+import { useRoundChanges } from "./use-sheet.ts";
+
+/** These rows and the member's own fit a phone's screen. */
+const ROWS_FIRST = 10;
+const ROWS_STEP = 100;
+
+type Row = PicksGrid["own"];
+
+/** Everybody's picks on the matches that have begun, ranked by the points as they stand. */
+export function Grid(props: {
+  of: { round: string; season: number };
+  title: string;
+  matches: readonly RoundMatch[];
+  isOver: boolean;
+}) {
+  const { of, title, isOver } = props;
+  const [wanted, setWanted] = useState(ROWS_FIRST);
+  const limit = Math.min(wanted, ROWS_STEP);
+  const begun = props.matches.filter(hasBegun);
+  const { value, problem } = useAnswer(
+    () =>
+      readRows((page) => commands.call("GET /api/points/grid", { query: { ...of, ...page, limit } }), wanted),
+    [wanted, begun.length, useRoundChanges()],
+  );
+  if (!value) return <Unread problem={problem} />;
+  const { rows, own, members, fixtureIds, hasMore } = value;
+  const shown = rows.some(({ userId }) => userId === own.userId) ? rows : [...rows, own];
+  const [leader] = rows;
+  return (
+    <div class="card picks-card" data-testid="grid">
+      {own.rank !== null && !!leader?.points && (
+        <p class="picks-standing">
+          <b>{(isOver ? words.finished : words.asItStands)(own.rank, members)}</b>
+          {own.rank > 1 &&
+            `, ${words.behind(formatPoints(leader.points - own.points), memberName(leader.userId))}`}
+        </p>
+      )}
+      <div class="picks-scroll" role="region" aria-label={`${club.picks.who}: ${title}`} tabIndex={0}>
+        <table class="picks-grid">
+          <thead>
+            <tr>
+              <th scope="col">{money.table.columns.member}</th>
+              {begun.map((match) => (
+                <MatchHead key={match.fixture.id} {...match} />
+              ))}
+              <th scope="col">{words.pointsShort}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {shown.map((row) => (
+              <MemberRow
+                key={row.userId}
+                row={row}
+                isOwn={row.userId === own.userId}
+                matches={begun}
+                fixtureIds={fixtureIds}
+              />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <div class="button-row">
+        {hasMore && (
+          <button
+            type="button"
+            class="button small"
+            onClick={() => setWanted(wanted - (wanted % ROWS_STEP) + ROWS_STEP)}
+          >
+            {strings.loadMore}
+          </button>
+        )}
+        <ShareButton title={title} isOver={isOver} rows={rows} own={own} />
+      </div>
+    </div>
+  );
+}
+
+function MatchHead({ fixture, result, state }: RoundMatch) {
+  if (!isDuel(fixture)) return <th scope="col">{fixture.name}</th>;
+  return (
+    <th scope="col" title={fixture.name}>
+      <span class="visually-hidden">{fixture.name} </span>
+      <span aria-hidden="true">{sideCode(fixture, 0)}</span>
+      <span aria-hidden="true">{sideCode(fixture, 1)}</span>
+      <b class={state === "over" ? undefined : "at"}>{result?.score?.join("–") ?? "…"}</b>
+    </th>
+  );
+}
+
+function MemberRow(props: {
+  row: Row;
+  isOwn: boolean;
+  matches: readonly RoundMatch[];
+  fixtureIds: readonly number[];
+}) {
+  const { userId, rank, cells, points } = props.row;
+  return (
+    <tr class={props.isOwn ? "own" : undefined}>
+      <th scope="row">
+        <a href={`/members/${encodeURIComponent(userId)}`}>
+          <small class="number">{rank ?? "–"}</small> <span class="cut">{memberName(userId)}</span>
+        </a>
+      </th>
+      {props.matches.map((match) => {
+        const cell = cells[props.fixtureIds.indexOf(match.fixture.id)];
+        return <td key={match.fixture.id}>{cell?.pick ? <PickMark match={match} cell={cell} /> : "·"}</td>;
+      })}
+      <td class="number">{formatPoints(points)}</td>
+    </tr>
+  );
+}

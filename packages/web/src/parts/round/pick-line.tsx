@@ -1,0 +1,146 @@
+import type { RoundMatch } from "@quorumbook/client";
+import { changedPick, formatPoints, isDuel, pickSign } from "../../format/picks.ts";
+import { shortNameOf } from "../../format/play.ts";
+import { formatTime } from "../../format/time.ts";
+import { strings } from "../../strings.ts";
+import { words } from "../../strings/round.ts";
+import { moveFocus } from "../betting/outcome-group.tsx";
+import { Clock, Score, Team } from "../day/match-parts.tsx";
+import { Icon } from "../look/icon.tsx";
+import { outbox, save } from "./outbox.ts";
+import { PickMark } from "./pick-mark.tsx";
+import { ScoreFields } from "./score-fields.tsx";
+
+interface OfMatch {
+  match: RoundMatch;
+}
+
+/** One match or question of the form. @param jokerOf the round's id, while its joker can move */
+export function PickLine({ match, jokerOf }: OfMatch & { jokerOf?: string | undefined }) {
+  const { fixture, joker } = match;
+  const isOpen = match.state === "open" && match.asks !== null;
+  const isUnsaved = outbox.value.unsaved.value.some((tap) => tap.fixtureId === fixture.id && !tap.refusal);
+  const Fields = match.asks === "score" ? ScoreFields : isDuel(fixture) ? ResultButtons : AnswerList;
+  return (
+    <li class={isUnsaved ? "pick-line unsaved" : "pick-line"} id={`pick-${fixture.id}`}>
+      <Subject match={match} />
+      {isOpen ? <Fields match={match} /> : <Closed match={match} isUnsaved={isUnsaved} />}
+      {isOpen && jokerOf !== undefined && (
+        <button
+          type="button"
+          class="joker"
+          aria-label={`${words.joker}: ${fixture.name}`}
+          aria-pressed={joker}
+          onClick={() => save(fixture, { joker: !joker, roundId: jokerOf })}
+        >
+          <Icon name="star" />
+        </button>
+      )}
+      {match.asksThrough && (isOpen || match.pick?.through !== undefined) && <Through match={match} />}
+      {isUnsaved && isOpen && <span class="visually-hidden">{words.notSaved}</span>}
+      {match.isLate && <p class="note warn">{words.afterStart}</p>}
+    </li>
+  );
+}
+
+function Subject({ match: { fixture, state, result } }: OfMatch) {
+  const path = `/matches/${fixture.id}`;
+  if (isDuel(fixture))
+    return (
+      <a class="pick-sides" href={path}>
+        <Clock fixture={fixture} /> <Team fixture={fixture} side={0} /> <Score fixture={fixture} />{" "}
+        <Team fixture={fixture} side={1} />
+      </a>
+    );
+  return (
+    <a class="pick-question" href={path}>
+      <b>{fixture.name}</b>{" "}
+      <small>
+        {state === "open"
+          ? words.until(formatTime(fixture.startsAt))
+          : result?.winners.map((winner) => pickSign({ winner }, fixture)).join(", ")}
+      </small>
+    </a>
+  );
+}
+
+/** A second tap keeps the pick, so that a double tap cannot leave the match without one. */
+function ResultButtons({ match }: OfMatch) {
+  const { fixture, options, pick, joker } = match;
+  return (
+    <div class="pair pick-fields" role="group" aria-label={fixture.name} onKeyDown={moveFocus}>
+      {options.map(({ winner, points }) => (
+        <button
+          key={winner}
+          type="button"
+          class="pick-button"
+          aria-pressed={pick?.winner === winner}
+          onClick={() => save(fixture, { pick: changedPick(match, { winner }) })}
+        >
+          <b>{pickSign({ winner }, fixture)}</b>{" "}
+          <span class="visually-hidden">
+            {fixture.participants[winner - 1] ?? strings.markets.words.Draw}
+          </span>{" "}
+          <small>{words.points(formatPoints(joker ? 2 * points : points))}</small>
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function AnswerList({ match: { fixture, options, pick } }: OfMatch) {
+  return (
+    <select
+      class={pick?.winner === undefined ? "pick-fields" : "pick-fields picked"}
+      aria-label={fixture.name}
+      value={pick?.winner ?? ""}
+      onChange={({ currentTarget: { value } }) =>
+        save(fixture, { pick: value ? { winner: Number(value) } : {} })
+      }
+    >
+      <option value="">{words.noPick}</option>
+      {options.map(({ winner, points }) => (
+        <option key={winner} value={winner}>
+          {pickSign({ winner }, fixture)} · {words.points(formatPoints(points))}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function Through({ match: { fixture, pick, state, result } }: OfMatch) {
+  return (
+    <div class="pick-through" role="group" aria-label={`${words.through} ${fixture.name}`}>
+      <small>{words.through}</small>
+      {[1, 2].map((through) => (
+        <button
+          key={through}
+          type="button"
+          class="pick-button cut"
+          aria-pressed={pick?.through === through}
+          disabled={state !== "open"}
+          onClick={() => save(fixture, { pick: { ...pick, through } })}
+        >
+          {result?.through === through && "✓ "}
+          {shortNameOf(fixture, through - 1)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Closed({ match, isUnsaved }: OfMatch & { isUnsaved: boolean }) {
+  const { state, pick, points, fixture } = match;
+  if (isUnsaved) return <p class="pick-closed trouble">{words.unconfirmed}</p>;
+  const hasPick = pickSign(pick, fixture) !== "" || pick?.through !== undefined;
+  const plain = hasPick ? words.yourPick : words.noPick;
+  return (
+    <p class="pick-closed">
+      <small>{state === "waiting" || state === "off" ? words.states[state] : plain}</small>{" "}
+      {hasPick && <PickMark match={match} cell={match} />}{" "}
+      <b class={points ? "number gain" : "number"} aria-hidden="true">
+        {points !== null && `${points > 0 ? "+" : ""}${formatPoints(points)}`}
+      </b>
+    </p>
+  );
+}

@@ -1,0 +1,21 @@
+import type { RoundMatch } from "@quorumbook/client";
+import { formatPoints, pickSign, sideCode } from "../../format/picks.ts";
+import { words } from "../../strings/round.ts";
+
+/** A pick on a closed match. It is filled when it has won points, and dashed while the live score gives it some. */
+export function PickMark(props: { match: RoundMatch; cell: Pick<RoundMatch, "pick" | "joker" | "points"> }) {
+  const { fixture, state, result } = props.match;
+  const { pick, joker, points } = props.cell;
+  const won = pick?.score && pick.score.join() !== result?.score?.join() ? "near" : "right";
+  const standing = points === null ? "" : points === 0 ? "wrong" : state === "over" ? won : "ahead";
+  const detail = [joker && words.joker, points !== null && words.points(formatPoints(points))]
+    .filter(Boolean)
+    .join(", ");
+  return (
+    <span class={`pick-mark ${standing}${joker ? " doubled" : ""}`} title={detail}>
+      <span class="cut">{pickSign(pick, fixture) || "–"}</span>
+      {pick?.through !== undefined && <small> {sideCode(fixture, pick.through - 1)}</small>}
+      <span class="visually-hidden"> {detail}</span>
+    </span>
+  );
+}

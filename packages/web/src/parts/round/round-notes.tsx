@@ -1,0 +1,107 @@
+// What stands above a round: the taps that were refused, the picks that are out of sight, and the other rounds.
+import type { RoundMatch, RoundSheet } from "@quorumbook/client";
+import { useEffect } from "preact/hooks";
+import { commands } from "../../client.ts";
+import { hasBegun, isInEffect, isPicked } from "../../format/picks.ts";
+import type { Tap } from "../../stores/pick-outbox.ts";
+import { problemText } from "../../strings.ts";
+import { club } from "../../strings/club.ts";
+import { words } from "../../strings/round.ts";
+import { type Round, roundName, winnersText } from "../club/club-parts.tsx";
+import { useClubChanges } from "../club/use-club-changes.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { Icon } from "../look/icon.tsx";
+import type { IconName } from "../look/icons.ts";
+import { outbox } from "./outbox.ts";
+
+/** A refusal stays until the member has seen it, also over a reload. @param saved the matches as the book has them */
+export function Refused({ tap, saved }: { tap: Tap; saved: readonly RoundMatch[] }) {
+  const dismiss = (): void => outbox.peek().dismiss(tap.key);
+  const isSaved = saved.some((match) => isInEffect(tap, match));
+  useEffect(() => (isSaved ? dismiss() : undefined), [isSaved]);
+  if (isSaved || !tap.refusal) return null;
+  return (
+    <p class="note warn spread" role="alert">
+      <span>
+        <b>{tap.match}:</b>{" "}
+        {new Map(Object.entries(words.refusals)).get(tap.refusal.code) ??
+          `${words.notSaved}. ${problemText(tap.refusal)}`}
+      </span>
+      <button type="button" class="button small" onClick={dismiss}>
+        {club.visit.seen}
+      </button>
+    </p>
+  );
+}
+
+/** Leads to the open matches below the grid. It stays when all are picked, so that no button moves under a finger. */
+export function StillOpen({ matches, questions }: RoundSheet) {
+  const row = (title: string, all: readonly RoundMatch[]) => {
+    const open = all.filter(({ state }) => state === "open");
+    const missing = open.filter((match) => !isPicked(match));
+    const first = missing[0] ?? open[0];
+    return (
+      first && (
+        <button type="button" class="visit-row" onClick={() => goTo(first)}>
+          <Icon name={missing.length > 0 ? "day" : "check"} />
+          <span class="cut">
+            {title}: {missing.length > 0 ? <b>{words.missing(missing.length)}</b> : words.allPicked}
+          </span>
+          <Icon name="down" />
+        </button>
+      )
+    );
+  };
+  return (
+    <>
+      {matches.some(hasBegun) && row(words.toCome, matches)}
+      {row(words.questions, questions)}
+    </>
+  );
+}
+
+function goTo({ fixture }: RoundMatch): void {
+  const line = document.getElementById(`pick-${fixture.id}`);
+  line?.querySelector<HTMLElement>("button, input, select")?.focus({ preventScroll: true });
+  line?.scrollIntoView({ block: "center" });
+}
+
+/** The last winner, every round that still waits for a result, and other competitions' rounds that begin during this one. */
+export function OtherRounds({ season, round, previous }: RoundSheet) {
+  const { value } = useAnswer(
+    () => commands.call("GET /api/points/rounds", { query: { season } }),
+    [season, useClubChanges()],
+  );
+  if (!round || round.state === "over") return null;
+  const nameOf = (other: Round): string =>
+    [other.competition !== round.competition && other.competition, roundName(other)]
+      .filter(Boolean)
+      .join(", ");
+  const row = (other: Round, icon: IconName, text: string) => (
+    <a key={other.id} class={`visit-row with-${icon}`} href={`/?round=${other.id}`}>
+      <Icon name={icon} />
+      <span>{text}</span>
+      <Icon name="right" />
+    </a>
+  );
+  const others = (value?.items ?? (previous ? [previous] : [])).filter(
+    ({ id, state, startsAt, lastStartsAt }) =>
+      id !== round.id &&
+      (state === "running" ||
+        (state === "coming" && startsAt <= round.lastStartsAt && lastStartsAt >= round.startsAt)),
+  );
+  return (
+    <>
+      {round.state === "coming" &&
+        !!previous?.winners.length &&
+        row(previous, "crown", winnersText(previous.winners, nameOf(previous)))}
+      {others.map((other) =>
+        row(
+          other,
+          other.state === "running" ? "live" : "day",
+          `${nameOf(other)}: ${club.states[other.state]}`,
+        ),
+      )}
+    </>
+  );
+}

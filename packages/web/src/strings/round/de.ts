@@ -1,0 +1,52 @@
+// German, translated by a model.
+import type { en } from "./en.ts";
+
+export const de: typeof en = {
+  points: (points) => `${points} Pkt.`,
+  pointsShort: "Pkt.",
+  pointsTitle: "Punkte",
+  right: "Richtig",
+  saved: (count, all) => `${count} von ${all} gespeichert`,
+  missing: (count) => `${count} offen`,
+  allPicked: "alles getippt",
+  saving: "speichert …",
+  notSaved: "Nicht gespeichert",
+  stuck: (count) => `${count} noch nicht gespeichert. Diese Seite versucht es weiter, solange sie offen ist.`,
+  unconfirmed: "Vor Beginn nicht bestätigt",
+  afterStart: "Ihre letzte Änderung kam nach dem tatsächlichen Beginn und zählt nicht.",
+  opens: (time) => `Tippen spätestens ab ${time}`,
+  until: (time) => `bis ${time}`,
+  joker: "Joker",
+  jokerLeft: "★ zählt doppelt",
+  through: "Wer kommt weiter?",
+  scoreOf: (side) => `Ergebnis von ${side}`,
+  yourPick: "Ihr Tipp",
+  noPick: "Kein Tipp",
+  toCome: "Kommende Spiele",
+  questions: "Saisonfragen",
+  noRound: "Diese Saison hat noch keine Spiele. Der erste Spieltag erscheint hier.",
+  nobody: "Noch ist kein Tipp entschieden.",
+  asItStands: (rank, all) => `Zurzeit sind Sie auf Platz ${rank} von ${all}`,
+  finished: (rank, all) => `Sie belegen Platz ${rank} von ${all}`,
+  behind: (points, name) => `${points} hinter ${name}`,
+  share: "Als Bild teilen",
+  states: {
+    waiting: "Noch nicht offen",
+    off: "Abgesagt",
+  },
+  refusals: {
+    pick_too_late: "Zu spät. Das Spiel hatte begonnen, als Ihre Änderung ankam.",
+    picks_not_open: "Nicht gespeichert. Dieses Spiel nimmt zurzeit keine Tipps an.",
+    joker_locked: "Zu spät. Ihr Joker bleibt auf einem Spiel, das begonnen hat.",
+  },
+  how: {
+    result: ({ cap }) =>
+      `Tippen Sie auf Heimsieg (1), Unentschieden (X) oder Auswärtssieg (2). Ein richtiger Tipp bringt die angezeigten Punkte. Sie folgen der Quote, bis höchstens ${cap}.`,
+    score: ({ exact, difference, winner }) =>
+      `Das genaue Ergebnis bringt ${exact}, die richtige Tordifferenz ${difference} und die richtige Tendenz ${winner}.`,
+    extras: ({ through }) =>
+      `Wer in einem K.-o.-Spiel das Weiterkommen richtig tippt, bekommt ${through} dazu.`,
+    joker: "Der Joker ★ verdoppelt ein Spiel pro Spieltag.",
+    change: "Bis ein Spiel beginnt, können Sie Ihren Tipp ändern, und niemand sonst sieht ihn.",
+  },
+};

@@ -1,0 +1,50 @@
+import type { PointsGame } from "@quorumbook/client";
+
+export const en = {
+  points: (points: string) => `${points} ${points === "1" ? "pt" : "pts"}`,
+  pointsShort: "Pts",
+  pointsTitle: "Points",
+  right: "Right",
+  saved: (count: number, all: number) => `${count} of ${all} saved`,
+  missing: (count: number) => `${count} to pick`,
+  allPicked: "all picked",
+  saving: "saving …",
+  notSaved: "Not saved",
+  stuck: (count: number) => `${count} not saved yet. This page keeps trying while it is open.`,
+  unconfirmed: "Not confirmed before the start",
+  afterStart: "Your last change came after the real start, so it does not count.",
+  opens: (time: string) => `Picks open by ${time}`,
+  until: (time: string) => `until ${time}`,
+  joker: "Joker",
+  jokerLeft: "★ doubles one match",
+  through: "Who goes through?",
+  scoreOf: (side: string) => `Score of ${side}`,
+  yourPick: "Your pick",
+  noPick: "No pick",
+  toCome: "Still to come",
+  questions: "Season questions",
+  noRound: "This season has no matches yet. Its first round will appear here.",
+  nobody: "No pick has a result yet.",
+  asItStands: (rank: number, all: number) => `As it stands you are number ${rank} of ${all}`,
+  finished: (rank: number, all: number) => `You finished number ${rank} of ${all}`,
+  behind: (points: string, name: string) => `${points} behind ${name}`,
+  share: "Share as a picture",
+  states: {
+    waiting: "Not open yet",
+    off: "Called off",
+  },
+  refusals: {
+    pick_too_late: "Too late. The match had begun when your change arrived.",
+    picks_not_open: "Not saved. This match takes no picks at the moment.",
+    joker_locked: "Too late. Your joker stays on a match that has begun.",
+  },
+  how: {
+    result: ({ cap }: PointsGame) =>
+      `Pick a home win (1), a draw (X) or an away win (2). A right pick gives the points on its button, which follow the odds up to ${cap}.`,
+    score: ({ exact, difference, winner }: PointsGame) =>
+      `The exact score gives ${exact}, the right goal difference ${difference}, and the right winner ${winner}.`,
+    extras: ({ through }: PointsGame) => `In a knock-out match, picking who goes through adds ${through}.`,
+    joker: "The joker ★ doubles one match in each round.",
+    change: "Until a match begins, you can change your pick, and nobody else sees it.",
+  },
+};

@@ -1,0 +1,51 @@
+// Spanish, translated by a model.
+import type { en } from "./en.ts";
+
+export const es: typeof en = {
+  points: (points) => `${points} pt`,
+  pointsShort: "Pts",
+  pointsTitle: "Puntos",
+  right: "Aciertos",
+  saved: (count, all) => `Guardados: ${count} de ${all}`,
+  missing: (count) => `${count} por elegir`,
+  allPicked: "todo elegido",
+  saving: "guardando …",
+  notSaved: "Sin guardar",
+  stuck: (count) => `${count} aún sin guardar. Esta página lo sigue intentando mientras esté abierta.`,
+  unconfirmed: "Sin confirmar antes del inicio",
+  afterStart: "Tu último cambio llegó después del inicio real, así que no cuenta.",
+  opens: (time) => `Se abre a más tardar el ${time}`,
+  until: (time) => `hasta el ${time}`,
+  joker: "Comodín",
+  jokerLeft: "★ vale doble",
+  through: "¿Quién pasa?",
+  scoreOf: (side) => `Marcador de ${side}`,
+  yourPick: "Tu elección",
+  noPick: "Sin pronóstico",
+  toCome: "Por jugar",
+  questions: "Preguntas de la temporada",
+  noRound: "Esta temporada aún no tiene partidos. La primera jornada aparecerá aquí.",
+  nobody: "Aún no se ha decidido ningún pronóstico.",
+  asItStands: (rank, all) => `Ahora estás en el puesto ${rank} de ${all}`,
+  finished: (rank, all) => `Has quedado en el puesto ${rank} de ${all}`,
+  behind: (points, name) => `a ${points} de ${name}`,
+  share: "Compartir como imagen",
+  states: {
+    waiting: "Aún no abierto",
+    off: "Suspendido",
+  },
+  refusals: {
+    pick_too_late: "Demasiado tarde. El partido ya había empezado cuando llegó tu cambio.",
+    picks_not_open: "Sin guardar. Este partido no admite pronósticos ahora.",
+    joker_locked: "Demasiado tarde. Tu comodín se queda en un partido que ya ha empezado.",
+  },
+  how: {
+    result: ({ cap }) =>
+      `Elige victoria local (1), empate (X) o victoria visitante (2). Un acierto da los puntos de su botón, que siguen la cuota hasta un máximo de ${cap}.`,
+    score: ({ exact, difference, winner }) =>
+      `El marcador exacto da ${exact}, la diferencia de goles ${difference} y el ganador ${winner}.`,
+    extras: ({ through }) => `En una eliminatoria, acertar quién pasa suma ${through}.`,
+    joker: "El comodín ★ duplica un partido por jornada.",
+    change: "Hasta que empiece el partido puedes cambiar tu pronóstico, y nadie más lo ve.",
+  },
+};

@@ -1,0 +1,51 @@
+// Italian, translated by a model.
+import type { en } from "./en.ts";
+
+export const it: typeof en = {
+  points: (points) => `${points} pt`,
+  pointsShort: "Pt",
+  pointsTitle: "Punti",
+  right: "Giusti",
+  saved: (count, all) => `Salvati: ${count} su ${all}`,
+  missing: (count) => `${count} da fare`,
+  allPicked: "tutto scelto",
+  saving: "salvataggio …",
+  notSaved: "Non salvato",
+  stuck: (count) => `${count} ancora da salvare. Questa pagina riprova finché resta aperta.`,
+  unconfirmed: "Non confermato prima dell'inizio",
+  afterStart: "La tua ultima modifica è arrivata dopo l'inizio effettivo, quindi non conta.",
+  opens: (time) => `Si apre entro il ${time}`,
+  until: (time) => `fino al ${time}`,
+  joker: "Jolly",
+  jokerLeft: "★ vale doppio",
+  through: "Chi passa il turno?",
+  scoreOf: (side) => `Punteggio di ${side}`,
+  yourPick: "La tua scelta",
+  noPick: "Nessun pronostico",
+  toCome: "Da giocare",
+  questions: "Domande della stagione",
+  noRound: "Questa stagione non ha ancora partite. La prima giornata apparirà qui.",
+  nobody: "Nessun pronostico è ancora deciso.",
+  asItStands: (rank, all) => `Al momento sei al posto ${rank} su ${all}`,
+  finished: (rank, all) => `Hai chiuso al posto ${rank} su ${all}`,
+  behind: (points, name) => `a ${points} da ${name}`,
+  share: "Condividi come immagine",
+  states: {
+    waiting: "Non ancora aperta",
+    off: "Sospesa",
+  },
+  refusals: {
+    pick_too_late: "Troppo tardi. La partita era già iniziata quando è arrivata la tua modifica.",
+    picks_not_open: "Non salvato. Al momento questa partita non accetta pronostici.",
+    joker_locked: "Troppo tardi. Il tuo jolly resta su una partita già iniziata.",
+  },
+  how: {
+    result: ({ cap }) =>
+      `Scegli vittoria in casa (1), pareggio (X) o vittoria in trasferta (2). Un pronostico giusto dà i punti del suo pulsante, che seguono la quota fino a ${cap}.`,
+    score: ({ exact, difference, winner }) =>
+      `Il risultato esatto vale ${exact}, la differenza reti ${difference} e il vincitore ${winner}.`,
+    extras: ({ through }) => `Nell'eliminazione diretta, indovinare chi passa aggiunge ${through}.`,
+    joker: "Il jolly ★ raddoppia una partita per giornata.",
+    change: "Fino all'inizio della partita puoi cambiare il pronostico, e nessun altro lo vede.",
+  },
+};

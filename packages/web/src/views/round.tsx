@@ -1,0 +1,141 @@
+import "../styles/picks.css";
+import type { PointsRound, RoundMatch, RoundSheet } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { fixtures } from "../client.ts";
+import { hasBegun, withTaps } from "../format/picks.ts";
+import { roundName, tallyText, Unread, winnersText } from "../parts/club/club-parts.tsx";
+import { useTitle } from "../parts/controls/use-title.ts";
+import { lastStart } from "../parts/day/listing.ts";
+import { Icon } from "../parts/look/icon.tsx";
+import { NewsLink } from "../parts/news/news-link.tsx";
+import { ByDay } from "../parts/round/by-day.tsx";
+import { GameRules } from "../parts/round/game-rules.tsx";
+import { Grid } from "../parts/round/grid.tsx";
+import { outbox, tapsElsewhere } from "../parts/round/outbox.ts";
+import { PickLine } from "../parts/round/pick-line.tsx";
+import { RoundHead } from "../parts/round/round-head.tsx";
+import { OtherRounds, Refused, StillOpen } from "../parts/round/round-notes.tsx";
+import { SeasonTop } from "../parts/round/season-top.tsx";
+import { useSheet } from "../parts/round/use-sheet.ts";
+import { router } from "../routing.ts";
+import { strings } from "../strings.ts";
+import { club } from "../strings/club.ts";
+import { money } from "../strings/money.ts";
+import { words } from "../strings/round.ts";
+
+/** The first screen of a club that plays for points: a form before the round, a grid during it, and then its winner. */
+export function RoundPage() {
+  const asked = new URLSearchParams(router.query.value).get("round");
+  const refused = outbox.value.unsaved.value.filter(({ refusal }) => refusal);
+  const { value: saved, problem } = useSheet(asked, tapsElsewhere.value + refused.length);
+  useTitle(saved?.round ? roundName(saved.round) : strings.nav.round);
+  if (!saved) return <Unread problem={problem} />;
+  const { round, season, game } = saved;
+  const taps = outbox.value.since(saved.index);
+  const shown = (match: RoundMatch): RoundMatch => {
+    const fixture = fixtures.find(match.fixture.id) ?? match.fixture;
+    return withTaps({ ...match, fixture }, taps, round?.id ?? "", lastStart.value);
+  };
+  const sheet = { ...saved, matches: saved.matches.map(shown), questions: saved.questions.map(shown) };
+  return (
+    <div class="with-aside round-page">
+      <div class="page" data-testid="round">
+        <div class="round-top">
+          {round && <RoundHead sheet={sheet} round={round} />}
+          {refused.slice(0, 1).map((tap) => (
+            <Refused key={tap.key} tap={tap} saved={[...saved.matches, ...saved.questions]} />
+          ))}
+        </div>
+        {round ? <Matches key={round.id} sheet={sheet} round={round} /> : <NoRound />}
+        {sheet.questions.length > 0 && <Questions {...sheet} />}
+      </div>
+      <div class="page">
+        <SeasonTop season={season} />
+        <section class="card panel">
+          <h2>{money.table.howTitle}</h2>
+          {game && <GameRules game={game} />}
+          <NewsLink />
+        </section>
+      </div>
+    </div>
+  );
+}
+
+function Matches({ sheet, round }: { sheet: RoundSheet; round: PointsRound }) {
+  const { matches, season, game, canMoveJoker } = sheet;
+  const jokerOf = game?.joker && canMoveJoker ? round.id : undefined;
+  const [winner] = round.winners;
+  return (
+    <>
+      {winner && (
+        <p class="round-winner" data-testid="round-winner">
+          <Icon name="cup" />
+          <b>{winnersText(round.winners, roundName(round))}</b> <span>{tallyText(winner)}</span>
+        </p>
+      )}
+      <div class="card visit">
+        <OtherRounds {...sheet} />
+        <StillOpen {...sheet} />
+      </div>
+      {matches.some(hasBegun) && (
+        <Grid
+          of={{ round: round.id, season }}
+          title={roundName(round)}
+          matches={matches}
+          isOver={round.state === "over"}
+        />
+      )}
+      <div class="card matches">
+        <ByDay
+          matches={matches}
+          line={(match) => <PickLine key={match.fixture.id} match={match} jokerOf={jokerOf} />}
+        />
+      </div>
+    </>
+  );
+}
+
+function Questions({ questions, season }: RoundSheet) {
+  const [showsAll, setShowsAll] = useState(false);
+  return (
+    <>
+      <section class="card matches">
+        <div class="match-group">
+          <h2>{words.questions}</h2>
+        </div>
+        <ul>
+          {questions.map((match) => (
+            <PickLine key={match.fixture.id} match={match} />
+          ))}
+        </ul>
+      </section>
+      {questions.some(hasBegun) && (
+        <details
+          class="card questions-grid"
+          onToggle={({ currentTarget }) => setShowsAll(currentTarget.open)}
+        >
+          <summary>{club.picks.who}</summary>
+          {showsAll && (
+            <Grid
+              key={season}
+              of={{ round: "questions", season }}
+              title={words.questions}
+              matches={questions}
+              isOver={questions.every(({ state }) => state === "over")}
+            />
+          )}
+        </details>
+      )}
+    </>
+  );
+}
+
+function NoRound() {
+  return (
+    <div class="card empty">
+      <h1 class="visually-hidden">{strings.nav.round}</h1>
+      <Icon name="pitch" />
+      <p>{words.noRound}</p>
+    </div>
+  );
+}

@@ -310,7 +310,8 @@ it("only admins are told of overdue results, each match once", async () => {
     await pass();
   }
   say({ proposed: matches.slice(0, 1) });
-  for (const _twice of [1, 2]) await pass();
+  await pass();
+  await pass();
   expect([own.bodies(), ann.bodies()]).toEqual([
     [
       "2 results are overdue.\nA – B and C – D",

@@ -29,7 +29,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     call<{ user: { id: string } }>("POST", "/api/auth/register", { username, password: PASSWORD });
   const [, cheat] = [await join("ann"), await join("cheat")];
   const bet = (stake: number) => ({
-    gameId: played!.gameIds[0],
+    gameId: played.gameIds[0],
     outcome: "opt2",
     stake,
     odds: 1.01,
@@ -91,7 +91,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await fill(admin, "1");
     await admin.getByRole("button", { name: "Save the result" }).click();
     await ann.getByTestId("missing-results").waitFor({ state: "detached" });
-    expect(await call("GET", `/api/fixtures/${played!.fixtureId}`)).toMatchObject({
+    expect(await call("GET", `/api/fixtures/${played.fixtureId}`)).toMatchObject({
       facts: { score: [1, 1], winner: 2 },
     });
   });
@@ -101,5 +101,21 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     await standing().toMatchObject({ own: { rank: 2 }, lastRound: { winners: [{ userId: cheat.user.id }] } });
     await call("PATCH", `/api/auth/users/${cheat.user.id}`, { disabled: true });
     await standing().toMatchObject({ own: { rank: 1 }, lastRound: { winners: [{ staked: 100 }] } });
+  });
+
+  await step("the organiser's first screen is a member's, for money and for points", async () => {
+    await admin.goto("/");
+    await admin.getByTestId("visit").getByText("won Round 1").waitFor();
+    await call("PUT", "/api/admin/rules", { points: { pick: "result" }, reason });
+    await call("POST", "/api/admin/seasons", { season: 2 });
+    await expect
+      .poll(() => call("GET", "/api/round"))
+      .toMatchObject({ matches: [{ state: "open" }, { state: "open" }] });
+    await admin.reload();
+    await admin.locator("#pick-2 button").first().click();
+    await expect
+      .poll(() => admin.getByTestId("round-status").first().textContent())
+      .toContain("1 of 2 saved");
+    await look("round", admin);
   });
 });

@@ -7,6 +7,7 @@ import * as node from "@quorumbook/node-server";
 import { type Environment, KNOWN_SETTINGS, type Variables } from "@quorumbook/server-kit";
 import { projectRoot } from "@quorumbook/system/command";
 import { describe, expect, it } from "vitest";
+import { HOLDABLE, READERS } from "@quorumbook/system";
 import { settingsPage } from "../manual/settings-page.ts";
 
 /** A name in quotes is read or set. A name within a message is not. */
@@ -59,6 +60,14 @@ describe.each(Object.entries(PROGRAMS))("%s", (name, { variables, read, least })
     const quoted = quotedIn(`packages/${name}`).filter((word) => word !== "QUORUMBOOK_FEEDS");
     expect(quoted.length).toBeGreaterThan(5);
     expect(quoted.filter((variable) => !declared.has(variable))).toEqual([]);
+  });
+
+  it("restarts for each of its variables that a cluster can hold", () => {
+    const readers =
+      name === "node-server" ? READERS.node : name === "auth-server" ? READERS.auth : READERS.gateway;
+    const held = variables.map(([variable]) => variable).filter((variable) => HOLDABLE.includes(variable));
+    expect(held.length).toBeGreaterThan(2);
+    expect(readers).toEqual(expect.arrayContaining(held));
   });
 
   it("runs with the declared defaults where nothing is set", () => {

@@ -221,6 +221,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     bookId,
     place: options.backup?.place,
     isTrial: options.backup?.isTrial,
+    publicKeys: options.backup?.publicKeys,
     completeAgoMs: (part) => backup?.completeAgoMs(part),
     keepsOldRhythm: () => machine.version < SINCE.storeBudget,
     peers: () => [...peers.reports.values()],

@@ -17,12 +17,14 @@ export type { CommittedEntry } from "./replication/log/log-administration.ts";
 export { isNatsFolder, seedNatsFolder } from "./replication/log/nats/data-folder.ts";
 export { type RestoreNote, writeRestoreNote } from "./replication/book/restore-note.ts";
 export { BookNotes } from "./backup/succession/notes.ts";
+export type { OffSiteKey } from "./backup/succession/off-site-key.ts";
 export { type Origin, writeOrigin } from "./backup/succession/origin.ts";
 export {
   endBook,
   lifeOf,
   liftMark,
   livingAmong,
+  newMark,
   type Rival,
   rivalsIn,
   silenceOf,
@@ -36,6 +38,12 @@ export {
 } from "./outage/brake-file.ts";
 export { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
 export { originOf } from "./receipts/notary.ts";
-export { nextReceiptKeyFile, receiptKeyFile, receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
+export {
+  nextReceiptKeyFile,
+  originIn,
+  receiptKeyFile,
+  receiptKeyFor,
+  receiptKeyOf,
+} from "./receipts/receipt-key.ts";
 export { type FailureHead, readFailureFile, writeFailureFile } from "./failures/failure-file.ts";
 export { keptFailurePath, keptFailures } from "./failures/kept-failures.ts";

@@ -27,6 +27,11 @@ export async function createBackupKey(): Promise<{
   return { privateKey, publicKey: await identityToRecipient(privateKey) };
 }
 
+/** The key must have passed `isPrivateKey`. */
+export async function publicKeyOf(privateKey: string): Promise<string> {
+  return await (await import("age-encryption")).identityToRecipient(privateKey);
+}
+
 /** Whether the text is a private key with a correct checksum. */
 export async function isPrivateKey(text: string): Promise<boolean> {
   const { identityToRecipient } = await import("age-encryption");

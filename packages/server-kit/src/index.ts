@@ -52,7 +52,15 @@ export {
   readClockWait,
   waitForClock,
 } from "./wait-for-clock.ts";
-export { BACKUP_KEY, createBackupKey, decrypt, encrypt, isPrivateKey, readBackupKeys } from "./backup-key.ts";
+export {
+  BACKUP_KEY,
+  createBackupKey,
+  decrypt,
+  encrypt,
+  isPrivateKey,
+  publicKeyOf,
+  readBackupKeys,
+} from "./backup-key.ts";
 export { askTimeService, isSynchronized } from "./time-service.ts";
 export { type LogOutput, standardLogOutput } from "./log-output.ts";
 export { describeUnknown, judgeSettings, KNOWN_SETTINGS, unknownSettings } from "./known-settings.ts";

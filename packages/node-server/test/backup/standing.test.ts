@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { createBackupKey } from "@quorumbook/server-kit";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
-import { endBook, liftMark } from "../../src/backup/succession/rivals.ts";
+import { isSignedOffSite, signOffSite } from "../../src/backup/succession/off-site-key.ts";
+import { endBook, liftMark, newMark } from "../../src/backup/succession/rivals.ts";
 import { Standing, type StandingOptions } from "../../src/backup/succession/standing.ts";
 import { receiptKeyFile, receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
@@ -227,4 +229,101 @@ test("an ended book says that it has stopped only after all its nodes can have r
     said.push((await a.notes.lastSign())?.hasStopped);
   }
   expect(said).toEqual([undefined, true]);
+});
+
+const [offSite, thiefs] = [await createBackupKey(), await createBackupKey()];
+
+test("a backup key signs, whichever sign its point has", async () => {
+  for (let count = 0; count < 12; count++) {
+    const pair = await createBackupKey();
+    const signature = signOffSite(pair, "this");
+    expect(isSignedOffSite(pair.publicKey, "this", signature)).toBe(true);
+    expect(isSignedOffSite(pair.publicKey, "that", signature)).toBe(false);
+    expect(isSignedOffSite(offSite.publicKey, "this", signature)).toBe(false);
+  }
+});
+
+describe("a book with an off-site key", () => {
+  const guarded = { publicKeys: [offSite.publicKey] };
+  const stateOf = async ({ standing, look }: ReturnType<typeof node>) => {
+    await look();
+    return standing.ended ? "ended" : standing.hold?.includes("lift-mark") ? "pays nothing" : "runs";
+  };
+
+  test("only stops its payouts for a mark without that key's warrant", async () => {
+    const a = await running(A, guarded);
+    const marks = [
+      { at: 1 },
+      await newMark(a.notes, 2, [thiefs]),
+      await newMark(new BookNotes(place, B), 3, [offSite]),
+      { ...(await newMark(a.notes, 4, [offSite])), at: 5 },
+      { at: 6, warrant: [null, "", {}] as never },
+    ];
+    a.standing.lift(60_000);
+    for (const mark of marks) {
+      await endBook(a, mark);
+      expect(await stateOf(a)).toBe("pays nothing");
+    }
+    await liftMark(a, { at: 7, replaced: [], hasGap: true });
+    expect([await stateOf(a), a.standing.gapFrom]).toEqual(["runs", undefined]);
+  });
+
+  test("pays nothing after a recovery elsewhere, even once its key is replaced, until the operator lifts that", async () => {
+    const own = { ...guarded, dataDir: folder() };
+    const a = await running(A, own);
+    await running(B, { ...guarded, dataDir: folder({}) });
+    expect(await stateOf(a)).toBe("pays nothing");
+    const rotated = await running(A, { ...own, receiptKey: otherKey });
+    expect(await stateOf(rotated)).toBe("pays nothing");
+    await liftMark(a, { at: 1, replaced: [] }, [offSite]);
+    expect(await stateOf(rotated)).toBe("runs");
+  });
+
+  test("ignores its retired key, and is ended by a restore that has only that key and a warrant", async () => {
+    const a = await running(A, { ...guarded, receiptKey: otherKey, retiredKeys: () => [key] });
+    await endBook(a, { at: 1 });
+    expect(await stateOf(a)).toBe("runs");
+    await running(B, {
+      ...guarded,
+      dataDir: folder({ marks: { [A]: await newMark(a.notes, 2, [offSite]) } }),
+    });
+    expect([await stateOf(a), a.standing.ended]).toEqual(["ended", expect.stringContaining(B)]);
+  });
+
+  test("is revived only by that key, and no copy of an earlier mark ends it again", async () => {
+    const own = { ...guarded, dataDir: folder() };
+    const a = await running(A, own);
+    const marks = [await newMark(a.notes, 1, [offSite]), await newMark(a.notes, 2, [offSite])];
+    for (const mark of marks) {
+      await endBook(a, mark);
+      await liftMark(a, { at: 5, replaced: [] }, [thiefs]);
+      expect(await stateOf(a)).toBe("ended");
+      await liftMark(a, { at: 5, replaced: [], hasGap: true }, [offSite]);
+      expect([await stateOf(a), a.standing.gapFrom]).toEqual(["runs", mark.at]);
+    }
+    await place.remove([`books/${A}.began`]);
+    for (const mark of marks) {
+      await endBook(a, mark);
+      expect(await stateOf(node(A, own))).toBe("runs");
+    }
+  });
+
+  test("ends by its own key only before it has begun, which a deleted note does not bring back", async () => {
+    const own = { ...guarded, ...restored(A) };
+    const b = await running(B, own);
+    await place.remove([`books/${B}.began`]);
+    await endBook(b, { at: 1 });
+    expect(await stateOf(node(B, own))).toBe("pays nothing");
+    expect(await stateOf(node(B, { ...guarded, ...restored(A) }))).toBe("ended");
+  });
+
+  test("obeys a restore of release 0.3.0 while it has that version, but not while it replays it", async () => {
+    let ready = false;
+    const log = { status: () => ({ ready }) as never, now: Date.now };
+    const a = node(A, { ...guarded, log, keepsOldRhythm: () => true });
+    await endBook(a, { at: 1 });
+    expect(await stateOf(a)).toBe("pays nothing");
+    ready = true;
+    expect(await stateOf(a)).toBe("ended");
+  });
 });

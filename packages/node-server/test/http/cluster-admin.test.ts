@@ -129,6 +129,8 @@ describe("the launcher", () => {
     async (call) => {
       expectProblem(await change({ type: "add-learner", ...learner }, call), 401, "unauthenticated");
       expectProblem(await node.get("/memberz", call), 401, "unauthenticated");
+      expectProblem(await node.get("/memberz/records", call), 401, "unauthenticated");
+      expectProblem(await node.post("/memberz/records", {}, call), 401, "unauthenticated");
     },
   );
 });

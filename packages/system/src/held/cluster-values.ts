@@ -5,6 +5,7 @@ import { type ClusterRecords, type MemberReport, recordIn } from "@quorumbook/se
 import { isSetting } from "../launcher/env-file.ts";
 import type { ChangeRefusal } from "../launcher/own-node.ts";
 import { CommandError } from "../lib/command-error.ts";
+import { typedCommand } from "../lib/typed-command.ts";
 import { type Held, readHeld, readMemberKey, type Values } from "./held-files.ts";
 import { type Records, type RecordStore, recordStoreAt } from "./record-store.ts";
 import { seal, unseal } from "./seal.ts";
@@ -36,7 +37,7 @@ const PACE: Pace = { lookMs: 200, patienceMs: 30_000 };
 /** A wait for the other members ends after so many times the patience without progress. */
 const PATIENCES = 10;
 const LEAKS_KEPT = 8;
-const LASTING = new Set(["book_version", "book_ended", "invalid_request"]);
+const LASTING = new Set(["book_ended", "invalid_request"]);
 
 export class ClusterValues {
   readonly dataDir: string;
@@ -194,6 +195,10 @@ export class ClusterValues {
       if (result !== undefined) return result;
       const { code = "", detail = "The cluster's values are not sealed to this machine." } =
         this.#refusal ?? {};
+      if (code === "book_version")
+        throw new CommandError(
+          `the book's version is too old for this. Upgrade all machines, and run: ${typedCommand("raise-version")}`,
+        );
       if (LASTING.has(code)) throw new CommandError(detail);
       if (performance.now() > end)
         throw new CommandError(

@@ -1,5 +1,6 @@
 // What the books at one address tell each other. Servers cannot decrypt, so a note is plain: a line of JSON, and a line
-// with its signature by the receipt key, which a restored book inherits.
+// with its signature by the receipt key, which a restored book inherits. A mark and its lift can also have a warrant: a
+// signature by each off-site key that the operator has given.
 //
 //   ID/signs/NUMBER  the signs of life. Each has a name of its own, because stores limit the versions of a key
 //   books/ID.alive   the anchor: one sign, which shows the book's key, and that the store is the right one. In the rhythm
@@ -9,6 +10,7 @@
 import { type KeyObject, sign, verify } from "node:crypto";
 import { Readable } from "node:stream";
 import type { Place } from "../places/port.ts";
+import { isSignedOffSite, type OffSiteKey, signOffSite } from "./off-site-key.ts";
 
 /** Times are milliseconds since 1970, by the writer's clock. */
 export interface Notes {
@@ -34,11 +36,13 @@ export interface Notes {
     readonly lifts?: number;
     /** Another book may have run since that mark. */
     readonly hasGap?: true;
+    readonly warrant?: readonly string[];
   };
   readonly ended: {
     readonly at: number;
     /** A restore does not know the new book's id. That book adds it when it starts. */
     readonly successor?: string;
+    readonly warrant?: readonly string[];
   };
 }
 
@@ -46,10 +50,13 @@ export interface Note<Kind extends keyof Notes> {
   readonly says: Notes[Kind];
   readonly text: string;
   isSignedBy(key: KeyObject): boolean;
+  hasWarrantOf(publicKeys: readonly string[]): boolean;
 }
 
 /** A longer object is not a note, and is not read to its end. */
 const BYTES_MAX = 65_536;
+/** A forged note must not keep a node busy with signatures. */
+const SIGNATURES_MAX = 16;
 
 export class BookNotes {
   readonly place: Place;
@@ -105,13 +112,30 @@ export class BookNotes {
     const says = datedIn(json) as Notes[Kind] | undefined;
     const isSignedBy = (key: KeyObject): boolean =>
       verify(null, this.#signed(kind, json), key, Buffer.from(signature, "base64"));
-    return says && { says, text, isSignedBy };
+    const { warrant, ...rest } = (says ?? { at: 0 }) as Notes["ended"];
+    const signatures: unknown[] = Array.isArray(warrant) ? warrant.slice(-SIGNATURES_MAX) : [];
+    const hasWarrantOf = (publicKeys: readonly string[]): boolean =>
+      publicKeys.some((key) =>
+        signatures.some(
+          (one) => typeof one === "string" && isSignedOffSite(key, this.#warranted(kind, rest), one),
+        ),
+      );
+    return says && { says, text, isSignedBy, hasWarrantOf };
+  }
+
+  withWarrant<Kind extends "ended" | "began">(
+    kind: Kind,
+    says: Notes[Kind],
+    keys: readonly OffSiteKey[],
+  ): Notes[Kind] {
+    const warrant = keys.map((key) => signOffSite(key, this.#warranted(kind, says)));
+    return keys.length === 0 ? says : { ...says, warrant };
   }
 
   /** Returns the mark, unless it was lifted. Without a key, signatures are not checked. */
-  async mark(key?: KeyObject): Promise<Notes["ended"] | undefined> {
+  async mark(key?: KeyObject, publicKeys: readonly string[] = []): Promise<Notes["ended"] | undefined> {
     const genuine = <Kind extends keyof Notes>(note: Note<Kind> | undefined): Notes[Kind] | undefined =>
-      key === undefined || note?.isSignedBy(key) === true ? note?.says : undefined;
+      key === undefined || note?.isSignedBy(key) || note?.hasWarrantOf(publicKeys) ? note?.says : undefined;
     const ended = genuine(await this.read("ended"));
     return ended && genuine(await this.read("began"))?.lifts !== ended.at ? ended : undefined;
   }
@@ -131,6 +155,11 @@ export class BookNotes {
     for await (const chunk of (await this.place.get(name)) ?? [])
       if ((text += Buffer.from(chunk).toString("latin1")).length > BYTES_MAX) return undefined;
     return this.parse(kind, text);
+  }
+
+  /** The warrant of a mark leaves out the successor, whose node has no off-site key when it adds its id. */
+  #warranted(kind: keyof Notes, says: { readonly at: number }): string {
+    return `quorumbook warrant ${kind} of ${this.id}\n${JSON.stringify(kind === "ended" ? says.at : says)}`;
   }
 
   /** Kind and id are signed too, so that no note can be copied to another name. */

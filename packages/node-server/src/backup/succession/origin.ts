@@ -5,6 +5,7 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { renameFile, syncFolder } from "@quorumbook/raft-store/platform";
 import { receiptKeyOf } from "../../receipts/receipt-key.ts";
+import type { Notes } from "./notes.ts";
 
 /** A book with an origin continues another, so it takes the address of its backup from that one. */
 export interface Origin {
@@ -12,10 +13,18 @@ export interface Origin {
   readonly from?: string | undefined;
   /** The restore has ended these books itself. */
   readonly replaced?: readonly string[];
+  /** The off-site key has warranted these marks, by the id of the book that each ends. */
+  readonly marks?: Readonly<Record<string, Notes["ended"]>>;
   readonly isTrial?: boolean;
 }
 
+interface Seen {
+  readonly began?: Notes["began"] | undefined;
+  readonly stop?: string | undefined;
+}
+
 const ORIGIN_FILE = "origin.json";
+const SEEN_FILE = "notes.json";
 const MARK_FILE = "ended";
 /** A restore writes the old book's key to this file, whether or not the new book is given it. */
 const RECEIPT_KEY_FILE = "receipts.key";
@@ -39,6 +48,15 @@ export async function keepMark(dataDir: string, text: string | undefined): Promi
   await (text === undefined
     ? rm(join(dataDir, MARK_FILE), { force: true })
     : writeDurably(dataDir, MARK_FILE, text));
+}
+
+/** After `recover`, the folder has another book. */
+export function readSeen(dataDir: string, bookId: string): Seen {
+  return (JSON.parse(textOf(dataDir, SEEN_FILE) ?? "{}") as Record<string, Seen>)[bookId] ?? {};
+}
+
+export async function keepSeen(dataDir: string, bookId: string, seen: Seen): Promise<void> {
+  await writeDurably(dataDir, SEEN_FILE, `${JSON.stringify({ [bookId]: seen })}\n`);
 }
 
 function textOf(dataDir: string, name: string): string | undefined {

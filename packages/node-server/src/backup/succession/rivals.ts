@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BookCopy } from "../book-copy.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes, type Notes } from "./notes.ts";
+import type { OffSiteKey } from "./off-site-key.ts";
 import { IDLE_SIGN_MS, RELEASED_SIGN_MS } from "./signs-of-life.ts";
 
 /** A sign that states a longer interval cannot keep a restore waiting. A later release may state up to this. */
@@ -31,32 +32,46 @@ export async function lifeOf(notes: BookNotes): Promise<Life | undefined> {
 
 export interface Rival {
   readonly notes: BookNotes;
-  /** The book obeys a mark that this key has signed. */
+  /** This receipt key signs its mark. */
   readonly key: KeyObject;
   readonly life: Life | undefined;
   /** A restore has ended it already, and has named no successor. */
   readonly isMarked: boolean;
 }
 
+interface Search {
+  /** This book counts also without a sign of life, with the first key. */
+  readonly from?: string | undefined;
+  /** These books count with these keys, whoever has signed for them. */
+  readonly line?: ReadonlyMap<string, KeyObject> | undefined;
+  readonly except?: string;
+  /** The public halves of the off-site keys. */
+  readonly publicKeys?: readonly string[] | undefined;
+}
+
 /**
  * Finds the books that sign with one of the keys, and have no successor yet. Books of strangers may share the address.
- *
- * @param from this book counts also without a sign of life, with the first key
  */
 export async function rivalsIn(
   place: Place,
   keys: readonly KeyObject[],
-  { from, except }: { readonly from?: string | undefined; readonly except?: string },
+  { from, line, except, publicKeys = [] }: Search,
 ): Promise<Rival[]> {
   const rivals: Rival[] = [];
   for (const notes of await BookNotes.allIn(place)) {
     if (notes.id === except) continue;
     const sign = await notes.read("alive");
-    const key = keys.find((one) => sign?.isSignedBy(one)) ?? (notes.id === from ? keys[0] : undefined);
+    const key =
+      keys.find((one) => sign?.isSignedBy(one)) ??
+      line?.get(notes.id) ??
+      (notes.id === from ? keys[0] : undefined);
     if (key === undefined) continue;
-    const mark = await notes.mark(key);
-    if (mark?.successor === undefined)
-      rivals.push({ notes, key, life: await lifeOf(notes), isMarked: mark !== undefined });
+    const mark = await notes.mark(key, publicKeys);
+    if (mark?.successor !== undefined) continue;
+    const life = await lifeOf(notes);
+    // Without a warrant, a book in today's rhythm has only stopped its payouts.
+    const goesOn = mark?.warrant === undefined && publicKeys.length > 0 && life?.sign?.everyMs !== undefined;
+    rivals.push({ notes, key, life, isMarked: mark !== undefined && !goesOn });
   }
   return rivals;
 }
@@ -85,21 +100,37 @@ export async function livingAmong(rivals: readonly Rival[], watchMs?: number): P
   return undefined;
 }
 
+/** Makes a mark that is later than the last one that was lifted, because any other would count as lifted too. */
+export async function newMark(
+  notes: BookNotes,
+  at: number,
+  offSite: readonly OffSiteKey[] = [],
+): Promise<Notes["ended"]> {
+  const lifted = (await notes.read("began"))?.says.lifts;
+  return notes.withWarrant(
+    "ended",
+    { at: typeof lifted === "number" ? Math.max(at, lifted + 1) : at },
+    offSite,
+  );
+}
+
+/** A warrant that a lift has spent is left out, so the mark still stops the book's payouts. */
 export async function endBook(
   { notes, key }: Pick<Rival, "notes" | "key">,
-  mark: Notes["ended"],
+  { warrant, ...mark }: Notes["ended"],
 ): Promise<void> {
-  // A mark with the time of a lifted one would count as lifted.
-  const lifted = (await notes.read("began"))?.says.lifts;
-  await notes.write("ended", { ...mark, at: mark.at === lifted ? mark.at + 1 : mark.at }, key);
+  const { at } = await newMark(notes, mark.at);
+  await notes.write("ended", { ...mark, at, ...(warrant && at === mark.at && { warrant }) }, key);
 }
 
 /** The mark stays in the store, because a bucket may forbid deleting. */
 export async function liftMark(
   { notes, key }: Pick<Rival, "notes" | "key">,
   lift: Pick<Notes["began"], "at" | "replaced" | "hasGap">,
+  offSite: readonly OffSiteKey[] = [],
 ): Promise<void> {
   const [ended, began] = await Promise.all([notes.read("ended"), notes.read("began")]);
   if (ended === undefined) return;
-  await notes.write("began", { ...lift, from: began?.says.from, lifts: ended.says.at }, key);
+  const says = { ...lift, from: began?.says.from, lifts: ended.says.at };
+  await notes.write("began", notes.withWarrant("began", says, offSite), key);
 }

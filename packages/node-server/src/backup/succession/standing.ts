@@ -3,30 +3,27 @@
 // A node has a lease on payouts for a minute from the start of its last read that found no mark. A successor offers none
 // until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
 // Released successors wait just that minute, so the lease cannot grow. An idle node may let it lapse, and renews it for a payout.
-import type { KeyObject } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import type { Place } from "../places/port.ts";
 import { BookNotes, type Note, type Notes } from "./notes.ts";
-import { keepMark, readKeptMark, readOrigin } from "./origin.ts";
+import { readOrigin } from "./origin.ts";
+import { type MarkOptions, OwnMark } from "./own-mark.ts";
 import { endBook, livingAmong, rivalsIn } from "./rivals.ts";
 import { type Present, SignsOfLife, type SignsOptions } from "./signs-of-life.ts";
 
 type PeerReport = Pick<NodeAnswer, "role" | "reachable" | "ended" | "holdLiftedUntil">;
 
-export interface StandingOptions extends SignsOptions {
+export interface StandingOptions extends SignsOptions, MarkOptions {
   readonly bookId: () => string | undefined;
   /** Without a place, nothing can end the book, and no payout is held. */
   readonly place: Place | undefined;
-  readonly dataDir?: string | undefined;
   readonly isTrial?: boolean | undefined;
   /** Returns the last report of each other node. */
   readonly peers: () => readonly PeerReport[];
   readonly onWarning: (message: string) => void;
   readonly watchMs?: number;
-  /** The book signed with these public keys before. */
-  readonly retiredKeys?: () => readonly KeyObject[];
 }
 
 const LEASE_MS = 60_000;
@@ -50,12 +47,15 @@ interface Moment {
 }
 
 const LIFT = "If no other site runs this book, an admin can go on with: quorumbook lift-hold";
+const STOPPED =
+  "A mark at the address of the backup says that another book has replaced this one, as after quorumbook recover. If so, stop this site. If not, somebody has this book's keys: replace them, and see: quorumbook lift-mark --help";
 
 export class Standing {
   readonly isTrial: boolean;
   readonly #options: StandingOptions;
   readonly #origin: ReturnType<typeof readOrigin>;
   readonly #stopping = new AbortController();
+  readonly #own: OwnMark;
   #notes: BookNotes | undefined;
   #mark: Note<"ended"> | undefined;
   #signs: SignsOfLife | undefined;
@@ -83,6 +83,7 @@ export class Standing {
   constructor(options: StandingOptions) {
     this.#options = options;
     this.#origin = options.dataDir === undefined ? undefined : readOrigin(options.dataDir);
+    this.#own = new OwnMark(options, this.#origin !== undefined);
     this.isTrial = options.isTrial === true || this.#origin?.isTrial === true;
   }
 
@@ -90,7 +91,8 @@ export class Standing {
   get ended(): string | undefined {
     if (this.#mark === undefined) return undefined;
     const { at, successor } = this.#mark.says;
-    const other = successor === undefined ? "a restored book" : `the book ${successor}`;
+    // No warrant covers the successor, and customers read this.
+    const other = /^[0-9a-f]{16}$/.test(successor ?? "") ? `the book ${successor}` : "a restored book";
     return `This book ended at ${new Date(at).toISOString()}, because ${other} has the address of its backup. Use that book. If this is a mistake, see: quorumbook lift-mark --help`;
   }
 
@@ -125,13 +127,14 @@ export class Standing {
   /** Whether payouts are held only because nobody has needed the lease. That is no fault, and `renewLease` ends it. */
   get isResting(): boolean {
     if (this.isSilent || this.#isTakingOver || performance.now() < this.#paysFrom) return false;
-    return this.#leased !== undefined && !this.#hasLease && !this.#isTroubled;
+    return this.#own.stop === undefined && this.#leased !== undefined && !this.#hasLease && !this.#isTroubled;
   }
 
   /** Says why no payout may be offered now, and what to do. */
   get hold(): string | undefined {
     if (this.isTrial) return "This is a trial restore, which pays nothing.";
     if (this.#mark !== undefined) return this.ended;
+    if (this.#own.stop !== undefined) return STOPPED;
     if (this.#place === undefined || this.liftedUntil !== undefined) return undefined;
     if (!this.#hasLease)
       return `This node has not read the store of the backup within the last minute, so it cannot tell whether another book has replaced this one. Repair the store. ${LIFT}`;
@@ -208,21 +211,23 @@ export class Standing {
   /** Reads the book's notes once. Without the anchor it costs one request, and gives no lease at a folder. */
   async look(notes: BookNotes, { withAnchor = true } = {}): Promise<void> {
     const asked = { at: performance.now(), wallAt: Date.now() };
-    if (this.#firstAskedAt === undefined) this.#recallMark(notes);
+    if (this.#firstAskedAt === undefined) {
+      this.#own.recall(notes);
+      this.#noteMark();
+    }
     this.#firstAskedAt ??= asked.at;
     [this.#asked, this.#isWritten] = [asked, false];
     try {
       const [anchor, found] = await Promise.all([
-        withAnchor ? this.#own(notes, "alive") : undefined,
-        this.#own(notes, "ended"),
+        withAnchor ? this.#anchorOf(notes) : undefined,
+        notes.read("ended"),
       ]);
       if (withAnchor) this.#lacksAnchor = anchor === undefined;
-      // A mark that has vanished still counts. Only a signed lift ends it.
-      const mark = found ?? this.#mark;
-      const isLifted = (): boolean => mark?.says.at === this.#began?.lifts;
-      if ((mark !== undefined && !isLifted()) || this.#leased === undefined || this.#isTakingOver)
-        this.#noteBeginning((await this.#own(notes, "began"))?.says);
-      await this.#noteMark(mark === undefined ? this.#mark : isLifted() ? undefined : mark);
+      const readsBeginning = this.#own.awaitsLift(found) || this.#leased === undefined || this.#isTakingOver;
+      const kept = this.#own.take(notes.id, found, readsBeginning ? await notes.read("began") : undefined);
+      this.#noteBeginning(this.#own.began);
+      this.#noteMark();
+      await kept;
       // A folder that is not there has no mark either. So a read of it counts only if it finds the book's own anchor.
       if (anchor !== undefined) this.#leased = this.#anchored = asked;
       else if (!this.#lacksAnchor && notes.place.failsIfGone === true) this.#leased = asked;
@@ -250,14 +255,24 @@ export class Standing {
   async takeOver(notes: BookNotes): Promise<void> {
     // The book's own sign comes first, so that of two restored books at least one sees the other.
     if (!this.#leads || !this.#isTakingOver || this.#mark !== undefined || !this.#hasLease) return;
-    const { log, receiptKey, watchMs } = this.#options;
-    const { from, key = receiptKey, replaced = [] } = this.#origin ?? {};
-    const rivals = await rivalsIn(notes.place, [key, receiptKey], { from, except: notes.id });
+    const { log, receiptKey, publicKeys, watchMs } = this.#options;
+    const { from, key = receiptKey, replaced = [], marks = {} } = this.#origin ?? {};
+    const line = new Map(Object.keys(marks).map((id) => [id, key]));
+    const rivals = await rivalsIn(notes.place, [key, receiptKey], {
+      from,
+      line,
+      publicKeys,
+      except: notes.id,
+    });
     const living = await livingAmong(rivals, watchMs);
     if (this.#stopping.signal.aborted) return;
     const markBy = (successor: string) => ({ at: Math.floor(log.now()), successor });
     if (living === undefined) {
-      for (const rival of rivals) await endBook(rival, markBy(notes.id));
+      for (const rival of rivals) {
+        const found = await rival.notes.mark(rival.key, publicKeys);
+        const warranted = found?.warrant === undefined ? marks[rival.notes.id] : found;
+        await endBook(rival, { ...markBy(notes.id), ...warranted });
+      }
       const all = new Set([...replaced, ...rivals.map((rival) => rival.notes.id)]);
       await notes.write("began", { at: Math.floor(log.now()), from, replaced: [...all] }, receiptKey);
     } else await endBook({ notes, key: receiptKey }, markBy(living.notes.id));
@@ -291,12 +306,14 @@ export class Standing {
     if (agoMs >= this.#fullReadMs()) return await this.look(notes);
     // An ended book needs two requests for a look, and shares the store with its successor.
     const idleMs = this.#mark === undefined ? IDLE_READ_MS : 2 * IDLE_READ_MS;
-    if (this.#leads && agoMs >= idleMs) await this.look(notes, { withAnchor: false });
+    if ((this.#leads || this.#own.stop !== undefined) && agoMs >= idleMs)
+      await this.look(notes, { withAnchor: false });
   }
 
   /** Says how long the node may go without a read of all its notes. */
   #fullReadMs(): number {
     if (this.#leased === undefined || this.#isTroubled || this.#isTakingOver) return RETRY_MS;
+    if (this.#own.stop !== undefined && this.#own.needsNoWarrant) return 0;
     if (msSince(this.#anchored) >= FULL_READ_MS) return 0;
     const { keepsOldRhythm, peers } = this.#options;
     const heard = peers().filter(({ reachable }) => reachable);
@@ -327,37 +344,26 @@ export class Standing {
     };
   }
 
-  /** Whoever can only write to the store must not be able to stop the book. */
-  async #own<Kind extends keyof Notes>(notes: BookNotes, kind: Kind): Promise<Note<Kind> | undefined> {
-    const note = await notes.read(kind);
-    // A book begins only once, and its key may have been replaced since.
-    const retired = kind === "began" ? (this.#options.retiredKeys?.() ?? []) : [];
-    return [this.#options.receiptKey, ...retired].some((key) => note?.isSignedBy(key)) ? note : undefined;
+  async #anchorOf(notes: BookNotes): Promise<Note<"alive"> | undefined> {
+    const note = await notes.read("alive");
+    return note?.isSignedBy(this.#options.receiptKey) === true ? note : undefined;
   }
 
   #noteBeginning(began: Notes["began"] | undefined): void {
-    if (began === undefined || began.at === this.#began?.at) return;
+    if (began === undefined || (began.at === this.#began?.at && began.lifts === this.#began.lifts)) return;
     this.#began = began;
     if (began.replaced.length > 0 && this.#options.log.now() - began.at < SETTLED_MS)
       this.#paysFrom = performance.now() + LEASE_MS;
   }
 
-  /** The node's folder keeps the mark, so that the book stays ended after a restart without the store. */
-  #recallMark(notes: BookNotes): void {
-    const { dataDir, receiptKey, onWarning } = this.#options;
-    const kept = notes.parse("ended", (dataDir && readKeptMark(dataDir)) ?? "");
-    if (kept?.isSignedBy(receiptKey) !== true) return;
-    [this.#mark, this.#endedAt] = [kept, performance.now()];
-    onWarning(`${this.ended}`);
-  }
-
-  async #noteMark(mark: Note<"ended"> | undefined): Promise<void> {
-    if (mark?.text === this.#mark?.text) return;
-    const { dataDir, onWarning } = this.#options;
+  #noteMark(): void {
+    const { ending } = this.#own;
+    if (ending?.text === this.#mark?.text) return;
     if (this.#mark === undefined) this.#endedAt = performance.now();
-    this.#mark = mark;
-    onWarning(this.ended ?? "the mark that ended this book is lifted, and it takes writes again");
-    if (dataDir !== undefined) await keepMark(dataDir, mark?.text);
+    this.#mark = ending;
+    this.#options.onWarning(
+      this.ended ?? "the mark that ended this book is lifted, and it takes writes again",
+    );
   }
 
   /** @param turn returns the pause after it */

@@ -19,11 +19,12 @@ export function judgeRecords(records: readonly ClusterRecord[], clusterId: strin
     const report = recordIn(records, `member/${id}`);
     return report === undefined ? [] : [{ ...report, id }];
   });
+  // The others are down, or await their turn.
+  const current = reports.filter(({ taken }) => taken === values.revision);
   return [
     ...reports.flatMap(judgeFailure),
-    // The others are down, or await their turn.
-    ...judgeDifferences(reports.filter(({ taken }) => taken === values.revision)),
-    ...judgeLeaks(reports, recordIn(records, "leaked") ?? {}),
+    ...judgeDifferences(current),
+    ...judgeLeaks(current.length > 0 ? current : reports, recordIn(records, "leaked") ?? {}),
   ];
 }
 

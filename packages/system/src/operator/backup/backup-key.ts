@@ -3,7 +3,8 @@ import { readFile, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { syncFolder } from "@quorumbook/raft-store/platform";
 import type { Command } from "commander";
-import { createBackupKey, decrypt, isPrivateKey } from "@quorumbook/server-kit";
+import type { OffSiteKey } from "@quorumbook/node-server/operations";
+import { createBackupKey, decrypt, isPrivateKey, publicKeyOf } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { exitCodeOf } from "../lib/exit-code-of.ts";
@@ -62,6 +63,14 @@ export async function openerOf(file: string): Promise<Opener> {
       throw new CommandError(`${name} ${what}`, exitCodes.damaged, { cause });
     }
   };
+}
+
+/** Returns the keys that can warrant a mark. Servers take no other kind than X25519. */
+export async function offSiteKeysIn(file: string): Promise<OffSiteKey[]> {
+  const keys = (await readPrivateKeys(file)).filter((key) => key.startsWith("AGE-SECRET-KEY-1"));
+  return await Promise.all(
+    keys.map(async (privateKey) => ({ privateKey, publicKey: await publicKeyOf(privateKey) })),
+  );
 }
 
 async function readPrivateKeys(file: string): Promise<string[]> {

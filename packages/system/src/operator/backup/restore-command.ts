@@ -22,6 +22,8 @@ import { readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { afterRestoreLines } from "./after-restore.ts";
 import { secretBeside } from "./backup-file.ts";
+import { offSiteKeysIn, openerOf } from "./backup-key.ts";
+import { lineOf } from "./line-of-books.ts";
 import { describeAccounts } from "./describe-accounts.ts";
 import { isContinuous, type Source, type SourceOptions, useSource, withSource } from "./open-source.ts";
 import type { Restorable } from "./restorable.ts";
@@ -119,8 +121,8 @@ async function restoring(
   const { progress } = output;
   await useSource(source, options, { env, progress, workIn }, async (opened) => {
     const from = opened.bookId;
-    const fill = async (replaced: readonly string[]): Promise<void> =>
-      await restore(await opened.state(), { from, replaced, isTrial: options.trial === true });
+    const fill = async (replaced: readonly string[], marks: Origin["marks"] = {}): Promise<void> =>
+      await restore(await opened.state(), { from, replaced, marks, isTrial: options.trial === true });
     const address = await addressToTake(job, opened);
     await (address === undefined
       ? fill([])
@@ -134,7 +136,10 @@ async function addressToTake({ options, env, output }: Job, opened: Source) {
   const own = url ? placeOf(url, env, "QUORUMBOOK_BACKUP_URL", output.progress) : undefined;
   const place = options.replace ? (opened.place ?? own) : own;
   const keys = place && (await opened.keys());
-  if (place !== undefined && keys !== undefined) return { place, key: receiptKeyOf(keys.receiptKey) };
+  if (place !== undefined && keys !== undefined && options.key !== undefined) {
+    const line = await lineOf(place, await openerOf(options.key), keys.receiptKey);
+    return { place, key: receiptKeyOf(keys.receiptKey), line, offSite: await offSiteKeysIn(options.key) };
+  }
   const lacking =
     place === undefined ? "QUORUMBOOK_BACKUP_URL" : "the backup's receipt key, which --key opens";
   if (options.replace) throw new CommandError(`--replace cannot end the old book without ${lacking}`);

@@ -1,13 +1,13 @@
 // `quorumbook books`, `lift-mark` and `lift-hold`: which book has the address of a backup, and may pay.
 import type { KeyObject } from "node:crypto";
-import { json } from "node:stream/consumers";
 import type { Command } from "commander";
 import {
   BookCopy,
-  type BookKeys,
   BookNotes,
   endBook,
   liftMark,
+  newMark,
+  type OffSiteKey,
   type Place,
   placeOf,
   receiptKeyOf,
@@ -16,8 +16,9 @@ import {
 import { CommandError } from "../../lib/command-error.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
-import { type Opener, openerOf } from "./backup-key.ts";
+import { offSiteKeysIn, type Opener, openerOf } from "./backup-key.ts";
 import { booksIn, booksTable } from "./choose-book.ts";
+import { lineOf, receiptKeyFileOf } from "./line-of-books.ts";
 import { namingAddress, sourceReader } from "./open-source.ts";
 import { watch } from "./take-address.ts";
 
@@ -67,7 +68,12 @@ export function successionCommands(program: Command, shell: Shell): void {
       const open = await openerOf(options.key);
       const ended = await namingAddress(
         address,
-        giveBack(place, open, { ...options, book }, output.progress),
+        giveBack(
+          place,
+          open,
+          { ...options, book, offSite: await offSiteKeysIn(options.key) },
+          output.progress,
+        ),
       );
       const lines = ended.map((id) => `book ${id} is ended. Book ${book} lacks its bets and payments`);
       output.answer(
@@ -94,6 +100,7 @@ export function successionCommands(program: Command, shell: Shell): void {
 
 interface Lift {
   readonly book: string;
+  readonly offSite?: readonly OffSiteKey[];
   readonly replace?: true;
   readonly watchMs?: number;
 }
@@ -102,20 +109,28 @@ interface Lift {
 export async function giveBack(
   place: Place,
   open: Opener,
-  { book, replace, watchMs }: Lift,
+  { book, offSite = [], replace, watchMs }: Lift,
   progress: (line: string) => void,
 ): Promise<string[]> {
   const notes = new BookNotes(place, book);
-  const key = await signingKeyOf(new BookCopy(place, book), open);
-  if (key === undefined) throw new CommandError(`this address has no book ${book}. See: quorumbook books`);
-  if ((await notes.mark(key)) === undefined) throw new CommandError(`book ${book} has not ended`);
-  const rivals = await rivalsIn(place, [key, ...(await keysOfSuccessors(notes, open))], { except: book });
+  const keyFile = await receiptKeyFileOf(new BookCopy(place, book), open);
+  if (keyFile === undefined)
+    throw new CommandError(`this address has no book ${book}. See: quorumbook books`);
+  const key = receiptKeyOf(keyFile);
+  // The key that signed the mark may have been replaced since.
+  if ((await notes.mark()) === undefined) throw new CommandError(`book ${book} has not ended`);
+  const rivals = await rivalsIn(place, [key, ...(await keysOfSuccessors(notes, open))], {
+    except: book,
+    line: await lineOf(place, open, keyFile),
+    publicKeys: offSite.map(({ publicKey }) => publicKey),
+  });
   const living = replace ? undefined : await watch(rivals, progress, watchMs);
   if (living !== undefined)
     throw new CommandError(`book ${living.notes.id} lives. Nothing was changed. To end it, add --replace`);
-  for (const rival of rivals) await endBook(rival, { at: Date.now(), successor: book });
+  for (const rival of rivals)
+    await endBook(rival, { ...(await newMark(rival.notes, Date.now(), offSite)), successor: book });
   const ended = rivals.map((rival) => rival.notes.id);
-  await liftMark({ notes, key }, { at: Date.now(), replaced: ended, hasGap: true });
+  await liftMark({ notes, key }, { at: Date.now(), replaced: ended, hasGap: true }, offSite);
   return ended;
 }
 
@@ -125,14 +140,9 @@ async function keysOfSuccessors({ place, id }: BookNotes, open: Opener): Promise
   const keys: KeyObject[] = [];
   for (const book of line) {
     const successor = (await new BookNotes(place, book).mark())?.successor;
-    const key = successor && (await signingKeyOf(new BookCopy(place, successor), open));
+    const keyFile = successor && (await receiptKeyFileOf(new BookCopy(place, successor), open));
     if (successor !== undefined) line.add(successor);
-    if (key) keys.push(key);
+    if (keyFile) keys.push(receiptKeyOf(keyFile));
   }
   return keys;
-}
-
-async function signingKeyOf({ place, id, keysName }: BookCopy, open: Opener): Promise<KeyObject | undefined> {
-  const data = /^[0-9a-f]{16}$/.test(id) ? await place.get(keysName) : undefined;
-  return data && receiptKeyOf(((await json(open(keysName, data))) as BookKeys).receiptKey);
 }

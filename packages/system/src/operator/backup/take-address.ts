@@ -6,6 +6,9 @@ import {
   lifeOf,
   liftMark,
   livingAmong,
+  newMark,
+  type OffSiteKey,
+  type Origin,
   type Place,
   type Rival,
   rivalsIn,
@@ -21,6 +24,10 @@ export interface Takeover {
   readonly place: Place;
   /** This is the receipt key of the restored book. */
   readonly key: KeyObject;
+  /** Without one of a book's off-site keys, a mark only stops its payouts. */
+  readonly offSite?: readonly OffSiteKey[];
+  /** These books have the same history under another receipt key. */
+  readonly line?: ReadonlyMap<string, KeyObject>;
   readonly from: string | undefined;
   /** Whether a living book may be ended. */
   readonly replaces: boolean;
@@ -33,13 +40,18 @@ export interface Takeover {
 /**
  * Runs a restore, and ends the books that it replaces. If the restore fails, they go on.
  *
- * @param restore gets the ids of the books that are ended for it
+ * @param restore gets the ids of the books that are ended for it, and the marks that the restored book may leave
  */
 export async function takingAddress<Result>(
-  { place, key, from, replaces, startsNow, progress, watchMs }: Takeover,
-  restore: (replaced: readonly string[]) => Promise<Result>,
+  { place, key, offSite = [], line, from, replaces, startsNow, progress, watchMs }: Takeover,
+  restore: (replaced: readonly string[], marks: NonNullable<Origin["marks"]>) => Promise<Result>,
 ): Promise<Result> {
-  const rivals = await rivalsIn(place, [key], { from });
+  const publicKeys = offSite.map(({ publicKey }) => publicKey);
+  const rivals = await rivalsIn(place, [key], { from, line, publicKeys });
+  const markOf = ({ notes }: Rival) => newMark(notes, Date.now(), offSite);
+  const marks = Object.fromEntries(
+    await Promise.all(rivals.map(async (rival) => [rival.notes.id, await markOf(rival)] as const)),
+  );
   if (!replaces && !startsNow) {
     // Such a restore ends no book, so it may be a rehearsal next to the real one.
     const living = await lookForLife(rivals, progress, watchMs);
@@ -47,7 +59,7 @@ export async function takingAddress<Result>(
       progress(
         `book ${living.notes.id} lives. If you start the restored book next to it, the restored one ends itself. To run a rehearsal, restore with --trial`,
       );
-    return await restore([]);
+    return await restore([], marks);
   }
   const unmarked = rivals.filter(({ isMarked }) => !isMarked);
   const living = await watch(rivals, progress, watchMs);
@@ -58,7 +70,7 @@ export async function takingAddress<Result>(
     );
   const end = async (): Promise<void> => {
     for (const rival of unmarked) {
-      await endBook(rival, { at: Date.now() });
+      await endBook(rival, await markOf(rival));
       progress(
         rival.life?.sign === undefined
           ? `book ${rival.notes.id} has its mark, but its release does not read it: make sure that it never starts again`
@@ -68,7 +80,7 @@ export async function takingAddress<Result>(
   };
   const ids = rivals.map(({ notes }) => notes.id);
   if (living === undefined) {
-    const result = await restore(ids);
+    const result = await restore(ids, marks);
     await end();
     return result;
   }
@@ -76,9 +88,9 @@ export async function takingAddress<Result>(
   try {
     await end();
     await awaitStop(living, progress, watchMs);
-    return await restore(ids);
+    return await restore(ids, marks);
   } catch (error) {
-    for (const rival of unmarked) await liftMark(rival, { at: Date.now(), replaced: [] });
+    for (const rival of unmarked) await liftMark(rival, { at: Date.now(), replaced: [] }, offSite);
     progress(`book ${living.notes.id} goes on, because the restore has failed`);
     throw error;
   }
@@ -123,7 +135,7 @@ async function awaitStop(rival: Rival, progress: (line: string) => void, watchMs
   if ((await lookForLife([{ ...rival, life: await lifeOf(notes) }], progress, watchMs)) !== undefined)
     throw new CommandError(
       `book ${notes.id} has not confirmed that all its nodes have stopped, so a restore could lose bets. ` +
-        "A node cannot read the store, or the backup fails. Run quorumbook check at that site, or stop the site, and try again",
+        "A node cannot read the store, the backup fails, or --key is not that book's backup key. Run quorumbook check at that site, or stop the site, and try again",
     );
   progress(`book ${notes.id} has fallen silent without confirming that, so its last bets may be lost`);
 }

@@ -1,0 +1,152 @@
+// Machines with real keepers, keys and folders. Their log and their servers are stand-ins.
+import { rmSync } from "node:fs";
+import { recordIn } from "@quorumbook/server-kit";
+import { newFolder } from "@quorumbook/test-support";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ClusterValues, type Values } from "../../src/held/cluster-values.ts";
+import { heldFile, readHeld, readMemberKey } from "../../src/held/held-files.ts";
+import { Keeper, type Servers } from "../../src/held/keeper.ts";
+import type { Records, RecordStore } from "../../src/held/record-store.ts";
+import { unseal } from "../../src/held/seal.ts";
+import { digestsOf } from "../../src/settings/secret-parts.ts";
+
+const PATIENCE_MS = 30_000;
+
+async function newCluster() {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const log = {
+    records: [] as Records["records"],
+    index: 0,
+    members: ["a", "b"],
+    down: new Set<string>(),
+    losesAnswer: false,
+  };
+  function machine(id: string) {
+    const store: RecordStore = {
+      wake: async () => undefined,
+      async read() {
+        const members = log.members.map((nodeId) => ({
+          nodeId,
+          address: "",
+          voter: true,
+          reachable: !log.down.has(nodeId),
+        }));
+        return { nodeId: id, leader: "a", members, records: log.records };
+      },
+      async write({ name, ifIndex, text }) {
+        if ((log.records.find((one) => one.name === name)?.index ?? 0) !== ifIndex) return false;
+        log.records = [
+          ...log.records.filter((one) => one.name !== name),
+          ...(text ? [{ name, text, index: ++log.index }] : []),
+        ];
+        return log.losesAnswer ? { code: "outcome_unknown", detail: "" } : true;
+      },
+    };
+    const state = { runs: {} as Values, starting: async (): Promise<void> => undefined };
+    const servers: Servers = {
+      haveStarted: true,
+      take: async (values) => (values["DATABASE_URL"] === state.runs["DATABASE_URL"] ? [] : ["auth"]),
+      async restart(_servers, values) {
+        await state.starting();
+        state.runs = values;
+      },
+      try: async () => undefined,
+      digests: (salt) => digestsOf(state.runs, salt),
+      withoutSecrets: (text) => text,
+    };
+    const dataDir = newFolder();
+    const cluster = new ClusterValues(dataDir, store, { lookMs: 1, patienceMs: PATIENCE_MS });
+    const keeper = new Keeper({ cluster, servers, takers: [], say: () => undefined });
+    return {
+      state,
+      dataDir,
+      cluster,
+      keeper,
+      set: (url: string) => cluster.change((values) => ({ ...values, DATABASE_URL: url })),
+      opens: async () =>
+        (await unseal(recordIn(log.records, "values")!.sealed, readMemberKey(dataDir)!)) !== undefined,
+    };
+  }
+  /** Returns once the machines write nothing more. */
+  async function settle(...machines: readonly { readonly keeper: Keeper }[]): Promise<void> {
+    for (let before: unknown; before !== log.records; ) {
+      before = log.records;
+      for (const { keeper } of machines) await keeper.step();
+    }
+  }
+  const [a, b] = [machine("a"), machine("b")];
+  await settle(a, b);
+  return { log, machine, settle, a, b };
+}
+
+test("a machine waits for the one that restarts, but not for ever if that one dies", async () => {
+  const { log, settle, a, b } = await newCluster();
+  const revision = await a.set("new");
+  await new Promise<void>((isRestarting) => {
+    a.state.starting = () => new Promise(() => isRestarting());
+    void a.keeper.step();
+  });
+  await settle(b);
+  vi.advanceTimersByTime(PATIENCE_MS + 1);
+  await settle(b);
+  expect(b.state.runs).toEqual({});
+  log.down.add("a");
+  await settle(b);
+  expect([b.state.runs["DATABASE_URL"], await b.cluster.untilTaken(revision)]).toEqual(["new", ["a"]]);
+});
+
+test("a machine that fails says so, frees the turn, and tries again later", async () => {
+  const { settle, a, b } = await newCluster();
+  a.state.starting = () => Promise.reject(new Error("auth does not start"));
+  const revision = await b.set("new");
+  await settle(a, b);
+  await expect(b.cluster.untilTaken(revision)).rejects.toThrow("fails on a: auth does not start");
+  expect(b.state.runs["DATABASE_URL"]).toBe("new");
+  a.state.starting = async () => undefined;
+  vi.advanceTimersByTime(PATIENCE_MS);
+  await settle(a);
+  expect(await b.cluster.untilTaken(revision)).toEqual([]);
+});
+
+test("neither a removed machine nor one that poses as a member can open a later value", async () => {
+  const { log, machine, settle, a, b } = await newCluster();
+  const impostor = machine("b");
+  await expect(impostor.keeper.step()).rejects.toThrow("sealed to a key that this machine has lost");
+  const key = readMemberKey(impostor.dataDir)!.publicKey;
+  await impostor.cluster.put((await impostor.cluster.look())!, "member/b", { key, taken: 9, facts: {} });
+  await a.set("mysql://book:hush-hush@db/book");
+  expect([await impostor.opens(), await b.opens()]).toEqual([false, true]);
+  log.members = ["a"];
+  await settle(a);
+  expect([await b.opens(), await b.cluster.look(), recordIn(log.records, "member/b")]).toEqual([
+    false,
+    undefined,
+    undefined,
+  ]);
+  expect(await a.cluster.remind("b")).toEqual(["DATABASE_URL"]);
+  expect(JSON.stringify(log.records)).not.toContain("hush-hush");
+});
+
+test("changes that race are both kept, and one whose answer was lost is made once", async () => {
+  const { log, a, b } = await newCluster();
+  const append = (letter: string) => (values: Values) => ({
+    ...values,
+    list: `${values["list"] ?? ""}${letter}`,
+  });
+  await Promise.all([a.cluster.change(append("a")), b.cluster.change(append("b"))]);
+  log.losesAnswer = true;
+  await a.cluster.change(append("c"));
+  expect((await b.cluster.require()).values["list"]).toMatch(/^(ab|ba)c$/);
+});
+
+test("a log that has lost a change gets it back from a machine, and a machine from the log", async () => {
+  const { log, settle, a, b } = await newCluster();
+  const earlier = log.records;
+  await a.set("new");
+  await settle(a);
+  log.records = earlier;
+  rmSync(heldFile(b.dataDir, "values.json"));
+  await settle(a, b);
+  expect(readHeld(b.dataDir).values["DATABASE_URL"]).toBe("new");
+});

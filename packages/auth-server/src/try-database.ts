@@ -1,5 +1,4 @@
 // Tries a new database before any server uses it. Nothing in it is changed.
-import { ConfigError } from "@quorumbook/server-kit";
 import type { AuthConfig } from "./config.ts";
 import { connectTo } from "./storage/open-database.ts";
 import type { SqlDatabase } from "./storage/schema.ts";
@@ -16,10 +15,7 @@ export async function tryDatabase(present: AuthConfig, next: AuthConfig): Promis
       ? await newestUser(database, newest?.id)
       : undefined;
     if (found === undefined || (newest !== undefined && found.created_at !== newest.created_at))
-      throw new ConfigError(
-        "DATABASE_URL",
-        "that database lacks accounts of this book. Copy them there first",
-      );
+      throw new Error("it lacks accounts of this book. Copy them there first");
     if (next.keysSecret !== undefined) await new SharedKeys(database, next.keysSecret, next.dataDir).read();
     await database.queries.updateTable("users").set({ disabled: 0 }).where("id", "=", 0).execute();
   });

@@ -12,6 +12,7 @@ import { readConfig } from "../../src/config.ts";
 import { describeRotation, replaceKeysNow, rotateKeys } from "../../src/rotate-keys.ts";
 import { createAuthServer } from "../../src/serve.ts";
 import { readKeys } from "../../src/tokens/key-store.ts";
+import { tryDatabase } from "../../src/try-database.ts";
 import { installSqlServer, type SqlServer } from "./sql-server.ts";
 
 const SECRET = "the-secret-that-every-machine-has";
@@ -72,6 +73,18 @@ async function rowsIn(url: string, statement = "select * from shared_secrets") {
   await connection.end();
   return rows;
 }
+
+test("a new address of the database must have this book's accounts, even if the present one is out of reach", async () => {
+  const [url, otherUrl] = [await sql.newDatabase(), await sql.newDatabase()];
+  const own = await machine(url);
+  await own.register();
+  const [other, gone] = [await configOf(otherUrl, SECRET), await configOf(`${url}_gone`, SECRET)];
+  await expect(tryDatabase(own.config, other)).rejects.toThrow("lacks accounts");
+  await (await machine(otherUrl, OTHER)).register();
+  await expect(tryDatabase(own.config, other)).rejects.toThrow("lacks accounts");
+  await expect(tryDatabase(gone, other)).rejects.toThrow("QUORUMBOOK_KEYS_SECRET");
+  await expect(tryDatabase(gone, own.config)).resolves.toBeUndefined();
+});
 
 test("servers that start at once get one key, and take each other's tokens and cookies", async () => {
   const url = await sql.newDatabase();

@@ -1,3 +1,4 @@
+import { createBackupKey } from "@quorumbook/server-kit";
 import { expect, onTestFinished, test } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { endBook, liftMark } from "../../src/backup/succession/rivals.ts";
@@ -7,6 +8,20 @@ import { MemoryPlace } from "../support/memory-place.ts";
 import { cashierNode, NOW, OLD } from "./payments/cashier-node.ts";
 
 const LIFT = "/api/admin/payout-hold/lift";
+
+test("a machine's own key ends no book, but even a club reports its mark", async () => {
+  const place = new MemoryPlace();
+  const book = await startMemoryNode({
+    backup: { place, publicKeys: [(await createBackupKey()).publicKey], keepMs: 1 },
+  });
+  onTestFinished(() => book.close());
+  const { services } = book.node;
+  const own = { notes: new BookNotes(place, services.bookId!), key: receiptKeyFor("memory", "hush") };
+  await endBook(own, { at: 1 });
+  await services.standing.look(own.notes);
+  expect(services.standing.ended).toBeUndefined();
+  expect(services.ownReport().storeHold).toContain("somebody has this book's keys");
+});
 
 test("an ended book says why it takes no write, and no admin can lift that", async () => {
   const place = new MemoryPlace();

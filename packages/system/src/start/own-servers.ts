@@ -3,6 +3,7 @@ import type { FeedsProcess } from "../feeds/feeds-process.ts";
 import type { Values } from "../held/held-files.ts";
 import type { Server, Servers } from "../held/keeper.ts";
 import { hasEndedBook } from "../launcher/data-folder.ts";
+import { isSetting } from "../launcher/env-file.ts";
 import type { ProcessPlan } from "../launcher/process-plan.ts";
 import type { Supervisor } from "../launcher/supervisor.ts";
 import { READERS } from "../settings/holdable.ts";
@@ -110,7 +111,7 @@ export class OwnServers implements Servers {
 
   #changedIn(env: Env): string[] {
     return Object.keys({ ...this.#env, ...env }).filter(
-      (name) => (this.#env[name] ?? "") !== (env[name] ?? ""),
+      (name) => isSetting(name) && (this.#env[name] ?? "") !== (env[name] ?? ""),
     );
   }
 }

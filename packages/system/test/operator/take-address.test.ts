@@ -1,10 +1,12 @@
 import { generateKeyPairSync } from "node:crypto";
 import { Readable } from "node:stream";
 import { BookCopy, BookNotes, endBook } from "@quorumbook/node-server/operations";
+import { createBackupKey } from "@quorumbook/server-kit";
 import { expect, test, vi } from "vitest";
 import { MemoryPlace } from "../../../node-server/test/support/memory-place.ts";
 import { simulateTime } from "../../../node-server/test/support/simulated-site.ts";
 import { booksIn, booksTable, chooseBook } from "../../src/operator/backup/choose-book.ts";
+import { lineOf } from "../../src/operator/backup/line-of-books.ts";
 import { giveBack } from "../../src/operator/backup/succession-commands.ts";
 import { takingAddress } from "../../src/operator/backup/take-address.ts";
 
@@ -114,6 +116,25 @@ test("a second restore of an old book does not overlook its living successor", a
   await b.follow(A, a);
   b.live();
   await expect(takingAddress(takeover, fail)).rejects.toThrow(`book ${B} lives`);
+});
+
+test("a restore from before a rotation finds the book by its history, and warrants its mark", async () => {
+  const place = new MemoryPlace();
+  const rotated = async (id: string, origin: string) => {
+    const { notes, key } = await book(place, id, undefined, undefined, newKey());
+    const receiptKey = `origin: ${origin}\nretired: key handover\n${key.export({ format: "pem", type: "pkcs8" }).toString()}`;
+    await place.put(
+      new BookCopy(place, id).keysName,
+      Readable.from([Buffer.from(JSON.stringify({ receiptKey }))]),
+    );
+    return notes;
+  };
+  const [own, strangers] = [await rotated(A, "ours"), await rotated(B, "theirs")];
+  const [offSite, line] = [await createBackupKey(), await lineOf(place, open, "origin: ours\n")];
+  const takeover = { ...(await site()).takeover, place, from: undefined, offSite: [offSite], line };
+  expect(await takingAddress(takeover, async (_ids, marks) => Object.keys(marks))).toEqual([A]);
+  expect((await own.read("ended"))?.hasWarrantOf([offSite.publicKey])).toBe(true);
+  expect(await strangers.mark()).toBeUndefined();
 });
 
 test("a lifted mark ends the successor, also one with a key of its own", async () => {

@@ -111,6 +111,11 @@ export class Standing {
     return this.isTrial || this.#mark !== undefined;
   }
 
+  /** A mark has stopped the payouts, and not ended the book. Even a book without a cashier must report that. */
+  get isContested(): boolean {
+    return this.#own.stop !== undefined;
+  }
+
   /** A site that comes back should learn of its end before it takes a bet. */
   get hasLooked(): boolean {
     if (this.#place === undefined || this.#hasAnswer) return true;
@@ -127,14 +132,14 @@ export class Standing {
   /** Whether payouts are held only because nobody has needed the lease. That is no fault, and `renewLease` ends it. */
   get isResting(): boolean {
     if (this.isSilent || this.#isTakingOver || performance.now() < this.#paysFrom) return false;
-    return this.#own.stop === undefined && this.#leased !== undefined && !this.#hasLease && !this.#isTroubled;
+    return !this.isContested && this.#leased !== undefined && !this.#hasLease && !this.#isTroubled;
   }
 
   /** Says why no payout may be offered now, and what to do. */
   get hold(): string | undefined {
     if (this.isTrial) return "This is a trial restore, which pays nothing.";
     if (this.#mark !== undefined) return this.ended;
-    if (this.#own.stop !== undefined) return STOPPED;
+    if (this.isContested) return STOPPED;
     if (this.#place === undefined || this.liftedUntil !== undefined) return undefined;
     if (!this.#hasLease)
       return `This node has not read the store of the backup within the last minute, so it cannot tell whether another book has replaced this one. Repair the store. ${LIFT}`;
@@ -306,14 +311,13 @@ export class Standing {
     if (agoMs >= this.#fullReadMs()) return await this.look(notes);
     // An ended book needs two requests for a look, and shares the store with its successor.
     const idleMs = this.#mark === undefined ? IDLE_READ_MS : 2 * IDLE_READ_MS;
-    if ((this.#leads || this.#own.stop !== undefined) && agoMs >= idleMs)
-      await this.look(notes, { withAnchor: false });
+    if ((this.#leads || this.isContested) && agoMs >= idleMs) await this.look(notes, { withAnchor: false });
   }
 
   /** Says how long the node may go without a read of all its notes. */
   #fullReadMs(): number {
     if (this.#leased === undefined || this.#isTroubled || this.#isTakingOver) return RETRY_MS;
-    if (this.#own.stop !== undefined && this.#own.needsNoWarrant) return 0;
+    if (this.isContested && this.#own.needsNoWarrant) return 0;
     if (msSince(this.#anchored) >= FULL_READ_MS) return 0;
     const { keepsOldRhythm, peers } = this.#options;
     const heard = peers().filter(({ reachable }) => reachable);

@@ -41,7 +41,7 @@ export function standingReport(standing: Standing, book: Book, withoutUser: numb
   const hasCashier = book.index > 0 && book.rules().payments === "cashier";
   return {
     ...(ended !== undefined && { ended }),
-    ...(hold !== undefined && hasCashier && !isResting && { storeHold: hold }),
+    ...(hold !== undefined && (hasCashier || standing.isContested) && !isResting && { storeHold: hold }),
     ...(signFailure !== undefined && { signFailure }),
     ...(liftedUntil !== undefined && { holdLiftedUntil: liftedUntil }),
     ...(isTrial && { trial: true }),

@@ -18,6 +18,9 @@ import { tlsReloader } from "./security/reload-tls.ts";
 import { rotatedSecrets, watchSecrets } from "./security/rotated-secrets.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
 
+// The launcher checks new settings with it before it restarts a node.
+export { readConfig };
+
 /** The TLS files are also read this often, because Kubernetes and others send no SIGHUP after a renewal. */
 const TLS_RELOAD_MS = 60_000;
 

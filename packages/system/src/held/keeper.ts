@@ -54,7 +54,7 @@ export class Keeper {
   readonly #turn: Turn;
   readonly #due = new Set<Server>();
   #isStopped = false;
-  #running: Promise<void> | undefined;
+  #isStarted = false;
   #offered: string | undefined;
   /** The takers have seen this record. */
   #given: string | undefined;
@@ -70,7 +70,9 @@ export class Keeper {
   }
 
   start(): void {
-    this.#running ??= this.#run();
+    if (this.#isStarted) return;
+    this.#isStarted = true;
+    void this.#run();
   }
 
   stop(): void {

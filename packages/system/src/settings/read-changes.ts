@@ -78,7 +78,7 @@ async function ask(
   const lines = reader[Symbol.asyncIterator]();
   for (const name of names) {
     if (terminal) write(`${name} (not shown): `);
-    values.set(name, (await lines.next()).value as string | undefined);
+    values.set(name, (await lines.next()).value);
     if (terminal) write("\n");
   }
   reader.close();

@@ -5,7 +5,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { readConfig as readAuthConfig, tryDatabase, tryMailServer } from "@quorumbook/auth-server";
 import { readGatewaySettings } from "@quorumbook/entry-point";
-import { readConfig as readNodeConfig } from "@quorumbook/node-server";
+import { readConfig as readNodeConfig } from "@quorumbook/node-server/run";
 import type { Place } from "@quorumbook/node-server/operations";
 import type { ProcessPlan } from "../launcher/process-plan.ts";
 

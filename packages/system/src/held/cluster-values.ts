@@ -64,7 +64,9 @@ export class ClusterValues {
     const pinned = recordIn(records, "values")?.keys;
     const members = found.members.map(({ nodeId: id, address, reachable }) => {
       const report = recordIn(records, `member/${id}`);
-      const key = pinned?.[id] ?? report?.key;
+      // A book that grows into a cluster gets a new id, and must not seal itself out before its first report.
+      const ownKey = id === self ? readMemberKey(this.dataDir)?.publicKey : undefined;
+      const key = pinned?.[id] ?? report?.key ?? ownKey;
       return {
         id,
         address,

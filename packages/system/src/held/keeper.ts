@@ -206,7 +206,6 @@ export class Keeper {
   /** Seals the values again when members have come or gone, and drops the reports of those that have gone. */
   async #followMembers(view: View): Promise<boolean> {
     const { cluster } = this.#options;
-    if (lacksOwnKey(view)) return false;
     const logged = recordIn(view.records, "values");
     if (logged === undefined || logged.revision < view.revision || (isOpen(view) && !isSealedToMembers(view)))
       return await cluster.sealFor(view, { salt: randomBytes(32).toString("base64url"), ...view.values });
@@ -215,8 +214,4 @@ export class Keeper {
       .find((id) => id !== undefined && !view.members.some((member) => member.id === id));
     return gone !== undefined && (await cluster.put(view, `member/${gone}`, undefined));
   }
-}
-
-function lacksOwnKey({ self, members }: View): boolean {
-  return members.find(({ id }) => id === self)?.key === undefined;
 }

@@ -22,7 +22,7 @@ async function newCluster() {
     down: new Set<string>(),
     losesAnswer: false,
   };
-  function machine(id: string) {
+  function machine(id: string, dataDir = newFolder()) {
     const store: RecordStore = {
       wake: async () => undefined,
       async read() {
@@ -55,7 +55,6 @@ async function newCluster() {
       digests: (salt) => digestsOf(state.runs, salt),
       withoutSecrets: (text) => text,
     };
-    const dataDir = newFolder();
     const cluster = new ClusterValues(dataDir, store, { lookMs: 1, patienceMs: PATIENCE_MS });
     const keeper = new Keeper({ cluster, servers, takers: [], say: () => undefined });
     return {
@@ -149,4 +148,12 @@ test("a log that has lost a change gets it back from a machine, and a machine fr
   rmSync(heldFile(b.dataDir, "values.json"));
   await settle(a, b);
   expect(readHeld(b.dataDir).values["DATABASE_URL"]).toBe("new");
+});
+
+test("a machine that has grown into a cluster seals to itself before it has reported under its new name", async () => {
+  const { log, machine, a } = await newCluster();
+  log.members = ["grown"];
+  const grown = machine("grown", a.dataDir);
+  await grown.set("new");
+  expect(await grown.opens()).toBe(true);
 });

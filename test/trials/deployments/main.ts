@@ -5,6 +5,7 @@ import { CommandError, exitCodes, readOptions, runCommand } from "@quorumbook/sy
 import { isInside, onStopRequest, runInside, whyNoNamespaces } from "../chaos/enclosure.ts";
 import { runProgram } from "../system/run-program.ts";
 import { tryCompose } from "./compose.ts";
+import { tryDownload } from "./download.ts";
 import { deployPath } from "./images.ts";
 import { tryKubernetes } from "./kubernetes.ts";
 import { tryNats } from "./nats.ts";
@@ -17,6 +18,7 @@ const DEPLOYMENTS = [
   { name: "systemd", network: "10.0.0", run: trySystemd },
   { name: "nats", network: "10.0.1", run: tryNats },
   { name: "prometheus", network: "10.0.2", run: tryPrometheus },
+  { name: "download", network: "10.0.3", run: tryDownload },
 ];
 
 const HELP = `Starts what the files in deploy/ describe, in Linux namespaces, and uses it.

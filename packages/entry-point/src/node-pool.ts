@@ -46,9 +46,12 @@ export class NodePool implements Targets {
     this.#compareBooks();
     this.#followLeader();
     this.#hasStarted ||= this.#readyNodes().some((node) => node !== this.#spare);
-    if (this.#spare?.health !== "ready") return;
-    // An impaired node would show old odds, and refuse the bets that come over its sockets.
-    for (const node of this.#nodes) if (node.health === "impaired") node.shedSockets();
+    if (this.#spare?.health !== "ready" || !this.#admits(this.#spare)) return;
+    // An impaired node would keep its bets waiting, and show old odds.
+    for (const node of this.#nodes.filter(({ health }) => health === "impaired")) {
+      node.reportStuck(this.#spare);
+      node.shedSockets();
+    }
   }
 
   /** Whether a bet would reach a ready node. While somebody keeps asking, the nodes are probed more often. */

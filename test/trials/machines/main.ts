@@ -7,13 +7,14 @@ import { installPackage } from "./install-package.ts";
 import { runCluster } from "./run-cluster.ts";
 
 const HELP = `Builds a cluster in three network namespaces, with the installed package and the commands of docs/operate/cluster.md.
-Then it cuts each machine's power in turn while people bet, and replaces the machine.
+While people bet, each machine in turn loses its way to the database, its way to the leader, and its node. Then the trial
+cuts each machine's power, and replaces the machine.
 At last it rotates the secrets, kills the leader in a second rotation, and treats that machine as stolen.
 
   npm run machines
   npm run machines -- --patient    reports how long each recovery took, and accepts a slow one; for a busy computer
 
-Needs root, and Debian's caddy, iproute2 and mariadb-server.
+Needs root, and Debian's caddy, curl, haproxy, iproute2, iptables, mariadb-server and prometheus.
 `;
 
 const FOLDER = "QUORUMBOOK_MACHINES_FOLDER";

@@ -6,10 +6,12 @@ import { join } from "node:path";
 import { connect } from "node:tls";
 import { CommandError, projectRoot } from "@quorumbook/system/command";
 import { eventually } from "../deployments/checks.ts";
+import { expectAlerts } from "./alerts.ts";
 import { betOn, Crowd, newCustomer } from "./crowd.ts";
 import { HUB, Network } from "./network.ts";
 import { ACME_URL, rootFileIn, type Source, startAuthority, startDatabase, startSource } from "./services.ts";
 import { handleTheft, rotateUnderLoad } from "./rotations.ts";
+import { trySickMachines } from "./sick-machines.ts";
 import { Visitor } from "./visitor.ts";
 
 const FIRST = ["10.0.0.1", "10.0.0.2", "10.0.0.3"] as const;
@@ -76,6 +78,9 @@ export async function runCluster(
   const stage = { network, source, admin, gameId };
   const records = network.hosts;
   const crowd = await Crowd.start(ca, records, gameId);
+  for (const host of FIRST) await eventually(`no alert at ${host}`, () => expectAlerts(folder, host, []));
+  const customer = await newCustomer(ca, FIRST[0], "regular");
+  await trySickMachines({ folder, hosts: FIRST, admin, customer, gameId, isPatient, say });
 
   for (const [dead, successor] of TURNS) {
     const others = network.hosts.filter((host) => host !== dead);

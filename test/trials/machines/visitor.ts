@@ -28,9 +28,11 @@ export class Visitor {
     this.#credentials = credentials;
   }
 
-  async enter(host: string, how: "register" | "login" | "refresh"): Promise<void> {
+  async enter(host: string, how: "register" | "login" | "refresh", timeoutMs = 10_000): Promise<void> {
     const body = how === "refresh" ? {} : this.#credentials;
-    this.#token = (await this.json<{ accessToken: string }>(host, `/api/auth/${how}`, { body })).accessToken;
+    this.#token = (
+      await this.json<{ accessToken: string }>(host, `/api/auth/${how}`, { body, timeoutMs })
+    ).accessToken;
   }
 
   async json<Value>(host: string, path: string, call?: Call): Promise<Value> {

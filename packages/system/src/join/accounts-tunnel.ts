@@ -1,10 +1,10 @@
 // Without a database, one machine has the accounts. The others reach them over TLS, at auth-server's usual port.
-import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
-import { pipeline } from "node:stream";
-import { connect, createSecureContext, type TLSSocket } from "node:tls";
+import type { TLSSocket } from "node:tls";
 import { HOST } from "../launcher/ports.ts";
-import { joinAddressBeside, listenAt } from "./addresses.ts";
+import { splice } from "../lib/splice.ts";
+import { listenAt } from "./addresses.ts";
+import { memberDialler } from "./dial.ts";
 import type { KeyPair, Machine } from "./machine.ts";
 import { ACCOUNTS_PROTOCOL } from "./messages.ts";
 import { refuseUnsent } from "./refuse-unsent.ts";
@@ -20,8 +20,6 @@ export interface TunnelOptions {
   readonly onMoved: (nodeId: string) => void;
 }
 
-const CONNECT_MS = 2_000;
-
 /** Returns a function that closes the tunnel. @throws CommandError if it cannot listen */
 export async function openAccountsTunnel({
   port,
@@ -31,21 +29,9 @@ export async function openAccountsTunnel({
   onMoved,
   onRenewal,
 }: TunnelOptions): Promise<() => void> {
-  let secureContext = createSecureContext({ ...own, ca, minVersion: "TLSv1.3" });
-  const dial = async (raft: string): Promise<TLSSocket | undefined> => {
-    const socket = connect({
-      ...joinAddressBeside(raft),
-      secureContext,
-      // Only the member with the accounts speaks this protocol.
-      ALPNProtocols: [ACCOUNTS_PROTOCOL],
-      checkServerIdentity: () => undefined,
-    });
-    socket.on("error", () => socket.destroy());
-    return await once(socket, "secureConnect", { signal: AbortSignal.timeout(CONNECT_MS) }).then(
-      () => socket.setNoDelay(),
-      () => void socket.destroy(),
-    );
-  };
+  const dialMember = memberDialler({ own, ca }, onRenewal);
+  // Only the member with the accounts speaks this protocol.
+  const dial = (raft: string) => dialMember(raft, ACCOUNTS_PROTOCOL);
   const reach = async (): Promise<TLSSocket | undefined> => {
     const { peers, accountsAt = "" } = machine();
     const known = peers[accountsAt];
@@ -59,17 +45,14 @@ export async function openAccountsTunnel({
     return undefined;
   };
   const sockets = new Set<Socket>();
-  onRenewal?.((renewed) => {
-    secureContext = createSecureContext({ ...renewed.own, ca: renewed.ca, minVersion: "TLSv1.3" });
-    endAfterGrace(sockets);
-  });
+  onRenewal?.(() => endAfterGrace(sockets));
   const pass = async (local: Socket): Promise<void> => {
     sockets.add(local);
     local.on("error", () => local.destroy()).once("close", () => sockets.delete(local));
     const remote = await reach();
     if (local.destroyed) remote?.destroy();
     else if (remote === undefined) refuseUnsent(local);
-    else pipeline(local, remote, local, () => undefined);
+    else splice(local, remote);
   };
   const server = createServer({ noDelay: true }, (local) => void pass(local));
   await listenAt(server, { host: HOST, port });

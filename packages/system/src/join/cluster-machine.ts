@@ -16,6 +16,8 @@ import type { MemberSecrets } from "../secrets/member-secrets.ts";
 import { openAccountsTunnel } from "./accounts-tunnel.ts";
 import { addressIn, joinAddress, raftAddress, requireOwnPorts } from "./addresses.ts";
 import { openChallengeRelay } from "./challenge-relay.ts";
+import { Detour, DETOURS } from "./detour.ts";
+import { memberDialler } from "./dial.ts";
 import { IssuedTokens } from "./issued-tokens.ts";
 import { openJoinPort } from "./join-port.ts";
 import { type Machine, machineFile, readKeyPair, writeMachine } from "./machine.ts";
@@ -35,6 +37,8 @@ export class ClusterMachine {
   readonly #closing = new AbortController();
   readonly #closers: (() => void)[] = [];
   readonly #renewals: Parameters<OnRenewal>[0][] = [];
+  /** The settings that tell the entry point of the detours. */
+  readonly #spares: Record<string, string> = {};
   /** The port of this machine's node, on loopback. */
   readonly httpPort: number;
 
@@ -91,6 +95,21 @@ export class ClusterMachine {
     return `If its files are damaged or lost, let this machine join again from an empty folder: ${typedCommand(`join --replace ${nodeId}`)}\n  If it was removed or replaced already, leave --replace out`;
   }
 
+  /** Call it before `plan`. */
+  async openDetours(): Promise<void> {
+    const dial = memberDialler(this.#certificates(), (listener) => void this.#renewals.push(listener));
+    const open = async (protocol: string): Promise<string> => {
+      const detour = await Detour.open({
+        others: () => Object.values(this.#machine.peers),
+        dial: (address) => dial(address, protocol),
+      });
+      this.#closers.push(() => detour.close());
+      return detour.address;
+    };
+    this.#spares["QUORUMBOOK_GATEWAY_SPARE_NODE"] = await open(DETOURS.node);
+    if (this.hasDatabase) this.#spares["QUORUMBOOK_GATEWAY_SPARE_AUTH"] = await open(DETOURS.auth);
+  }
+
   /** Changes the plan of a book of one node. Only Raft leaves loopback. */
   plan(plan: ProcessPlan): ProcessPlan {
     const { dataDir, domain, port } = this.#settings;
@@ -117,6 +136,7 @@ export class ClusterMachine {
     return {
       ...plan,
       nodes: plan.nodes.map(planNode),
+      gateway: { ...plan.gateway, env: { ...plan.gateway.env, ...this.#spares } },
       joining: undefined,
       isNewcomer: () => Object.keys(peers).length > 0 && this.#machine.hasVoted !== true,
       awaits: `not ready yet: the node needs a majority of the machines, and must catch up with them. Its log: ${plan.nodes[0]?.logFile}\n  ${this.#advice}`,
@@ -160,8 +180,18 @@ export class ClusterMachine {
     const tls = { ...this.#certificates(), onRenewal };
     const { values } = secrets;
     const accountsPort = this.hasAccounts && !this.hasDatabase ? ports.auth : undefined;
+    const detours = new Map<string, number>([[DETOURS.node, this.httpPort]]);
+    if (this.hasDatabase) detours.set(DETOURS.auth, ports.auth);
     this.#closers.push(
-      await openJoinPort({ ...tls, address: joinAddress(host, port), admitter, values, accountsPort, say }),
+      await openJoinPort({
+        ...tls,
+        address: joinAddress(host, port),
+        admitter,
+        values,
+        accountsPort,
+        detours,
+        say,
+      }),
     );
     if (!this.hasAccounts) {
       const onMoved = (accountsAt: string): void => this.#remember({ ...this.#machine, accountsAt });

@@ -1,13 +1,14 @@
-// The port at which a member admits new machines, and passes other members on to its accounts.
+// The port at which a member admits new machines, and passes other members on to its servers.
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
-import { pipeline } from "node:stream";
 import { createServer, type TLSSocket } from "node:tls";
 import { HOST } from "../launcher/ports.ts";
 import { CommandError } from "../lib/command-error.ts";
+import { splice } from "../lib/splice.ts";
 import { type Address, listenAt } from "./addresses.ts";
 import { type Admitter, admit } from "./admit.ts";
+import { serveDetour } from "./detour.ts";
 import {
   ACCOUNTS_PROTOCOL,
   JOIN_PROTOCOL,
@@ -29,6 +30,8 @@ export interface JoinPortOptions extends Certificates {
   readonly admitter: Admitter;
   /** auth-server's port, if this machine has the only copy of the accounts. */
   readonly accountsPort: number | undefined;
+  /** Maps the protocol of each detour that may end here to its server's port. */
+  readonly detours?: ReadonlyMap<string, number>;
   readonly say: (line: string) => void;
 }
 
@@ -49,15 +52,18 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
       JOIN_PROTOCOL,
       VALUES_PROTOCOL,
       ...(accountsPort === undefined ? [] : [ACCOUNTS_PROTOCOL]),
+      ...(options.detours?.keys() ?? []),
     ],
   });
   server.maxConnections = CONNECTIONS_MAX;
   const sockets = new Set<Socket>();
-  const ofMembers = new Set<Socket>();
+  const ofMembers = new Set<TLSSocket>();
   let authority = new X509Certificate(options.ca);
   options.onRenewal?.((renewed) => {
     server.setSecureContext(contextOf(renewed));
     authority = new X509Certificate(renewed.ca);
+    // A detour reaches the internal routes too, so a removed machine must not keep one for a moment.
+    for (const socket of ofMembers) if (options.detours?.has(String(socket.alpnProtocol))) socket.destroy();
     endAfterGrace(ofMembers);
   });
   let turn: Promise<unknown> = Promise.resolve();
@@ -78,10 +84,12 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
     const isMember =
       socket.authorized && socket.getPeerX509Certificate()?.verify(authority.publicKey) === true;
     if (isMember) ofMembers.add(socket.once("close", () => ofMembers.delete(socket)));
+    const detourPort = options.detours?.get(String(socket.alpnProtocol));
     if (socket.alpnProtocol === JOIN_PROTOCOL) void serveLine(socket, inTurn);
     else if (socket.alpnProtocol === VALUES_PROTOCOL && values !== undefined) void serveLine(socket, values);
     else if (socket.alpnProtocol === ACCOUNTS_PROTOCOL && isMember && accountsPort !== undefined)
       void passToAccounts(socket, accountsPort);
+    else if (detourPort !== undefined && isMember) void serveDetour(socket, detourPort);
     else socket.destroy();
   });
   await listenAt(server, options.address);
@@ -102,7 +110,7 @@ async function passToAccounts(member: TLSSocket, port: number): Promise<void> {
     () => true,
     () => false,
   );
-  if (isConnected) pipeline(member.setNoDelay(), accounts, member, () => undefined);
+  if (isConnected) splice(member.setNoDelay(), accounts);
   else refuseUnsent(member);
 }
 

@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { connect, createServer, type Server } from "node:net";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
-import { pipeline } from "node:stream";
 import { CommandError } from "../lib/command-error.ts";
 import { httpJson } from "../lib/http-json.ts";
 import { qrCode } from "../lib/qr-code.ts";
+import { splice } from "../lib/splice.ts";
 import { authorityFile } from "./caddy.ts";
 import { isPrivateName } from "./domain.ts";
 import { HOST } from "./ports.ts";
@@ -65,9 +65,7 @@ export async function relayLoopback(settings: Settings): Promise<Server | undefi
   const host = entryHostOf(settings);
   const { port } = settings;
   if (host === HOST || EVERY_ADDRESS.includes(host)) return undefined;
-  const relay = createServer((local) =>
-    pipeline(local.unref(), connect(port, host).unref(), local, () => undefined),
-  );
+  const relay = createServer((local) => splice(local.unref(), connect(port, host).unref()));
   try {
     await once(relay.listen(port, HOST), "listening");
   } catch (error) {

@@ -179,6 +179,7 @@ async function runSystem(
   // The nodes would wait too, but they would say so only in their logs.
   await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say: print, signal: stop });
   if (stop.aborted) return;
+  await machine?.openDetours();
   const planOf = (from: NodeJS.ProcessEnv) => {
     const ownPlan = planProcesses(settingsOf(from), folder.marker, ports, run, from, nats);
     return machine?.plan(ownPlan) ?? ownPlan;

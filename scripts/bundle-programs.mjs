@@ -21,7 +21,7 @@ const programs = {
   main: "packages/system/src/main.ts",
   gateway: "packages/entry-point/src/main.ts",
   nginx: "packages/system/src/nginx/main.ts",
-  "exit-with-parent": "packages/system/src/launcher/exit-with-parent.ts",
+  "exit-with-parent": "packages/system/src/processes/exit-with-parent.ts",
   // bin/quorumbook.mjs imports this on Node 20.
   platform: "packages/raft-store/src/platform/index.ts",
   auth: "packages/auth-server/src/main.ts",

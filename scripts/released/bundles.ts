@@ -7,7 +7,7 @@ import type { Library } from "./releases.ts";
 const PROGRAMS = {
   main: "system/src/main.ts",
   gateway: "entry-point/src/main.ts",
-  "exit-with-parent": "system/src/launcher/exit-with-parent.ts",
+  "exit-with-parent": "system/src/processes/exit-with-parent.ts",
   auth: "auth-server/src/main.ts",
   node: "node-server/src/main.ts",
 };

@@ -186,7 +186,7 @@ export const importBoundaries: Rule = {
     canary("packages/web/src/main.tsx", 'import { readFile } from "node:fs/promises";'),
     canary("packages/entry-point/src/a.ts", 'import { x } from "@quorumbook/system";'),
     canary("packages/system/src/a.ts", 'import { x } from "@quorumbook/node-server";'),
-    canary("packages/system/src/launcher/a.ts", 'import { x } from "../../../../scripts/run-tests.ts";'),
+    canary("packages/system/src/supervisor/a.ts", 'import { x } from "../../../../scripts/run-tests.ts";'),
     canary("packages/system/src/demo/a.ts", 'import { x } from "../../../../test/trials/crowd/each-of.ts";'),
     canary("packages/web/test/a.test.ts", 'import { x } from "../../auth-server/src/app.ts";'),
     canary("examples/a/main.ts", 'import type { Payment } from "@quorumbook/client";'),

@@ -13,7 +13,7 @@ import type { BackupSettings } from "./backup/backup-settings.ts";
 import { ContinuousBackup } from "./backup/continuous-backup.ts";
 import { isSafetyCommand } from "./backup/safety-commands.ts";
 import { type FetchAccounts, Secrets } from "./backup/secrets.ts";
-import { Standing } from "./backup/succession/standing.ts";
+import { Standing } from "./backup/succession/succession-watch.ts";
 import { CommitTimes } from "./commit-times.ts";
 import { ownReport, standingReport } from "./features/cluster/cluster-answer.ts";
 import { clusterFigures, ownFigures } from "./features/cluster/cluster-figures.ts";

@@ -1,5 +1,5 @@
 // The command `quorumbook`.
-import { loadEnvFile } from "./launcher/env-file.ts";
+import { loadEnvFile } from "./config/env-file.ts";
 import { runCommand } from "./lib/run-command.ts";
 import { loadSettings } from "./settings/load-settings.ts";
 import { partCommands, systemCommands } from "./system-commands.ts";

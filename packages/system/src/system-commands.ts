@@ -1,5 +1,5 @@
 import { pathToFileURL } from "node:url";
-import { type Programs, programs } from "./launcher/programs.ts";
+import { type Programs, programs } from "./processes/programs.ts";
 
 /**
  * A command that runs the system, or a part of it, on this machine. It parses its own arguments, and has its own
@@ -94,7 +94,7 @@ export const systemCommands: readonly SystemCommand[] = [
     usage: "[--help]",
     description: "print a systemd unit that starts it with the machine",
     run: async (words) => {
-      const { serviceCommand } = await import("./launcher/service-command.ts");
+      const { serviceCommand } = await import("./start/service-command.ts");
       return serviceCommand(words, process.env, (text) => process.stdout.write(text));
     },
   },
@@ -103,7 +103,7 @@ export const systemCommands: readonly SystemCommand[] = [
     usage: "status|kill|pause|resume|restart|join|shrink",
     description: "show its nodes, break and repair them, add one",
     run: async (words) => {
-      const { clusterCommand } = await import("./launcher/cluster-command.ts");
+      const { clusterCommand } = await import("./control/cluster-command.ts");
       const out = (text: string): unknown => process.stdout.write(text);
       const tell = (text: string): unknown => process.stderr.write(text);
       return clusterCommand(words, process.env, out, tell);

@@ -2,10 +2,10 @@
 import type { Multiple } from "@quorumbook/client";
 import { notifyDevice } from "./api/notifications.ts";
 import { fixtures, games, notices, offer, preferences, readGame, session } from "./client.ts";
-import { matchName, pickName } from "./format/market-names.ts";
-import { multipleName } from "./format/multiple-name.ts";
-import { type ScoreCorrection, scoreCorrectionOf } from "./format/score-correction.ts";
-import { shorten } from "./format/shorten.ts";
+import { matchName, pickName } from "./matches/market-names.ts";
+import { multipleName } from "./betting/multiple-name.ts";
+import { type ScoreCorrection, scoreCorrectionOf } from "./betting/score-correction.ts";
+import { shorten } from "./text/shorten.ts";
 import type { BetRecord } from "./stores/bets.ts";
 import type { Tone } from "./stores/notices.ts";
 import { settledNotice, strings } from "./strings.ts";

@@ -2,7 +2,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { type DemoInfo, newKey, type Problem } from "@quorumbook/client";
 import { fixtures, hasFirstScreen, http, session } from "./client.ts";
-import { clubs } from "./format/crest.ts";
+import { clubs } from "./colours/crest.ts";
 
 export const isSimulated = computed(() => fixtures.all.value.some(({ ref }) => ref.startsWith("demo:")));
 

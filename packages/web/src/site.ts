@@ -3,7 +3,7 @@ import { computed, signal } from "@preact/signals";
 import type { Site } from "@quorumbook/client";
 import { browserStorage, http, rules } from "./client.ts";
 import { isSimulated } from "./demonstration.ts";
-import { ownerColours } from "./format/owner-colours.ts";
+import { ownerColours } from "./colours/owner-colours.ts";
 
 const stored = browserStorage.list<Site>("quorumbook.site");
 

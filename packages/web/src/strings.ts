@@ -1,7 +1,7 @@
 // Every word that bettors read. The first load has only those of `strings/first-load.ts`.
 import { type Bet, factNumber, type Problem } from "@quorumbook/client";
-import { editableMoney, formatMoney } from "./format/money.ts";
-import type { ScoreCorrection } from "./format/score-correction.ts";
+import { editableMoney, formatMoney } from "./text/money.ts";
+import type { ScoreCorrection } from "./betting/score-correction.ts";
 import type { Tone } from "./stores/notices.ts";
 import { bettors } from "./strings/bettors.ts";
 import { strings as first } from "./strings/first-load.ts";

@@ -1,7 +1,7 @@
 // Sends the slip as a multiple, and follows up on it, also after a reload.
 import type { MultipleRequest } from "@quorumbook/client";
 import { account, type MultiplePlaced, multipleOrders, multiples, session, slip } from "./client.ts";
-import { editableMoney } from "./format/money.ts";
+import { editableMoney } from "./text/money.ts";
 import type { Decision } from "./stores/orders.ts";
 import { entryId } from "./stores/slip.ts";
 

@@ -25,7 +25,7 @@ import {
   slip,
   ticker,
 } from "./client.ts";
-import { editableMoney } from "./format/money.ts";
+import { editableMoney } from "./text/money.ts";
 import type { Decision } from "./stores/orders.ts";
 import { resumeMultiples } from "./sync-multiples.ts";
 

@@ -39,7 +39,7 @@ import {
   watched,
 } from "./client.ts";
 import { followShown } from "./follow-shown.ts";
-import { currency } from "./format/money.ts";
+import { currency } from "./text/money.ts";
 import { followOffer } from "./sync-offer.ts";
 import { followUser, readOwn, takePersonal } from "./sync-own.ts";
 

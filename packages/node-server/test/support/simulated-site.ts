@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from "node:module";
 import timers from "node:timers/promises";
 import { onTestFinished, vi } from "vitest";
 import type { Place } from "../../src/backup/places/port.ts";
-import { Standing, type StandingOptions } from "../../src/backup/succession/standing.ts";
+import { Standing, type StandingOptions } from "../../src/backup/succession/succession-watch.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 
 export const SITE_KEY = receiptKeyFor("ours", "hush");

@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { DemoInfo, DemoState } from "@quorumbook/client";
-import { DEMO_PREFIX } from "../launcher/control-server.ts";
-import { HOST } from "../launcher/ports.ts";
-import { nodeActions, type Supervisor } from "../launcher/supervisor.ts";
+import { DEMO_PREFIX } from "../control/control-server.ts";
+import { HOST } from "../config/ports.ts";
+import { nodeActions, type Supervisor } from "../supervisor/supervisor.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { httpJson } from "../lib/http-json.ts";
 import { CLUB_LOOKS } from "./clubs.ts";

@@ -2,7 +2,7 @@ import { endFeedKeys } from "@quorumbook/auth-server";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { dirname } from "node:path";
-import { writeFileDurably } from "../launcher/data-folder.ts";
+import { writeFileDurably } from "../data-folder/data-folder.ts";
 import { keyFileIn, type StoredKey } from "./stored-key.ts";
 
 /** Ends the keys of a lost site's feeds. A key that has run out is left in their place, so a start renews it for the same admin. */

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { type ClusterRecords, type MemberReport, recordIn } from "@quorumbook/server-kit";
-import { isSetting } from "../launcher/env-file.ts";
-import type { ChangeRefusal } from "../launcher/own-node.ts";
+import { isSetting } from "../config/env-file.ts";
+import type { ChangeRefusal } from "../supervisor/own-node.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { type Held, readHeld, readMemberKey, type Values } from "./held-files.ts";

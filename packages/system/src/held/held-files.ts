@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { writeFileDurably } from "../launcher/data-folder.ts";
+import { writeFileDurably } from "../data-folder/data-folder.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 

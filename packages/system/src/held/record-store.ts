@@ -1,10 +1,10 @@
 // The cluster's records, through a node of this machine.
-import { ControlClient } from "../launcher/control-client.ts";
-import { isClusterFolder, readMarker } from "../launcher/data-folder.ts";
-import { membersOf } from "../launcher/members.ts";
-import { type ChangeRefusal, type Membership, OwnNode } from "../launcher/own-node.ts";
-import { portsFrom } from "../launcher/ports.ts";
-import { readRunningSystem } from "../launcher/running-system.ts";
+import { ControlClient } from "../control/control-client.ts";
+import { isClusterFolder, readMarker } from "../data-folder/data-folder.ts";
+import { membersOf } from "../data-folder/members.ts";
+import { type ChangeRefusal, type Membership, OwnNode } from "../supervisor/own-node.ts";
+import { portsFrom } from "../config/ports.ts";
+import { readRunningSystem } from "../data-folder/running-system.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 

@@ -7,16 +7,10 @@ import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { readOptions } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import {
-  BACKUP_FORM,
-  BACKUP_QUESTION,
-  NO_BACKUP,
-  readBackupPlace,
-  setUpBackup,
-} from "../launcher/backup-place.ts";
-import { writeFileAtomically } from "../launcher/data-folder.ts";
-import { DOMAIN_FORM, parseDomain } from "../launcher/domain.ts";
-import { ENV_FILE, envLine } from "../launcher/env-file.ts";
+import { BACKUP_FORM, BACKUP_QUESTION, NO_BACKUP, readBackupPlace, setUpBackup } from "./backup-place.ts";
+import { writeFileAtomically } from "../data-folder/data-folder.ts";
+import { DOMAIN_FORM, parseDomain } from "../config/domain.ts";
+import { ENV_FILE, envLine } from "../config/env-file.ts";
 import {
   checkSources,
   CLUB_SOURCE,
@@ -26,8 +20,8 @@ import {
   tryFeeds,
   warningsOn,
 } from "./init-sources.ts";
-import { GAMES, type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../launcher/recommended.ts";
-import { readDataDir } from "../launcher/settings.ts";
+import { GAMES, type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../config/recommended.ts";
+import { readDataDir } from "../config/settings.ts";
 
 const HELP = `Asks a few questions, and writes ${ENV_FILE} in this folder. ${typedCommand("start")} reads it.
 

@@ -1,7 +1,7 @@
 // Without a database, one machine has the accounts. The others reach them over TLS, at auth-server's usual port.
 import { createServer, type Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
-import { HOST } from "../launcher/ports.ts";
+import { HOST } from "../config/ports.ts";
 import { splice } from "../lib/splice.ts";
 import { listenAt } from "./addresses.ts";
 import { memberDialler } from "./dial.ts";

@@ -2,7 +2,7 @@
 import { isIP } from "node:net";
 import { minuteOf } from "@quorumbook/server-kit";
 import { seal } from "../held/seal.ts";
-import type { ChangeRefusal, ClusterMember, MemberChange, OwnNode } from "../launcher/own-node.ts";
+import type { ChangeRefusal, ClusterMember, MemberChange, OwnNode } from "../supervisor/own-node.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { until } from "../lib/until.ts";
 import { addressIn } from "./addresses.ts";

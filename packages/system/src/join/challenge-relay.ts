@@ -1,8 +1,8 @@
 // One name leads to all machines, so an ACME authority may ask any of them for another's challenge (RFC 8555, 8.3).
 // Caddy passes a challenge that it does not know to this relay, which asks the other machines' Caddy.
 import { createServer } from "node:http";
-import { RELAYED_HEADER } from "../launcher/caddy.ts";
-import { HOST } from "../launcher/ports.ts";
+import { RELAYED_HEADER } from "../caddy/caddy.ts";
+import { HOST } from "../config/ports.ts";
 import { httpJson } from "../lib/http-json.ts";
 import { type Address, listenAt, textOf } from "./addresses.ts";
 

@@ -1,7 +1,7 @@
 // `quorumbook init --cluster ADDRESS` on a member. Its certificate names its id, so only its own file must change.
 // It tells the others its address when it connects, and the leader writes that to the log.
-import { releaseLock, takeLock } from "../launcher/folder-lock.ts";
-import type { Settings } from "../launcher/settings.ts";
+import { releaseLock, takeLock } from "../data-folder/folder-lock.ts";
+import type { Settings } from "../config/settings.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { requireOwnPorts } from "./addresses.ts";
 import { type Machine, writeMachine } from "./machine.ts";

@@ -1,14 +1,14 @@
 // What `quorumbook start` does besides on a machine of a cluster.
 import { setTimeout as sleep } from "node:timers/promises";
 import { join } from "node:path";
-import { asksAuthority, planCaddy } from "../launcher/caddy.ts";
-import type { DataFolder } from "../launcher/data-folder.ts";
-import { unlessDiskFails } from "../launcher/log-file.ts";
-import { hasData, membersOf } from "../launcher/members.ts";
-import { type Membership, OwnNode } from "../launcher/own-node.ts";
-import { portsFrom } from "../launcher/ports.ts";
-import type { NodeSpec, ProcessPlan } from "../launcher/process-plan.ts";
-import type { Settings } from "../launcher/settings.ts";
+import { asksAuthority, planCaddy } from "../caddy/caddy.ts";
+import type { DataFolder } from "../data-folder/data-folder.ts";
+import { unlessDiskFails } from "../processes/log-file.ts";
+import { hasData, membersOf } from "../data-folder/members.ts";
+import { type Membership, OwnNode } from "../supervisor/own-node.ts";
+import { portsFrom } from "../config/ports.ts";
+import type { NodeSpec, ProcessPlan } from "../supervisor/process-plan.ts";
+import type { Settings } from "../config/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";

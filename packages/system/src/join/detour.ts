@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
-import { HOST } from "../launcher/ports.ts";
+import { HOST } from "../config/ports.ts";
 import { splice } from "../lib/splice.ts";
 import { refuseUnsent } from "./refuse-unsent.ts";
 

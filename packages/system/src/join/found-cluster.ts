@@ -1,10 +1,10 @@
 // `quorumbook init --cluster ADDRESS`: makes this machine the first of a cluster. A book of one node grows the same way.
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { DataFolder, hasUnfinishedJoin, writeFileDurably } from "../launcher/data-folder.ts";
-import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../launcher/env-file.ts";
-import { membersOf } from "../launcher/members.ts";
-import { readSettings } from "../launcher/settings.ts";
+import { DataFolder, hasUnfinishedJoin, writeFileDurably } from "../data-folder/data-folder.ts";
+import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../config/env-file.ts";
+import { membersOf } from "../data-folder/members.ts";
+import { readSettings } from "../config/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";

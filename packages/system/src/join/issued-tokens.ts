@@ -3,7 +3,7 @@ import { hash, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { writeFileDurably } from "../launcher/data-folder.ts";
+import { writeFileDurably } from "../data-folder/data-folder.ts";
 import type { Address } from "./addresses.ts";
 import { machineFile, readKeyPair } from "./machine.ts";
 import { fingerprintOf, type Token, tokenText } from "./token.ts";

@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { createServer, type TLSSocket } from "node:tls";
-import { HOST } from "../launcher/ports.ts";
+import { HOST } from "../config/ports.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { splice } from "../lib/splice.ts";
 import { type Address, listenAt } from "./addresses.ts";

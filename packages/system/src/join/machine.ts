@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { type DataFolder, writeFileDurably } from "../launcher/data-folder.ts";
-import { ENV_FILE } from "../launcher/env-file.ts";
+import { type DataFolder, writeFileDurably } from "../data-folder/data-folder.ts";
+import { ENV_FILE } from "../config/env-file.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";

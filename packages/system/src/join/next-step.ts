@@ -1,4 +1,4 @@
-import type { MemberChange, Membership } from "../launcher/own-node.ts";
+import type { MemberChange, Membership } from "../supervisor/own-node.ts";
 import type { Machine } from "./machine.ts";
 
 /**

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { RECEIPT_KEY_FILE, writeFileDurably } from "../launcher/data-folder.ts";
-import { isSetting } from "../launcher/env-file.ts";
+import { RECEIPT_KEY_FILE, writeFileDurably } from "../data-folder/data-folder.ts";
+import { isSetting } from "../config/env-file.ts";
 
 export interface SharedSettings {
   readonly variables: Readonly<Record<string, string>>;

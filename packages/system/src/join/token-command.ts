@@ -1,5 +1,5 @@
 // `quorumbook join-token`: lets one more machine join.
-import { readSettings } from "../launcher/settings.ts";
+import { readSettings } from "../config/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { readOptions, wholeNumber } from "../lib/options.ts";

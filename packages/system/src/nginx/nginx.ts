@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findProgram, hasSignals } from "@quorumbook/raft-store/platform";
-import { identityOf, isAlive, type ProcessIdentity, signalIfAlive } from "../launcher/process-identity.ts";
+import { identityOf, isAlive, type ProcessIdentity, signalIfAlive } from "../processes/process-identity.ts";
 import type { GatewaySettings } from "@quorumbook/entry-point";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";

@@ -1,8 +1,8 @@
 // Keeps the secrets with the members: a new one gets them, and a departure replaces them, whichever way it was removed.
 import { ClusterValues } from "../held/cluster-values.ts";
 import { readHeld } from "../held/held-files.ts";
-import { readMarker } from "../launcher/data-folder.ts";
-import type { Membership } from "../launcher/own-node.ts";
+import { readMarker } from "../data-folder/data-folder.ts";
+import type { Membership } from "../supervisor/own-node.ts";
 import { until } from "../lib/until.ts";
 import { departed, HOLDERS, secretsIn, withHolders } from "./secrets.ts";
 

@@ -10,7 +10,7 @@ import {
   RECEIPT_KEY_FILE,
   SECRETS_FILE,
   writeFileDurably,
-} from "../launcher/data-folder.ts";
+} from "../data-folder/data-folder.ts";
 import { secretsIn } from "./secrets.ts";
 
 /** @returns whether the secrets are new to this machine */

@@ -2,7 +2,7 @@
 import type { ClusterValues } from "../held/cluster-values.ts";
 import type { Machine } from "../join/machine.ts";
 import type { ValuesAnswer } from "../join/messages.ts";
-import type { Membership } from "../launcher/own-node.ts";
+import type { Membership } from "../supervisor/own-node.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { answerForValues, askForValues } from "./catch-up.ts";
 import { enrol, followMembers } from "./follow-members.ts";

@@ -1,11 +1,11 @@
 // Takes a stolen machine out of the cluster, through this machine's node. It needs no account, because those are in doubt.
 import type { ClusterValues, View } from "../held/cluster-values.ts";
 import { addressIn } from "../join/addresses.ts";
-import { readMarker } from "../launcher/data-folder.ts";
-import { membersOf } from "../launcher/members.ts";
-import { OwnNode } from "../launcher/own-node.ts";
-import { portsFrom } from "../launcher/ports.ts";
-import { readRunningSystem } from "../launcher/running-system.ts";
+import { readMarker } from "../data-folder/data-folder.ts";
+import { membersOf } from "../data-folder/members.ts";
+import { OwnNode } from "../supervisor/own-node.ts";
+import { portsFrom } from "../config/ports.ts";
+import { readRunningSystem } from "../data-folder/running-system.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { departed, type Holder, holdersIn, withHolders } from "./secrets.ts";
 

@@ -11,7 +11,7 @@ import {
 import type { ClusterValues } from "../held/cluster-values.ts";
 import { createAuthority } from "../join/certificates.ts";
 import { readMachine } from "../join/machine.ts";
-import { readMarker, RECEIPT_KEY_FILE } from "../launcher/data-folder.ts";
+import { readMarker, RECEIPT_KEY_FILE } from "../data-folder/data-folder.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { departed, HOLDERS, holdersIn, SECRETS, type Secrets, secretsIn, withHolders } from "./secrets.ts";
 

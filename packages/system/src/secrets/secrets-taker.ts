@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { renewedGeneration } from "@quorumbook/server-kit";
 import type { Taker } from "../held/keeper.ts";
 import type { ClusterMachine } from "../join/cluster-machine.ts";
-import type { DataFolder } from "../launcher/data-folder.ts";
+import type { DataFolder } from "../data-folder/data-folder.ts";
 import { installSecrets } from "./install-secrets.ts";
 
 export function secretsTaker(

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { heldFile, type Values, writeHeldFile } from "../held/held-files.ts";
 import { mapPaths } from "../join/shared-settings.ts";
-import { isSetting } from "../launcher/env-file.ts";
+import { isSetting } from "../config/env-file.ts";
 import { CommandError } from "../lib/command-error.ts";
 
 /** An empty value means "not set" on every machine. Undefined gives the setting back to the machines. */

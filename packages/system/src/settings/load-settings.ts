@@ -1,6 +1,6 @@
 import { readHeld } from "../held/held-files.ts";
-import { loadEnvFile } from "../launcher/env-file.ts";
-import { readDataDir } from "../launcher/settings.ts";
+import { loadEnvFile } from "../config/env-file.ts";
+import { readDataDir } from "../config/settings.ts";
 import { settingsAmong, withHeld } from "./held-settings.ts";
 
 /** Gives a command the settings that the servers have. Only a variable that was set for the command itself wins over them. */

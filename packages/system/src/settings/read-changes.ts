@@ -2,7 +2,7 @@
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
 import { KNOWN_SETTINGS, unknownSettings } from "@quorumbook/server-kit";
-import { envLine } from "../launcher/env-file.ts";
+import { envLine } from "../config/env-file.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { Changes } from "./held-settings.ts";

@@ -7,7 +7,7 @@ import { readConfig as readAuthConfig, tryDatabase, tryMailServer } from "@quoru
 import { readGatewaySettings } from "@quorumbook/entry-point";
 import { readConfig as readNodeConfig } from "@quorumbook/node-server/run";
 import type { Place } from "@quorumbook/node-server/operations";
-import type { ProcessPlan } from "../launcher/process-plan.ts";
+import type { ProcessPlan } from "../supervisor/process-plan.ts";
 
 const ANSWER_MS = 30_000;
 

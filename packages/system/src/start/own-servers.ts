@@ -2,10 +2,10 @@
 import type { FeedsProcess } from "../feeds/feeds-process.ts";
 import type { Values } from "../held/held-files.ts";
 import type { Server, Servers } from "../held/keeper.ts";
-import { hasEndedBook } from "../launcher/data-folder.ts";
-import { isSetting } from "../launcher/env-file.ts";
-import type { ProcessPlan } from "../launcher/process-plan.ts";
-import type { Supervisor } from "../launcher/supervisor.ts";
+import { hasEndedBook } from "../data-folder/data-folder.ts";
+import { isSetting } from "../config/env-file.ts";
+import type { ProcessPlan } from "../supervisor/process-plan.ts";
+import type { Supervisor } from "../supervisor/supervisor.ts";
 import { READERS } from "../settings/holdable.ts";
 import { digestsOf, withoutSecrets } from "../settings/secret-parts.ts";
 

@@ -1,6 +1,6 @@
 // The settings that `quorumbook start` reads or checks itself. It passes all others on to the servers.
 import { SHARED_VARIABLES, type Variables } from "@quorumbook/server-kit";
-import { DEFAULT_DATA, DEFAULT_NODES, DEFAULT_PORT, NODES_MAX } from "../launcher/settings.ts";
+import { DEFAULT_DATA, DEFAULT_NODES, DEFAULT_PORT, NODES_MAX } from "../config/settings.ts";
 
 export const START_VARIABLES: Variables = [
   [

@@ -7,7 +7,7 @@ import {
   type RulesChange,
 } from "@quorumbook/betting-core";
 import { expect, it } from "vitest";
-import { RECOMMENDED } from "../../src/launcher/recommended.ts";
+import { RECOMMENDED } from "../../src/config/recommended.ts";
 
 const CLUBS = 1_000;
 const MATCHES = 380;

@@ -14,7 +14,7 @@ import { IssuedTokens } from "../../src/join/issued-tokens.ts";
 import { readKeyPair, readMachine } from "../../src/join/machine.ts";
 import { ACCOUNTS_PROTOCOL, JOIN_PROTOCOL } from "../../src/join/messages.ts";
 import { type Token, tokenIn, tokenText } from "../../src/join/token.ts";
-import { markJoining } from "../../src/launcher/data-folder.ts";
+import { markJoining } from "../../src/data-folder/data-folder.ts";
 import { httpJson } from "../../src/lib/http-json.ts";
 
 const PASSWORD = "a quiet harbour at dawn";

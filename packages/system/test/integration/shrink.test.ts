@@ -2,9 +2,9 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { loadEnvFile } from "../../src/launcher/env-file.ts";
-import { shrink } from "../../src/launcher/shrink-command.ts";
-import type { SystemReport } from "../../src/launcher/supervisor.ts";
+import { loadEnvFile } from "../../src/config/env-file.ts";
+import { shrink } from "../../src/control/shrink-command.ts";
+import type { SystemReport } from "../../src/supervisor/supervisor.ts";
 
 function bookOf(nodes: number) {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-shrink-"));

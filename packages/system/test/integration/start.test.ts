@@ -5,15 +5,15 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { freeEntryPort, fromSource, newFolder, Program, waitFor } from "@quorumbook/test-support";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { ControlClient } from "../../src/launcher/control-client.ts";
-import type { NodeStatus } from "../../src/launcher/node-status.ts";
+import { ControlClient } from "../../src/control/control-client.ts";
+import type { NodeStatus } from "../../src/control/node-status.ts";
 import {
   identityOf,
   isAlive,
   type ProcessIdentity,
   signalIfAlive,
-} from "../../src/launcher/process-identity.ts";
-import { readRunningSystem } from "../../src/launcher/running-system.ts";
+} from "../../src/processes/process-identity.ts";
+import { readRunningSystem } from "../../src/data-folder/running-system.ts";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { findNginx } from "../../src/nginx/nginx.ts";

@@ -9,7 +9,7 @@ import { IssuedTokens } from "../../src/join/issued-tokens.ts";
 import { type Machine, writeKeyPair } from "../../src/join/machine.ts";
 import { nextChange, remembered } from "../../src/join/next-step.ts";
 import { readToken, type Token, tokenIn, tokenText } from "../../src/join/token.ts";
-import type { ChangeRefusal, ClusterMember, MemberChange } from "../../src/launcher/own-node.ts";
+import type { ChangeRefusal, ClusterMember, MemberChange } from "../../src/supervisor/own-node.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-admit-"));
 afterAll(() => rmSync(folder, { recursive: true }));

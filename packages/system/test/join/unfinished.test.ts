@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { joinCommand } from "../../src/join/join-command.ts";
-import { DataFolder } from "../../src/launcher/data-folder.ts";
+import { DataFolder } from "../../src/data-folder/data-folder.ts";
 
 function emptyMachine() {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-unfinished-"));

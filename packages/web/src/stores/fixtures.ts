@@ -1,7 +1,7 @@
 // The fixtures that the page has read or received. Their markets are in the store of games.
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { Fixture, Game } from "@quorumbook/client";
-import { noteColours } from "../format/crest.ts";
+import { noteColours } from "../colours/crest.ts";
 import type { GamesStore } from "./games.ts";
 
 /** A goal that the page has seen fall, or seen taken back. */

@@ -1,5 +1,5 @@
 // Lines keep their place while somebody looks at the list: a match that starts or ends must not move the others.
-import { inOrder, groupBy, type Line } from "../format/match-day.ts";
+import { inOrder, groupBy, type Line } from "../matches/match-day.ts";
 
 /** A competition shows its latest results. "Results" has all of them. */
 const RESULTS_SHOWN = 3;

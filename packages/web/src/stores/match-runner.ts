@@ -1,6 +1,6 @@
 // What a trader does to a match in play. Whoever touches a match takes it from the feeds, or they would undo it.
 import type { Answer, Commands, Fixture, FixtureDetail, NewLiveScore } from "@quorumbook/client";
-import { minuteOf } from "../format/play.ts";
+import { minuteOf } from "../matches/play.ts";
 
 type Changed = Promise<Answer<FixtureDetail>>;
 

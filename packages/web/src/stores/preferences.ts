@@ -1,7 +1,7 @@
 // The reader's display settings, stored in the browser.
 import { type Signal, effect, signal } from "@preact/signals";
 import type { AcceptPolicy } from "@quorumbook/client";
-import { ODDS_FORMATS, type OddsFormat } from "../format/odds.ts";
+import { ODDS_FORMATS, type OddsFormat } from "../text/odds.ts";
 
 export const LANGUAGES = ["en", "de", "es", "it"] as const;
 export type Language = (typeof LANGUAGES)[number];

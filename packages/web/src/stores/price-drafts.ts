@@ -1,8 +1,8 @@
 // Prices that a trader has typed but not sent. All changes to one market go out together.
 import { type Signal, signal } from "@preact/signals";
 import type { Commands, Game, Problem } from "@quorumbook/client";
-import { allowsSureWin } from "../format/desk-markets.ts";
-import { parseOdds } from "../format/typed-figures.ts";
+import { allowsSureWin } from "../trading/desk-markets.ts";
+import { parseOdds } from "../input/typed-figures.ts";
 
 export interface Draft {
   /** By outcome key. An empty text takes the outcome off the offer. */

@@ -9,7 +9,7 @@ import {
   type Multiple,
   type Problem,
 } from "@quorumbook/client";
-import { parseMoney } from "../format/money.ts";
+import { parseMoney } from "../text/money.ts";
 import type { Decision } from "./orders.ts";
 
 type AnyDecision = Decision<{ readonly bet: Bet | Multiple }>;

@@ -1,6 +1,6 @@
 // Words that all of the admins' screens use, and those about single games.
 import type { BetStatus, Strategy } from "@quorumbook/client";
-import { editableMoney } from "../format/money.ts";
+import { editableMoney } from "../text/money.ts";
 import { counted } from "./counted.ts";
 
 export const admins = {

@@ -1,7 +1,7 @@
 // The texts of the slip, of bets, money and the account. They load with the first part that needs them.
 import type { AcceptPolicy, BetStatus, TransactionCause } from "@quorumbook/client";
-import type { Strength } from "../format/password-strength.ts";
-import type { StakeLimit } from "../format/stake-limit.ts";
+import type { Strength } from "../input/password-strength.ts";
+import type { StakeLimit } from "../betting/stake-limit.ts";
 import type { BetVerdict } from "../stores/receipts.ts";
 
 export const bettors = {

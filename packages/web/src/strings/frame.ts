@@ -1,6 +1,6 @@
 // Texts that all pages share: navigation, connection and common words.
 import type { Category, GameStatus } from "@quorumbook/client";
-import type { OddsFormat } from "../format/odds.ts";
+import type { OddsFormat } from "../text/odds.ts";
 
 export const frame = {
   skipToContent: "Skip to content",

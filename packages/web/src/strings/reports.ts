@@ -1,5 +1,5 @@
 // The reports of breaks and large wins.
-import { formatTime } from "../format/time.ts";
+import { formatTime } from "../text/time.ts";
 
 export const reports = {
   title: "Reports",

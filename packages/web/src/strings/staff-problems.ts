@@ -1,7 +1,7 @@
 // Sentences for refusals, as admins and operators read them.
 import { factNumber, type Problem } from "@quorumbook/client";
 import { refusalInWords } from "@quorumbook/server-kit/text";
-import { formatMoney } from "../format/money.ts";
+import { formatMoney } from "../text/money.ts";
 import { problems } from "./problems.ts";
 
 const SENTENCES = new Map(

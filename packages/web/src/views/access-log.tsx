@@ -1,7 +1,7 @@
 import type { AccountDeed } from "@quorumbook/client";
 import { commands } from "../client.ts";
-import type { Cell } from "../format/csv.ts";
-import { formatTimeExact } from "../format/time.ts";
+import type { Cell } from "../audit/csv.ts";
+import { formatTimeExact } from "../text/time.ts";
 import type { Column } from "../parts/controls/table.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
 import { customerPath, userName } from "../parts/staff/links.tsx";

@@ -1,9 +1,9 @@
 import type { Balance } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { account, commands, limits, rules, session } from "../client.ts";
-import { hasLockedGift } from "../format/has-locked-gift.ts";
-import { formatMoney } from "../format/money.ts";
-import { formatTime } from "../format/time.ts";
+import { hasLockedGift } from "../betting/has-locked-gift.ts";
+import { formatMoney } from "../text/money.ts";
+import { formatTime } from "../text/time.ts";
 import { BreakForm } from "../parts/account/break-form.tsx";
 import { LimitsForm } from "../parts/account/limits-form.tsx";
 import { Security } from "../parts/account/security.tsx";

@@ -1,8 +1,8 @@
 import { commands, games, offer } from "../client.ts";
-import { gradesText, isPriceable } from "../format/desk-markets.ts";
-import { formatMoney } from "../format/money.ts";
-import { formatOdds } from "../format/odds.ts";
-import { formatTimeExact } from "../format/time.ts";
+import { gradesText, isPriceable } from "../trading/desk-markets.ts";
+import { formatMoney } from "../text/money.ts";
+import { formatOdds } from "../text/odds.ts";
+import { formatTimeExact } from "../text/time.ts";
 import { OddsHistory } from "../parts/match/odds-history.tsx";
 import { StatusBadge } from "../parts/controls/status-badge.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";

@@ -1,5 +1,5 @@
 import { rules } from "../client.ts";
-import { formatMoney } from "../format/money.ts";
+import { formatMoney } from "../text/money.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { care } from "../strings/care.ts";
 import { strings } from "../strings.ts";

@@ -1,7 +1,7 @@
 import type { Answer, Book } from "@quorumbook/client";
 import { commands, paymentChanges, refreshes, rules } from "../client.ts";
-import { formText } from "../format/form-text.ts";
-import { formatMoney, parseMoney } from "../format/money.ts";
+import { formText } from "../input/form-text.ts";
+import { formatMoney, parseMoney } from "../text/money.ts";
 import { may } from "../may.ts";
 import { ClubRules } from "../parts/club/club-rules.tsx";
 import { Checkbox, Choice, Field } from "../parts/controls/field.tsx";

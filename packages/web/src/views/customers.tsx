@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { formatMoney } from "../format/money.ts";
-import { formatTime } from "../format/time.ts";
+import { formatMoney } from "../text/money.ts";
+import { formatTime } from "../text/time.ts";
 import { may } from "../may.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { CustomerFile } from "../parts/customers/customer-file.tsx";

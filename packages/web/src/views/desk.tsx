@@ -1,7 +1,7 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { fixtures, offer } from "../client.ts";
-import { formatMoney } from "../format/money.ts";
+import { formatMoney } from "../text/money.ts";
 import { may } from "../may.ts";
 import { Findings } from "../parts/cluster/findings.tsx";
 import { DialogButton } from "../parts/controls/dialog-button.tsx";

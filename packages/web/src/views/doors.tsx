@@ -1,7 +1,7 @@
 // The pages that links from outside lead to: a forgotten password, the OpenID provider, a terminal.
 import type { Site } from "@quorumbook/client";
 import { commands, notices, session } from "../client.ts";
-import { formText } from "../format/form-text.ts";
+import { formText } from "../input/form-text.ts";
 import { PasswordField } from "../parts/account/password-field.tsx";
 import { Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";

@@ -1,10 +1,10 @@
 import "../styles/match.css";
 import "../styles/virtual.css";
 import { games, offer } from "../client.ts";
-import { pathOf } from "../format/market-names.ts";
-import { formatMoney } from "../format/money.ts";
-import { formatPercent } from "../format/odds.ts";
-import { formatTime } from "../format/time.ts";
+import { pathOf } from "../matches/market-names.ts";
+import { formatMoney } from "../text/money.ts";
+import { formatPercent } from "../text/odds.ts";
+import { formatTime } from "../text/time.ts";
 import { may } from "../may.ts";
 import { OwnBets } from "../parts/bets/own-bets.tsx";
 import { OutcomeGroup, statusText } from "../parts/betting/outcome-group.tsx";

@@ -1,7 +1,7 @@
 import { book, commands } from "../client.ts";
-import { formText } from "../format/form-text.ts";
-import { formatMoney, parseMoney } from "../format/money.ts";
-import { formatTimeExact } from "../format/time.ts";
+import { formText } from "../input/form-text.ts";
+import { formatMoney, parseMoney } from "../text/money.ts";
+import { formatTimeExact } from "../text/time.ts";
 import { Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { HouseRules } from "../parts/house/house-rules.tsx";

@@ -1,7 +1,7 @@
 import "../styles/inbox.css";
 import type { ComponentChild } from "preact";
-import { formatMoney } from "../format/money.ts";
-import { formatTime } from "../format/time.ts";
+import { formatMoney } from "../text/money.ts";
+import { formatTime } from "../text/time.ts";
 import { agreedResults, AllResults } from "../parts/inbox/all-results.tsx";
 import { FreezeEntry } from "../parts/inbox/freeze-entry.tsx";
 import { LateBets } from "../parts/inbox/late-bets.tsx";

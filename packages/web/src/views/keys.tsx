@@ -1,9 +1,9 @@
 import type { KeyScope, ProgramKey } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands } from "../client.ts";
-import { formText } from "../format/form-text.ts";
-import { formatCount } from "../format/number.ts";
-import { formatTime } from "../format/time.ts";
+import { formText } from "../input/form-text.ts";
+import { formatCount } from "../text/number.ts";
+import { formatTime } from "../text/time.ts";
 import { rights } from "../may.ts";
 import { Choice, Field } from "../parts/controls/field.tsx";
 import type { Column } from "../parts/controls/table.tsx";

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { SecondFactor, Site } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { commands, isStranger, session } from "../client.ts";
-import { formText } from "../format/form-text.ts";
+import { formText } from "../input/form-text.ts";
 import { PasswordField } from "../parts/account/password-field.tsx";
 import { type PendingLogin, SecondStep } from "../parts/account/second-step.tsx";
 import { BusyButton } from "../parts/controls/busy-button.tsx";

@@ -1,4 +1,4 @@
-import { matchName, pathOf, pickName } from "../format/market-names.ts";
+import { matchName, pathOf, pickName } from "../matches/market-names.ts";
 import { roundName, roundPath, Tally, Unread } from "../parts/club/club-parts.tsx";
 import { showsPicks } from "../parts/club/has-rounds.ts";
 import { memberName } from "../parts/club/member-name.ts";

@@ -1,7 +1,7 @@
 import { book, commands } from "../client.ts";
-import { formText } from "../format/form-text.ts";
-import { formatMoney, parseMoney } from "../format/money.ts";
-import { formatCount } from "../format/number.ts";
+import { formText } from "../input/form-text.ts";
+import { formatMoney, parseMoney } from "../text/money.ts";
+import { formatCount } from "../text/number.ts";
 import { Field } from "../parts/controls/field.tsx";
 import { Table } from "../parts/controls/table.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { commands } from "../client.ts";
-import { editableMoney, formatMoney, parseMoney } from "../format/money.ts";
-import { formatTime } from "../format/time.ts";
+import { editableMoney, formatMoney, parseMoney } from "../text/money.ts";
+import { formatTime } from "../text/time.ts";
 import { Segmented } from "../parts/controls/segmented.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
 import { CustomerLink, customerPath } from "../parts/staff/links.tsx";

@@ -2,7 +2,7 @@ import "../styles/picks.css";
 import type { PointsRound, RoundMatch, RoundSheet } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { fixtures } from "../client.ts";
-import { hasBegun, withTaps } from "../format/picks.ts";
+import { hasBegun, withTaps } from "../club/picks.ts";
 import { roundName, tallyText, Unread, winnersText } from "../parts/club/club-parts.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { lastStart } from "../parts/day/listing.ts";

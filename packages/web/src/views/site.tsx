@@ -1,7 +1,7 @@
 import type { Answer, Site } from "@quorumbook/client";
 import { reloadWhenUp } from "../api/reload.ts";
 import { commands } from "../client.ts";
-import { formText } from "../format/form-text.ts";
+import { formText } from "../input/form-text.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { Checkbox, Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";

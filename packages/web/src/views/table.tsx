@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { commands, serverClock } from "../client.ts";
-import { firstDayOf, type Period } from "../format/periods.ts";
+import { firstDayOf, type Period } from "../club/periods.ts";
 import { Allowance } from "../parts/club/allowance.tsx";
 import { Unread } from "../parts/club/club-parts.tsx";
 import { NewsLink } from "../parts/news/news-link.tsx";

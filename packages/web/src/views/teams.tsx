@@ -2,7 +2,7 @@ import type { Competition, Sport, Team } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../api/read-pages.ts";
 import { commands } from "../client.ts";
-import { formText } from "../format/form-text.ts";
+import { formText } from "../input/form-text.ts";
 import { Choice, Field } from "../parts/controls/field.tsx";
 import { Table } from "../parts/controls/table.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";

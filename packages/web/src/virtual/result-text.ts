@@ -1,5 +1,5 @@
-import { formatList } from "../format/list.ts";
-import { hasWon } from "../format/winners.ts";
+import { formatList } from "../text/list.ts";
+import { hasWon } from "../betting/winners.ts";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings.ts";
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
-import { shorten } from "../format/shorten.ts";
-import { hasWon } from "../format/winners.ts";
+import { shorten } from "../text/shorten.ts";
+import { hasWon } from "../betting/winners.ts";
 import type { LiveGame, LiveOutcome } from "../stores/games.ts";
 import type { Reveal } from "./use-reveal.ts";
 import { fieldPath, restAngle } from "./wheel-plan.ts";

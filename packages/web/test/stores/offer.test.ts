@@ -1,6 +1,6 @@
 import type { Answer, Fixture, Game } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { linesOf } from "../../src/format/match-day.ts";
+import { linesOf } from "../../src/matches/match-day.ts";
 import { FixturesStore } from "../../src/stores/fixtures.ts";
 import { GamesStore } from "../../src/stores/games.ts";
 import { Offer } from "../../src/stores/offer.ts";

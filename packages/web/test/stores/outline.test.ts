@@ -1,6 +1,6 @@
 import type { Answer, Fixture, RequestOptions } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { firstOf, groupsOf, linesOf } from "../../src/format/match-day.ts";
+import { firstOf, groupsOf, linesOf } from "../../src/matches/match-day.ts";
 import { FixturesStore } from "../../src/stores/fixtures.ts";
 import { GamesStore } from "../../src/stores/games.ts";
 import { Outline } from "../../src/stores/outline.ts";

@@ -1,6 +1,6 @@
 // The cluster as this node sees it.
 import type { Book } from "@quorumbook/betting-core";
-import type { Standing } from "../../backup/succession/standing.ts";
+import type { Standing } from "../../backup/succession/succession-watch.ts";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
 import type { LogMember, LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import type { Services } from "../../services.ts";

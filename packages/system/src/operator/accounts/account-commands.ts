@@ -18,10 +18,10 @@ import {
 } from "@quorumbook/auth-server";
 import { readMachine } from "../../join/machine.ts";
 import { CommandError } from "../../lib/command-error.ts";
-import { isTrialFolder } from "../../launcher/data-folder.ts";
-import { parseDomain } from "../../launcher/domain.ts";
-import { readDataDir } from "../../launcher/settings.ts";
-import { asTrial } from "../../launcher/trial.ts";
+import { isTrialFolder } from "../../data-folder/data-folder.ts";
+import { parseDomain } from "../../config/domain.ts";
+import { readDataDir } from "../../config/settings.ts";
+import { asTrial } from "../../config/trial.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 

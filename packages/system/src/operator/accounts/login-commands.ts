@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import { terminalCode } from "@quorumbook/auth-server";
 import type { Command } from "commander";
-import { parseDomain } from "../../launcher/domain.ts";
+import { parseDomain } from "../../config/domain.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { readUrl } from "../lib/readers.ts";
 import { ENTRY_POINT, entryPointFrom } from "../online/entry-point.ts";

@@ -11,9 +11,9 @@ import {
 } from "@quorumbook/auth-server";
 import { type Origin, seedNatsFolder, writeOrigin } from "@quorumbook/node-server/operations";
 import { endKeysOfFeeds } from "../../feeds/end-keys.ts";
-import { DataFolder, RECEIPT_KEY_FILE } from "../../launcher/data-folder.ts";
-import { HOST, portsFrom } from "../../launcher/ports.ts";
-import { DEFAULT_NODES, type Settings } from "../../launcher/settings.ts";
+import { DataFolder, RECEIPT_KEY_FILE } from "../../data-folder/data-folder.ts";
+import { HOST, portsFrom } from "../../config/ports.ts";
+import { DEFAULT_NODES, type Settings } from "../../config/settings.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
 import type { Shell } from "../shell.ts";
 import { noteRestore } from "./after-restore.ts";

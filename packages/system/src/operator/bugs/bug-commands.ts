@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import type { Command } from "commander";
 import { checkBook, decodeCommand, restoreBook } from "@quorumbook/betting-core";
 import { readFailureFile, VERSION } from "@quorumbook/node-server/operations";
-import { readDataDir } from "../../launcher/settings.ts";
+import { readDataDir } from "../../config/settings.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { printable } from "../desk/format-report.ts";

@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type BrakeAccess, readBrakeFile } from "@quorumbook/node-server/operations";
-import { readDataDir } from "../../launcher/settings.ts";
+import { readDataDir } from "../../config/settings.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Shell } from "../shell.ts";
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { configFolder } from "@quorumbook/raft-store/platform";
 import { type KnownForm, withForm } from "@quorumbook/sources";
-import { writeFileAtomically } from "../../launcher/data-folder.ts";
+import { writeFileAtomically } from "../../data-folder/data-folder.ts";
 import type { Context } from "./desk-command.ts";
 
 function fileOf(env: Context["env"]): string | undefined {

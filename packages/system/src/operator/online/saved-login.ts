@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { addressOf } from "@quorumbook/client";
 import { configFolder } from "@quorumbook/raft-store/platform";
-import { writeFileAtomically } from "../../launcher/data-folder.ts";
+import { writeFileAtomically } from "../../data-folder/data-folder.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 

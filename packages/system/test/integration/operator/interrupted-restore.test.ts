@@ -2,8 +2,8 @@ import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { fromSource, newFolder, Program } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
-import { readSettings } from "../../../src/launcher/settings.ts";
-import { DataFolder } from "../../../src/launcher/data-folder.ts";
+import { readSettings } from "../../../src/config/settings.ts";
+import { DataFolder } from "../../../src/data-folder/data-folder.ts";
 import { restoreSystem } from "../../../src/operator/backup/restore-system.ts";
 
 test("Ctrl-C leaves the folder empty, so the same restore can be repeated", async () => {

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { portsFrom } from "../../../src/launcher/ports.ts";
+import { portsFrom } from "../../../src/config/ports.ts";
 import { newSite, PASSWORD } from "../../operator/support/new-site.ts";
 import { runProgram } from "../../operator/support/run-program.ts";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { waitFor } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
 import { expect } from "vitest";
-import { readRunningSystem } from "../../../src/launcher/running-system.ts";
+import { readRunningSystem } from "../../../src/data-folder/running-system.ts";
 import { httpJson } from "../../../src/lib/http-json.ts";
 
 const PASSWORD = "a long enough password";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { breakUntil, commands, rules, serverClock } from "../../client.ts";
-import { requestedLimits } from "../../format/limits-wanted.ts";
-import { formatTime } from "../../format/time.ts";
+import { requestedLimits } from "../../input/limits-wanted.ts";
+import { formatTime } from "../../text/time.ts";
 import { care } from "../../strings/care.ts";
 import { problemText, strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";

@@ -1,8 +1,8 @@
 import type { Answer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, session } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { formatTime } from "../../format/time.ts";
+import { formText } from "../../input/form-text.ts";
+import { formatTime } from "../../text/time.ts";
 import { security } from "../../strings/security.ts";
 import { problemText, strings } from "../../strings.ts";
 import { download } from "../controls/download.ts";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { type Strength, strengthOf } from "../../format/password-strength.ts";
+import { type Strength, strengthOf } from "../../input/password-strength.ts";
 import { strings } from "../../strings.ts";
 
 const STEPS: Record<Strength, number> = { tooShort: 0, weak: 1, fair: 2, good: 3 };

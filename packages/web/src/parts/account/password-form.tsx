@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { commands, notices, session } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { problemText, strings } from "../../strings.ts";
 import { PasswordField } from "./password-field.tsx";
 

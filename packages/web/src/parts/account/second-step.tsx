@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Problem, SecondFactor } from "@quorumbook/client";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { security } from "../../strings/security.ts";
 import { problemText } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

@@ -2,7 +2,7 @@ import type { UserSession } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { commands, notices, session } from "../../client.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { rights } from "../../may.ts";
 import { doors } from "../../strings/doors.ts";
 import { security } from "../../strings/security.ts";

@@ -1,5 +1,5 @@
 import { commands, notices, session } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { doors } from "../../strings/doors.ts";
 import { memberNames } from "../club/member-name.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

@@ -1,6 +1,6 @@
 import type { Site } from "@quorumbook/client";
 import { commands, notices } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { doors } from "../../strings/doors.ts";
 import { security } from "../../strings/security.ts";
 import { problemText, strings } from "../../strings.ts";

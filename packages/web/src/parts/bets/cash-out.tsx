@@ -2,8 +2,8 @@
 // In between, a slider chooses a part of the stake.
 import type { Answer, CashOutQuote, Fixture } from "@quorumbook/client";
 import { cashOuts, commands } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { isPool } from "../../format/strategy.ts";
+import { formatMoney } from "../../text/money.ts";
+import { isPool } from "../../betting/strategy.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { type CashOutDesk, type CashOutState, isUndecided } from "../../stores/cash-outs.ts";
 import type { LiveGame } from "../../stores/games.ts";

@@ -1,5 +1,5 @@
-import { formatMoney } from "../../format/money.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
 import { type Corrected, useScoreCorrections } from "./use-score-corrections.ts";

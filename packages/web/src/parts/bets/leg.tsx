@@ -1,11 +1,11 @@
 import type { Fixture } from "@quorumbook/client";
 import { preferences } from "../../client.ts";
-import { standingsOf } from "../../format/decided.ts";
-import { matchName, pathOf, pickName } from "../../format/market-names.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { scoreOf, stageOf } from "../../format/play.ts";
-import { formatTimeOfDay, startOfDay } from "../../format/time.ts";
-import { hasWon } from "../../format/winners.ts";
+import { standingsOf } from "../../matches/decided.ts";
+import { matchName, pathOf, pickName } from "../../matches/market-names.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { scoreOf, stageOf } from "../../matches/play.ts";
+import { formatTimeOfDay, startOfDay } from "../../text/time.ts";
+import { hasWon } from "../../betting/winners.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { dayName, lastStart } from "../day/listing.ts";

@@ -1,7 +1,7 @@
 import { bets, preferences, session } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { afterDeduction } from "../../format/potential-return.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { afterDeduction } from "../../betting/potential-return.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { strings } from "../../strings.ts";
 import { useReading } from "../controls/use-reading.ts";

@@ -1,5 +1,5 @@
 import { account, limits } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";

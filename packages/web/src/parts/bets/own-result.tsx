@@ -1,5 +1,5 @@
 import { account, commands } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 

@@ -1,6 +1,6 @@
 // Lets the bettor choose how much of a bet to cash out.
 import { useEffect, useState } from "preact/hooks";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings.ts";
 
 /** The slider moves in steps of 5%. */

@@ -1,6 +1,6 @@
 import type { Bet } from "@quorumbook/client";
-import { formatMoney } from "../../format/money.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
 
 /** The partial cash-outs of a bet. A multiple has each stake on all its `lines`. */

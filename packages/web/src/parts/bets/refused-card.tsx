@@ -1,5 +1,5 @@
 import type { RefusedBet } from "@quorumbook/client";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { problemText, strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
 import { termsText } from "./bet-card.tsx";

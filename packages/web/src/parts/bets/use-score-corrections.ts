@@ -4,7 +4,7 @@ import {
   MULTIPLES_FOLLOW_MS,
   type ScoreCorrection,
   scoreCorrectionOf,
-} from "../../format/score-correction.ts";
+} from "../../betting/score-correction.ts";
 import { useReading } from "../controls/use-reading.ts";
 
 export type Corrected = Pick<Bet, "gameId" | "corrections"> | Pick<Multiple, "legs" | "corrections">;

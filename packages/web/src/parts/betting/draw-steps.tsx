@@ -1,9 +1,9 @@
 import { explainDraw, verifyDraw } from "@quorumbook/betting-core";
 import type { ComponentChildren } from "preact";
-import type { DrawValues } from "../../format/draw-claim.ts";
-import { formatCount } from "../../format/number.ts";
-import { formatPercent } from "../../format/odds.ts";
-import { formatTime } from "../../format/time.ts";
+import type { DrawValues } from "../../virtual/draw-claim.ts";
+import { formatCount } from "../../text/number.ts";
+import { formatPercent } from "../../text/odds.ts";
+import { formatTime } from "../../text/time.ts";
 import type { ClosingVerdict } from "../../stores/draw-check.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { drawWords as words } from "../../strings/draws.ts";

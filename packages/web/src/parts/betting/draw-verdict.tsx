@@ -1,4 +1,4 @@
-import type { ShownVerdict } from "../../format/draw-verdict.ts";
+import type { ShownVerdict } from "../../virtual/draw-verdict.ts";
 
 const MARKS: Record<ShownVerdict["tone"], string> = { good: "✓", bad: "✗", open: "…" };
 

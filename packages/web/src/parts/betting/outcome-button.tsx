@@ -1,8 +1,8 @@
 import { breakUntil, fixtures, preferences, slip } from "../../client.ts";
-import { outcomeName } from "../../format/market-names.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { withShortNames } from "../../format/play.ts";
-import { hasWon } from "../../format/winners.ts";
+import { outcomeName } from "../../matches/market-names.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { withShortNames } from "../../matches/play.ts";
+import { hasWon } from "../../betting/winners.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
 import { strings } from "../../strings/first-load.ts";

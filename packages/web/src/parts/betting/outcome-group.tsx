@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { gameName } from "../../format/market-names.ts";
+import { gameName } from "../../matches/market-names.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/first-load.ts";
 import { OutcomeButton } from "./outcome-button.tsx";

@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import type { Answer } from "@quorumbook/client";
 import { commands } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { requestedLimits } from "../../format/limits-wanted.ts";
-import { parseMoney } from "../../format/money.ts";
+import { formText } from "../../input/form-text.ts";
+import { requestedLimits } from "../../input/limits-wanted.ts";
+import { parseMoney } from "../../text/money.ts";
 import { care } from "../../strings/care.ts";
 import { badAmountText, problemText, strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";

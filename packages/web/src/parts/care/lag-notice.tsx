@@ -1,5 +1,5 @@
 import { fixtures, rules, serverClock } from "../../client.ts";
-import { stageOf } from "../../format/play.ts";
+import { stageOf } from "../../matches/play.ts";
 import { lazyPage } from "../frame/lazy-page.tsx";
 
 const Notice = lazyPage(async () => {

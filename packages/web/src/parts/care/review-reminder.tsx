@@ -1,6 +1,6 @@
 import { limits } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTime } from "../../text/time.ts";
 import { router } from "../../routing.ts";
 import { care } from "../../strings/care.ts";
 import { confirmChoice, follow } from "./confirm-choice.ts";

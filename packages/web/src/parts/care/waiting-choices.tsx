@@ -1,7 +1,7 @@
 // What waits for the customer's own word, in a book with the rule `confirmLoosening`.
 import type { Limits } from "@quorumbook/client";
 import { commands, serverClock } from "../../client.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { care } from "../../strings/care.ts";
 import { confirmChoice, follow } from "./confirm-choice.ts";
 

@@ -2,8 +2,8 @@
 // Otherwise they are horizontal, with each name next to its bar.
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import { formatMoney } from "../../format/money.ts";
-import { shorten } from "../../format/shorten.ts";
+import { formatMoney } from "../../text/money.ts";
+import { shorten } from "../../text/shorten.ts";
 
 const HEIGHT = 240;
 const VALUE_LABEL_WIDTH = 84;

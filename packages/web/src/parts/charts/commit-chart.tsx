@@ -1,6 +1,6 @@
 import { useRef } from "preact/hooks";
 import { cluster } from "../../client.ts";
-import { formatCount, formatTenths } from "../../format/number.ts";
+import { formatCount, formatTenths } from "../../text/number.ts";
 import { strings } from "../../strings/staff.ts";
 import { useLines } from "./use-lines.ts";
 

@@ -1,6 +1,6 @@
 import { useRef } from "preact/hooks";
 import { demo } from "../../client.ts";
-import { formatTenths } from "../../format/number.ts";
+import { formatTenths } from "../../text/number.ts";
 import { strings } from "../../strings/staff.ts";
 import { useLines } from "./use-lines.ts";
 

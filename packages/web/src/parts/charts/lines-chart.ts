@@ -1,7 +1,7 @@
 // A line chart over time, loaded with the chart library.
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import { formatClock } from "../../format/time.ts";
+import { formatClock } from "../../text/time.ts";
 
 const HEIGHT = 180;
 const TIME_LABEL_WIDTH = 110;

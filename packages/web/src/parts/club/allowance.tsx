@@ -1,8 +1,8 @@
 import "../../styles/records.css";
 import { useState } from "preact/hooks";
 import { account, commands, intentions, notices, rules } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTime } from "../../text/time.ts";
 import { problemText } from "../../strings.ts";
 import { money } from "../../strings/money.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

@@ -2,9 +2,9 @@
 import "../../styles/club.css";
 import "../../styles/seasons.css";
 import type { Problem, RouteAnswer } from "@quorumbook/client";
-import { formatList } from "../../format/list.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatPoints } from "../../format/picks.ts";
+import { formatList } from "../../text/list.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatPoints } from "../../club/picks.ts";
 import { problemText, strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";

@@ -1,6 +1,6 @@
 import type { Rules } from "@quorumbook/client";
 import { commands, rules as knownRules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";

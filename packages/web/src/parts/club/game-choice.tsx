@@ -4,7 +4,7 @@ import { filledPointsGame } from "@quorumbook/betting-core/internal";
 import type { PointsGame } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, rules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Checkbox } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";

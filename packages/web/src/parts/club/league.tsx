@@ -1,7 +1,7 @@
 import type { Answer } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";

@@ -1,8 +1,8 @@
 import { useComputed } from "@preact/signals";
 import type { Fixture } from "@quorumbook/client";
 import { commands, games, serverClock } from "../../client.ts";
-import { pickName } from "../../format/market-names.ts";
-import { groupBy } from "../../format/match-day.ts";
+import { pickName } from "../../matches/market-names.ts";
+import { groupBy } from "../../matches/match-day.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";
 import { useAnswer } from "../controls/use-answer.ts";

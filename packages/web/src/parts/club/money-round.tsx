@@ -1,7 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import { useLayoutEffect } from "preact/hooks";
 import { bets, fixtures, games, multiples } from "../../client.ts";
-import { stageOf } from "../../format/play.ts";
+import { stageOf } from "../../matches/play.ts";
 import { club } from "../../strings/club.ts";
 import { namesOf, type Picked } from "../bets/leg.tsx";
 import { lastStart, shownInRound } from "../day/listing.ts";

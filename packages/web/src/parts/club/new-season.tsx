@@ -1,5 +1,5 @@
 import { commands, notices } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { counted } from "../../strings/counted.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";

@@ -1,7 +1,7 @@
 import type { RouteAnswer } from "@quorumbook/client";
 import { preferences } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatOdds } from "../../format/odds.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatOdds } from "../../text/odds.ts";
 import { club } from "../../strings/club.ts";
 import { Result } from "./club-parts.tsx";
 

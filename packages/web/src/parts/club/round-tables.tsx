@@ -1,7 +1,7 @@
 import type { RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, serverClock } from "../../client.ts";
-import { formatDay, formatRemaining } from "../../format/time.ts";
+import { formatDay, formatRemaining } from "../../text/time.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";
 import { words as inPoints } from "../../strings/round.ts";

@@ -10,8 +10,8 @@ import {
   serverClock,
   tabStorage,
 } from "../../client.ts";
-import { matchName, pathOf, pickName } from "../../format/market-names.ts";
-import { scoreOf } from "../../format/play.ts";
+import { matchName, pathOf, pickName } from "../../matches/market-names.ts";
+import { scoreOf } from "../../matches/play.ts";
 import { LastVisit, type Look } from "../../stores/last-visit.ts";
 import { strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";

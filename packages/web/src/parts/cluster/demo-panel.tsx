@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { demo, notices } from "../../client.ts";
-import { formatCount } from "../../format/number.ts";
+import { formatCount } from "../../text/number.ts";
 import type { DemoAction, DemoFigures, DemoNode } from "@quorumbook/client";
 import { strings } from "../../strings/staff.ts";
 import { LatencyChart } from "../charts/latency-chart.tsx";

@@ -1,5 +1,5 @@
 import { cluster, serverClock } from "../../client.ts";
-import { formatClock } from "../../format/time.ts";
+import { formatClock } from "../../text/time.ts";
 import type { Election } from "../../stores/cluster.ts";
 import { strings } from "../../strings/staff.ts";
 

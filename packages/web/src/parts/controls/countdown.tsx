@@ -1,5 +1,5 @@
 import { serverClock } from "../../client.ts";
-import { formatRemaining, formatTime } from "../../format/time.ts";
+import { formatRemaining, formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
 import type { LiveGame } from "../../stores/games.ts";
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { canVerify, commands, houseKey, wait } from "../../client.ts";
-import type { DrawValues } from "../../format/draw-claim.ts";
+import type { DrawValues } from "../../virtual/draw-claim.ts";
 import { checkClosing, type ClosingVerdict } from "../../stores/draw-check.ts";
 
 /** Whether the house signed the history that went into a draw; null during the check. */

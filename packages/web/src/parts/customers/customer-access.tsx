@@ -1,8 +1,8 @@
 import type { Role, RouteAnswer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, notices, session } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { formatTime } from "../../format/time.ts";
+import { formText } from "../../input/form-text.ts";
+import { formatTime } from "../../text/time.ts";
 import { may, rights } from "../../may.ts";
 import { owner } from "../../strings/owner.ts";
 import { strings } from "../../strings/staff.ts";

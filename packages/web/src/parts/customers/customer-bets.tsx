@@ -1,10 +1,10 @@
 // A single in a customer's story.
 import type { BetListing } from "@quorumbook/client";
 import { commands } from "../../client.ts";
-import { betSentence, cashOutSentence } from "../../format/bet-sentence.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { formatTimeExact } from "../../format/time.ts";
+import { betSentence, cashOutSentence } from "../../betting/bet-sentence.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { formatTimeExact } from "../../text/time.ts";
 import { strings } from "../../strings/staff.ts";
 import { DrawLink } from "../../virtual/draw-link.tsx";
 import { useScoreCorrections } from "../bets/use-score-corrections.ts";

@@ -1,9 +1,9 @@
 import type { Customer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { book, commands, notices, serverClock } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { specialCauseOf } from "../../format/statement-cause.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { specialCauseOf } from "../../betting/statement-cause.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings/staff.ts";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { useAnswer } from "../controls/use-answer.ts";

@@ -1,11 +1,11 @@
 // A multiple in a customer's story.
 import type { Multiple } from "@quorumbook/client";
 import { commands, notices } from "../../client.ts";
-import { cashOutSentence, multipleSentence } from "../../format/bet-sentence.ts";
-import { formatMoney } from "../../format/money.ts";
-import { multipleName } from "../../format/multiple-name.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { formatTimeExact } from "../../format/time.ts";
+import { cashOutSentence, multipleSentence } from "../../betting/bet-sentence.ts";
+import { formatMoney } from "../../text/money.ts";
+import { multipleName } from "../../betting/multiple-name.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { formatTimeExact } from "../../text/time.ts";
 import { strings } from "../../strings/staff.ts";
 import { useScoreCorrections } from "../bets/use-score-corrections.ts";
 import { Facts } from "../controls/facts.tsx";

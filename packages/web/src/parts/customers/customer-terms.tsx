@@ -1,9 +1,9 @@
 import type { Customer } from "@quorumbook/client";
 import { commands } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { editableMoney, formatMoney } from "../../format/money.ts";
-import { formatTime } from "../../format/time.ts";
-import { editablePercent, parseMoneyOrZero, parsePercent } from "../../format/typed-figures.ts";
+import { formText } from "../../input/form-text.ts";
+import { editableMoney, formatMoney } from "../../text/money.ts";
+import { formatTime } from "../../text/time.ts";
+import { editablePercent, parseMoneyOrZero, parsePercent } from "../../input/typed-figures.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Field } from "../controls/field.tsx";

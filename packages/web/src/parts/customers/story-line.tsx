@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings/staff.ts";
 
 /** The customer whose story is shown. */

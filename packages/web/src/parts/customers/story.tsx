@@ -1,10 +1,10 @@
 import type { Answer } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands } from "../../client.ts";
-import { paymentSentence, refusedSentence } from "../../format/bet-sentence.ts";
-import { formText } from "../../format/form-text.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatTime, formatTimeExact } from "../../format/time.ts";
+import { paymentSentence, refusedSentence } from "../../betting/bet-sentence.ts";
+import { formText } from "../../input/form-text.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTime, formatTimeExact } from "../../text/time.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { Segmented } from "../controls/segmented.tsx";

@@ -2,8 +2,8 @@
 import type { Customer, Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, rules } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { stakeLimit } from "../../format/stake-limit.ts";
+import { formatMoney } from "../../text/money.ts";
+import { stakeLimit } from "../../betting/stake-limit.ts";
 import { caller } from "../../strings/caller.ts";
 import { strings } from "../../strings/staff.ts";
 import { useAnswer } from "../controls/use-answer.ts";

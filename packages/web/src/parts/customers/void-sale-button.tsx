@@ -1,6 +1,6 @@
 import type { Bet } from "@quorumbook/client";
 import { commands, notices } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings/staff.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 

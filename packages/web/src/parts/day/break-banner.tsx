@@ -1,5 +1,5 @@
 import { breakUntil, serverClock } from "../../client.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings/first-load.ts";
 import { helpUrl } from "../frame/footer.tsx";
 import { Icon } from "../look/icon.tsx";

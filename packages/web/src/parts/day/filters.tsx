@@ -2,7 +2,7 @@
 import { SPORT } from "@quorumbook/betting-core/internal";
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { ANY_TIME, groupBy, type Line } from "../../format/match-day.ts";
+import { ANY_TIME, groupBy, type Line } from "../../matches/match-day.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../look/icon.tsx";
 import {

@@ -1,7 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import { fixtures } from "../../client.ts";
-import { bearerOf } from "../../format/crest.ts";
-import { shortNameOf, sportOf, stageOf } from "../../format/play.ts";
+import { bearerOf } from "../../colours/crest.ts";
+import { shortNameOf, sportOf, stageOf } from "../../matches/play.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";
 

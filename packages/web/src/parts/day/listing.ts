@@ -2,9 +2,9 @@
 import { computed, signal } from "@preact/signals";
 import type { Sport } from "@quorumbook/client";
 import { fixtures, games, offer, outline, serverClock } from "../../client.ts";
-import { ANY_TIME, dayOf, type Line, linesOf } from "../../format/match-day.ts";
-import { matchesWords } from "../../format/search.ts";
-import { formatDay, startOfDay } from "../../format/time.ts";
+import { ANY_TIME, dayOf, type Line, linesOf } from "../../matches/match-day.ts";
+import { matchesWords } from "../../input/search.ts";
+import { formatDay, startOfDay } from "../../text/time.ts";
 import { strings } from "../../strings/first-load.ts";
 import { marketsAtStake } from "./own-stakes.ts";
 

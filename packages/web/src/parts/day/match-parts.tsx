@@ -2,8 +2,8 @@
 import { useComputed } from "@preact/signals";
 import type { Fixture } from "@quorumbook/client";
 import { fixtures, serverClock } from "../../client.ts";
-import { bearerOf } from "../../format/crest.ts";
-import { awaitsResult } from "../../format/match-day.ts";
+import { bearerOf } from "../../colours/crest.ts";
+import { awaitsResult } from "../../matches/match-day.ts";
 import {
   FULL_TIME,
   isProvisional,
@@ -12,8 +12,8 @@ import {
   scoreOf,
   shortNameOf,
   stageOf,
-} from "../../format/play.ts";
-import { formatTimeOfDay } from "../../format/time.ts";
+} from "../../matches/play.ts";
+import { formatTimeOfDay } from "../../text/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";

@@ -1,6 +1,6 @@
-import { ANY_TIME, inOrder, type Line } from "../../format/match-day.ts";
-import { scoreOf, shortNameOf, sidesOf } from "../../format/play.ts";
-import { formatTimeOfDay } from "../../format/time.ts";
+import { ANY_TIME, inOrder, type Line } from "../../matches/match-day.ts";
+import { scoreOf, shortNameOf, sidesOf } from "../../matches/play.ts";
+import { formatTimeOfDay } from "../../text/time.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
 import { allLines, firstUnknownDay, listedLines } from "./listing.ts";

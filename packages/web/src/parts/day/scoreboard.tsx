@@ -1,9 +1,9 @@
 // The scoreboard: each side's colour, and the lines of a pitch.
 import type { Fixture } from "@quorumbook/client";
 import { Fragment } from "preact";
-import { bearerOf, deepColour } from "../../format/crest.ts";
-import { isProvisional, scoreOf, shortNameOf, stageOf } from "../../format/play.ts";
-import { formatTimeOfDay, startOfDay } from "../../format/time.ts";
+import { bearerOf, deepColour } from "../../colours/crest.ts";
+import { isProvisional, scoreOf, shortNameOf, stageOf } from "../../matches/play.ts";
+import { formatTimeOfDay, startOfDay } from "../../text/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";

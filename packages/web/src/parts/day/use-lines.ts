@@ -1,5 +1,5 @@
 import { outline } from "../../client.ts";
-import type { Line } from "../../format/match-day.ts";
+import type { Line } from "../../matches/match-day.ts";
 import { useReading } from "../controls/use-reading.ts";
 
 /** Reads the fixtures of these lines. @param needsMore the outline must reach further */

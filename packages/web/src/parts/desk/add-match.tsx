@@ -1,8 +1,8 @@
 import type { Answer, FixtureToImport, ImportItem } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, notices } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { parseOdds } from "../../format/typed-figures.ts";
+import { formText } from "../../input/form-text.ts";
+import { parseOdds } from "../../input/typed-figures.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { Checkbox, Field } from "../controls/field.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";

@@ -1,5 +1,5 @@
 import type { PreviewRow, Report } from "@quorumbook/sources";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings/staff.ts";
 import { Table } from "../controls/table.tsx";
 import { Trouble } from "../staff/trouble.tsx";

@@ -1,7 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import { games, serverClock } from "../../client.ts";
-import { isProvisional } from "../../format/play.ts";
-import { formatDay, formatTimeOfDay } from "../../format/time.ts";
+import { isProvisional } from "../../matches/play.ts";
+import { formatDay, formatTimeOfDay } from "../../text/time.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/staff.ts";
 

@@ -2,10 +2,10 @@
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { commands, games } from "../../client.ts";
-import { isPriceable, overround } from "../../format/desk-markets.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatOdds, formatPercent, stepOdds } from "../../format/odds.ts";
-import { parseOdds } from "../../format/typed-figures.ts";
+import { isPriceable, overround } from "../../trading/desk-markets.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatOdds, formatPercent, stepOdds } from "../../text/odds.ts";
+import { parseOdds } from "../../input/typed-figures.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { type Draft, PriceDrafts } from "../../stores/price-drafts.ts";
 import { problemText, strings } from "../../strings/staff.ts";

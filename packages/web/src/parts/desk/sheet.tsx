@@ -1,7 +1,7 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useMemo } from "preact/hooks";
 import { fixtures, games } from "../../client.ts";
-import { lineText, mainLine } from "../../format/desk-markets.ts";
+import { lineText, mainLine } from "../../trading/desk-markets.ts";
 import { strings } from "../../strings/staff.ts";
 import { Signed } from "../staff/panel.tsx";
 import { hasResult, hasStarted, MatchState } from "./match-state.tsx";

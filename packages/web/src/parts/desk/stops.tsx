@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { inParallel } from "../../api/in-parallel.ts";
 import { SafeStorage } from "../../api/storage.ts";
 import { commands, games, notices, preferences, session } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { StopAll, type Stopped, type Tally, takesBets } from "../../stores/stop-all.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

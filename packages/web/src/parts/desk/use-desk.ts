@@ -3,7 +3,7 @@ import { batch, computed } from "@preact/signals";
 import type { Answer, ExposedFixture, FixtureFilter } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
 import { book, commands, fixtures, serverClock } from "../../client.ts";
-import { startOfDay } from "../../format/time.ts";
+import { startOfDay } from "../../text/time.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { hasResult, hasStarted } from "./match-state.tsx";

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { rules } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { doors } from "../../strings/doors.ts";
 import { money } from "../../strings/money.ts";
 import { Icon } from "../look/icon.tsx";

@@ -2,7 +2,7 @@
 import type { Problem, Site } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { session } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { router } from "../../routing.ts";
 import { doors } from "../../strings/doors.ts";
 import { strings } from "../../strings.ts";

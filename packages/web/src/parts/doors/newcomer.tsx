@@ -1,6 +1,6 @@
 // What a new user enters, whether he has a password or comes from the OpenID provider.
 import type { Site } from "@quorumbook/client";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { doors } from "../../strings/doors.ts";
 import { strings } from "../../strings.ts";
 import { Field } from "../controls/field.tsx";

@@ -1,5 +1,5 @@
 import { cluster, streamState } from "../../client.ts";
-import { formatTimeOfDay } from "../../format/time.ts";
+import { formatTimeOfDay } from "../../text/time.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
 import { polling } from "../../sync.ts";

@@ -1,6 +1,6 @@
 import { account, isStranger, session } from "../../client.ts";
 import { isListReady } from "../../demonstration.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
 import { listPath } from "../club/has-rounds.ts";

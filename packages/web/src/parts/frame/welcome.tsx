@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { notices, rules } from "../../client.ts";
 import { isOpenDemo, joinAsGuest } from "../../demonstration.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { isPlayMoney, site } from "../../site.ts";
 import { strings } from "../../strings/first-load.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

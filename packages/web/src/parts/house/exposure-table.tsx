@@ -1,9 +1,9 @@
 import type { Exposure } from "@quorumbook/client";
-import { overround } from "../../format/desk-markets.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatImplied, formatPercent } from "../../format/odds.ts";
-import { isPool } from "../../format/strategy.ts";
-import { sureWinText } from "../../format/sure-win.ts";
+import { overround } from "../../trading/desk-markets.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatImplied, formatPercent } from "../../text/odds.ts";
+import { isPool } from "../../betting/strategy.ts";
+import { sureWinText } from "../../trading/sure-win.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/staff.ts";
 import { Bars } from "../charts/bars.tsx";

@@ -1,8 +1,8 @@
 import type { Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, games } from "../../client.ts";
-import { isUndecided } from "../../format/desk-markets.ts";
-import { formatMoney } from "../../format/money.ts";
+import { isUndecided } from "../../trading/desk-markets.ts";
+import { formatMoney } from "../../text/money.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/staff.ts";
 import { Segmented } from "../controls/segmented.tsx";

@@ -1,10 +1,10 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Rules } from "@quorumbook/client";
 import { commands, rules as knownRules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { readTerms } from "../../format/game-terms.ts";
-import { editableMoney, formatMoney } from "../../format/money.ts";
-import { editablePercent, parseMoneyOrZero, parsePercent } from "../../format/typed-figures.ts";
+import { formText } from "../../input/form-text.ts";
+import { readTerms } from "../../input/game-terms.ts";
+import { editableMoney, formatMoney } from "../../text/money.ts";
+import { editablePercent, parseMoneyOrZero, parsePercent } from "../../input/typed-figures.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice, Field } from "../controls/field.tsx";

@@ -1,6 +1,6 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules as knownRules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";

@@ -1,5 +1,5 @@
 import type { SettlePreview } from "@quorumbook/client";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings/staff.ts";
 import { Signed } from "../staff/panel.tsx";
 

@@ -1,8 +1,8 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules as knownRules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
-import { parseMoneyOrZero } from "../../format/typed-figures.ts";
+import { formText } from "../../input/form-text.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
+import { parseMoneyOrZero } from "../../input/typed-figures.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Field } from "../controls/field.tsx";

@@ -1,9 +1,9 @@
 import type { TakenBet } from "@quorumbook/client";
 import { games } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { multipleName } from "../../format/multiple-name.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { formatClock } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { multipleName } from "../../betting/multiple-name.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { formatClock } from "../../text/time.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { keyOf, type TakenMultiple } from "../../stores/ticker.ts";
 import { liveDesk } from "../../strings/live-desk.ts";

@@ -1,10 +1,10 @@
 import type { BetListing, TakenBet } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, games, notices } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { parseOdds } from "../../format/typed-figures.ts";
+import { formText } from "../../input/form-text.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { parseOdds } from "../../input/typed-figures.ts";
 import { strings } from "../../strings/staff.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { Facts } from "../controls/facts.tsx";

@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import { commands } from "../../client.ts";
-import { asPricing } from "../../format/game-terms.ts";
-import { formatMoney, parseMoney } from "../../format/money.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { type Change, type Outlook, outlookOf, type Position } from "../../format/what-if.ts";
+import { asPricing } from "../../input/game-terms.ts";
+import { formatMoney, parseMoney } from "../../text/money.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { type Change, type Outlook, outlookOf, type Position } from "../../trading/what-if.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { parseMoneyOrZero, parseOdds, parsePercent } from "../../format/typed-figures.ts";
+import { parseMoneyOrZero, parseOdds, parsePercent } from "../../input/typed-figures.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Signed } from "../staff/panel.tsx";

@@ -1,7 +1,7 @@
 import type { Approval } from "@quorumbook/client";
 import { http } from "../../client.ts";
-import { factsText } from "../../format/facts-text.ts";
-import { groupBy } from "../../format/match-day.ts";
+import { factsText } from "../../matches/facts-text.ts";
+import { groupBy } from "../../matches/match-day.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Pending } from "../staff/trouble.tsx";

@@ -2,7 +2,7 @@
 import { type Answer, type Approval, previewApproval, type VoidedBets } from "@quorumbook/client";
 import type { ComponentChild } from "preact";
 import { commands, http } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";
 import { MultiplesEffect } from "../house/multiples-effect.tsx";

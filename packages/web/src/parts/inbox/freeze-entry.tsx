@@ -1,5 +1,5 @@
 import { commands, notices } from "../../client.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { CustomerLink, GameLink, MatchLink } from "../staff/links.tsx";

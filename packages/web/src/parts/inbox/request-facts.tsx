@@ -1,11 +1,11 @@
 // What a request asks for, in the words of the desk.
 import type { Approval, Facts as MatchFacts } from "@quorumbook/client";
 import { commands, games } from "../../client.ts";
-import { factsText } from "../../format/facts-text.ts";
-import { fieldText } from "../../format/field-text.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { formatTime } from "../../format/time.ts";
+import { factsText } from "../../matches/facts-text.ts";
+import { fieldText } from "../../audit/field-text.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { formatTime } from "../../text/time.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";

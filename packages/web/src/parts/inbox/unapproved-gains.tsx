@@ -1,6 +1,6 @@
 import { commands } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTime } from "../../text/time.ts";
 import { inbox } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";
 import { CustomerLink, userName } from "../staff/links.tsx";

@@ -1,8 +1,8 @@
 import type { Fixture, NewLiveScore } from "@quorumbook/client";
 import { fixtures, serverClock } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { type Live, minuteOf } from "../../format/play.ts";
-import { parseScore } from "../../format/typed-figures.ts";
+import { formText } from "../../input/form-text.ts";
+import { type Live, minuteOf } from "../../matches/play.ts";
+import { parseScore } from "../../input/typed-figures.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { strings } from "../../strings/staff.ts";
 import { Choice, Field } from "../controls/field.tsx";

@@ -1,6 +1,6 @@
 import type { ExposedFixture } from "@quorumbook/client";
 import { book, commands } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";

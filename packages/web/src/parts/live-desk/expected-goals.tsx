@@ -1,7 +1,7 @@
 import { fitMatch, QUARTERS } from "@quorumbook/betting-core";
 import type { Fixture } from "@quorumbook/client";
 import { useMemo } from "preact/hooks";
-import { oddsToUnits } from "../../format/odds.ts";
+import { oddsToUnits } from "../../text/odds.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { FigureInput } from "./figure-input.tsx";
 import { runner, show } from "./runner.ts";

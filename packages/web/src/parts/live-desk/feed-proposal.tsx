@@ -1,7 +1,7 @@
 import type { Answer } from "@quorumbook/client";
 import { commands } from "../../client.ts";
-import { factsText } from "../../format/facts-text.ts";
-import { formatMoney } from "../../format/money.ts";
+import { factsText } from "../../matches/facts-text.ts";
+import { formatMoney } from "../../text/money.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
 import { useSubmit } from "../controls/use-submit.ts";
 import { Pending, Trouble } from "../staff/trouble.tsx";

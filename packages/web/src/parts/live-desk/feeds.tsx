@@ -1,6 +1,6 @@
 import { serverClock } from "../../client.ts";
-import { formatCount } from "../../format/number.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatCount } from "../../text/number.ts";
+import { formatTime } from "../../text/time.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";

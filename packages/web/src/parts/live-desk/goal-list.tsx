@@ -1,7 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import { commands, serverClock } from "../../client.ts";
-import { type LateSpan, lateSpanOf, type ReportedGoal } from "../../format/late-span.ts";
-import { formatClock } from "../../format/time.ts";
+import { type LateSpan, lateSpanOf, type ReportedGoal } from "../../trading/late-span.ts";
+import { formatClock } from "../../text/time.ts";
 import { liveDesk } from "../../strings/live-desk.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";

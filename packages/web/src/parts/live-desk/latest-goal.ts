@@ -1,7 +1,7 @@
 // The goal that the desk has to deal with now, and the bets that may have known of it.
 import { computed } from "@preact/signals";
 import { fixtures, games, serverClock, ticker } from "../../client.ts";
-import { LATE_MS, lateSpanOf } from "../../format/late-span.ts";
+import { LATE_MS, lateSpanOf } from "../../trading/late-span.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 
 /** Prices that a trader sets by hand can take this long. */

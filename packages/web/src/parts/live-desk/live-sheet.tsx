@@ -1,8 +1,8 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useMemo } from "preact/hooks";
 import { fixtures, serverClock } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { sidesOf } from "../../format/play.ts";
+import { formatMoney } from "../../text/money.ts";
+import { sidesOf } from "../../matches/play.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { hasResult, marketsOf } from "../desk/match-state.tsx";
 import { changeMatches } from "../desk/stops.tsx";

@@ -1,7 +1,7 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, notices } from "../../client.ts";
-import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { problemText } from "../../strings/staff.ts";
 import { FigureInput } from "./figure-input.tsx";

@@ -2,7 +2,7 @@ import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { rules } from "../../client.ts";
-import { sportOf } from "../../format/play.ts";
+import { sportOf } from "../../matches/play.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { runner, show } from "./runner.ts";
 

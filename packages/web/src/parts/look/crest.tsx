@@ -1,4 +1,4 @@
-import { type Bearer, crestOf } from "../../format/crest.ts";
+import { type Bearer, crestOf } from "../../colours/crest.ts";
 
 /** A club's shield; or a disc, for a person or a runner with its number. */
 export function Crest({

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { Form } from "@quorumbook/client";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
 import { Crest } from "../look/crest.tsx";
 

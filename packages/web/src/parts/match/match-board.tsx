@@ -1,9 +1,9 @@
 import type { Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { games, serverClock } from "../../client.ts";
-import { bearerOf } from "../../format/crest.ts";
-import { FULL_TIME, minuteOf, sidesOf, sportOf, stageOf } from "../../format/play.ts";
-import { formatRemaining, formatTime } from "../../format/time.ts";
+import { bearerOf } from "../../colours/crest.ts";
+import { FULL_TIME, minuteOf, sidesOf, sportOf, stageOf } from "../../matches/play.ts";
+import { formatRemaining, formatTime } from "../../text/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { isOnOffer } from "../../stores/games.ts";
 import { router } from "../../routing.ts";

@@ -5,12 +5,12 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { throttleReads } from "../../api/throttle-reads.ts";
 import { whenOk } from "../../api/when-ok.ts";
 import { commands, fixtures, games, preferences, wait } from "../../client.ts";
-import { chancePath } from "../../format/chance-path.ts";
-import { favouritesOf } from "../../format/favourites.ts";
-import { outcomeName } from "../../format/market-names.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { withShortNames } from "../../format/play.ts";
-import { formatTime, formatTimeExact } from "../../format/time.ts";
+import { chancePath } from "../../matches/chance-path.ts";
+import { favouritesOf } from "../../matches/favourites.ts";
+import { outcomeName } from "../../matches/market-names.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { withShortNames } from "../../matches/play.ts";
+import { formatTime, formatTimeExact } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
 
 /** More lines would be hard to tell apart. The table has all outcomes. */

@@ -1,6 +1,6 @@
 import type { Fixture } from "@quorumbook/client";
 import { games } from "../../client.ts";
-import { marketName } from "../../format/market-names.ts";
+import { marketName } from "../../matches/market-names.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus } from "../betting/outcome-group.tsx";

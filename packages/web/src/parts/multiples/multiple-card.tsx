@@ -1,7 +1,7 @@
 import type { Multiple } from "@quorumbook/client";
 import { commands, games, multipleCashOuts } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { multipleName } from "../../format/multiple-name.ts";
+import { formatMoney } from "../../text/money.ts";
+import { multipleName } from "../../betting/multiple-name.ts";
 import { strings } from "../../strings.ts";
 import { Paid, StatusMark, termsText } from "../bets/bet-card.tsx";
 import { CashOut } from "../bets/cash-out.tsx";

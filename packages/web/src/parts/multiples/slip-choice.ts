@@ -1,8 +1,8 @@
 // The kind of bet that the slip makes of its picks. Nothing but singles is chosen beforehand.
 import { computed, effect, signal } from "@preact/signals";
 import { fixtures, games, slip, tabStorage } from "../../client.ts";
-import { groupBy } from "../../format/match-day.ts";
-import { SYSTEM_LEGS_MAX, SYSTEM_LEGS_MIN, systemsOf } from "../../format/systems.ts";
+import { groupBy } from "../../matches/match-day.ts";
+import { SYSTEM_LEGS_MAX, SYSTEM_LEGS_MIN, systemsOf } from "../../betting/systems.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { type CheckedPick, checkedPicks } from "../slip/checked-picks.ts";
 

@@ -1,9 +1,9 @@
 // What the slip adds for multiples: the kinds of bet, the systems, each-way, and the head of a builder.
 import { linesOf } from "@quorumbook/betting-core";
 import { offer, preferences } from "../../client.ts";
-import { matchName } from "../../format/market-names.ts";
-import { foldsName } from "../../format/multiple-name.ts";
-import { formatOdds } from "../../format/odds.ts";
+import { matchName } from "../../matches/market-names.ts";
+import { foldsName } from "../../betting/multiple-name.ts";
+import { formatOdds } from "../../text/odds.ts";
 import { strings } from "../../strings.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import { useReading } from "../controls/use-reading.ts";

@@ -1,7 +1,7 @@
 import type { Answer } from "@quorumbook/client";
 import { type ClubNews, news } from "../../api/news.ts";
 import { notices } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Choice } from "../controls/field.tsx";

@@ -1,8 +1,8 @@
 import type { Answer, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, notices, rules, serverClock } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { type Chance, questionOdds } from "../../format/question-odds.ts";
+import { formText } from "../../input/form-text.ts";
+import { type Chance, questionOdds } from "../../club/question-odds.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { problemText } from "../../strings/staff.ts";
 import { Choice, Field } from "../controls/field.tsx";

@@ -1,7 +1,7 @@
 import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { serverClock } from "../../client.ts";
-import { sportOf } from "../../format/play.ts";
+import { sportOf } from "../../matches/play.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSubmit } from "../controls/use-submit.ts";

@@ -1,6 +1,6 @@
 import type { Fixture } from "@quorumbook/client";
 import { commands, notices, serverClock } from "../../client.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";

@@ -1,6 +1,6 @@
 import type { Facts, Fixture, RouteAnswer } from "@quorumbook/client";
 import { commands } from "../../client.ts";
-import { formatList } from "../../format/list.ts";
+import { formatList } from "../../text/list.ts";
 import { overdueWords } from "../../strings/overdue.ts";
 import { memberName } from "../club/member-name.ts";
 import { useClubChanges } from "../club/use-club-changes.ts";

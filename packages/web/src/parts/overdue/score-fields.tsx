@@ -2,10 +2,10 @@ import "../../styles/score-form.css";
 import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Facts, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { sportOf } from "../../format/play.ts";
-import { formatTime } from "../../format/time.ts";
-import { formText } from "../../format/form-text.ts";
-import { namedWinner } from "../../format/typed-facts.ts";
+import { sportOf } from "../../matches/play.ts";
+import { formatTime } from "../../text/time.ts";
+import { formText } from "../../input/form-text.ts";
+import { namedWinner } from "../../input/typed-facts.ts";
 import { overdueWords as words } from "../../strings/overdue.ts";
 import { Crest } from "../look/crest.tsx";
 

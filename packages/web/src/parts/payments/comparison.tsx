@@ -1,5 +1,5 @@
 import type { RouteAnswer } from "@quorumbook/client";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { Table } from "../controls/table.tsx";
 import { CustomerLink } from "../staff/links.tsx";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { Payment } from "@quorumbook/client";
 import { limits, moveMoney, notices, paymentChanges } from "../../client.ts";
-import { formatMoney, parseMoney } from "../../format/money.ts";
+import { formatMoney, parseMoney } from "../../text/money.ts";
 import { money } from "../../strings/money.ts";
 import { badAmountText, problemText, strings } from "../../strings.ts";
 import { FirstLimit } from "../care/first-limit.tsx";

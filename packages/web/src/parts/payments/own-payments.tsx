@@ -2,8 +2,8 @@ import type { Payment } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../../api/read-pages.ts";
 import { commands, notices, paymentChanges, refreshes, rules } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatTimeExact } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTimeExact } from "../../text/time.ts";
 
 import { problemText, strings } from "../../strings.ts";
 import { money } from "../../strings/money.ts";

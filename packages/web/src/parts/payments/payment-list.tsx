@@ -1,8 +1,8 @@
 import type { Payment } from "@quorumbook/client";
 import { commands, paymentChanges, refreshes } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
-import { formatTimeExact } from "../../format/time.ts";
+import { formText } from "../../input/form-text.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
+import { formatTimeExact } from "../../text/time.ts";
 import { may } from "../../may.ts";
 import { cashier as words } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";

@@ -1,7 +1,7 @@
 import type { Rules } from "@quorumbook/client";
 import { commands, rules as knownRules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
+import { formText } from "../../input/form-text.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { site } from "../../site.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";

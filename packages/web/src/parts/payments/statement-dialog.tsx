@@ -1,8 +1,8 @@
 import type { Answer, RouteRequest } from "@quorumbook/client";
 import { useMemo, useState } from "preact/hooks";
 import { commands } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { formatTimeExact } from "../../format/time.ts";
+import { formText } from "../../input/form-text.ts";
+import { formatTimeExact } from "../../text/time.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { ColumnChoices } from "../controls/column-choices.tsx";

@@ -1,6 +1,6 @@
 import type { BreakView } from "@quorumbook/betting-core";
 import { commands } from "../../client.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatTime } from "../../text/time.ts";
 import { persons as words } from "../../strings/persons.ts";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";

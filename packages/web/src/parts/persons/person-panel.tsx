@@ -1,8 +1,8 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { commands, rules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatTime } from "../../format/time.ts";
+import { formText } from "../../input/form-text.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatTime } from "../../text/time.ts";
 import { may } from "../../may.ts";
 import { persons as words } from "../../strings/persons.ts";
 import { strings } from "../../strings/staff.ts";

@@ -1,7 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
-import { groupBy } from "../../format/match-day.ts";
-import { startOfDay } from "../../format/time.ts";
+import { groupBy } from "../../matches/match-day.ts";
+import { startOfDay } from "../../text/time.ts";
 import { dayName } from "../day/listing.ts";
 
 /** A round's matches under the names of their days. @param columns the names above the buttons */

@@ -1,5 +1,5 @@
 // A table as a picture for a chat. The browser draws it, so a private club's names reach nobody else.
-import { crestOf } from "../../format/crest.ts";
+import { crestOf } from "../../colours/crest.ts";
 
 interface Table {
   readonly club: string;

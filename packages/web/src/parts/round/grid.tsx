@@ -1,7 +1,7 @@
 import type { PicksGrid, RoundMatch } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands } from "../../client.ts";
-import { formatPoints, hasBegun, isDuel, sideCode } from "../../format/picks.ts";
+import { formatPoints, hasBegun, isDuel, sideCode } from "../../club/picks.ts";
 import { strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";

@@ -1,7 +1,7 @@
 import type { RoundMatch } from "@quorumbook/client";
-import { changedPick, formatPoints, isDuel, pickSign } from "../../format/picks.ts";
-import { shortNameOf } from "../../format/play.ts";
-import { formatTime } from "../../format/time.ts";
+import { changedPick, formatPoints, isDuel, pickSign } from "../../club/picks.ts";
+import { shortNameOf } from "../../matches/play.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
 import { words } from "../../strings/round.ts";
 import { moveFocus } from "../betting/outcome-group.tsx";

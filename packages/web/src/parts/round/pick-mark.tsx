@@ -1,5 +1,5 @@
 import type { RoundMatch } from "@quorumbook/client";
-import { formatPoints, pickSign, sideCode } from "../../format/picks.ts";
+import { formatPoints, pickSign, sideCode } from "../../club/picks.ts";
 import { words } from "../../strings/round.ts";
 
 /** A pick on a closed match. It is filled when it has won points, and dashed while the live score gives it some. */

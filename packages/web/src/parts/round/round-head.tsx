@@ -1,6 +1,6 @@
 import type { PointsRound, RoundMatch, RoundSheet } from "@quorumbook/client";
-import { isPicked } from "../../format/picks.ts";
-import { formatTime } from "../../format/time.ts";
+import { isPicked } from "../../club/picks.ts";
+import { formatTime } from "../../text/time.ts";
 import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";
 import { roundName } from "../club/club-parts.tsx";

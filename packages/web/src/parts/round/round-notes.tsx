@@ -2,7 +2,7 @@
 import type { RoundMatch, RoundSheet } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
 import { commands } from "../../client.ts";
-import { hasBegun, isInEffect, isPicked } from "../../format/picks.ts";
+import { hasBegun, isInEffect, isPicked } from "../../club/picks.ts";
 import type { Tap } from "../../stores/pick-outbox.ts";
 import { problemText } from "../../strings.ts";
 import { club } from "../../strings/club.ts";

@@ -1,7 +1,7 @@
 import type { RoundMatch } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { changedPick } from "../../format/picks.ts";
-import { sportOf } from "../../format/play.ts";
+import { changedPick } from "../../club/picks.ts";
+import { sportOf } from "../../matches/play.ts";
 import { words } from "../../strings/round.ts";
 import { save } from "./outbox.ts";
 

@@ -1,7 +1,7 @@
 // Each pick of the slip with its market as it is now.
 import { computed } from "@preact/signals";
 import { games, preferences, slip } from "../../client.ts";
-import { stakeMovesOdds } from "../../format/strategy.ts";
+import { stakeMovesOdds } from "../../betting/strategy.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId, oddsOnOffer, oddsToAgree, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings/first-load.ts";

@@ -1,6 +1,6 @@
 import { preferences } from "../../client.ts";
-import { outcomeName } from "../../format/market-names.ts";
-import { formatOdds } from "../../format/odds.ts";
+import { outcomeName } from "../../matches/market-names.ts";
+import { formatOdds } from "../../text/odds.ts";
 import { strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
 import { legOdds } from "../multiples/multiple-plan.ts";

@@ -1,5 +1,5 @@
 // What the slip would place, whatever the kind of bet. The page checks it to avoid a refusal; the book still decides.
-import type { StakeLimit } from "../../format/stake-limit.ts";
+import type { StakeLimit } from "../../betting/stake-limit.ts";
 
 export interface Plan {
   /** The number of bets. Each costs the stake. */

@@ -1,8 +1,8 @@
 // Each pick becomes a bet of its own, with its own key.
 import { account, breakUntil, limits, rules, slip } from "../../client.ts";
-import { potentialReturn } from "../../format/potential-return.ts";
-import { stakeLimit } from "../../format/stake-limit.ts";
-import { isPool, stakeMovesOdds } from "../../format/strategy.ts";
+import { potentialReturn } from "../../betting/potential-return.ts";
+import { stakeLimit } from "../../betting/stake-limit.ts";
+import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import { strings } from "../../strings.ts";
 import { placeEntry } from "../../sync-own.ts";
 import type { CheckedPick } from "./checked-picks.ts";

@@ -1,7 +1,7 @@
 import { preferences, serverClock } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { multipleName } from "../../format/multiple-name.ts";
-import { formatOdds } from "../../format/odds.ts";
+import { formatMoney } from "../../text/money.ts";
+import { multipleName } from "../../betting/multiple-name.ts";
+import { formatOdds } from "../../text/odds.ts";
 import type { EntryState } from "../../stores/slip.ts";
 import { problemText, strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";

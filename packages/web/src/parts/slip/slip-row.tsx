@@ -1,13 +1,13 @@
 import type { Bet, Fixture, Multiple } from "@quorumbook/client";
 import { fixtures, games, offer, preferences, refreshes, slip } from "../../client.ts";
-import { marketName, matchName, outcomeName, pickName } from "../../format/market-names.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { sidesOf, stageOf } from "../../format/play.ts";
+import { marketName, matchName, outcomeName, pickName } from "../../matches/market-names.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { sidesOf, stageOf } from "../../matches/play.ts";
 import { entryId, isInFlight, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { liveText } from "../day/match-parts.tsx";
-import { bearerOf } from "../../format/crest.ts";
+import { bearerOf } from "../../colours/crest.ts";
 import { Crest } from "../look/crest.tsx";
 import { Icon } from "../look/icon.tsx";
 import type { CheckedPick } from "./checked-picks.ts";

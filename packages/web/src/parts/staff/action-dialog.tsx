@@ -2,7 +2,7 @@ import { SINCE } from "@quorumbook/betting-core/internal";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { rules } from "../../client.ts";
-import { formText } from "../../format/form-text.ts";
+import { formText } from "../../input/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { DialogButton } from "../controls/dialog-button.tsx";

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { formatMoney } from "../../format/money.ts";
+import { formatMoney } from "../../text/money.ts";
 import { useTitle } from "../controls/use-title.ts";
 
 interface Titled {

@@ -3,7 +3,7 @@ import "../../styles/strip.css";
 import type { DemoState } from "@quorumbook/client";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { demo, notices, serverClock } from "../../client.ts";
-import { formatCount } from "../../format/number.ts";
+import { formatCount } from "../../text/number.ts";
 import { isStuck, type LogPicture, nextPicture } from "../../stores/log-picture.ts";
 import { strings } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";

@@ -1,10 +1,10 @@
 // One customer's betting, as a trader may see it.
 import type { RouteAnswer } from "@quorumbook/client";
 import { commands } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatCount, formatTenths } from "../../format/number.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatCount, formatTenths } from "../../text/number.ts";
+import { formatOdds } from "../../text/odds.ts";
+import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings/staff.ts";
 import { winners as words } from "../../strings/winners.ts";
 import { Table } from "../controls/table.tsx";

@@ -1,6 +1,6 @@
 import { commands } from "../../client.ts";
-import { formatMoney } from "../../format/money.ts";
-import { formatCount, formatTenths } from "../../format/number.ts";
+import { formatMoney } from "../../text/money.ts";
+import { formatCount, formatTenths } from "../../text/number.ts";
 import { winners as words } from "../../strings/winners.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";

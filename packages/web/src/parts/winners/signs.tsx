@@ -1,7 +1,7 @@
 // What the ranking and a customer's betting both show.
 import type { RouteAnswer } from "@quorumbook/client";
-import { formatPercent } from "../../format/odds.ts";
-import { formatTime } from "../../format/time.ts";
+import { formatPercent } from "../../text/odds.ts";
+import { formatTime } from "../../text/time.ts";
 import { winners as words } from "../../strings/winners.ts";
 import { userName, winnerPath } from "../staff/links.tsx";
 

@@ -1,0 +1,287 @@
+import { randomBytes } from "node:crypto";
+import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { makeFolderSync, renameFileSync, syncFolderSync } from "@quorumbook/raft-store/platform";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { releaseLock, takeLock } from "./folder-lock.ts";
+import { isSystemError } from "../processes/process-identity.ts";
+
+/** The file that marks a data folder and describes its system. */
+export interface Marker {
+  /**
+   * Release 0.2.0 reads only format 1, and starts the first nodes in whatever folders it finds. Empty ones would elect a
+   * second leader. So a folder has format 2 once it has joined a cluster, or a node was rebuilt or removed.
+   */
+  readonly format: 1 | 2;
+  readonly clusterId: string;
+  /** Shared by the nodes' Raft transports. */
+  readonly clusterSecret: string;
+  /** Size of the initial membership; it is in the log, so it cannot change by an environment variable. */
+  readonly nodes: number;
+  /** How many nodes have joined since; they have the numbers after the first ones. */
+  readonly joined?: number;
+  /** How often each of these nodes was rebuilt from the others. */
+  readonly rebuilt?: Readonly<Record<string, number>>;
+  /** A node whose rebuilding has begun, with the id that it had, so that a later start can finish it. */
+  readonly rebuilding?:
+    | { readonly name: string; readonly oldId: string; readonly votes: boolean }
+    | undefined;
+  /** The nodes that have left the cluster. */
+  readonly removed?: readonly string[];
+  /** The log engine, unless it is raft-store. */
+  readonly log?: LogEngine;
+  /** Whether the first admin was created. */
+  readonly adminMade: boolean;
+  /** Whether `restore --trial` has filled the folder. */
+  readonly isTrial?: boolean;
+  /** Set until the folder is emptied for new data, so that an interrupted emptying is finished by the next start. */
+  readonly emptying?: boolean;
+}
+
+/** raft-store, NATS servers that this system starts, or external NATS servers. */
+export type LogEngine = "raft-store" | "nats" | "other-nats";
+
+const MARKER = "quorumbook.json";
+/** `join` writes this empty file first, and deletes it once the folder has its marker. */
+const JOINING = "join.unfinished";
+/** After a rotation, the nodes read their secrets from this file. */
+export const SECRETS_FILE = "secrets.json";
+/** Only a system that was restored or rotated has it. Others make the key of their secret. */
+export const RECEIPT_KEY_FILE = "receipts.key";
+/** Everything that a system puts into its data folder. `--fresh` deletes these names and no others. */
+const OWN_ENTRIES =
+  /^(node[1-9](\.aside-[\dTZ-]+)?|nats[1-9]|auth|machine|held|gateway|logs|cluster\.json|control\.token|receipts\.key|secrets\.json)$/;
+
+/** One system's data folder, held by this process until `release`. */
+export class DataFolder {
+  readonly path: string;
+  #marker: Marker;
+
+  private constructor(path: string, marker: Marker) {
+    this.path = path;
+    this.#marker = marker;
+  }
+
+  /**
+   * Locks the folder, and creates it if needed. Old data stay until `begin`, because the start can still fail.
+   *
+   * @throws CommandError when another system runs on it, when it holds something else, or another number of nodes
+   */
+  static open(
+    path: string,
+    options: { nodes: number | undefined; nodesDefault: number; log: LogEngine; fresh: boolean },
+  ): DataFolder {
+    makeFolder(path);
+    takeLock(path);
+    try {
+      const found = readMarker(path);
+      if (hasUnfinishedJoin(path)) throw unfinishedJoin(path);
+      if (found === undefined) refuseForeignData(path);
+      const fresh = options.fresh || found?.emptying === true;
+      if (found !== undefined && !fresh) {
+        refuseOtherSize(path, found, options.nodes);
+        refuseOtherLog(path, found, options.log);
+        return new DataFolder(path, found);
+      }
+      return new DataFolder(path, {
+        format: 1,
+        clusterId: `quorumbook-${randomBytes(6).toString("hex")}`,
+        clusterSecret: randomBytes(32).toString("base64url"),
+        nodes: options.nodes ?? options.nodesDefault,
+        ...(options.log !== "raft-store" && { log: options.log }),
+        adminMade: false,
+        emptying: true,
+      });
+    } catch (error) {
+      releaseLock(path);
+      throw error;
+    }
+  }
+
+  get marker(): Marker {
+    return this.#marker;
+  }
+
+  /** Deletes the old data if the system starts fresh. */
+  begin(): void {
+    const { emptying, ...marker } = this.#marker;
+    if (emptying !== true) return;
+    writeMarker(this.path, this.#marker);
+    for (const name of readdirSync(this.path)) {
+      if (OWN_ENTRIES.test(name)) rmSync(join(this.path, name), { recursive: true, force: true });
+    }
+    this.#marker = marker;
+    writeMarker(this.path, marker);
+  }
+
+  /** Takes what a restore has put into the folder as the data of a new system. */
+  adopt(adminMade: boolean, isTrial = false): void {
+    this.#marker = { ...this.#marker, emptying: false, adminMade, ...(isTrial && { isTrial }) };
+    writeMarker(this.path, this.#marker);
+  }
+
+  remember(
+    change: Partial<Pick<Marker, "joined" | "rebuilt" | "rebuilding" | "removed" | "clusterSecret">>,
+  ): void {
+    const changed = { ...this.#marker, ...change };
+    const hasLostMember = (changed.rebuilding ?? changed.rebuilt ?? changed.removed) !== undefined;
+    const marker: Marker = { ...changed, format: hasLostMember ? 2 : changed.format };
+    writeMarker(this.path, marker);
+    this.#marker = marker;
+  }
+
+  /** Moves a node's files out of its way, and leaves it an empty folder. Returns where they are, if it had any. */
+  setAside(name: string): string | undefined {
+    const folder = join(this.path, name);
+    const hasFiles = existsSync(folder) && readdirSync(folder).length > 0;
+    const aside = `${folder}.aside-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`;
+    if (hasFiles) renameFileSync(folder, aside);
+    makeFolderSync(folder);
+    syncFolderSync(this.path);
+    return hasFiles ? aside : undefined;
+  }
+
+  rememberAdminMade(): void {
+    if (this.#marker.adminMade) return;
+    this.#marker = { ...this.#marker, adminMade: true };
+    writeMarker(this.path, this.#marker);
+  }
+
+  /** Takes the folder again after `release`. */
+  lock(): void {
+    takeLock(this.path);
+  }
+
+  release(): void {
+    releaseLock(this.path);
+  }
+}
+
+export function isClusterFolder(path: string): boolean {
+  return existsSync(join(path, "machine", "machine.json"));
+}
+
+export function isTrialFolder(path: string): boolean {
+  return readMarker(path)?.isTrial === true;
+}
+
+/** A node keeps the mark that has ended its book in this file, before it is ready. */
+export function hasEndedBook(path: string): boolean {
+  return readdirSync(path).some((name) => name.startsWith("node") && existsSync(join(path, name, "ended")));
+}
+
+/** From now on, no book is begun in the folder. It would be unrelated to the cluster, and take bets in its place. */
+export function markJoining(path: string): void {
+  writeFileSync(join(path, JOINING), "", { mode: 0o600, flush: true });
+  syncFolderSync(path);
+}
+
+export function hasUnfinishedJoin(path: string): boolean {
+  return existsSync(join(path, JOINING)) && !existsSync(join(path, MARKER));
+}
+
+function unfinishedJoin(path: string): CommandError {
+  return new CommandError(
+    `this machine has not finished joining a cluster, so no book is begun in ${path}\n` +
+      `  Print a new token on a member with ${typedCommand("join-token")}, and give it to ${typedCommand("join")} here\n` +
+      "  For a book of its own, empty that folder",
+    exitCodes.config,
+  );
+}
+
+/** Marks the folder of a machine that has joined a cluster. The book has an admin already. */
+export function markJoined(
+  path: string,
+  { clusterId, clusterSecret }: Pick<Marker, "clusterId" | "clusterSecret">,
+): void {
+  writeMarker(path, { format: 2, clusterId, clusterSecret, nodes: 1, adminMade: true });
+  rmSync(join(path, JOINING), { force: true });
+}
+
+function makeFolder(path: string): void {
+  try {
+    makeFolderSync(path);
+    readdirSync(path);
+  } catch (error) {
+    if (!isSystemError(error, "EEXIST", "ENOTDIR", "EACCES", "EPERM", "EROFS", "ENOENT")) throw error;
+    throw new CommandError(
+      `QUORUMBOOK_DATA is ${path}, which cannot be used as a folder: ${error.message}`,
+      exitCodes.config,
+      {
+        cause: error,
+      },
+    );
+  }
+}
+
+function refuseForeignData(path: string): void {
+  const conflicting = readdirSync(path).filter((name) => OWN_ENTRIES.test(name));
+  if (conflicting.length === 0) return;
+  throw new CommandError(
+    `${path} has ${conflicting.join(", ")} but no ${MARKER}: it is not a data folder of Quorumbook, ` +
+      "so it was left unchanged; choose another with QUORUMBOOK_DATA",
+    exitCodes.config,
+  );
+}
+
+function refuseOtherSize(path: string, marker: Marker, nodes: number | undefined): void {
+  const present = marker.nodes + (marker.joined ?? 0) - (marker.removed?.length ?? 0);
+  if (nodes === undefined || nodes === marker.nodes || nodes === present) return;
+  throw new CommandError(
+    `QUORUMBOOK_NODES is ${nodes}, but the book in ${path} was created with ${marker.nodes} nodes; ` +
+      "leave the variable unset, choose another QUORUMBOOK_DATA, or delete the data with --fresh",
+    exitCodes.config,
+  );
+}
+
+function refuseOtherLog(path: string, { log = "raft-store" }: Marker, wanted: LogEngine): void {
+  if (log === wanted) return;
+  const names: Record<LogEngine, string> = {
+    "raft-store": "raft-store (neither --nats nor QUORUMBOOK_LOG)",
+    nats: "NATS servers of its own (--nats)",
+    "other-nats": "external NATS servers (QUORUMBOOK_LOG)",
+  };
+  throw new CommandError(
+    `the book in ${path} is on ${names[log]}, but this start asks for ${names[wanted]}; ` +
+      "choose another QUORUMBOOK_DATA, or delete the data with --fresh",
+    exitCodes.config,
+  );
+}
+
+export function readMarker(path: string): Marker | undefined {
+  const file = join(path, MARKER);
+  if (!existsSync(file)) return undefined;
+  const text = readFileSync(file, "utf8");
+  let marker: Partial<Marker> | null;
+  try {
+    marker = JSON.parse(text) as Partial<Marker> | null;
+  } catch {
+    // The parser's message would quote the file, which holds the cluster's secret.
+    throw new CommandError(
+      `${file} is damaged: it is not JSON. Nothing was changed. Mend it, or restore a backup: see docs/operate/recovery.md`,
+      exitCodes.damaged,
+    );
+  }
+  if (marker?.format === 1 || marker?.format === 2) return marker as Marker;
+  throw new CommandError(`${file} has an unknown format; use the release that created it`, exitCodes.config);
+}
+
+function writeMarker(path: string, marker: Marker): void {
+  writeFileDurably(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
+}
+
+/** Replaces a file atomically. Only its owner can read it. */
+export function writeFileAtomically(file: string, content: string | Uint8Array, flush = false): void {
+  const draft = `${file}.${process.pid}`;
+  writeFileSync(draft, content, { mode: 0o600, flush });
+  chmodSync(draft, 0o600);
+  renameFileSync(draft, file);
+}
+
+/** As `writeFileAtomically`, for a file that must outlive a power cut. An old marker could tell a start to delete the book. */
+export function writeFileDurably(file: string, content: string | Uint8Array): void {
+  writeFileAtomically(file, content, true);
+  syncFolderSync(dirname(file));
+}

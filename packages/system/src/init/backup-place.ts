@@ -1,0 +1,86 @@
+// A book of one node cannot be rebuilt from others. So `init` and `cluster shrink` ask where its backup goes.
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join, resolve, sep } from "node:path";
+import { ConfigError, createBackupKey } from "@quorumbook/server-kit";
+import { CommandError } from "../lib/command-error.ts";
+import { writeFileDurably } from "../data-folder/data-folder.ts";
+import { envLine } from "../config/env-file.ts";
+import { readDataDir } from "../config/settings.ts";
+
+export const BACKUP_QUESTION =
+  "Where does the backup go: a folder on another disk, s3://bucket/prefix, or none?";
+export const BACKUP_FORM = "none, a folder, or s3://bucket/prefix";
+export const NO_BACKUP =
+  "Warning: this book has one node and no backup. If its disk fails, every bet is lost. docs/operate/recovery.md sets one up.";
+
+const KEY_FILE = "backup.key";
+
+/** Returns the place as it is stored, "" for none, or undefined if it does not have the form. */
+export function readBackupPlace(typed: string): string | undefined {
+  if (/^(?:none|no|-|)$/i.test(typed)) return "";
+  if (/^[a-z][\w+.-]+:/i.test(typed))
+    return /^(?:s3:\/\/[^/@\s]+(?:[/?]\S*)?|file:\/\/\/.+)$/.exec(typed)?.[0];
+  // A lone word, such as "yes", is no answer, and only a shell knows what ~ is.
+  return /[/\\]/.test(typed) && !typed.startsWith("~") ? resolve(typed) : undefined;
+}
+
+export interface BackupSetUp {
+  /** For the file of settings. */
+  readonly lines: readonly string[];
+  /** What the operator must do now. */
+  readonly advice: readonly string[];
+}
+
+/**
+ * Makes the key of the backup next to the file of settings, unless there is one already.
+ *
+ * @throws CommandError if the nodes would refuse the place
+ */
+export async function setUpBackup(
+  place: string,
+  env: NodeJS.ProcessEnv,
+  envFile: string,
+): Promise<BackupSetUp> {
+  if (place === "") return { lines: [], advice: [] };
+  if (`${place}${sep}`.startsWith(`${readDataDir(env)}${sep}`))
+    throw new CommandError(
+      `${place} is inside the book's own folder, and would be lost with it. Choose another disk`,
+    );
+  const { placeOf } = await import("@quorumbook/node-server/operations");
+  try {
+    // The credentials may come later.
+    placeOf(
+      place,
+      { ...env, AWS_ACCESS_KEY_ID: "later", AWS_SECRET_ACCESS_KEY: "later" },
+      "the backup's place",
+    );
+  } catch (error) {
+    throw error instanceof ConfigError ? new CommandError(error.message) : error;
+  }
+  const keyFile = join(dirname(envFile), KEY_FILE);
+  const givenKey = env["QUORUMBOOK_BACKUP_KEY"] || undefined;
+  const publicKey = givenKey ?? (await publicKeyIn(keyFile));
+  return {
+    lines: [envLine("QUORUMBOOK_BACKUP_URL", place), envLine("QUORUMBOOK_BACKUP_KEY", publicKey)],
+    advice: [
+      ...(givenKey === undefined
+        ? [`Move ${keyFile} to two safe places away from this machine. No backup can be restored without it.`]
+        : []),
+      ...(place.startsWith("s3:")
+        ? [`${envFile} also needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.`]
+        : []),
+    ],
+  };
+}
+
+/** An existing key is kept, because earlier backups need it. */
+async function publicKeyIn(file: string): Promise<string> {
+  if (existsSync(file)) {
+    const key = /^# public key: (age1\w+)/m.exec(readFileSync(file, "utf8"))?.[1];
+    if (key === undefined) throw new CommandError(`${file} exists, and names no public key. Move it away`);
+    return key;
+  }
+  const { privateKey, publicKey } = await createBackupKey();
+  writeFileDurably(file, `# public key: ${publicKey}\n${privateKey}\n`);
+  return publicKey;
+}

@@ -1,0 +1,86 @@
+// A system that other machines can reach: its address, and what its owner must know.
+import { once } from "node:events";
+import { connect, createServer, type Server } from "node:net";
+import { networkInterfaces } from "node:os";
+import { join } from "node:path";
+import { CommandError } from "../lib/command-error.ts";
+import { httpJson } from "../lib/http-json.ts";
+import { qrCode } from "../lib/qr-code.ts";
+import { splice } from "../lib/splice.ts";
+import { authorityFile } from "../caddy/caddy.ts";
+import { isPrivateName } from "../config/domain.ts";
+import { HOST } from "../config/ports.ts";
+import { entryHostOf, type Settings } from "../config/settings.ts";
+
+const EVERY_ADDRESS = ["0.0.0.0", "::"];
+
+/** The address that people open. */
+export function addressOf({ domain, host = HOST, port }: Settings): string {
+  if (domain !== undefined) return `${domain.origin}/`;
+  const name = EVERY_ADDRESS.includes(host) ? ownAddress() : host;
+  return `http://${name.includes(":") ? `[${name}]` : name}:${port}/`;
+}
+
+/** Lines for the banner. */
+export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): Promise<string[]> {
+  const { domain, acmeUrl, host, port, dataDir } = settings;
+  const notes: string[] = [];
+  if (env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] === "1") {
+    // Browsers refuse passkeys under an IP address.
+    notes.push(
+      `Staff have their rights only with a passkey. Add one at ${domain?.origin ?? `http://localhost:${port}`}/account`,
+    );
+  }
+  if (domain === undefined && host === undefined) return notes;
+  if (domain === undefined) {
+    notes.push(
+      ...qrCode(addressOf(settings)),
+      "This is plain HTTP: use it only on a network that you trust.",
+    );
+  } else if (isPrivateName(domain) && acmeUrl === undefined) {
+    notes.push(
+      `No public authority signs for ${domain.hostname}. Browsers must trust ${authorityFile(dataDir)}`,
+    );
+  } else {
+    notes.push(
+      `The certificate comes once ${domain.hostname} leads to this machine's port 80 or 443: see ${join(dataDir, "logs", "caddy.log")}`,
+    );
+  }
+  // A book without the rule is `self`. The warning also stands if the rules cannot be read.
+  const rules = await httpJson(`http://${HOST}:${port}/api/rules?consistency=linearizable`, {
+    timeoutMs: 10_000,
+  }).catch(() => undefined);
+  const { payments = "self" } = (rules?.json ?? {}) as { payments?: string };
+  if (payments === "self") {
+    notes.push('Warning: the rule "payments" is "self", so every customer can credit himself any amount.');
+  }
+  return [...notes, ""];
+}
+
+/**
+ * Commands and feeds on this machine look for the entry point on loopback. If it listens on one other address only,
+ * this passes their connections on.
+ */
+export async function relayLoopback(settings: Settings): Promise<Server | undefined> {
+  const host = entryHostOf(settings);
+  const { port } = settings;
+  if (host === HOST || EVERY_ADDRESS.includes(host)) return undefined;
+  const relay = createServer((local) => splice(local.unref(), connect(port, host).unref()));
+  try {
+    await once(relay.listen(port, HOST), "listening");
+  } catch (error) {
+    throw new CommandError(`cannot listen on ${HOST} port ${port}: ${(error as Error).message}`, undefined, {
+      cause: error,
+    });
+  }
+  return relay;
+}
+
+/** A phone is more likely on a home network's range than on that of a VPN or of containers. */
+function ownAddress(): string {
+  const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+  const own = all
+    .filter(({ family, internal }) => family === "IPv4" && !internal)
+    .map(({ address }) => address);
+  return own.find((address) => address.startsWith("192.168.")) ?? own[0] ?? HOST;
+}

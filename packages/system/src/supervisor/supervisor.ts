@@ -1,0 +1,409 @@
+import { randomBytes } from "node:crypto";
+import { CANNOT_PAUSE, hasSignals } from "@quorumbook/raft-store/platform";
+import { CommandError } from "../lib/command-error.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { until } from "../lib/until.ts";
+import { LeftOutWatch } from "../nats/left-out.ts";
+import { type AdminCredentials, createAdmin } from "./create-admin.ts";
+import { type DataFolder, writeFileAtomically } from "../data-folder/data-folder.ts";
+import { LocalNodes } from "./local-nodes.ts";
+import { unlessDiskFails } from "../processes/log-file.ts";
+import {
+  type Managed,
+  ManagedProcess,
+  type ProcessEvents,
+  type ProcessSpec,
+  type ProcessState,
+} from "../processes/managed-process.ts";
+import { MemberChanges } from "./member-changes.ts";
+import { Part, type PartEvents } from "../processes/part.ts";
+import { HOST } from "../config/ports.ts";
+import { identityOf, isAlive, signalIfAlive } from "../processes/process-identity.ts";
+import type { ProcessPlan } from "./process-plan.ts";
+import type { Parts } from "../processes/programs.ts";
+import {
+  removeRunningSystem,
+  readRunningSystem,
+  tokenFile,
+  writeRunningSystem,
+} from "../data-folder/running-system.ts";
+import { hasFailed, READY_MS, waitForStart } from "./wait-for-start.ts";
+
+/** One process, as the control interface reports it. */
+export interface ProcessReport {
+  readonly name: string;
+  readonly pid: number | null;
+  readonly state: ProcessState;
+  readonly restarts: number;
+}
+
+export interface NodeReport extends ProcessReport {
+  /** Its id in the cluster, which is its name until it is rebuilt. */
+  readonly nodeId?: string;
+  readonly httpPort: number;
+  readonly raftPort: number;
+}
+
+export interface SystemReport {
+  readonly entryPort: number;
+  readonly processes: readonly ProcessReport[];
+  readonly nodes: readonly NodeReport[];
+}
+
+export const nodeActions = ["kill", "pause", "resume", "restart"] as const;
+export type NodeAction = (typeof nodeActions)[number];
+
+/** How long `restart` waits for the node to become ready. */
+const RESTART_READY_MS = 15_000;
+const OTHERS_START_MS = 1_000;
+/** The grace period for orphans of a killed supervisor, in ms. */
+const ORPHAN_GRACE_MS = 6_000;
+
+/** How the servers run inside this process. */
+export interface Together extends Pick<PartEvents, "collapsed"> {
+  readonly parts: Parts;
+}
+
+/** Runs the servers of one system and keeps them running. */
+export class Supervisor {
+  readonly token = randomBytes(32).toString("base64url");
+  readonly #identity = identityOf(process.pid);
+  #plan: ProcessPlan;
+  readonly #folder: DataFolder;
+  readonly #ports: { readonly entry: number; readonly control: number };
+  readonly #log: (line: string) => void;
+  readonly #auth: readonly Managed[];
+  readonly #gateway: Managed;
+  readonly #nodes: LocalNodes;
+  /** Undefined on NATS. */
+  readonly #changes: MemberChanges | undefined;
+  readonly #nats: readonly Managed[];
+  readonly #caddy: readonly Managed[];
+  /** Actions on a node, one at a time and in order. */
+  readonly #pending = new Map<Managed, Promise<unknown>>();
+  /** This server did not start with the last plan. */
+  #failed: Managed | undefined;
+  readonly #stop = new AbortController();
+
+  /** @param together without it, each server is a child process */
+  constructor(
+    plan: ProcessPlan,
+    folder: DataFolder,
+    ports: { readonly entry: number; readonly control: number },
+    say: (line: string) => void,
+    together?: Together,
+  ) {
+    this.#plan = plan;
+    this.#folder = folder;
+    this.#ports = ports;
+    this.#log = say;
+    const stop = this.#stop.signal;
+    const events = { changed: () => this.#tryToPublish(), said: say };
+    const manage = (
+      spec: ProcessSpec,
+      part?: keyof Parts,
+      more?: Pick<ProcessEvents, "mayRestart">,
+    ): Managed =>
+      together === undefined || part === undefined
+        ? new ManagedProcess(spec, { ...events, ...more })
+        : new Part(spec, together.parts[part], {
+            ...events,
+            collapsed: part === "auth" ? undefined : together.collapsed,
+          });
+    this.#auth = plan.auth === undefined ? [] : [manage(plan.auth, "auth")];
+    this.#nats = plan.nats.map((spec) => manage(spec));
+    this.#caddy = plan.caddy.map((spec) => manage(spec));
+    this.#gateway = manage(plan.gateway, "gateway");
+    const nodes: LocalNodes = new LocalNodes({
+      plan,
+      folder,
+      // A node that joins later gets a process of its own.
+      manage: (spec, mayRestart) =>
+        manage(spec, plan.nodes.includes(spec) ? "node" : undefined, { mayRestart }),
+      onDamaged: ({ spec }) => {
+        if (nodes.all.length > 1) this.#changes?.rebuild(spec.name);
+      },
+      onChanged: events.changed,
+      onListed: () => this.#gateway.reload(),
+      say,
+      stop,
+    });
+    this.#nodes = nodes;
+    const { joining } = plan;
+    this.#changes =
+      joining &&
+      new MemberChanges({
+        folder,
+        nodes,
+        plan: (...node) => (this.#plan.joining ?? joining)(...node),
+        say,
+        stop,
+      });
+  }
+
+  get #stopping(): boolean {
+    return this.#stop.signal.aborted;
+  }
+
+  /** Writes the files that `quorumbook cluster` and the trials use to find and control this system. */
+  announce(): void {
+    writeFileAtomically(tokenFile(this.#folder.path), this.token);
+    this.#publish();
+  }
+
+  /**
+   * Starts everything and waits until it serves. A majority of the nodes is enough for that.
+   *
+   * @throws CommandError when it does not become ready
+   */
+  async start(signal: AbortSignal): Promise<void> {
+    this.#nodes.writeList();
+    const all = this.#all();
+    const nodes = this.#nodes.all.map(({ server }) => server);
+    for (const one of all) this.#launch(one);
+    const { rebuilding } = this.#folder.marker;
+    if (rebuilding !== undefined) this.#changes?.rebuild(rebuilding.name);
+    const leftOut = new LeftOutWatch(this.#plan.nats.map((server) => ({ ...server, host: HOST })));
+    await waitForStart(
+      {
+        all,
+        nodes,
+        // While their database is away, customers with a token can bet.
+        awaitingOthers: this.#folder.marker.adminMade
+          ? this.#auth.filter(({ spec }) => spec.env["DATABASE_URL"])
+          : [],
+        couldServe: ({ length }) => this.#nodes.mayBeMajority(length),
+        // The entry point's probe reaches only a node, but logins come from auth-server.
+        isHeldBack: (one, waiting) => one === this.#gateway && this.#auth.some((auth) => waiting.has(auth)),
+        awaits: this.#plan.awaits,
+        beforeEachLook: async () => this.#restartNats(await leftOut.next()),
+        say: this.#log,
+      },
+      signal,
+    );
+  }
+
+  /**
+   * Gives every server its new settings, and restarts those of these kinds, each when the one before it is ready.
+   *
+   * @throws CommandError if one of them does not start
+   */
+  async replan(plan: ProcessPlan, kinds: ReadonlySet<string>): Promise<void> {
+    this.#plan = plan;
+    const specs = [plan.auth, ...plan.nodes, plan.gateway];
+    for (const one of this.#all()) one.spec = specs.find((spec) => spec?.name === one.spec.name) ?? one.spec;
+    for (const one of this.#all().filter(({ spec }) => kinds.has(spec.name.replace(/\d+$/, "")))) {
+      // A node that is down or paused has its reason, and stays so.
+      if (
+        one.state !== "up" &&
+        this.#nodes.all.length > 1 &&
+        one !== this.#failed &&
+        one.spec.name.startsWith("node")
+      )
+        continue;
+      await this.#perform("restart", one);
+      const { lastExit } = one;
+      const outcome = async () => {
+        if (await one.isReady()) return "ready";
+        return (this.#stopping || (one.lastExit !== lastExit && hasFailed(one))) && "failed";
+      };
+      this.#failed = (await until(outcome, READY_MS)) === "ready" ? undefined : one;
+      if (this.#failed !== undefined)
+        throw new CommandError(`${one.spec.name} does not start; its log: ${one.spec.logFile}`);
+    }
+  }
+
+  #launch(one: Managed): void {
+    const node = this.#nodes.all.find(({ server }) => server === one);
+    if (node === undefined) one.start();
+    else this.#nodes.start(node);
+  }
+
+  async #restartNats(name: string | undefined): Promise<void> {
+    const server = this.#nats.find(({ spec }) => spec.name === name);
+    if (server === undefined) return;
+    this.#log(`${name} has not joined the other NATS servers, and is restarted`);
+    await this.#perform("restart", server);
+  }
+
+  /** Creates an admin account with auth-server's command, while the server runs. */
+  async createAdmin(username: string): Promise<AdminCredentials> {
+    return createAdmin(this.#plan.authCommand, username);
+  }
+
+  report(): SystemReport {
+    return {
+      entryPort: this.#ports.entry,
+      processes: this.#all().map(reportOf),
+      nodes: this.#nodes.all.map(({ id, spec: { httpPort, raftPort }, server }) => ({
+        ...reportOf(server),
+        nodeId: id,
+        httpPort,
+        raftPort,
+      })),
+    };
+  }
+
+  /**
+   * Kills, pauses, resumes or restarts a node. A restart waits a limited time for the node to become ready.
+   *
+   * @returns a message for the operator
+   * @throws CommandError when there is no such node, or it is not in a state for that
+   */
+  async act(action: NodeAction, nodeId: string): Promise<string> {
+    const servers = [...this.#nodes.all.map(({ server }) => server), ...this.#nats];
+    const node =
+      servers.find((one) => one.spec.name === nodeId) ??
+      this.#nodes.all.find(({ id }) => id === nodeId)?.server;
+    if (node === undefined) {
+      const names = servers.map((one) => one.spec.name).join(", ");
+      throw new CommandError(`there is no node ${nodeId}; there are ${names}`);
+    }
+    if (this.#stopping) throw new CommandError("the system is stopping");
+    const previous = this.#pending.get(node) ?? Promise.resolve();
+    const next = previous.then(
+      () => this.#perform(action, node),
+      () => this.#perform(action, node),
+    );
+    this.#pending.set(node, next);
+    await next;
+    return this.#describe(action, node);
+  }
+
+  async #perform(action: NodeAction, node: Managed): Promise<void> {
+    const { name } = node.spec;
+    switch (action) {
+      case "kill":
+        return node.kill();
+      case "pause":
+        if (!hasSignals && node instanceof ManagedProcess) throw new CommandError(CANNOT_PAUSE);
+        if (!node.pause()) throw new CommandError(`${name} is down; nothing to pause`);
+        return;
+      case "resume":
+        if (!node.resume()) throw new CommandError(`${name} is down; start it with restart`);
+        return;
+      case "restart":
+        await node.stop();
+        if (this.#stopping) throw new CommandError("the system is stopping");
+        return this.#launch(node);
+      default:
+        return action satisfies never;
+    }
+  }
+
+  async #describe(action: NodeAction, node: Managed): Promise<string> {
+    const { name } = node.spec;
+    switch (action) {
+      case "kill":
+        return `${name} was killed and stays down; start it with: ${typedCommand(`cluster restart ${name}`)}`;
+      case "pause":
+        return `${name} is paused`;
+      case "resume":
+        return `${name} runs again`;
+      case "restart":
+        return this.#describeRestart(node);
+      default:
+        return action satisfies never;
+    }
+  }
+
+  async #describeRestart(node: Managed): Promise<string> {
+    const { name, logFile } = node.spec;
+    // Other nodes of the same command may be starting at this moment.
+    const canTell = () => node.state === "down" || this.#mayHaveMajority() || node.isReady();
+    if ((await until(canTell, OTHERS_START_MS)) !== true) {
+      return `${name} is started, but a majority of the nodes is down; start them with: ${typedCommand("cluster restart all")}`;
+    }
+    await until(() => this.#stopping || node.state === "down" || node.isReady(), RESTART_READY_MS);
+    if (node.state === "down") return `${name} does not start: ${node.lastExit?.lastWords}`;
+    return (await node.isReady())
+      ? `${name} is ready (process ${node.identity?.pid})`
+      : `${name} is started, but not ready yet; its log: ${logFile}`;
+  }
+
+  #mayHaveMajority(): boolean {
+    return this.#nodes.mayBeMajority(this.#nodes.all.filter(({ server }) => server.state === "up").length);
+  }
+
+  /**
+   * Starts a node and adds it to the cluster and the entry point. Resolves when it serves.
+   *
+   * @param votes whether it is to have a vote; a learner serves readers and sockets without one
+   * @returns a message for the operator
+   * @throws CommandError if no node can be added
+   */
+  async join(votes: boolean): Promise<string> {
+    this.#refuseInCluster();
+    if (this.#changes === undefined)
+      throw new CommandError(
+        "not_on_nats: on NATS, start a node by itself to add it, as docs/operate/nats.md says",
+      );
+    return await this.#changes.join(votes);
+  }
+
+  /** Removes all nodes but the first from the cluster, and stops them. @returns a message for the operator */
+  async shrink(): Promise<string> {
+    this.#refuseInCluster();
+    if (this.#changes === undefined) throw new CommandError("not_on_nats: on NATS, the nodes are no members");
+    return await this.#changes.shrink();
+  }
+
+  #refuseInCluster(): void {
+    if (this.#plan.awaits === undefined) return;
+    throw new CommandError(
+      `a machine of a cluster has one node. ${typedCommand("join-token")} lets another machine join`,
+    );
+  }
+
+  /** Stops the entry point, then the servers. Leaves no process behind. */
+  async stop(): Promise<void> {
+    this.#stop.abort();
+    await Promise.all([...this.#caddy, this.#gateway].map((one) => one.stop()));
+    await Promise.all(this.#nodes.all.map(({ server }) => server.stop()));
+    await Promise.all([...this.#auth.map((one) => one.stop()), this.#changes?.idle()]);
+    await Promise.all(this.#nats.map((one) => one.stop()));
+    removeRunningSystem(this.#folder.path);
+  }
+
+  #all(): readonly Managed[] {
+    const nodes = this.#nodes.all.map(({ server }) => server);
+    return [...this.#nats, ...this.#auth, ...nodes, this.#gateway, ...this.#caddy];
+  }
+
+  /** The file only helps to find processes that were left behind. So a full disk must not stop their supervisor. */
+  #tryToPublish(): void {
+    unlessDiskFails(() => this.#publish());
+  }
+
+  #publish(): void {
+    writeRunningSystem(this.#folder.path, {
+      supervisor: this.#identity,
+      entryPort: this.#ports.entry,
+      controlPort: this.#ports.control,
+      processes: this.#all().map((one) => ({ name: one.spec.name, identity: one.identity })),
+    });
+  }
+}
+
+/** Stops the processes that a killed supervisor left on this data folder. */
+export async function stopOrphans(dataDir: string, say: (line: string) => void): Promise<void> {
+  const left = (readRunningSystem(dataDir)?.processes ?? []).flatMap(({ identity }) =>
+    // A process that has started itself again is named there too.
+    identity !== null && identity.pid !== process.pid && isAlive(identity) ? [identity] : [],
+  );
+  if (left.length > 0) {
+    say(`ending ${left.length} processes that an earlier run has left behind`);
+    for (const identity of left) {
+      signalIfAlive(identity, "SIGTERM");
+      signalIfAlive(identity, "SIGCONT");
+    }
+    await until(() => !left.some(isAlive), ORPHAN_GRACE_MS);
+    for (const identity of left) signalIfAlive(identity, "SIGKILL");
+    await until(() => !left.some(isAlive), ORPHAN_GRACE_MS);
+  }
+  removeRunningSystem(dataDir);
+}
+
+function reportOf(one: Managed): ProcessReport {
+  return { name: one.spec.name, pid: one.identity?.pid ?? null, state: one.state, restarts: one.restarts };
+}

@@ -1,0 +1,114 @@
+// When a system that was started counts as ready, and when its start has failed.
+import { setTimeout as sleep } from "node:timers/promises";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { answersHalted, type Managed } from "../processes/managed-process.ts";
+
+/** How long all processes together may take until they are ready, in ms: a long log may have to be replayed. */
+export const READY_MS = 120_000;
+/** The start does not wait for a process after so many crashes. */
+const CRASHES_AT_START_MAX = 4;
+/** Once all else serves, the start waits so long for the remaining nodes. */
+const STRAGGLERS_MS = 20_000;
+
+export interface Starting {
+  readonly all: readonly Managed[];
+  readonly nodes: readonly Managed[];
+  /** Servers that may be down because something outside is. The rest can serve without them. */
+  readonly awaitingOthers: readonly Managed[];
+  /** Whether these nodes could serve without the others. */
+  readonly couldServe: (nodes: readonly Managed[]) => boolean;
+  /** Whether its probe must wait for another process. */
+  readonly isHeldBack: (one: Managed, waiting: ReadonlySet<Managed>) => boolean;
+  /** With this, a slow start does not fail, but says what it may be waiting for. */
+  readonly awaits?: string | undefined;
+  readonly beforeEachLook: () => Promise<void>;
+  readonly say: (line: string) => void;
+}
+
+/**
+ * Waits until everything is ready, except nodes that the others can do without. A node is ready only with a majority.
+ *
+ * @throws CommandError if the system cannot serve
+ */
+export async function waitForStart(system: Starting, signal: AbortSignal): Promise<void> {
+  const { all, nodes, awaitingOthers, say } = system;
+  const waiting = new Set(all);
+  const began = performance.now();
+  const restartsWhenReady = new Map<Managed, number>();
+  let servesSince: number | undefined;
+  let hasExplained = false;
+  while (!signal.aborted) {
+    await system.beforeEachLook();
+    for (const one of waiting) {
+      const needed = new Set([...waiting].filter((other) => !awaitingOthers.includes(other)));
+      if (system.isHeldBack(one, needed)) continue;
+      const isReady = await one.isReady();
+      // The operator needs the running system to decide about the entry.
+      if (!isReady && !(nodes.includes(one) && one.state === "up" && (await answersHalted(one.spec))))
+        continue;
+      waiting.delete(one);
+      restartsWhenReady.set(one, one.restarts);
+      say(
+        isReady
+          ? `${one.spec.name} is ready (process ${one.identity?.pid})`
+          : `${one.spec.name} cannot apply an entry, and takes no bets until that is decided: run ${typedCommand("set-aside")}`,
+      );
+    }
+    // A process that was ready may have crashed while the others started.
+    for (const [one, restarts] of restartsWhenReady)
+      if (one.state === "waiting" || hasFailed(one) || (one.state === "up" && one.restarts > restarts))
+        waiting.add(one);
+    const left = [...waiting];
+    refuseFailed(left.filter(hasFailed), system);
+    const serves =
+      left.every((one) => nodes.includes(one) || awaitingOthers.includes(one)) &&
+      nodes.some((one) => !waiting.has(one));
+    servesSince = serves ? (servesSince ?? performance.now()) : undefined;
+    if (
+      servesSince !== undefined &&
+      (left.every(hasFailed) || performance.now() - servesSince > STRAGGLERS_MS)
+    ) {
+      for (const { spec } of left)
+        say(`${spec.name} is not ready, and the others serve; its log: ${spec.logFile}`);
+      return;
+    }
+    if (system.awaits !== undefined) {
+      if (!hasExplained && performance.now() - began > STRAGGLERS_MS) {
+        say(system.awaits);
+        hasExplained = true;
+      }
+    } else if (!serves && performance.now() - began > READY_MS) {
+      const names = left.map((one) => `${one.spec.name} (log: ${one.spec.logFile})`);
+      throw new CommandError(`not ready within ${READY_MS / 1000} s: ${names.join(", ")}`);
+    }
+    await sleep(50);
+  }
+}
+
+export function hasFailed(one: Managed): boolean {
+  return (one.state === "down" && one.lastExit !== undefined) || one.crashesInARow >= CRASHES_AT_START_MAX;
+}
+
+function refuseFailed(all: readonly Managed[], { nodes, awaitingOthers, couldServe }: Starting): void {
+  const failed = all.filter(
+    (one) => !awaitingOthers.includes(one) || one.lastExit?.code === exitCodes.config,
+  );
+  const needed = failed.find((one) => !nodes.includes(one) || one.lastExit?.code === exitCodes.config);
+  if (needed !== undefined) {
+    const isSetting = needed.lastExit?.code === exitCodes.config;
+    throw new CommandError(describe(needed), isSetting ? exitCodes.config : exitCodes.failed);
+  }
+  if (failed.length === 0 || couldServe(nodes.filter((one) => !failed.includes(one)))) return;
+  const lines = nodes.filter(({ lastExit }) => lastExit !== undefined).map(describe);
+  if (nodes.length > 1)
+    lines.push("The other nodes are no majority, so nothing was changed. See docs/operate/recovery.md");
+  const isDamage = failed.every(({ lastExit }) => lastExit?.code === exitCodes.damaged);
+  throw new CommandError(lines.join("\n"), isDamage ? exitCodes.damaged : exitCodes.failed);
+}
+
+function describe({ spec: { name, logFile, advice }, lastExit }: Managed): string {
+  const { how = "", lastWords = "" } = lastExit ?? {};
+  return `${name} does not start (${how}): ${lastWords}\n  its log: ${logFile}${advice === undefined ? "" : `\n  ${advice}`}`;
+}

@@ -1,0 +1,65 @@
+// A member's picks as the form and the grid show them.
+import type { Fixture, MatchPick, RoundMatch } from "@quorumbook/client";
+import type { Tap } from "../stores/pick-outbox.ts";
+import { shortNameOf } from "../matches/play.ts";
+
+const points = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 });
+
+export function formatPoints(value: number): string {
+  return points.format(value);
+}
+
+/** The match as it will be when these taps are saved. Its start closes it, even without a connection. */
+export function withTaps(match: RoundMatch, taps: readonly Tap[], roundId: string, now: number): RoundMatch {
+  let { pick, joker, state } = match;
+  for (const tap of taps) {
+    const isHere = tap.fixtureId === match.fixture.id;
+    if ("pick" in tap) pick = isHere ? tap.pick : pick;
+    else if (tap.roundId === roundId && (isHere || tap.joker)) joker = isHere && tap.joker;
+  }
+  if (state === "open" && Date.parse(match.fixture.startsAt) <= now) state = "locked";
+  return { ...match, pick, joker, state };
+}
+
+/** Whether the book has what the tap asked for. A repeat can be too late although the first attempt was saved. */
+export function isInEffect(tap: Tap, { fixture, pick, joker }: RoundMatch): boolean {
+  const textOf = (each: MatchPick | null): string => [each?.winner, each?.score, each?.through].join();
+  return (
+    fixture.id === tap.fixtureId && ("pick" in tap ? textOf(tap.pick) === textOf(pick) : tap.joker === joker)
+  );
+}
+
+export function isPicked({ pick, asksThrough }: RoundMatch): boolean {
+  return (pick?.winner ?? pick?.score) !== undefined && (!asksThrough || pick?.through !== undefined);
+}
+
+export function hasBegun({ state, asks }: RoundMatch): boolean {
+  return asks !== null && (state === "running" || state === "over");
+}
+
+/** Whether two sides meet. A question with two answers has a name of its own. */
+export function isDuel({ participants, name, teams }: Fixture): boolean {
+  return participants.length === 2 && (teams !== undefined || name === participants.join(" – "));
+}
+
+/** `1`, `X`, `2`, `2–1`, or the answer to a question. It is empty without a pick. */
+export function pickSign(pick: MatchPick | null, fixture: Fixture): string {
+  if (pick?.winner === undefined) return pick?.score?.join("–") ?? "";
+  if (pick.winner === 0) return "X";
+  return isDuel(fixture) ? String(pick.winner) : (fixture.participants[pick.winner - 1] ?? "");
+}
+
+/** Three letters for a column of the grid: `ARS`, or `MCI` for Man City. */
+export function sideCode(fixture: Fixture, side: number): string {
+  const name = shortNameOf(fixture, side);
+  const [first = name, second] = name.match(/\p{L}{3,}/gu) ?? [];
+  return (second ? first.slice(0, 1) + second.slice(0, 2) : first.slice(0, 3)).toUpperCase();
+}
+
+/** The winner of a single knock-out match goes through, so one tap answers both. A second leg does not tell. */
+export function changedPick({ pick, asksThrough, fixture }: RoundMatch, result: MatchPick): MatchPick {
+  const [home = 0, away = 0] = result.score ?? [];
+  const winner = result.winner ?? (home === away ? 0 : home > away ? 1 : 2);
+  const through = asksThrough && winner > 0 && fixture.tie === undefined ? winner : pick?.through;
+  return { ...result, ...(through !== undefined && { through }) };
+}

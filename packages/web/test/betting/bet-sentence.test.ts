@@ -1,0 +1,29 @@
+import type { BetListing, Game } from "@quorumbook/client";
+import { expect, test } from "vitest";
+import { betSentence } from "../../src/betting/bet-sentence.ts";
+
+const BET = {
+  outcome: "opt1",
+  label: "Swift",
+  stake: 1_000,
+  potentialPayout: 2_250,
+  status: "open",
+  gameStatus: "open",
+} as BetListing;
+const SWIFT = { key: "opt1", label: "Swift", odds: 2, cap: 0, staked: 0 };
+
+test.each<[RegExp, Partial<BetListing>, Partial<Game>?]>([
+  [/waiting for the result.*you get 22.50/, { gameStatus: "closed" }],
+  [/you get 16.87.*deduction of 45%/, { deduction: 45 }],
+  [/your share of the pool/, {}, { strategy: "tote" }],
+  [/dead heat.*1\/3.*7.50/, { status: "won", grade: "1/3", payout: 750 }],
+  [/Half of your bet on Swift won.*16.25/, { status: "won", grade: "halfWon", payout: 1_625 }],
+  [/lost. The result was: Comet.$/, { status: "lost", deduction: 45 }, { winner: "opt2" }],
+  [/cashed this bet out for 8.00/, { status: "cashedOut", payout: 800 }],
+  [/Swift was withdrawn.*10.00/, { status: "void" }, { outcomes: [{ ...SWIFT, withdrawn: true }] }],
+  [/no winner.*10.00/, { status: "void" }, { push: true }],
+  [/cancelled all bets/, { status: "void", gameStatus: "voided" }],
+])("support reads out %s", (sentence, bet, game = {}) => {
+  const outcomes = [SWIFT, { ...SWIFT, key: "opt2", label: "Comet" }];
+  expect(betSentence({ ...BET, ...bet }, { outcomes, ...game })).toMatch(sentence);
+});

@@ -13,9 +13,9 @@ import type { BackupSettings } from "./backup/backup-settings.ts";
 import { ContinuousBackup } from "./backup/continuous-backup.ts";
 import { isSafetyCommand } from "./backup/safety-commands.ts";
 import { type FetchAccounts, Secrets } from "./backup/secrets.ts";
-import { Standing } from "./backup/succession/succession-watch.ts";
+import { SuccessionWatch } from "./backup/succession/succession-watch.ts";
 import { CommitTimes } from "./commit-times.ts";
-import { ownReport, standingReport } from "./features/cluster/cluster-answer.ts";
+import { ownReport, successionReport } from "./features/cluster/cluster-answer.ts";
 import { clusterFigures, ownFigures } from "./features/cluster/cluster-figures.ts";
 import { type GuardSettings, NodeGuards } from "./features/guards/node-guards.ts";
 import type { Front } from "./front/front.ts";
@@ -186,7 +186,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const isNamed = (): boolean => {
     const { name } = machine.book;
     if (name === undefined) return true;
-    return name.bookId === bookId() && gapCommand(machine.book, standing.gapFrom) === undefined;
+    return name.bookId === bookId() && gapCommand(machine.book, succession.gapFrom) === undefined;
   };
   gateway.isNamed = isNamed;
   const urls = () => peerUrls(options.peerUrls, log.status());
@@ -196,7 +196,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const machines = new Machines({ own: options.ownMachine, log, urls, hasBackup, postToAuth, jobs });
   const readiness = new ReadinessWatch({
     log,
-    opened: () => machine.opened && isNamed() && standing.hasLooked && !tokens.awaitsKeys,
+    opened: () => machine.opened && isNamed() && succession.hasLooked && !tokens.awaitsKeys,
     isRebuilding: () => machine.isRebuilding,
     onChange: (now) => logger.info({ readiness: now }, "readiness changed"),
   });
@@ -211,7 +211,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     options.revocationsUrl ?? options.jwksUrl,
     options.fetchAccounts ?? credentials.fetchFromAuth,
   );
-  const standing: Standing = new Standing({
+  const succession: SuccessionWatch = new SuccessionWatch({
     ...options,
     get receiptKey() {
       return keys.receiptKey;
@@ -227,10 +227,10 @@ export async function createGameNode<Log extends ReplicatedLog>(
     peers: () => [...peers.reports.values()],
     onWarning,
   });
-  const hasEnded = (): boolean => standing.ended !== undefined;
+  const hasEnded = (): boolean => succession.ended !== undefined;
   gateway.whyEnded = () => {
-    if (hasEnded()) standing.noteRefusedWrite();
-    return standing.ended;
+    if (hasEnded()) succession.noteRefusedWrite();
+    return succession.ended;
   };
   const accountsWatch =
     post &&
@@ -240,7 +240,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       book: () => (log.status().ready ? machine.book : undefined),
       standing() {
         const id = bookId();
-        return id !== undefined && standing.hasLooked ? { bookId: id, hasEnded: hasEnded() } : undefined;
+        return id !== undefined && succession.hasLooked ? { bookId: id, hasEnded: hasEnded() } : undefined;
       },
       members() {
         const { role, members } = log.status();
@@ -249,7 +249,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
         return isListed ? members.map(({ nodeId }) => nodeId) : undefined;
       },
     });
-  const place = standing.isTrial ? undefined : options.backup?.place;
+  const place = succession.isTrial ? undefined : options.backup?.place;
   const backup =
     options.backup &&
     place &&
@@ -332,8 +332,8 @@ export async function createGameNode<Log extends ReplicatedLog>(
       now: () => performance.now(),
     }),
     secrets,
-    standing,
-    storeHold: () => standing.hold,
+    succession,
+    storeHold: () => succession.hold,
     moneyFault: () => moneyWatch.fault,
     rates: new RateLimiter(
       options.rateLimit,
@@ -349,7 +349,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       // A book that is behind does not name all files yet.
       ...(log.status().ready && { filesMissing: archive?.archivist.missing.length ?? 0 }),
       ...(backup?.report && { backup: backup.report }),
-      ...standingReport(standing, machine.book, accountsWatch?.withoutUser ?? 0),
+      ...successionReport(succession, machine.book, accountsWatch?.withoutUser ?? 0),
     }),
     peerReports: () => peers.reports,
     ownFigures: figuresNow,
@@ -387,7 +387,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       logVersion: () => machine.logVersion,
       bookId,
       restoreNote: options.restoreNote,
-      gapFrom: () => standing.gapFrom,
+      gapFrom: () => succession.gapFrom,
       bankroll: options.bankroll,
       fund: options.fund ?? 0,
       rules: options.rules ?? {},
@@ -427,14 +427,14 @@ export async function createGameNode<Log extends ReplicatedLog>(
       keys = renewed;
       services.notary.replaceKey(keys.receiptKey, keys.retiredReceiptKeys);
       secrets.areKeysUnsent = true;
-      standing.noteNewKey();
+      succession.noteNewKey();
     },
     async listen(host, port) {
       await credentials.start();
       peers.start();
       readiness.start();
       backup?.start();
-      standing.start();
+      succession.start();
       accountsWatch?.start();
       if (post !== undefined) jobs.start(disabledMembersJob(services));
       jobs.start(guards.job);
@@ -465,7 +465,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       closing.abort();
       peers.stop();
       readiness.stop();
-      standing.stop();
+      succession.stop();
       accountsWatch?.stop();
       stopKeepAlive();
       stopTimeWatch();

@@ -4,7 +4,7 @@ import type { ClientAddress } from "@quorumbook/server-kit";
 import type { ArchiveAccess } from "./archive/archive-access.ts";
 import type { NodeArchive } from "./archive/node-archive.ts";
 import type { Secrets } from "./backup/secrets.ts";
-import type { Standing } from "./backup/succession/succession-watch.ts";
+import type { SuccessionWatch } from "./backup/succession/succession-watch.ts";
 import type { PeerReports } from "./features/cluster/cluster-answer.ts";
 import type { ClusterFiguresAnswer, FiguresReport, NodeAnswer } from "./features/cluster/schemas.ts";
 import type { NodeGuards } from "./features/guards/node-guards.ts";
@@ -54,7 +54,7 @@ export interface Services {
   readonly accessLog: AccessLog;
   readonly notary: Notary;
   readonly secrets: Secrets;
-  readonly standing: Standing;
+  readonly succession: SuccessionWatch;
   /** Says why a book with a cashier may offer no payout now, because another book may have replaced it. */
   readonly storeHold: () => string | undefined;
   /** Says which sums differed when this node last counted the money. */

@@ -31,7 +31,7 @@ export interface AccessTokenOptions {
 }
 
 /** The user and session in a token. The session may have ended since. */
-export interface Claim {
+export interface TokenSession {
   readonly userId: UserId;
   readonly sessionId: string;
 }
@@ -49,7 +49,7 @@ export interface AccessTokens {
   /** Issues a token with which this server reads the book. It has no session, so this server itself refuses it. */
   issueOwn(role: User["role"]): Promise<string>;
   /** Returns undefined for every invalid token. */
-  verify(token: string): Promise<Claim | undefined>;
+  verify(token: string): Promise<TokenSession | undefined>;
   jwks(): { keys: PublicJwk[] };
   /** Takes over keys that were added or removed on disk. */
   replaceKeys(keys: readonly SigningKey[]): void;

@@ -5,14 +5,14 @@ import { lineOf, type MarketKind, QUARTERS } from "./market-kind.ts";
 import { MARKETS } from "./market-types.ts";
 
 /** What is known of a match that is not over. */
-export interface Standing {
+export interface ScoreSoFar {
   readonly score: Score;
   /** Known once the first half is over. */
   readonly halfTime?: Score;
 }
 
 /** Returns the decided outcomes as a set of bits, in which the first outcome has the lowest bit. */
-export function decidedOutcomes(kind: MarketKind, standing: Standing, outcomes: number): number {
+export function decidedOutcomes(kind: MarketKind, standing: ScoreSoFar, outcomes: number): number {
   let decided = 0;
   for (let position = 0; position < outcomes; position++) {
     if (isDecidedAt(kind, standing, position)) decided |= 1 << position;
@@ -20,7 +20,7 @@ export function decidedOutcomes(kind: MarketKind, standing: Standing, outcomes: 
   return decided;
 }
 
-function isDecidedAt(kind: MarketKind, standing: Standing, position: number): boolean {
+function isDecidedAt(kind: MarketKind, standing: ScoreSoFar, position: number): boolean {
   // A live score counts games, and says nothing of sets.
   if (kind.period === "sets") return false;
   if (kind.period === "firstHalf" && standing.halfTime !== undefined) return true;

@@ -1,6 +1,6 @@
 // The questions that each type of market must answer. Lines count goals or places here, not quarters.
 
-import type { Standing } from "./decided-outcomes.ts";
+import type { ScoreSoFar } from "./decided-outcomes.ts";
 import type { Score } from "./facts.ts";
 import type { Grade } from "./grade.ts";
 import type { Sport } from "./sport.ts";
@@ -50,7 +50,7 @@ export interface MarketDeclaration {
   readonly followsGoals: boolean;
 
   /** Whether an outcome cannot lose any more, or cannot win, whatever follows. The book then stops selling it. */
-  isDecided(standing: Standing, line: number, position: number): boolean;
+  isDecided(standing: ScoreSoFar, line: number, position: number): boolean;
   /** Whether the grades of this score stand if play is broken off, because no further goal could turn them. */
   isSettled(score: Score, line: number): boolean;
 

@@ -6,7 +6,7 @@
 
 import { ODDS_SCALE } from "../base/units.ts";
 import { isArbitrage } from "./arbitrage.ts";
-import type { Standing } from "./decided-outcomes.ts";
+import type { ScoreSoFar } from "./decided-outcomes.ts";
 import { type Facts, isAbove, type Score } from "./facts.ts";
 import { gradeMarket } from "./grade-market.ts";
 import { paidFor } from "./grade.ts";
@@ -36,7 +36,7 @@ const STAKE = 2 * ODDS_SCALE;
  */
 export function allowsSureWin(
   offers: readonly Offer[],
-  standing: Standing = { score: [0, 0] },
+  standing: ScoreSoFar = { score: [0, 0] },
   sport: Sport = "football",
 ): boolean {
   const graded = offers.filter(({ kind }) => !asksWhoWon(kind));
@@ -65,7 +65,7 @@ function winsAtEveryOrder(offers: readonly Offer[]): boolean {
   });
 }
 
-function winsAtEveryEnding(offers: readonly Offer[], standing: Standing): boolean {
+function winsAtEveryEnding(offers: readonly Offer[], standing: ScoreSoFar): boolean {
   if (offers.length < 2) return false;
   const endings = endingsOf(offers, standing);
   const outcomes = offers.reduce((sum, { odds }) => sum + odds.length, 0);
@@ -80,7 +80,7 @@ function winsAtEveryEnding(offers: readonly Offer[], standing: Standing): boolea
 }
 
 /** One ending for each way in which the markets can be graded. */
-function endingsOf(offers: readonly Offer[], { score: floor, halfTime: known }: Standing): Facts[] {
+function endingsOf(offers: readonly Offer[], { score: floor, halfTime: known }: ScoreSoFar): Facts[] {
   const ofHalf = offers.filter(
     ({ kind }) => kind.period !== undefined || MARKETS[kind.type].gradedBy === "bothScores",
   );

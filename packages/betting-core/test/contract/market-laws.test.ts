@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { type Command, type Score, versionNeeded } from "../../src/index.ts";
-import { decidedOutcomes, type Standing } from "../../src/markets/decided-outcomes.ts";
+import { decidedOutcomes, type ScoreSoFar } from "../../src/markets/decided-outcomes.ts";
 import { isAbove } from "../../src/markets/facts.ts";
 import { gradeMarket } from "../../src/markets/grade-market.ts";
 import {
@@ -31,7 +31,7 @@ const KINDS: MarketKind[] = MARKET_TYPES.filter((type) => MARKETS[type].gradedBy
 const outcomesOf = (kind: MarketKind): number => outcomeNames(kind, ["Home", "Away"]).length;
 
 /** The grades at each way in which the match can still end. An open first half ends now, or with the match. */
-function endingsFrom(kind: MarketKind, { score: [home, away], halfTime }: Standing) {
+function endingsFrom(kind: MarketKind, { score: [home, away], halfTime }: ScoreSoFar) {
   return FURTHER_GOALS.flatMap(([more, others]) => {
     const score: Score = [home + more, away + others];
     const halves: Score[] = halfTime

@@ -27,7 +27,7 @@ export function memberRoutes(app: App, services: Services): void {
     return {
       nodeId,
       leader,
-      ...(services.standing.needsItsKey && { isTakingOver: true }),
+      ...(services.succession.needsItsKey && { isTakingOver: true }),
       members: all.map(({ nodeId: id, address = "", voter, reachable }) => ({
         nodeId: id,
         address,

@@ -6,7 +6,10 @@ import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { isSignedOffSite, signOffSite } from "../../src/backup/succession/off-site-key.ts";
 import { endBook, liftMark, newMark } from "../../src/backup/succession/rivals.ts";
-import { Standing, type StandingOptions } from "../../src/backup/succession/succession-watch.ts";
+import {
+  SuccessionWatch,
+  type SuccessionWatchOptions,
+} from "../../src/backup/succession/succession-watch.ts";
 import { receiptKeyFile, receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
 
@@ -30,9 +33,9 @@ function folder(origin?: object): string {
 }
 
 /** The leader of a book, whose clock may be wrong. */
-function node(id: string, more: Partial<StandingOptions> = {}, aheadMs = 0) {
+function node(id: string, more: Partial<SuccessionWatchOptions> = {}, aheadMs = 0) {
   const notes = new BookNotes(place, id);
-  const standing = new Standing({
+  const standing = new SuccessionWatch({
     log: {
       status: () => ({ role: "leader", ready: true, term: 1, commitIndex: 7 }) as never,
       now: () => Date.now() + aheadMs,
@@ -56,7 +59,7 @@ function node(id: string, more: Partial<StandingOptions> = {}, aheadMs = 0) {
   return { standing, notes, key, look, live, takeOver: () => standing.takeOver(notes) };
 }
 
-async function running(id: string, more?: Partial<StandingOptions>, aheadMs?: number) {
+async function running(id: string, more?: Partial<SuccessionWatchOptions>, aheadMs?: number) {
   const one = node(id, more, aheadMs);
   await one.live();
   await one.takeOver();

@@ -18,8 +18,8 @@ test("a machine's own key ends no book, but even a club reports its mark", async
   const { services } = book.node;
   const own = { notes: new BookNotes(place, services.bookId!), key: receiptKeyFor("memory", "hush") };
   await endBook(own, { at: 1 });
-  await services.standing.look(own.notes);
-  expect(services.standing.ended).toBeUndefined();
+  await services.succession.look(own.notes);
+  expect(services.succession.ended).toBeUndefined();
   expect(services.ownReport().storeHold).toContain("somebody has this book's keys");
 });
 
@@ -45,7 +45,7 @@ test("an ended book says why it takes no write, and no admin can lift that", asy
   place.isDown = false;
   const own = { notes: new BookNotes(place, services.bookId!), key: receiptKeyFor("memory", "hush") };
   await endBook(own, { at: 0, successor: "b".repeat(16) });
-  await services.standing.look(own.notes);
+  await services.succession.look(own.notes);
   const digest = book.digest();
   const refused = await bet();
   expectProblem(refused, 503, "book_ended");
@@ -54,7 +54,7 @@ test("an ended book says why it takes no write, and no admin can lift that", asy
   expect([book.digest(), (await book.get("/api/balance", { as: "7" })).status]).toEqual([digest, 200]);
 
   await liftMark(own, { at: 1, replaced: [] });
-  await services.standing.look(own.notes);
+  await services.succession.look(own.notes);
   expect((await bet()).status).toBe(201);
 });
 
@@ -71,9 +71,9 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
   expect(await offered()).toMatchObject([{ id: 3 }]);
   async function endAndLift(at: number): Promise<void> {
     await endBook(own, { at, successor: OLD });
-    await services.standing.look(own.notes);
+    await services.succession.look(own.notes);
     await liftMark(own, { at: at + 1, replaced: [OLD], hasGap: true });
-    await services.standing.look(own.notes);
+    await services.succession.look(own.notes);
     expect(services.isNamed()).toBe(false);
     await expect.poll(() => services.isNamed()).toBe(true);
   }
@@ -89,7 +89,7 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
     differences: [{ verdict: "confirmed" }, { verdict: "entered" }],
     hold: null,
   });
-  await services.standing.look(own.notes);
+  await services.succession.look(own.notes);
   expect([balanceOf("ann"), services.isNamed(), services.machine.book.name?.bookId]).toEqual([0, true, id]);
 
   await endAndLift(NOW - 1_000);

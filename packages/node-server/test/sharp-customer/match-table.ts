@@ -23,7 +23,7 @@ import { payAll } from "../../../betting-core/test/multiples/multiples-desk.ts";
 import type { Random } from "../../../betting-core/test/support/random.ts";
 import { PLAIN_RULES, RECOMMENDED_RULES } from "../support/operator-rules.ts";
 import type { Moment, Scenario, SideMatch } from "./scenarios.ts";
-import { factsOf, type Standing } from "./true-chances.ts";
+import { factsOf, type TrueScore } from "./true-chances.ts";
 
 /** A fixture of the table, with its model and its markets. */
 export interface Match extends SideMatch {
@@ -119,14 +119,14 @@ export class MatchTable {
   }
 
   /** Tells the book what the desk would at that standing. */
-  report({ report }: Moment, standing: Standing): void {
+  report({ report }: Moment, standing: TrueScore): void {
     const live = report?.(standing);
     const { fixtureId } = this.main;
     if (live !== undefined) this.desk.accept("setLive", { fixtureId, live });
     this.#price(live);
   }
 
-  finish(ending: Standing): void {
+  finish(ending: TrueScore): void {
     this.desk.accept("recordFacts", { fixtureId: this.main.fixtureId, facts: factsOf(ending), reason });
     payAll(this.desk);
   }

@@ -9,7 +9,7 @@ import {
   NO_GOAL,
   OVER,
   type Shares,
-  type Standing,
+  type TrueScore,
   type ToCome,
   TrueChances,
 } from "./true-chances.ts";
@@ -20,7 +20,7 @@ export interface Moment {
   /** The truth, which the customer knows. */
   readonly toCome: ToCome;
   /** The desk's live score at that standing. Without one, the book keeps what it was told before. */
-  readonly report?: (standing: Standing) => LiveScore;
+  readonly report?: (standing: TrueScore) => LiveScore;
   /** This much time passes before the moment. */
   readonly waitMs?: number;
 }
@@ -31,7 +31,7 @@ export interface SideMatch {
   /** Its markets, where their odds follow from the first match. By default its own model prices the usual ones. */
   readonly marketsAfter?: (first: MatchModel) => Fields<"putFixture">["markets"];
   /** What its outcomes are worth once the first match has ended so. By default its own model says, whatever the ending. */
-  readonly sharesAfter?: (ending: Standing, kind: MarketKind) => readonly Shares[];
+  readonly sharesAfter?: (ending: TrueScore, kind: MarketKind) => readonly Shares[];
 }
 
 export interface Scenario {
@@ -89,7 +89,7 @@ const ADDED_MINUTES = Array.from({ length: 13 }, (_, less) => 12 - less).filter(
 const UP_TO_THE_END = [firstHalf(25), HALF_TIME, secondHalf(75)];
 
 /** The chance that the first leg's home side goes through, by its lead after that leg. */
-function qualifies({ score: [home, away] }: Standing): Shares {
+function qualifies({ score: [home, away] }: TrueScore): Shares {
   return { won: 1 / (1 + 4 ** (away - home)), returned: 0 };
 }
 

@@ -7,7 +7,15 @@ import { Random } from "../../../betting-core/test/support/random.ts";
 import { MatchTable } from "./match-table.ts";
 import { type Holding, MOVES, type Sell } from "./moves.ts";
 import { KICK_OFF, type Scenario } from "./scenarios.ts";
-import { nameOf, NO_GOAL, OVER, type Standing, type Step, type ToCome, TrueChances } from "./true-chances.ts";
+import {
+  nameOf,
+  NO_GOAL,
+  OVER,
+  type TrueScore,
+  type Step,
+  type ToCome,
+  TrueChances,
+} from "./true-chances.ts";
 import { type Terms, TrueWorth } from "./true-worth.ts";
 
 export interface SearchOptions {
@@ -38,7 +46,7 @@ export interface Findings {
 /** One standing at one moment. */
 interface Spot {
   readonly name: string;
-  readonly standing: Standing;
+  readonly standing: TrueScore;
   readonly endings: readonly Step[];
   readonly next: { readonly spot: Spot; readonly chance: number }[];
   /** The tickets that were bought here or on a way here, with their prices here. */
@@ -105,14 +113,14 @@ class Search {
     return { policies: policies.toSorted((one, other) => other.gain - one.gain), tried: this.#tried };
   }
 
-  #spot(moment: string, standing: Standing, toCome: ToCome): Spot {
+  #spot(moment: string, standing: TrueScore, toCome: ToCome): Spot {
     const endings = this.#chances.steps(standing, toCome, OVER);
     return { name: `${moment} at ${nameOf(standing)}`, standing, endings, next: [], prices: new Map() };
   }
 
   /** Makes the spots of the next moment, and links the earlier ones to them. */
   #after(spots: readonly Spot[], now: ToCome, moment: string, later: ToCome): Spot[] {
-    const made = new Map<Standing, Spot>();
+    const made = new Map<TrueScore, Spot>();
     for (const from of spots) {
       const [home, away] = from.standing.score;
       for (const { to, chance } of this.#chances.steps(

@@ -16,7 +16,7 @@ export interface ToCome {
 }
 
 /** Where a match really stands. It has a half-time score once no goal of the first half is to come. */
-export interface Standing {
+export interface TrueScore {
   readonly score: Score;
   readonly halfTime?: Score;
 }
@@ -28,12 +28,12 @@ export interface Shares {
 }
 
 export interface Step {
-  readonly to: Standing;
+  readonly to: TrueScore;
   readonly chance: number;
 }
 
 export const OVER: ToCome = { first: 0, second: 0 };
-export const NO_GOAL: Standing = { score: [0, 0] };
+export const NO_GOAL: TrueScore = { score: [0, 0] };
 
 /** More goals than this are too rare to matter. */
 const GOALS_TO_COME = 12;
@@ -45,20 +45,20 @@ const SHARES: Readonly<Record<string, Shares>> = {
   lost: { won: 0, returned: 0 },
 };
 
-export function nameOf({ score, halfTime }: Standing): string {
+export function nameOf({ score, halfTime }: TrueScore): string {
   return `${score.join("-")}${halfTime === undefined ? "" : ` (${halfTime.join("-")})`}`;
 }
 
-export function factsOf(ending: Standing): Facts {
+export function factsOf(ending: TrueScore): Facts {
   return { state: "final", ...ending };
 }
 
 /** What the end of a match pays on each outcome of a market. */
-export function sharesAt(ending: Standing, kind: MarketKind, outcomes: number): Shares[] {
+export function sharesAt(ending: TrueScore, kind: MarketKind, outcomes: number): Shares[] {
   return gradeMarket(kind, factsOf(ending), outcomes)!.map((grade) => SHARES[grade]!);
 }
 
-export function meanOf(steps: readonly Step[], sharesOf: (ending: Standing) => Shares): Shares {
+export function meanOf(steps: readonly Step[], sharesOf: (ending: TrueScore) => Shares): Shares {
   let [won, returned] = [0, 0];
   for (const { to, chance } of steps) {
     const shares = sharesOf(to);
@@ -70,14 +70,14 @@ export function meanOf(steps: readonly Step[], sharesOf: (ending: Standing) => S
 
 export class TrueChances {
   readonly #model: MatchModel;
-  readonly #standings = new Map<string, Standing>();
+  readonly #standings = new Map<string, TrueScore>();
 
   constructor(model: MatchModel) {
     this.#model = model;
   }
 
   /** The standings that can follow until the later moment, with at most so many more goals. Equal ones are one object. */
-  steps(from: Standing, now: ToCome, later: ToCome, goalsMax = GOALS_TO_COME): Step[] {
+  steps(from: TrueScore, now: ToCome, later: ToCome, goalsMax = GOALS_TO_COME): Step[] {
     const pullNow = this.#pull(from.score, now);
     const steps: Step[] = [];
     for (const early of this.#goals(now.first - later.first, goalsMax)) {
@@ -92,7 +92,7 @@ export class TrueChances {
     return steps;
   }
 
-  #one(standing: Standing): Standing {
+  #one(standing: TrueScore): TrueScore {
     const name = nameOf(standing);
     if (!this.#standings.has(name)) this.#standings.set(name, standing);
     return this.#standings.get(name)!;

@@ -9,7 +9,7 @@ import {
   OVER,
   type Shares,
   sharesAt,
-  type Standing,
+  type TrueScore,
   type Step,
   TrueChances,
 } from "./true-chances.ts";
@@ -27,7 +27,7 @@ export interface Terms {
 }
 
 /** Gives what an ending of the first match makes of each outcome of one market. */
-type Grader = (ending: Standing) => readonly Shares[];
+type Grader = (ending: TrueScore) => readonly Shares[];
 
 export class TrueWorth {
   readonly #graders = new Map<number, Grader>();
@@ -66,7 +66,7 @@ export class TrueWorth {
   }
 
   /** The picks of a builder only win or lose. */
-  #sharesOf(picks: readonly Pick[], ending: Standing): Shares {
+  #sharesOf(picks: readonly Pick[], ending: TrueScore): Shares {
     const all = picks.map(
       ({ gameId, outcome }) => this.#graders.get(gameId)!(ending)[Number(outcome.slice(3)) - 1]!,
     );
@@ -99,7 +99,7 @@ function factorOf(odds: number, { won, returned }: Shares): number {
 }
 
 function remembered(grader: Grader): Grader {
-  const known = new Map<Standing, readonly Shares[]>();
+  const known = new Map<TrueScore, readonly Shares[]>();
   return (ending) => {
     if (!known.has(ending)) known.set(ending, grader(ending));
     return known.get(ending)!;

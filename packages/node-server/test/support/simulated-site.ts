@@ -3,7 +3,10 @@ import { syncBuiltinESMExports } from "node:module";
 import timers from "node:timers/promises";
 import { onTestFinished, vi } from "vitest";
 import type { Place } from "../../src/backup/places/port.ts";
-import { Standing, type StandingOptions } from "../../src/backup/succession/succession-watch.ts";
+import {
+  SuccessionWatch,
+  type SuccessionWatchOptions,
+} from "../../src/backup/succession/succession-watch.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 
 export const SITE_KEY = receiptKeyFor("ours", "hush");
@@ -48,7 +51,7 @@ export function simulateTime(stepMs = 500) {
   };
 }
 
-export interface SiteOptions extends Partial<StandingOptions> {
+export interface SiteOptions extends Partial<SuccessionWatchOptions> {
   readonly nodes?: number;
 }
 
@@ -70,7 +73,7 @@ export function simulatedSite(store: Place, id: string, { nodes: count = 3, ...o
     };
     const role = () => (log.leader === number ? ("leader" as const) : ("follower" as const));
     const status = () => ({ role: role(), ready: true, term: log.term, commitIndex: log.commitIndex });
-    const standing: Standing = new Standing({
+    const standing: SuccessionWatch = new SuccessionWatch({
       log: { status: status as never, now: () => Date.now() - log.behindMs },
       bookId: () => id,
       receiptKey: SITE_KEY,

@@ -11,7 +11,7 @@ type Said = Pick<Proposal, "kind" | "facts" | "startsAt">;
 type ProposedFacts = NonNullable<Proposal["facts"]>;
 
 /** What a source has been saying since when. After a restart, the feed's last proposal has that time. */
-export class Claim {
+export class SteadyReport {
   #held: { readonly text: string; readonly since: number } | undefined;
 
   /** @returns since when the source has said this without a break */

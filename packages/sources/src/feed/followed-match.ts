@@ -6,7 +6,7 @@ import { ask, type Fixture, hasBegun, isOver, refusalIn, wireTime, wordsOf } fro
 import { OVERDUE_MS } from "../sync/stale-source.ts";
 import {
   agree,
-  Claim,
+  SteadyReport,
   heldByRule,
   independentOf,
   rivalsOf,
@@ -31,7 +31,7 @@ export class FollowedMatch {
   readonly #commands: Commands;
   readonly #start = new FollowedStart();
   readonly #result = new FollowedResult();
-  readonly #postponement = new Claim();
+  readonly #postponement = new SteadyReport();
   /** A live score that is lower than the book's, and since when the source has had it. */
   #lower: { readonly score: string; readonly since: number } | undefined;
 

@@ -9,7 +9,7 @@ import { resultInWords, timeInWords } from "../sync/preview.ts";
 import { isTooEarly } from "../sync/real-start.ts";
 import {
   agree,
-  Claim,
+  SteadyReport,
   heldByRule,
   independentOf,
   isSame,
@@ -21,17 +21,17 @@ import { type Finding, proposing, STOPS, type Turn, unsure } from "./finding.ts"
 import { isLower, putLive } from "./live-score.ts";
 
 export class FollowedResult {
-  readonly #claim = new Claim();
+  readonly #steadyReport = new SteadyReport();
   /** An addition to the result that the book has no use for. */
   #needless: string | undefined;
 
   isUnconfirmed(now: number): boolean {
-    return this.#claim.isFresh(now);
+    return this.#steadyReport.isFresh(now);
   }
 
   /** Forgets what the source has said, because it has no result now. */
   drop(): void {
-    this.#claim.drop();
+    this.#steadyReport.drop();
   }
 
   /** @param voidLate voids the late bets, or says why the result must wait for that */
@@ -40,7 +40,7 @@ export class FollowedResult {
     const made = await factsOf(commands, match, result, fixture, rules);
     if ("code" in made) return unsure(made.text);
     const { facts, words } = made;
-    const since = this.#claim.since({ kind: "result", facts }, turn);
+    const since = this.#steadyReport.since({ kind: "result", facts }, turn);
     const propose = (reason: string): Finding =>
       proposing({ kind: "result", fixtureId: fixture.id, reason, since: wireTime(since), facts });
     // Time does not make such a result true. The source must give another, or an earlier start.
@@ -55,7 +55,7 @@ export class FollowedResult {
     const isShown = trustsOneSource(turn) && other === undefined && (await showEnd(turn, result));
     const late = result.state === "final" ? await voidLate() : undefined;
     if (late !== undefined) return late;
-    if (this.#claim.isFresh(now)) return { stop: isShown ? undefined : STOPS.unsure };
+    if (this.#steadyReport.isFresh(now)) return { stop: isShown ? undefined : STOPS.unsure };
     const [second] = independentOf(turn, rivals);
     const [start] = rivalsOf(turn, "start");
     const why =
@@ -87,7 +87,7 @@ export class FollowedResult {
       ...said,
       fixtureId: fixture.id,
       reason,
-      since: wireTime(this.#claim.since(said, turn)),
+      since: wireTime(this.#steadyReport.since(said, turn)),
     });
   }
 
@@ -98,12 +98,12 @@ export class FollowedResult {
     const news = newsOf(match, fixture);
     const text = JSON.stringify(news);
     if (known === undefined || text === "{}" || text === this.#needless) {
-      this.#claim.drop();
+      this.#steadyReport.drop();
       return lackOf(fixture);
     }
     const said = { kind: "addition", facts: { ...known, ...news, partial: true } } as const;
-    const since = wireTime(this.#claim.since(said, turn));
-    if (this.#claim.isFresh(now)) return lackOf(fixture);
+    const since = wireTime(this.#steadyReport.since(said, turn));
+    if (this.#steadyReport.isFresh(now)) return lackOf(fixture);
     const propose = (why: string): Finding =>
       proposing({ ...said, fixtureId: id, reason: `the source now has more of its result, ${why}`, since });
     const isSeconded = independentOf(turn, rivalsOf(turn, "addition")).some(({ facts }) =>
@@ -124,7 +124,7 @@ export class FollowedResult {
   /** Without a reason, the book refuses any correction. */
   async #record({ commands, fixture: { id } }: Turn, facts: Facts): Promise<Fixture> {
     const { fixture } = await ask((key) => commands.recordFacts(id, facts, {}, key));
-    this.#claim.drop();
+    this.#steadyReport.drop();
     return fixture;
   }
 }

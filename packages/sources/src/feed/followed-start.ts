@@ -3,7 +3,7 @@ import { isOver, refusalIn, wireTime, wordsOf } from "../sync/book.ts";
 import { timeInWords } from "../sync/preview.ts";
 import { effectInWords, latestStartOf, realStartOf, sendStart } from "../sync/real-start.ts";
 import {
-  Claim,
+  SteadyReport,
   heldByRule,
   independentOf,
   rivalsOf,
@@ -15,13 +15,13 @@ import { type Finding, proposing, STOPS, type Turn, unsure } from "./finding.ts"
 type Preview = Awaited<ReturnType<typeof sendStart>>;
 
 export class FollowedStart {
-  readonly #claim = new Claim();
+  readonly #steadyReport = new SteadyReport();
   /** A start that changes no bet of a finished match, so that a season of results costs no request in each round. */
   #harmless: string | undefined;
 
   /** Whether a start that would change bets waits for the source to repeat it. */
   isUnconfirmed(now: number): boolean {
-    return this.#claim.isFresh(now);
+    return this.#steadyReport.isFresh(now);
   }
 
   /** @returns undefined once no late bet stands by this source's start, and otherwise why a result must wait */
@@ -45,8 +45,8 @@ export class FollowedStart {
   async #record(turn: Turn, at: number, preview: Preview): Promise<Finding | undefined> {
     const { commands, feed, match, fixture, now } = turn;
     const said = { kind: "start", startsAt: wireTime(at) } as const;
-    const since = wireTime(this.#claim.since(said, turn));
-    if (this.#claim.isFresh(now)) return { stop: STOPS.unsure };
+    const since = wireTime(this.#steadyReport.since(said, turn));
+    if (this.#steadyReport.isFresh(now)) return { stop: STOPS.unsure };
     const propose = (why: string): Finding => {
       const reason = `its start at ${timeInWords(said.startsAt)} ${effectInWords(preview)}, but ${why}`;
       return proposing({ ...said, fixtureId: fixture.id, reason, since });
@@ -76,7 +76,7 @@ export class FollowedStart {
   }
 
   #done(): undefined {
-    this.#claim.drop();
+    this.#steadyReport.drop();
     return undefined;
   }
 }

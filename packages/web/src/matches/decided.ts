@@ -8,13 +8,13 @@ import type { Live } from "./play.ts";
 const FURTHER_GOALS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 20];
 
 /** `closed` has lost its way to win, or its way to lose, and may still get its stake back. */
-export type Standing = "won" | "lost" | "closed" | "open";
+export type OutcomeState = "won" | "lost" | "closed" | "open";
 
 /** For each outcome, what all the scores that can still come make of it. */
-export function standingsOf(
+export function outcomeStatesOf(
   { type, line, period, outcomes }: Pick<Game, "type" | "line" | "period" | "outcomes">,
   live: Pick<Live, "score" | "halfTime"> | undefined,
-): Standing[] {
+): OutcomeState[] {
   const market = marketNamed(type);
   const canBeDecided = market?.followsGoals || (market?.gradedBy === "bothScores" && live?.halfTime);
   const isKnown = period === undefined || period === "firstHalf";

@@ -1,6 +1,6 @@
 import type { Fixture, Game } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { standingsOf } from "../../src/matches/decided.ts";
+import { outcomeStatesOf } from "../../src/matches/decided.ts";
 import { groupsOf, linesOf } from "../../src/matches/match-day.ts";
 import { type Live, minuteText, scoreOf } from "../../src/matches/play.ts";
 import { FixturesStore } from "../../src/stores/fixtures.ts";
@@ -54,7 +54,7 @@ test.each<[Partial<Game>, Live, string]>([
   [{ type: "correctScore", line: 1 }, live([1, 0]), "lost lost open open open"],
 ])("the market %j at %j stands %s", (kind, score, standings) => {
   const outcomes = standings.split(" ").map((key) => ({ key, label: key, odds: 2, cap: 0, staked: 0 }));
-  expect(standingsOf({ ...kind, outcomes }, score).join(" ")).toBe(standings);
+  expect(outcomeStatesOf({ ...kind, outcomes }, score).join(" ")).toBe(standings);
 });
 
 test("live matches come first and finished ones last, and each keeps its place when it starts or ends", () => {

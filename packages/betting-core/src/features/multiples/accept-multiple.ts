@@ -7,13 +7,13 @@ import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { historySize, leafHashOf } from "../../state/history/tree.ts";
 import { concernsPurses, noteStake } from "../accounts/purses.ts";
 import { countLoads } from "./cap.ts";
-import type { Claim, MultipleRecord } from "./multiple-record.ts";
+import type { FundClaim, MultipleRecord } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";
 
 /** @returns the id of the new multiple */
 export function acceptMultiple(
   state: BookState,
-  claim: Claim,
+  claim: FundClaim,
   { key, keyId }: { readonly key?: string | undefined; readonly keyId?: number },
 ): number {
   const { multiples, newestMultiples, index, at } = state;

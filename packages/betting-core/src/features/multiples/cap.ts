@@ -20,7 +20,7 @@ import { freshnessOf } from "../risk/price-age.ts";
 import { matchOf } from "../risk/risk-index.ts";
 import { linesWithLeg, loadPerStake, type Shape } from "../risk/wagers.ts";
 import { hasOneWinner } from "./combinable.ts";
-import type { Anchor, Claim } from "./multiple-record.ts";
+import type { Anchor, FundClaim } from "./multiple-record.ts";
 
 /** Computes the cap and the claim of a multiple at known odds, for any stake. */
 export class Risk {
@@ -79,7 +79,7 @@ export class Risk {
   }
 
   /** @param anchorLeg the anchor that a waiting multiple got on arrival */
-  claim(account: number, stake: number, anchorLeg?: number): Claim {
+  claim(account: number, stake: number, anchorLeg?: number): FundClaim {
     const { folds, parts } = this.#shape;
     const potentialPayout = this.potentialPayout(stake);
     const anchor =

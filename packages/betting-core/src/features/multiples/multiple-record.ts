@@ -16,14 +16,14 @@ export interface Anchor {
 }
 
 /** A claim is what a multiple asks of the fund. A waiting multiple has one too. */
-export interface Claim extends StakedLegs {
+export interface FundClaim extends StakedLegs {
   readonly account: number;
   readonly cost: number;
   readonly potentialPayout: number;
   readonly anchor: Anchor | null;
 }
 
-export interface MultipleRecord extends Claim {
+export interface MultipleRecord extends FundClaim {
   /** This is the id of the account's multiple before this one, or 0. */
   readonly previous: number;
   readonly placedAt: number;

@@ -14,7 +14,7 @@
 
 import type { GradedPick } from "../../state/due/lines.ts";
 import { unsoldOf } from "../../state/due/unsold.ts";
-import type { Anchor, Claim, MultipleRecord } from "./multiple-record.ts";
+import type { Anchor, FundClaim, MultipleRecord } from "./multiple-record.ts";
 
 /** The multiples that are anchored in one game pay at most these sums. */
 export interface AnchorSums {
@@ -34,7 +34,7 @@ export class Reserves {
   readonly byAccount = new Map<number, number>();
 
   /** Adds what is not sold of a claim, or takes it out with a sign of −1. */
-  count(claim: Claim, sign: 1 | -1): void {
+  count(claim: FundClaim, sign: 1 | -1): void {
     const { account, potentialPayout, anchor } = unsoldOf(claim);
     const ofAccount = (this.byAccount.get(account) ?? 0) + sign * potentialPayout;
     if (ofAccount === 0) this.byAccount.delete(account);
@@ -67,7 +67,7 @@ export class Reserves {
   }
 
   /** Returns what `total` would be with this claim too. */
-  with(claim: Claim): number {
+  with(claim: FundClaim): number {
     this.count(claim, 1);
     const { total } = this;
     this.count(claim, -1);
@@ -83,6 +83,6 @@ export class Reserves {
   }
 }
 
-function anchorPick({ parts }: Claim, { leg }: Anchor): GradedPick {
+function anchorPick({ parts }: FundClaim, { leg }: Anchor): GradedPick {
   return parts[0]![leg]!.picks[0]!;
 }

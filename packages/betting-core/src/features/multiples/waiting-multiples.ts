@@ -12,7 +12,7 @@ import { noteRefused } from "../bets/refused-bets.ts";
 import { recordDecision, waitingFrom } from "../bets/waiting-requests.ts";
 import { acceptMultiple } from "./accept-multiple.ts";
 import { countLoads, Risk } from "./cap.ts";
-import type { Claim } from "./multiple-record.ts";
+import type { FundClaim } from "./multiple-record.ts";
 import { type AskedSlip, Offer } from "./offer.ts";
 import type { PlaceMultiple } from "./place-multiple.ts";
 
@@ -20,7 +20,7 @@ export interface WaitingMultiple extends Waiting {
   readonly type: "placeMultiple";
   readonly slip: AskedSlip;
   /** The claim was made at the odds on arrival. */
-  readonly claim: Claim;
+  readonly claim: FundClaim;
   readonly keyId?: number;
 }
 
@@ -31,7 +31,12 @@ export interface WaitingMultipleOutcome {
   readonly waiting: { readonly decideAt: UnixMillis };
 }
 
-export function holdMultiple(state: BookState, command: PlaceMultiple, claim: Claim, delayMs: number): void {
+export function holdMultiple(
+  state: BookState,
+  command: PlaceMultiple,
+  claim: FundClaim,
+  delayMs: number,
+): void {
   const { type, actor: userId, key } = command;
   const waiting = waitingFrom(state, command, claim.account, delayMs);
   state.waiting.add({
@@ -80,7 +85,7 @@ function refuse(state: BookState, record: WaitingMultiple, rejection: Rejection)
   state.events.push({ type: "multipleRefused", userId, ...present("key", record.key), rejection });
 }
 
-function countClaim(state: BookState, claim: Claim, sign: 1 | -1): void {
+function countClaim(state: BookState, claim: FundClaim, sign: 1 | -1): void {
   state.multiplesIndex.reserves.count(claim, sign);
   countLoads(state, claim, sign);
 }

@@ -15,7 +15,7 @@ import {
 import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { betViewAsPlaced } from "../../state/views/bet-view.ts";
-import type { Claim } from "../multiples/multiple-record.ts";
+import type { FundClaim } from "../multiples/multiple-record.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
 import type { Position } from "./positions.ts";
 import { planFor, type VoidBetsQuery, type VoidedCounts, voidedCounts } from "./void-bets.ts";
@@ -105,7 +105,7 @@ function ofBet(state: BookState, bet: number): Staked {
   return { userId, outcome, stake, odds, betId: id };
 }
 
-function ofLeg({ accounts }: BookState, { account, cost, parts }: Claim, id: number): Staked {
+function ofLeg({ accounts }: BookState, { account, cost, parts }: FundClaim, id: number): Staked {
   const { odds, picks } = parts.flat().find((leg) => leg.picks.some(({ game }) => game === id))!;
   const outcome = outcomeKey(picks.find(({ game }) => game === id)!.position);
   return { userId: accounts.nameOf(account), outcome, stake: trusted(cost), odds: trusted(odds) };

@@ -41,7 +41,7 @@ export interface StakedLegs {
 }
 
 /** The grades give a multiple this status and payout. The payout is 0 while it is open. */
-export interface Standing {
+export interface MultipleResult {
   readonly status: "open" | "won" | "lost" | "void";
   readonly payout: number;
 }
@@ -50,8 +50,8 @@ const SCALE = BigInt(ODDS_SCALE);
 const ZERO: Fraction = [0n, 1n];
 export const ONE: Fraction = [1n, 1n];
 const HALF: Fraction = [1n, 2n];
-const OPEN: Standing = { status: "open", payout: 0 };
-const LOST: Standing = { status: "lost", payout: 0 };
+const OPEN: MultipleResult = { status: "open", payout: 0 };
+const LOST: MultipleResult = { status: "lost", payout: 0 };
 
 /**
  * Counts the lines that the folds make of so many legs. An each-way bet has twice as many.
@@ -89,7 +89,7 @@ export function potentialPayoutOf(
   return paidOn(stake, returnOf(folds, factors));
 }
 
-export function standingOf({ stake, folds, parts }: StakedLegs): Standing {
+export function standingOf({ stake, folds, parts }: StakedLegs): MultipleResult {
   let isAllVoid = true;
   let canPay = false;
   for (const part of parts) {

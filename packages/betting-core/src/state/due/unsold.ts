@@ -1,12 +1,12 @@
 // What cash-outs have left of a multiple.
 
 import { mulDivCeil } from "../../base/numbers/mul-div.ts";
-import type { Claim, MultipleRecord } from "../../features/multiples/multiple-record.ts";
+import type { FundClaim, MultipleRecord } from "../../features/multiples/multiple-record.ts";
 
-type Sold = Claim & Partial<Pick<MultipleRecord, "cashOuts">>;
+type Sold = FundClaim & Partial<Pick<MultipleRecord, "cashOuts">>;
 
 /** Returns the claim of the stake that no cash-out has taken. Its bounds are rounded up. */
-export function unsoldOf(multiple: Sold): Claim {
+export function unsoldOf(multiple: Sold): FundClaim {
   const { stake: whole, cost, potentialPayout, anchor, cashOuts } = multiple;
   let stake = whole;
   if (cashOuts !== undefined) for (const each of cashOuts) if (each.price !== null) stake -= each.stake;

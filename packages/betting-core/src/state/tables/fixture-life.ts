@@ -1,7 +1,7 @@
 // What follows from a fixture's start, live score and facts for its markets.
 
 import { SINCE } from "../../base/versions.ts";
-import type { Standing } from "../../markets/decided-outcomes.ts";
+import type { ScoreSoFar } from "../../markets/decided-outcomes.ts";
 import type { Score } from "../../markets/facts.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
 import { type FixtureRecord, isOver } from "./fixtures-table.ts";
@@ -38,7 +38,7 @@ export function halfTimeOf({ facts, live }: FixtureRecord): Score | undefined {
 }
 
 /** The goals that the book knows of; undefined without a live score or a half-time score. */
-export function standingOf(fixture: FixtureRecord): Standing | undefined {
+export function standingOf(fixture: FixtureRecord): ScoreSoFar | undefined {
   const halfTime = halfTimeOf(fixture);
   const live = fixture.live?.score;
   if (halfTime === undefined) return live && { score: live };

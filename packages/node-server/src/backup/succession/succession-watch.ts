@@ -15,7 +15,7 @@ import { type Present, SignsOfLife, type SignsOptions } from "./signs-of-life.ts
 
 type PeerReport = Pick<NodeAnswer, "role" | "reachable" | "ended" | "holdLiftedUntil">;
 
-export interface StandingOptions extends SignsOptions, MarkOptions {
+export interface SuccessionWatchOptions extends SignsOptions, MarkOptions {
   readonly bookId: () => string | undefined;
   /** Without a place, nothing can end the book, and no payout is held. */
   readonly place: Place | undefined;
@@ -50,9 +50,9 @@ const LIFT = "If no other site runs this book, an admin can go on with: quorumbo
 const STOPPED =
   "A mark at the address of the backup says that another book has replaced this one, as after quorumbook recover. If so, stop this site. If not, somebody has this book's keys: replace them, and see: quorumbook lift-mark --help";
 
-export class Standing {
+export class SuccessionWatch {
   readonly isTrial: boolean;
-  readonly #options: StandingOptions;
+  readonly #options: SuccessionWatchOptions;
   readonly #origin: ReturnType<typeof readOrigin>;
   readonly #stopping = new AbortController();
   readonly #own: OwnMark;
@@ -80,7 +80,7 @@ export class Standing {
   #hasAnswer = false;
   #liftedUntil = 0;
 
-  constructor(options: StandingOptions) {
+  constructor(options: SuccessionWatchOptions) {
     this.#options = options;
     this.#origin = options.dataDir === undefined ? undefined : readOrigin(options.dataDir);
     this.#own = new OwnMark(options, this.#origin !== undefined);

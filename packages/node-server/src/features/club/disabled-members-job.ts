@@ -24,9 +24,9 @@ export function disabledMembersJob(services: Services): Job {
   };
 }
 
-async function followDisabled({ machine, log, gateway, standing, postToAuth }: Services): Promise<void> {
+async function followDisabled({ machine, log, gateway, succession, postToAuth }: Services): Promise<void> {
   const { role, ready } = log.status();
-  if (role !== "leader" || !ready || standing.ended !== undefined || machine.version < SINCE.membership)
+  if (role !== "leader" || !ready || succession.ended !== undefined || machine.version < SINCE.membership)
     return;
   const { table, payments } = machine.book.rules();
   const known = new Set(machine.book.club.disabledMembers());

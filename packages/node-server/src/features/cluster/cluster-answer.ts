@@ -1,6 +1,6 @@
 // The cluster as this node sees it.
 import type { Book } from "@quorumbook/betting-core";
-import type { Standing } from "../../backup/succession/succession-watch.ts";
+import type { SuccessionWatch } from "../../backup/succession/succession-watch.ts";
 import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
 import type { LogMember, LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import type { Services } from "../../services.ts";
@@ -36,12 +36,16 @@ export function ownReport(
 }
 
 /** Each field is absent while all is well, because nodes of release 0.2.0 discard a report with unknown fields. */
-export function standingReport(standing: Standing, book: Book, withoutUser: number): Partial<NodeAnswer> {
-  const { ended, hold, isResting, signFailure, liftedUntil, isTrial } = standing;
+export function successionReport(
+  succession: SuccessionWatch,
+  book: Book,
+  withoutUser: number,
+): Partial<NodeAnswer> {
+  const { ended, hold, isResting, signFailure, liftedUntil, isTrial } = succession;
   const hasCashier = book.index > 0 && book.rules().payments === "cashier";
   return {
     ...(ended !== undefined && { ended }),
-    ...(hold !== undefined && (hasCashier || standing.isContested) && !isResting && { storeHold: hold }),
+    ...(hold !== undefined && (hasCashier || succession.isContested) && !isResting && { storeHold: hold }),
     ...(signFailure !== undefined && { signFailure }),
     ...(liftedUntil !== undefined && { holdLiftedUntil: liftedUntil }),
     ...(isTrial && { trial: true }),

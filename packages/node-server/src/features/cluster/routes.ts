@@ -67,9 +67,9 @@ export function clusterRoutes(app: App, services: Services): void {
       return { nodeId: log.status().nodeId, index };
     },
     "POST /api/admin/payout-hold/lift"({ body: { minutes = LIFT_MINUTES } }, { actor, reply }) {
-      const { standing } = services;
-      if (standing.isSilent) throw new ProblemError({ code: "forbidden", detail: `${standing.hold}` });
-      const until = new Date(standing.lift(minutes * 60_000)).toISOString();
+      const { succession } = services;
+      if (succession.isSilent) throw new ProblemError({ code: "forbidden", detail: `${succession.hold}` });
+      const until = new Date(succession.lift(minutes * 60_000)).toISOString();
       reply.log.warn({ actor, until }, "an admin has lifted the hold on payouts");
       return { until };
     },

@@ -20,7 +20,7 @@ export function newsRoutes(app: App, services: Services): void {
           detail: "The book is starting. Try again.",
           retryAfter: 1,
         });
-      if (services.standing.isSilent)
+      if (services.succession.isSilent)
         throw new ProblemError({
           code: "book_ended",
           detail: "This book was replaced, or it is a trial. It has no news.",

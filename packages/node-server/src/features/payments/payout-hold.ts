@@ -13,12 +13,12 @@ export interface PayoutHold {
 
 const FROZEN = "All payouts have stopped, because the book has a fault. `quorumbook check` says which.";
 
-type Sources = Pick<Services, "machine" | "isNamed" | "standing" | "storeHold" | "moneyFault">;
+type Sources = Pick<Services, "machine" | "isNamed" | "succession" | "storeHold" | "moneyFault">;
 
 export function payoutHold({
   machine: { book },
   isNamed,
-  standing,
+  succession,
   storeHold,
   moneyFault,
 }: Sources): PayoutHold | undefined {
@@ -26,7 +26,7 @@ export function payoutHold({
     return { cause: "restore", detail: rejectionProblem({ code: "payouts_held" }).detail };
   if (moneyFault() !== undefined || book.isPayoutFrozen()) return { cause: "freeze", detail: FROZEN };
   const detail = book.rules().payments === "cashier" ? storeHold() : undefined;
-  return detail === undefined ? undefined : { cause: standing.isResting ? "rest" : "store", detail };
+  return detail === undefined ? undefined : { cause: succession.isResting ? "rest" : "store", detail };
 }
 
 /** Says why withdrawals wait, in an answer that offers none. */
@@ -41,8 +41,8 @@ export function needsLease({ kind, state, claim }: PaymentView): boolean {
 }
 
 /** Only a book with a cashier needs the lease. */
-export async function renewLease({ machine, standing }: Sources): Promise<void> {
-  if (machine.book.rules().payments === "cashier") await standing.renewLease();
+export async function renewLease({ machine, succession }: Sources): Promise<void> {
+  if (machine.book.rules().payments === "cashier") await succession.renewLease();
 }
 
 /** @throws ProblemError `payouts_held` */

@@ -14,7 +14,7 @@ async function idleNode() {
   const port = await book.node.port();
   await expect.poll(() => services.storeHold()).toBeUndefined();
   // From here on, only a request makes the node read.
-  services.standing.stop();
+  services.succession.stop();
   const get = vi.spyOn(place, "get");
   const [now, clock] = [Date.now, { aheadMs: 0 }];
   const spy = vi.spyOn(Date, "now").mockImplementation(() => now() + clock.aheadMs);
@@ -89,7 +89,7 @@ test.each([
   if (hasEnded) await end();
   const [{ status }] = await afterRest(() => node.post("/api/withdrawals", { amount: 5 }, { as: "bob" }));
   await node.post("/api/deposits", { amount: 5 }, { as: "bob" });
-  await services.standing.renewLease();
+  await services.succession.renewLease();
   socket.send(JSON.stringify({ type: "ping" }));
   await expect.poll(() => heard).toContain("pong");
   expect(status).toBe(202);

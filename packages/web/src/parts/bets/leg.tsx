@@ -1,6 +1,6 @@
 import type { Fixture } from "@quorumbook/client";
 import { preferences } from "../../client.ts";
-import { standingsOf } from "../../matches/decided.ts";
+import { outcomeStatesOf } from "../../matches/decided.ts";
 import { matchName, pathOf, pickName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { scoreOf, stageOf } from "../../matches/play.ts";
@@ -61,7 +61,7 @@ export function namesOf(pick: Picked, game: LiveGame | undefined): { name: strin
 
 /** What the live score has made of a pick. Nothing is paid yet. */
 export function standingOf({ outcome }: Picked, game: LiveGame | undefined, fixture: Fixture | undefined) {
-  return game && standingsOf(game, fixture?.live)[game.outcomes.findIndex(({ key }) => key === outcome)];
+  return game && outcomeStatesOf(game, fixture?.live)[game.outcomes.findIndex(({ key }) => key === outcome)];
 }
 
 /** The stream brings a market's result, and says nothing of a multiple that stays open. */

@@ -13,10 +13,10 @@ const words = money.allowance;
 
 /** Shows nothing in a book without an allowance. */
 export function Allowance() {
-  return rules.value?.payments === "none" && rules.value.allowance && hasMoney() ? <Claim /> : null;
+  return rules.value?.payments === "none" && rules.value.allowance && hasMoney() ? <ClaimAllowance /> : null;
 }
 
-function Claim() {
+function ClaimAllowance() {
   const { value: offer, reload } = useAnswer(
     () => commands.call("GET /api/allowance", { query: {} }),
     [account.money.value],

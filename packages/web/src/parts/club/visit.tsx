@@ -53,7 +53,7 @@ export function Visit({ userId }: { userId: string }) {
     <>
       <section class="card visit" aria-label={words.label} data-testid="visit">
         {news.decided.items.length > 0 && <Decided {...news.decided} onSeen={dismiss} />}
-        <Standing {...news} />
+        <OwnRank {...news} />
         {invites && !news.isBettingOpen && <NothingOpen />}
       </section>
       {invites && sheet?.round && (
@@ -101,7 +101,7 @@ function withScore(match: string, fixtureId = 0): string {
   return score ? match.replace(" – ", ` ${score.join("–")} `) : match;
 }
 
-function Standing({ own, members, season, before, lastRound, lastSeason }: News) {
+function OwnRank({ own, members, season, before, lastRound, lastSeason }: News) {
   const rankBefore = before?.season === season ? before.rank : null;
   const moved = rankBefore === null || own.rank === null ? own.moved : rankBefore - own.rank;
   const winner = lastRound?.winners.length

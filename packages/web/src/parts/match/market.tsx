@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { games } from "../../client.ts";
 import { bearerOf } from "../../colours/crest.ts";
-import { standingsOf } from "../../matches/decided.ts";
+import { outcomeStatesOf } from "../../matches/decided.ts";
 import { countedText, marketName, outcomeName } from "../../matches/market-names.ts";
 import { shortNameOf, sportOf } from "../../matches/play.ts";
 import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.ts";
@@ -66,7 +66,7 @@ export function Market({ gameIds, fixture }: { gameIds: readonly number[]; fixtu
 
 /** The outcomes that the live score has decided, each as its game's id and its key. */
 function decidedIn(game: LiveGame, live: Fixture["live"]): string[] {
-  const standings = standingsOf(game, live);
+  const standings = outcomeStatesOf(game, live);
   return game.outcomes.filter((_, at) => standings[at] !== "open").map(({ key }) => game.id + key);
 }
 

@@ -3,7 +3,8 @@ export { ConfigError } from "@quorumbook/server-kit";
 export { readConfig, VARIABLES } from "./config.ts";
 export { PROBLEMS } from "./contract/problem-codes.ts";
 export { PROBLEM_FACTS } from "./contract/problem-facts.ts";
-export { type GameNode, type GameNodeOptions, createGameNode } from "./game-node.ts";
+export type { GameNodeOptions } from "./assembly/options.ts";
+export { type GameNode, createGameNode } from "./game-node.ts";
 export { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 export { MemoryLog } from "./replication/log/memory-log.ts";
 export {

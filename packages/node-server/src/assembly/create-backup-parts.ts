@@ -1,0 +1,89 @@
+// The parts that use the backup's store: the continuous backup, its secrets, and the watch for a book that replaces this one.
+import { SINCE } from "@quorumbook/betting-core/internal";
+import { ContinuousBackup } from "../backup/continuous-backup.ts";
+import { isSafetyCommand } from "../backup/safety-commands.ts";
+import { Secrets } from "../backup/secrets.ts";
+import { SuccessionWatch } from "../backup/succession/succession-watch.ts";
+import type { PeerReporter } from "../peer-reports.ts";
+import { publicKeyIn, receiptKeyFile } from "../receipts/receipt-key.ts";
+import type { Credentials } from "../security/credentials.ts";
+import type { Replica } from "./open-replica.ts";
+import type { GameNodeOptions, NodeKeys } from "./options.ts";
+
+interface Sources {
+  readonly bookId: () => string | undefined;
+  /** Checkpoints carry this name. */
+  readonly origin: string;
+  readonly keys: () => NodeKeys;
+  readonly peers: PeerReporter;
+  readonly credentials: Credentials;
+}
+
+interface BackupParts {
+  readonly secrets: Secrets;
+  readonly succession: SuccessionWatch;
+  /** A trial restore has none, and neither has a node without a store. */
+  readonly backup: ContinuousBackup | undefined;
+  readonly hasEnded: () => boolean;
+}
+
+export function createBackupParts(
+  options: GameNodeOptions,
+  { machine, log, gateway, files }: Replica,
+  { bookId, origin, keys, peers, credentials }: Sources,
+): BackupParts {
+  const onWarning = (message: string): void => options.logger.warn(message);
+  const secrets = new Secrets(
+    options.backup?.publicKeys ?? [],
+    () => ({
+      clusterId: options.clusterId,
+      receiptKey: receiptKeyFile(keys().receiptKey, origin, keys().retiredReceiptKeys),
+    }),
+    options.revocationsUrl ?? options.jwksUrl,
+    options.fetchAccounts ?? credentials.fetchFromAuth,
+  );
+  const succession: SuccessionWatch = new SuccessionWatch({
+    ...options,
+    get receiptKey() {
+      return keys().receiptKey;
+    },
+    retiredKeys: () => (keys().retiredReceiptKeys ?? []).map(({ key }) => publicKeyIn(key)),
+    log,
+    bookId,
+    place: options.backup?.place,
+    isTrial: options.backup?.isTrial,
+    publicKeys: options.backup?.publicKeys,
+    completeAgoMs: (part) => backup?.completeAgoMs(part),
+    keepsOldRhythm: () => machine.version < SINCE.storeBudget,
+    peers: () => [...peers.reports.values()],
+    onWarning,
+  });
+  const hasEnded = (): boolean => succession.ended !== undefined;
+  gateway.whyEnded = () => {
+    if (hasEnded()) succession.noteRefusedWrite();
+    return succession.ended;
+  };
+  const place = succession.isTrial ? undefined : options.backup?.place;
+  const backup =
+    options.backup &&
+    place &&
+    new ContinuousBackup({
+      ...options.backup,
+      place,
+      log,
+      book: () => machine.book,
+      files,
+      secrets,
+      bookId,
+      hasEnded,
+      onWarning,
+    });
+  if (backup !== undefined)
+    machine.listen({
+      onApplied({ index, command, applied }) {
+        if (applied.outcome.status !== "rejected" && isSafetyCommand(command)) backup.hurry(index);
+      },
+      onRestored: () => undefined,
+    });
+  return { secrets, succession, backup, hasEnded };
+}

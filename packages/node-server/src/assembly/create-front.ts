@@ -1,0 +1,44 @@
+// The node's port: one of two HTTP servers, and a session for each WebSocket.
+import type { Front } from "../front/front.ts";
+import { createNodeFront } from "../front/node-front.ts";
+import { createSocketGate } from "../front/socket-gate.ts";
+import { createUwsFront } from "../front/uws-front.ts";
+import type { App } from "../http/app.ts";
+import type { RequestLog } from "../http/request-log.ts";
+import type { Metrics } from "../metrics.ts";
+import type { Services } from "../services.ts";
+import type { Broadcaster } from "../socket/broadcaster.ts";
+import { Session } from "../socket/session.ts";
+import type { GameNodeOptions } from "./options.ts";
+
+interface Parts {
+  readonly app: App;
+  readonly requestLog: RequestLog;
+  readonly broadcaster: Broadcaster;
+  readonly metrics: Metrics;
+}
+
+export function createFront(
+  { uws, logger }: GameNodeOptions,
+  services: Services,
+  { app, requestLog, broadcaster, metrics }: Parts,
+): Front {
+  const now = (): number => services.log.now();
+  const gate = createSocketGate(services);
+  const front =
+    uws === undefined
+      ? createNodeFront(app, services, requestLog, gate)
+      : createUwsFront(uws, app, services, requestLog, gate);
+  front.sockets.onConnection(
+    (connection, { peer, forwardedFor }) =>
+      new Session(connection, {
+        address: services.addressOf(peer, forwardedFor),
+        services,
+        broadcaster,
+        now,
+        onError: (error) => logger.error({ err: error }, "a WebSocket request failed"),
+        onClosing: metrics.onSocketClosing,
+      }),
+  );
+  return front;
+}

@@ -1,0 +1,48 @@
+// What a node reports about itself and about the cluster.
+import type { ContinuousBackup } from "../backup/continuous-backup.ts";
+import type { SuccessionWatch } from "../backup/succession/succession-watch.ts";
+import { CommitTimes } from "../commit-times.ts";
+import { ownReport, successionReport } from "../features/cluster/cluster-answer.ts";
+import { clusterFigures, ownFigures } from "../features/cluster/cluster-figures.ts";
+import type { PeerReporter } from "../peer-reports.ts";
+import { BOOK_VERSIONS } from "../replication/book/book-versions.ts";
+import type { AccountsWatch } from "../security/accounts-watch.ts";
+import type { Services } from "../services.ts";
+import { VERSION } from "../version.ts";
+import type { Replica } from "./open-replica.ts";
+
+interface Sources {
+  readonly peers: PeerReporter;
+  readonly backup: ContinuousBackup | undefined;
+  readonly succession: SuccessionWatch;
+  readonly accountsWatch: AccountsWatch | undefined;
+  readonly connections: () => number;
+}
+
+export function createReports(
+  { log, machine, gateway, archive, appliedAgoMs }: Replica,
+  { peers, backup, succession, accountsWatch, connections }: Sources,
+): Pick<Services, "ownReport" | "peerReports" | "ownFigures" | "clusterFigures"> {
+  const commits = new CommitTimes(() => performance.now());
+  gateway.onCommitted = (ms) => commits.add(ms);
+  const figuresNow = () =>
+    ownFigures(log.status(), {
+      queue: gateway.inFlight,
+      sockets: connections(),
+      commits,
+    });
+  return {
+    ownReport: () => ({
+      ...ownReport(log.status(), machine, appliedAgoMs(), archive?.archivist.missingInStore),
+      release: VERSION,
+      bookVersionMax: BOOK_VERSIONS.max,
+      // A book that is behind does not name all files yet.
+      ...(log.status().ready && { filesMissing: archive?.archivist.missing.length ?? 0 }),
+      ...(backup?.report && { backup: backup.report }),
+      ...successionReport(succession, machine.book, accountsWatch?.withoutUser ?? 0),
+    }),
+    peerReports: () => peers.reports,
+    ownFigures: figuresNow,
+    clusterFigures: () => clusterFigures(log.status(), figuresNow(), peers.figures),
+  };
+}

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { bookOnAClock, DAY } from "./book-on-a-clock.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-files-"));
@@ -441,4 +441,23 @@ test("a calendar offers no match that is off, and only the score of a cup waits 
   expect(String((await book.run(["scores", unknown])).error)).toContain(
     "none of the matches that have a result",
   );
+});
+
+test("the report says what was done, although each first answer was lost", async () => {
+  await using book = await bookOnAClock();
+  const send = fetch;
+  using _repeating = vi.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
+    if (init?.body !== undefined) await (await send(url, init)).text();
+    return send(url, init);
+  });
+  const start = new Date(Date.now() + DAY).toISOString();
+  const file = saved(
+    "ref,competition,home,away,startsAt,type,odds",
+    `m-1,Cup,North,South,${start},1x2,2 3.4 3.8`,
+  );
+  expect((await book.run(["import", file])).out).toContain("1 created");
+  expect((await book.run(["import", file])).out).toContain("1 same");
+  book.advance(2 * DAY);
+  expect((await book.run(["score", "m-1", "2-1"])).out).toContain("Markets: 1 settled");
+  expect((await book.run(["score", "m-1", "2-1"])).out).toContain("Markets: 1 same");
 });

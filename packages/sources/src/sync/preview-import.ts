@@ -123,7 +123,14 @@ export async function previewImport(
     async apply({ onProgress } = {}) {
       for (const id of steps.flatMap(({ toSuspend }) => toSuspend ?? []))
         await ask((key) => commands.changeFixture(id, "suspend", CALLED_OFF, key)).catch(refusalIn);
-      return reportOf(notes, steps, await send(commands, steps, { dryRun: false, updatePrices, onProgress }));
+      const answers = await send(commands, steps, { dryRun: false, updatePrices, onProgress });
+      // If an answer was lost, the repeat finds the fixture as the first request has left it.
+      for (const [step, answer] of answers) {
+        const result = previewed.get(step)?.result;
+        if (answer?.result === "same" && (result === "created" || result === "changed"))
+          answers.set(step, { ...answer, result });
+      }
+      return reportOf(notes, steps, answers);
     },
   };
 }

@@ -230,8 +230,8 @@ async function record(
     ...(publicReason ? { publicReason } : {}),
   };
   try {
-    const item = await ask((key) => commands.recordFacts(fixture.id, facts, confirmation, key));
-    return { row: { ...row, ...sumsOf(item) }, item };
+    const answer = await ask((key) => commands.recordFacts(fixture.id, facts, confirmation, key));
+    return recordedStep(row, previewed, answer);
   } catch (error) {
     return { row: refusedRow(row, refusalOfBook(refusalIn(error))) };
   }
@@ -261,17 +261,30 @@ async function recordAtOnce(
       ...(publicReason && { publicReason }),
     };
     const { items } = await ask((key) => commands.call("POST /api/facts", { body }, key));
-    for (const [place, { row }] of part.entries()) {
+    for (const [place, { row, item: previewed }] of part.entries()) {
       const item = items[place] as (typeof items)[number];
       done.set(
         row,
         "code" in item
           ? { row: refusedRow(row, refusal(item.code, refusalInWords(item))) }
-          : { row: { ...row, ...sumsOf(item) }, item },
+          : recordedStep(row, previewed, item),
       );
     }
   }
   return steps.map(({ row }) => done.get(row) ?? { row });
+}
+
+/** If an answer was lost, the repeat finds every market the `same`. The preview then tells what the request has done. */
+function recordedStep(
+  row: PreviewRow,
+  previewed: PreviewedFacts,
+  answer: FactsRecorded,
+): Step<FactsRecorded> {
+  const isFirst = answer.markets.some(({ change }) => change === "settled" || change === "resettled");
+  return {
+    row: { ...row, ...sumsOf(answer) },
+    item: isFirst ? answer : { ...answer, markets: previewed.markets },
+  };
 }
 
 function refusedRow(

@@ -51,10 +51,15 @@ export async function bundleLibrary(name, file, dependencies = []) {
 export function copyTypes(names, folder) {
   const typesIn = (file) => join(folder, placeOf(file));
   const projects = names.map((name) => `packages/${name}`);
-  execFileSync(process.execPath, [inRoot("node_modules/typescript/bin/tsc"), "-b", ...projects], {
-    cwd: root,
-    stdio: "inherit",
-  });
+  // Whoever installs from a git address waits for this. `npm run typecheck` does the checking.
+  execFileSync(
+    process.execPath,
+    [inRoot("node_modules/typescript/bin/tsc"), "-b", "--noCheck", ...projects],
+    {
+      cwd: root,
+      stdio: "inherit",
+    },
+  );
   const waiting = names.flatMap((name) =>
     [".", ...furtherEntriesOf(name)].map((entry) => inRoot(`packages/${name}/dist/${entry}/index.d.ts`)),
   );

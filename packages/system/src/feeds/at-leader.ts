@@ -28,11 +28,8 @@ export function atLeader(feeds: Feeds, nodeUrl: string): Feeds {
       return (answer?.json as { readonly role?: string } | undefined)?.role === "leader";
     },
     async takeOver(_url, dataDir, { env }) {
-      const [{ readStoreConfig }, { endKeysOfFeeds }] = await Promise.all([
-        import("@quorumbook/auth-server"),
-        import("./end-keys.ts"),
-      ]);
-      await endKeysOfFeeds(dataDir, readStoreConfig(env));
+      const { takeOverKeys } = await import("./end-keys.ts");
+      await takeOverKeys(dataDir, env);
     },
   });
 }

@@ -1,4 +1,4 @@
-import { endFeedKeys } from "@quorumbook/auth-server";
+import { endFeedKeys, readStoreConfig } from "@quorumbook/auth-server";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { dirname } from "node:path";
@@ -15,4 +15,9 @@ export async function endKeysOfFeeds(
   const runOut: StoredKey = { admin, key: "", expiresAt: new Date(0).toISOString() };
   makeFolderSync(dirname(keyFileIn(dataDir)));
   writeFileDurably(keyFileIn(dataDir), JSON.stringify(runOut));
+}
+
+/** The same for the keys of the machine that ran the feeds before this one. */
+export function takeOverKeys(dataDir: string, env: NodeJS.ProcessEnv): Promise<void> {
+  return endKeysOfFeeds(dataDir, readStoreConfig(env));
 }

@@ -1,5 +1,6 @@
 // `quorumbook rotate-secrets`: replaces every secret that the book has made.
 import { join } from "node:path";
+import { listAccess, readStoreConfig } from "@quorumbook/auth-server";
 import { minuteOf, recordIn } from "@quorumbook/server-kit";
 import { ClusterValues, type View } from "../held/cluster-values.ts";
 import { readMachine } from "../join/machine.ts";
@@ -105,7 +106,6 @@ async function accessToReview(env: NodeJS.ProcessEnv): Promise<string> {
   const { nodeId, accountsAt = nodeId } = readMachine(dataDir) ?? {};
   if (accountsAt !== nodeId && !env["DATABASE_URL"])
     throw new CommandError(`the accounts are on the machine of ${accountsAt}. Run this command again there`);
-  const { listAccess, readStoreConfig } = await import("@quorumbook/auth-server");
   const own = isTrialFolder(dataDir) ? asTrial(env) : env;
   const { staff, keys } = await listAccess(
     readStoreConfig({ ...own, QUORUMBOOK_AUTH_DATA: join(dataDir, "auth") }),

@@ -113,6 +113,8 @@ export default defineConfig({
           experimental: LOADED_BY_NODE,
           include: ["packages/*/test/integration/**/*.test.ts", "test/integration/**/*.test.ts"],
           ...WITH_PROCESSES,
+          // Loading the sources takes seconds, so the files share them.
+          isolate: false,
           // These start real processes on two cores: one file at a time keeps their clocks honest.
           fileParallelism: false,
         },
@@ -133,6 +135,7 @@ export default defineConfig({
           name: "browser",
           experimental: LOADED_BY_NODE,
           include: ["packages/*/test/browser/**/*.test.ts", "test/browser/**/*.test.ts"],
+          isolate: false,
           ...WITH_PROCESSES,
           fileParallelism: false,
         },

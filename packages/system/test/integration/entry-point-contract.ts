@@ -10,7 +10,7 @@ import {
 } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { gzipSync } from "node:zlib";
-import { afterEach, describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import type { GatewaySettings } from "@quorumbook/entry-point";
 import { httpJson } from "../../src/lib/http-json.ts";
@@ -78,12 +78,6 @@ export interface EntryPoint {
   close(): Promise<void>;
 }
 
-const cleanups: (() => unknown)[] = [];
-
-afterEach(async () => {
-  for (const cleanup of cleanups.splice(0).toReversed()) await cleanup();
-});
-
 /** Two nodes and an auth-server with the entry point in front of them, until the test ends. */
 export async function systemBehind(
   open: (settings: GatewaySettings) => Promise<EntryPoint>,
@@ -104,12 +98,10 @@ export async function systemBehind(
     silentMs: 500,
     ...settings,
   });
-  cleanups.push(
-    () => a.close(),
-    () => b.close(),
-    () => auth.close(),
-    () => gateway.close(),
-  );
+  onTestFinished(() => a.close());
+  onTestFinished(() => b.close());
+  onTestFinished(() => auth.close());
+  onTestFinished(() => gateway.close());
   return { a, b, auth, gateway, url: `http://127.0.0.1:${gateway.port}` };
 }
 
@@ -147,7 +139,7 @@ export function describeEntryPoint(
     it("switches to a new list of nodes, and lets running requests finish", async () => {
       const { a, b, gateway, url } = await system();
       const c = await new Upstream("c").listen();
-      cleanups.push(() => c.close());
+      onTestFinished(() => c.close());
       const answerNow = Promise.withResolvers<void>();
       a.handler = (_, response) => void answerNow.promise.then(() => response.end('{"from":"a"}'));
       // A write, so that it is not retried on another node.
@@ -413,7 +405,7 @@ export function describeEntryPoint(
       const BROWSER = { headers: { accept: "text/html,*/*" } };
       const withSpare = async () => {
         const spare = await new Upstream("spare").listen();
-        cleanups.push(() => spare.close());
+        onTestFinished(() => spare.close());
         return { spare, ...(await systemBehind(open, { otherAuths: [spare.address] })) };
       };
       const unavailable: Handler = (_, response) => void response.writeHead(503).end("{}");
@@ -515,7 +507,7 @@ export function describeEntryPoint(
       a.handler = handler;
       b.handler = handler;
       const agent = new Agent({ keepAlive: true });
-      cleanups.push(() => agent.destroy());
+      onTestFinished(() => agent.destroy());
       for (let i = 0; i < 20; i += 1) await httpJson(`${url}/api/games`, { agent });
       expect(sockets.size).toBe(2);
     });
@@ -549,7 +541,7 @@ export function describeEntryPoint(
       let atB = 0;
       for (let opened = 0; opened < 12; opened += 1) {
         const client = new WebSocket(`ws://127.0.0.1:${gateway.port}/ws`);
-        cleanups.push(() => client.terminate());
+        onTestFinished(() => client.terminate());
         const [greeting] = (await once(client, "message")) as [Buffer];
         if (greeting.toString() === "b") atB += 1;
         else {

@@ -1,5 +1,5 @@
 // The setup file that ties the kit to vitest. It runs before each test file.
-import { afterAll, afterEach, beforeEach, onTestFinished, TestRunner } from "vitest";
+import { afterAll, afterEach, beforeEach, onTestFinished, TestRunner, vi } from "vitest";
 import { useFreshConnections } from "./fresh-connections.ts";
 import { runUnder } from "./lifetime.ts";
 
@@ -38,6 +38,8 @@ afterEach(({ task }) => {
 
 afterAll(async () => {
   if (hasFailedHook(file)) showOutput();
+  // The next file runs in the same process.
+  vi.useRealTimers().restoreAllMocks().unstubAllEnvs();
   for (const end of endsOfFile.toReversed()) await end();
 });
 

@@ -24,7 +24,8 @@ export async function waitFor<Value>(
   condition = what as Condition<Value>,
   withinMs = WAIT_MS,
 ): Promise<Value> {
-  const deadline = performance.now() + withinMs;
+  const beganAt = performance.now();
+  const deadline = beganAt + withinMs;
   for (;;) {
     const lookedAt = performance.now();
     let failure: unknown;
@@ -41,7 +42,8 @@ export async function waitFor<Value>(
       const words = String(what).replaceAll(/\s+/g, " ");
       throw new Error(`waited ${withinMs} ms without success until ${words}${last}`, { cause: failure });
     }
-    // A look into memory is repeated sooner than a request.
-    await sleep(Math.min(25, 5 + 10 * (performance.now() - lookedAt)));
+    // A look into memory is repeated sooner than a request. A long wait leaves the cores to what it waits for.
+    const longest = Math.min(250, 25 + (lookedAt - beganAt) / 10);
+    await sleep(Math.min(longest, 5 + 10 * (performance.now() - lookedAt)));
   }
 }

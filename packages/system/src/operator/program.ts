@@ -27,6 +27,7 @@ import { membersCommands } from "./online/members-commands.ts";
 import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
 import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
+import { shortenHelp } from "./shorten-help.ts";
 import { VERSION } from "@quorumbook/node-server/operations";
 import { backupCommand } from "./backup/backup-command.ts";
 import { backupKeyCommand } from "./backup/backup-key.ts";
@@ -91,6 +92,7 @@ export function createProgram(
   moveAccountsCommand(program, shell);
   program.commandsGroup("Run one part of a system, with settings from the environment:");
   listed(program, partCommands);
+  shortenHelp(program);
   return program;
 }
 

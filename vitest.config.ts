@@ -89,7 +89,7 @@ export default defineConfig({
             "**/golden/**",
             // These reach into the book's counters, and time its settlements and its archive by themselves.
             "packages/betting-core/test/rules/**",
-            // His search corrects a result many times, and applies thousands of commands.
+            // This search corrects a result many times, and applies thousands of commands.
             "**/sharp-customer/**",
             // These look into the tables in memory, or apply so many commands that a segment for each takes minutes.
             "packages/betting-core/test/{adversary,freezes,pricing,properties}/**",

@@ -77,7 +77,7 @@ class Customers {
     const leader = await this.#leader();
     let killedAt = Number.POSITIVE_INFINITY;
     const kill = { outageMs: Number.POSITIVE_INFINITY, waitMs: 0 };
-    // Each customer goes on until he has an answer to a bet that he began after the kill.
+    // Each customer goes on until a bet that began after the kill has its answer.
     const betting = Promise.all(
       this.#tokens.map(async (token) => {
         for (let began = 0; began < killedAt; ) {

@@ -135,7 +135,7 @@ test("four members play three rounds and begin a new season, and each message ar
     await placed;
   }
 
-  // Everybody joins, and asks for his news.
+  // Everybody joins, and asks for their news.
   const boss = await phone("boss");
   const [juergen, ann, bob, cleo] = [
     await member("juergen", "Jürgen", "de-DE"),

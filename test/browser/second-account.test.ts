@@ -81,7 +81,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
   const desk = await openPage(browser, system, BLANK, DESKTOP);
   for (const { page } of [phone, desk]) page.setDefaultTimeout(90_000);
 
-  // The first deposit waits for his word on a limit, and the limit holds for it.
+  // The first deposit waits for the customer's word on a limit, and the limit holds for it.
   const carl = await customer("carl", "carl@example.test");
   await signIn(phone.page, "carl", PASSWORD);
   await phone.page.goto("/account");
@@ -118,13 +118,13 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await phone.page.getByText("present worth of the bet less 4%").waitFor();
   expect(await onPhone(phone.page)).toEqual([]);
 
-  // His slip knows the limit of a person, which only the book can tell it.
+  // The slip knows the limit of a person, which only the book can tell it.
   await admin("PUT", "/api/admin/rules", { risk: { personMax: 950 }, reason });
   await phone.page.goto("/matches/1");
   await phone.page.getByRole("button", { name: /1\.95/ }).first().click();
   await expect.poll(() => phone.page.getByTestId("stake-note").textContent()).toContain("10.01");
 
-  // He asks for a break by telephone.
+  // The customer asks for a break by telephone.
   await desk.page.goto("/login");
   await desk.page.getByLabel("User name").fill(system.admin.username);
   await desk.page.getByLabel("Password", { exact: true }).fill(system.admin.password);
@@ -158,7 +158,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await admin("PUT", `/api/auth/users/${byPapers.id}/reference`, { reference: "ab123456" });
   for (const { deposit } of [byMail, byPapers]) await expect(deposit()).rejects.toThrow('"excluded"');
 
-  // The second account turns out to be his brother's.
+  // The second account turns out to be a brother's.
   await desk.page.goto(`/admin/customers/${byMail.id}`);
   await desk.page.getByText("confirmed the same address").waitFor();
   await press(desk.page, "Part this account");

@@ -162,7 +162,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   clock.set(9_000 * HOUR_MS);
   await isTold(1, /clock: The clock of node1 has jumped 375 days ahead/);
   expect(await bet()).toMatchObject({ code: "overloaded", detail: expect.stringContaining("clock") });
-  // The operator's own clock shows another time, so his word does not reach these nodes.
+  // The operator's own clock shows another time, so their word does not reach these nodes.
   expect((await run(["confirm-clock", "--yes"])).out).toMatch(/has jumped/);
 
   clock.set(0);

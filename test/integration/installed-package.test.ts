@@ -185,7 +185,7 @@ test("the manual's first bot outlives the leader, and its second run places noth
     const scripts = manualExamples("sh", port);
     await writeFile(join(home, "bot.mjs"), manualExamples("ts|js", port).get(FIRST_BOT)!);
     const nodePorts = [1, 2, 3].map((node) => portsFrom(port).nodeHttp(node)).join(" ");
-    // A reader takes his time. Here the bot waits until each living node has its game, and the kill for its first bet.
+    // A reader takes their time. Here the bot waits until each living node has its game, and the kill for its first bet.
     const patience = `
       node() {
         for port in ${nodePorts}; do

@@ -29,7 +29,7 @@ interface NewKey {
   readonly expiresAt?: string | undefined;
 }
 
-/** @throws CommandError if there is no such user, or he is disabled */
+/** @throws CommandError if there is no such user, or the user is disabled */
 export async function makeResetLink(config: StoreConfig, username: string): Promise<ResetLink> {
   return await withUser(config, username, async (database, user) => {
     const link = await sqlRecovery(database, config.pageOrigin).makeLink(user, {
@@ -72,7 +72,7 @@ export async function setDisabled(config: StoreConfig, username: string, disable
 }
 
 /**
- * Removes a user's passkeys and recovery codes, ends his logins, and mails him that.
+ * Removes a user's passkeys and recovery codes, ends their logins, and tells them by mail.
  *
  * @param env has the settings for mail
  * @returns why the mail failed, if it did

@@ -6,7 +6,7 @@ import type { Problem } from "./problem.ts";
 export interface Approval {
   /** The id of the admin who asked. */
   readonly by: string;
-  /** The program's key that asked in his name. */
+  /** The program's key that asked in the admin's name. */
   readonly byKey?: { readonly id: number; readonly name: string };
   /** Why this request needs two admins, unless all requests to its route do. */
   readonly why?: string;

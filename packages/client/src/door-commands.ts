@@ -3,7 +3,7 @@ import type { Answer, HttpClient } from "./http-client.ts";
 import { query } from "./query.ts";
 import type { Page, RouteAnswer } from "./types.ts";
 
-/** What the owner shows of himself, and how people get in. To change the `logo`, send a data URL of a PNG or WebP. */
+/** How the owner presents the site, and how people get in. To change the `logo`, send a data URL of a PNG or WebP. */
 export type Site = RouteAnswer<"GET /api/auth/site">;
 export type Invitation = RouteAnswer<"GET /api/auth/invitations">["items"][number];
 export type WaysIn = RouteAnswer<"GET /api/auth/me/ways-in">;

@@ -1,4 +1,4 @@
-// A server speaks of headers and of "this address". A programmer wants to know which call of his was wrong.
+// A server speaks of headers and of "this address". A programmer wants to know which call was wrong.
 import { addressOf } from "./address-of.ts";
 import { type Answer, HttpClient, type HttpPorts, type RequestOptions } from "./http-client.ts";
 import type { Problem } from "./problem.ts";

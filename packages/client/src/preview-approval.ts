@@ -1,4 +1,4 @@
-// What the results in another admin's request would pay, so that he does not approve them unseen.
+// What the results in another admin's request would pay, so that the second admin does not approve them unseen.
 import type { Approval } from "./approval.ts";
 import type { Commands } from "./commands.ts";
 import type { Answer } from "./http-client.ts";

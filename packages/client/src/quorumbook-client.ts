@@ -157,7 +157,7 @@ export class QuorumbookClient {
     return problem ? refused(problem) : this.#once((key) => this.commands.withdraw(amount, key), options);
   }
 
-  /** A guest who has never reached the address would wait for ever, only to be refused. So he is told at once. */
+  /** A guest who has never reached the address would wait for ever, only to be refused. So they are told at once. */
   #once<Value>(
     send: (key: string) => Promise<Answer<Value>>,
     options: DecisionOptions | undefined,

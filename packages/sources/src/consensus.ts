@@ -16,7 +16,7 @@ const HOUR_MS = 3_600_000;
 /** Team news moves prices within minutes, so a quote that is so much older than the newest has missed it. */
 const LAG_MS_MAX = HOUR_MS;
 const AGE_MS_MAX = 24 * HOUR_MS;
-/** A bookmaker's chances sum to between these. A wider margin hides what he thinks. */
+/** A bookmaker's chances sum to between these. A wider margin hides what it thinks. */
 const SUMS = { least: 0.98, most: 1.25 };
 /** A quote agrees if none of its chances is further from the median's. Any further is more than a usual margin. */
 const SPREAD_MAX = 0.05;

@@ -82,7 +82,7 @@ export const ticker = new TickerStore();
 export const rules = signal<Rules | null>(null);
 /** The signed-in user's limits and terms. */
 export const limits = signal<Limits | null>(null);
-/** The end of the user's break from betting; null without one. It is past while the break waits for his return. */
+/** The end of the user's break from betting; null without one. It is past while the break waits for their return. */
 export const breakUntil = computed(() => {
   const until = limits.value?.excludedUntil;
   if (until === undefined) return null;

@@ -15,7 +15,7 @@ export function may(route: RouteName): boolean {
   return rights.value?.may(route) ?? false;
 }
 
-/** Whether the user may call a route for customers. A guest may, once he has signed in. */
+/** Whether the user may call a route for customers. A guest may, once they have signed in. */
 export function mayAsCustomer(route: RouteName): boolean {
   return rights.value?.may(route) ?? true;
 }

@@ -24,7 +24,7 @@ const STANDARD: Site = {
 
 export const site = signal<Site>({ ...STANDARD, ...stored.load()[0] });
 
-/** Only a cashier moves real money. Under `self`, every customer can credit himself any amount, in any currency. */
+/** Only a cashier moves real money. Under `self`, every customer can credit themselves any amount, in any currency. */
 export const isPlayMoney = computed(
   () => isSimulated.value || (rules.value !== null && rules.value.payments !== "cashier"),
 );

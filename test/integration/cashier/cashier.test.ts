@@ -41,16 +41,16 @@ async function newCustomer(name: string) {
     `${name} registers`,
     async () => (await client.register(name, "a long phrase to pay by")) === null,
   );
-  await waitFor("his account opens", async () => (await client.commands.balance()).ok);
+  await waitFor("the account opens", async () => (await client.commands.balance()).ok);
   return { client, userId: client.user?.id as string };
 }
 
-/** Two of three payments are deposits, which he pays at once. His first money came without the cashier. */
+/** Two of three payments are deposits, which the customer pays at once. Their first money came without the cashier. */
 async function liveAsCustomer(number: number): Promise<void> {
   const { client, userId } = await newCustomer(`customer-${number}`);
   const opening = { userId, kind: "deposit", amount: OPENING, reference: `opening-${number}` } as const;
   await waitFor(
-    "he has money",
+    "the customer has money",
     async () => (await admin().call("POST /api/admin/payments", { body: opening })).ok,
   );
   provider.statement.push(opening);

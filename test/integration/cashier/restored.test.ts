@@ -9,7 +9,7 @@ import {
 import { Provider, SECRET } from "../../trials/burn/payments/provider.ts";
 import { startCashier } from "./start-cashier.ts";
 
-it("a customer cannot withdraw again what a lost payout is still bringing him", async () => {
+it("a customer cannot withdraw again what a lost payout is still bringing them", async () => {
   const { node, admin, balanceOf } = await cashierNode({ isRestored: true });
   const port = await freePort();
   const provider = new Provider(`http://127.0.0.1:${port}/webhook`, () => 0.9);

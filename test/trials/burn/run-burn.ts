@@ -146,7 +146,7 @@ async function* claims(entry: Entry, past: Past, output: string): AsyncGenerator
   const { balance } = await entry.read("/api/balance", await entry.signIn("login", "late", PASSWORD));
   yield [
     balance === past.lateBalance,
-    `the customer who registered last has his balance of ${String(balance)}`,
+    `the customer who registered last has their balance of ${String(balance)}`,
   ];
 
   const undone = await past.decisions.undoneIn(entry, await entry.signIn("login", "admin", PASSWORD));

@@ -30,7 +30,7 @@ export class Session {
     return this.#enter("register");
   }
 
-  /** A client for one node, with this user's token unless he comes as a guest. */
+  /** A client for one node, with this user's token unless they come as a guest. */
   at(origin: string, as: "user" | "guest" = "user"): HttpClient {
     const session: PasswordSession = this.client.session;
     return new HttpClient({

@@ -21,7 +21,7 @@ export class ReplayedBook {
   readonly #node: TestNode;
 
   static async open(beginsAt: number, rules: RulesChange): Promise<ReplayedBook> {
-    // Not every book takes deposits, so the customer bets with his gift.
+    // Not every book takes deposits, so the customer bets with their gift.
     const welcome = { amount: minorUnits(1_000_000), stakeFirst: false };
     const opened = new ReplayedBook(await startMemoryNode({ beginsAt, rules: { ...rules, welcome } }));
     if (!(await until(() => opened.state.index > 0, 60_000))) throw new Error("the book does not open");

@@ -76,7 +76,7 @@ export class Witness {
     return listing;
   }
 
-  /** Reads the book after a round. The customer bets on each match as soon as he can. */
+  /** Reads the book after a round. The customer bets on each match as soon as they can. */
   async looks(): Promise<void> {
     const book = this.#book;
     const waiting = new Set(book.state.feeds().flatMap((feed) => feed.waiting.map(({ ref }) => ref)));

@@ -7,7 +7,7 @@ import { wallClock } from "../units.ts";
  * Ends the feeds' keys that have this name. Their only copies are on the disk of a lost site, or of the machine that ran
  * the feeds before.
  *
- * @returns the admin whom the newest of them acted for, if he can get another key
+ * @returns the admin whom the newest of them acted for, if that admin can get another key
  */
 export async function endFeedKeys(
   store: Pick<AuthConfig, "dataDir" | "databaseUrl">,

@@ -8,7 +8,7 @@ import { type UserId, wallClock } from "../units.ts";
 import { USERNAME_PATTERN, usernameKey } from "../users/user.ts";
 
 /**
- * Gives a customer his id again, and with it his money and bets, if he registered after the copy that was restored.
+ * Gives a customer their id back, and with it their money and bets, if they registered after the copy that was restored.
  * It takes no account from anybody: an id that has a user is refused.
  *
  * @throws CommandError

@@ -59,7 +59,7 @@ export function callerOf({ caller }: FastifyRequest): Caller {
   return caller;
 }
 
-/** What the audit log keeps of the caller and his request. */
+/** What the audit log keeps of the caller and their request. */
 export function byCaller(request: FastifyRequest, clock: Clock) {
   return { actor: callerOf(request).user.id, at: clock(), origin: originOf(request) };
 }

@@ -1,4 +1,4 @@
-// GET, POST and DELETE /api/auth/invitations: admins manage invitations. Anybody may check the one that he holds.
+// GET, POST and DELETE /api/auth/invitations: admins manage invitations. Anybody may check the one that they hold.
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";

@@ -38,9 +38,9 @@ const owners = { access: "user", roles: ["bettor", "admin"] } as const;
 export const KEY_ROUTES = {
   "GET /api/auth/keys": {
     ...owners,
-    summary: "Keys of programs, newest first: all for an admin, and his own for a customer",
+    summary: "Keys of programs, newest first: all for an admin, and their own for a customer",
     description:
-      "A customer also sees the keys that an admin made for him with release 0.1.0. `uses` counts requests " +
+      "A customer also sees the keys that an admin made for them with release 0.1.0. `uses` counts requests " +
       "that need a token, and bets over WebSocket. Nodes report it every two seconds, so failures make it " +
       "inexact.",
     query: PageQuery,

@@ -1,4 +1,4 @@
-// The name that other members see. A user without one shows his login name, so a shown name must differ in its look
+// The name that other members see. A user without one shows their login name, so a shown name must differ in its look
 // from all other shown names and all other login names.
 import { hash } from "node:crypto";
 import { sql, type Transaction } from "kysely";
@@ -69,7 +69,7 @@ export function sqlShownNames(database: SqlDatabase): ShownNames {
 }
 
 /**
- * Checks the names of a user who is being registered, and stores his shown name.
+ * Checks the names of a user who is being registered, and stores their shown name.
  *
  * @throws LookTaken, or the database's unique violation if another transaction has just taken the look
  */

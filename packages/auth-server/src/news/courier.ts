@@ -1,4 +1,4 @@
-// Takes one message to one receiver, by his channel.
+// Takes one message to one receiver, by the receiver's channel.
 import type { Outbox } from "../mail/outbox.ts";
 import { chatOf, chatPost } from "./chat.ts";
 import type { Waiting } from "./claims.ts";

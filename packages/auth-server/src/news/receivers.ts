@@ -12,7 +12,7 @@ import { LANGUAGES, type Language } from "./message.ts";
 export const TOPICS = ["reminder", "result", "overdue"] as const;
 export type Topic = (typeof TOPICS)[number];
 
-/** The mailbox of a user, one of his devices, or the club's chat. */
+/** The mailbox of a user, one of their devices, or the club's chat. */
 export interface Receiver {
   /** It stays the same when news is switched off and on again, so that no message comes twice. */
   readonly id: string;

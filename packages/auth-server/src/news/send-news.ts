@@ -1,4 +1,4 @@
-// One pass over the book's bulletin: it tells every receiver what he has asked for and has not been told.
+// One pass over the book's bulletin: it tells every receiver what they have asked for and have not been told.
 import type { Bulletin, BulletinMember } from "@quorumbook/server-kit";
 import type { Services } from "../http/services.ts";
 import { workQueue } from "../passwords/work-queue.ts";
@@ -84,7 +84,7 @@ async function tellAll(
     const rounds = occasion.topic === "reminder" ? now && [...now.coming, ...(now.days ?? [])] : now?.ended;
     if (now?.restoredAs !== restoredAs || !rounds?.some(({ id }) => id === occasion.id)) return;
     const tell = async (receiver: Waiting) => {
-      // A receiver who is passed over keeps his claim too, so that no later pass asks about him.
+      // A receiver who is passed over keeps their claim too, so that no later pass asks about them.
       if (pass.signal.aborted || !(await claims.take(occasion, receiver.id))) return;
       const member = now.members.find(({ userId }) => userId === receiver.userId);
       if (receiver.channel !== "chat" && member?.isOnBreak !== false) return;
@@ -100,7 +100,7 @@ async function tellAll(
   }
 }
 
-/** An admin gets one message about all matches that he has not been told of. */
+/** An admin gets one message about all matches that they have not been told of. */
 async function tellAdmins(
   pass: Pass,
   club: Club,

@@ -50,7 +50,7 @@ export const OIDC_ROUTES = {
     summary: "Finish the sign-in, with what an earlier refusal asked for",
     description:
       "It answers like a login. A user is the pair of issuer and subject. A newcomer becomes a bettor " +
-      "under the rules of registration, and sends another `username` if his is taken.",
+      "under the rules of registration, and sends another `username` if that name is taken.",
     body: FinishBody,
     answer: SessionAnswer,
     refusals: [

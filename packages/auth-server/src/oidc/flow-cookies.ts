@@ -11,7 +11,7 @@ export const STEP_SECONDS = 600;
 
 export interface Flow extends Checks {
   readonly invitation?: string | undefined;
-  /** Set if a signed-in user links his account. */
+  /** Set if a signed-in user links their account. */
   readonly sessionId?: string | undefined;
 }
 

@@ -15,14 +15,14 @@ const MarksAnswer = Type.Object({
     }),
   ),
   keptUntil: Type.Optional(
-    Type.String({ description: "the user is erased, and his marks are kept until his break ends" }),
+    Type.String({ description: "the user is erased, and their marks are kept until their break ends" }),
   ),
 });
 
 export const PERSON_ROUTES = {
   "GET /api/auth/users/:id/person": {
     summary: "The users who share an address, an outside login or a reference with this one",
-    description: "`logins` comes from his latest 100 entries in the audit log.",
+    description: "`logins` comes from the user's latest 100 entries in the audit log.",
     params,
     answer: Type.Object({
       ...MarksAnswer.properties,

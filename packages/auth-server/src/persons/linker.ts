@@ -16,9 +16,9 @@ const REVIEW_EVERY_MS = 3_600_000;
 
 /** @throws BookUnread or StoreError from every method. What was not done stays due. */
 export interface Linker {
-  /** Links the user to all who share one of his new marks. */
+  /** Links the user to all who share one of that user's new marks. */
   link(userId: UserId): Promise<void>;
-  /** Deletes the marks of an erased user, unless a break of his person runs. @returns until when they are kept */
+  /** Deletes the marks of an erased user, unless that person is on a break. @returns until when the marks are kept */
   review(userId: UserId): Promise<number | undefined>;
   /** Whether a break of the user's person runs, in a book that links accounts. */
   isOnBreak(userId: UserId): Promise<boolean>;

@@ -36,11 +36,11 @@ export interface MarksOfUser {
 export interface Marks {
   /** Returns whether the mark is new. @throws ProblemError `forbidden` if the user has too many marks */
   addIdentity(userId: UserId, identity: string): Promise<boolean>;
-  /** Marks an identity and an address that the user has had since before marks were kept. Call it before he loses them. */
+  /** Marks an identity and an address that the user has had since before marks were kept. Call it before the user loses them. */
   keepPresent(userId: UserId): Promise<void>;
   /** Replaces the user's reference. Null removes it. */
   setReference(reference: string | null, by: Attribution & { readonly userId: UserId }): Promise<void>;
-  /** Gives the user a reference beside those that he has. @throws ProblemError `forbidden` if he has too many marks */
+  /** Gives the user a reference in addition to those that they have. @throws ProblemError `forbidden` if they have too many marks */
   addReference(reference: string, by: Attribution & { readonly userId: UserId }): Promise<void>;
   /** It knows erased users too. Returns undefined if there never was such a user. */
   of(userId: UserId): Promise<MarksOfUser | undefined>;

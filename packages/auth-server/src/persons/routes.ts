@@ -16,7 +16,7 @@ const REFERENCE_LENGTH_MIN = 5;
 const NO_SUCH_USER: Refusal = { code: "not_found", detail: "There is no such user." };
 const REFERENCE_STAYS: Refusal = {
   code: "forbidden",
-  detail: "This customer is on a break, so his reference cannot be removed until it ends.",
+  detail: "This customer is on a break, so their reference cannot be removed until it ends.",
 };
 
 export function personRoutes(app: App, services: Services): void {
@@ -48,7 +48,7 @@ export function personRoutes(app: App, services: Services): void {
       if (userId === undefined || (await accounts.users.findCredentialsById(userId)) === undefined)
         throw new ProblemError(NO_SUCH_USER);
       const by = { ...byCaller(request, accounts.clock), userId };
-      // Without his reference, a new account with the same papers would not meet the break.
+      // Without the customer's reference, a new account with the same papers would not meet the break.
       const mustStay =
         (await marks.of(userId))?.hasReference === true &&
         (await linker.isOnBreak(userId).catch(bookIsAway("The reference is unchanged.")));

@@ -1,4 +1,4 @@
-// A user sets his own mail address, and confirms it by the button of the page that a link opens.
+// A user sets their own mail address, and confirms it by the button of the page that a link opens.
 import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, LINK_INVALID, ProblemError } from "../http/problem.ts";

@@ -1,4 +1,4 @@
-// Mails an account's owner when a way into it has changed, so that he notices a thief.
+// Mails an account's owner when a way into it has changed, so that they notice a thief.
 import type { FastifyRequest } from "fastify";
 import { originOf } from "../http/request-origin.ts";
 import type { Services } from "../http/services.ts";

@@ -1,4 +1,4 @@
-// Tells a caller what he may do, by the same check that refuses him otherwise.
+// Tells a caller what they may do, by the same check that refuses them otherwise.
 import { ROUTE_LIST } from "../contract/route-list.ts";
 import type { Route } from "../contract/route.ts";
 import { callerOf } from "../http/authenticate.ts";

@@ -1,4 +1,4 @@
-// The routes by which a user gets in, and looks after his own logins.
+// The routes by which a user gets in, and looks after their own logins.
 import { Type } from "typebox";
 import type { Routes } from "../contract/route.ts";
 import {

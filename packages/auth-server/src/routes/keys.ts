@@ -86,7 +86,7 @@ async function checkCreation(
     if (!isCustomers && owner === undefined)
       throw invalidField("/userId", `must be your own id for the scope ${scope}`);
     throw refuse(
-      "A key for an account needs its owner. He creates it on his account page, or by this request with his password.",
+      "A key for an account needs its owner. The owner creates it on their account page, or by this request with their password.",
     );
   }
   if (owner === undefined) {
@@ -100,7 +100,8 @@ async function checkCreation(
     );
   }
   if (!isCustomers) throw refuse("A customer's key has the scope bets or read.");
-  if (currentPassword === undefined) throw refuse("A customer's key needs his password in currentPassword.");
+  if (currentPassword === undefined)
+    throw refuse("A customer's key needs the customer's password in currentPassword.");
   await confirmedCaller(services, request, currentPassword);
   if ((await services.programKeys.list({ limit: OWN_KEYS_MAX, owner })).length === OWN_KEYS_MAX) {
     throw refuse(`You have ${OWN_KEYS_MAX} keys. End one first.`);

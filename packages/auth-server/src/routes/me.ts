@@ -1,4 +1,4 @@
-// GET /api/auth/me and /me/ways-in: the token's user, and how he can get in.
+// GET /api/auth/me and /me/ways-in: the token's user, and how they can get in.
 import { callerOf } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { serve } from "../http/serve.ts";

@@ -1,4 +1,4 @@
-// What the owner shows of himself: name, logo, colour, texts and links.
+// How the owner presents the site: name, logo, colour, texts and links.
 import { hash } from "node:crypto";
 import type { Attribution } from "../audit/audit-log.ts";
 import { BOOK_GUARDS } from "../guards/account-guards.ts";

@@ -1,4 +1,4 @@
-// The book knows a customer only by his id, and it outlives a lost or restored account database. A counter would start
+// The book knows a customer only by their id, and it outlives a lost or restored account database. A counter would start
 // again there, and give a newcomer the money of an earlier user. So an id is the millisecond in which it was given.
 import type { Transaction } from "kysely";
 import type { UnixMillis } from "../units.ts";

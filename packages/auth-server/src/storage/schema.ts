@@ -146,7 +146,7 @@ export interface NewsReceiversTable {
   readonly language: string;
   /** Separated by commas. */
   readonly topics: string;
-  /** When the receiver last changed his wishes. */
+  /** When the receiver last changed their wishes. */
   readonly since: number;
   readonly problem: string | null;
 }

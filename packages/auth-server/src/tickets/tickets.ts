@@ -1,5 +1,5 @@
 // A ticket is a secret that works once, for one purpose, until it expires. Only its hash is stored. A user's tickets
-// end with his sessions: at a new password or role, and when he is disabled.
+// end with the user's sessions: at a new password or role, and when they are disabled.
 import { hash, randomBytes } from "node:crypto";
 import type { Kysely, Transaction } from "kysely";
 import { guarded, inTransaction } from "../storage/guard.ts";

@@ -4,7 +4,7 @@ import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { Credentials, User } from "../users/user.ts";
 
-/** How long a renewal may be repeated. A phone in a tunnel needs seconds, and a thief gains no token of his own. */
+/** How long a renewal may be repeated. A phone in a tunnel needs seconds, and a thief gains no token of their own. */
 export const REPEAT_MS_MAX = 30_000;
 
 /** The tokens of one session. They end together. */

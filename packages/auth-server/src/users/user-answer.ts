@@ -1,4 +1,4 @@
-// A user as answers show him.
+// A user in the form that answers have.
 import type { Static } from "typebox";
 import type { MeAnswer, UserAnswer } from "../http/schemas.ts";
 import type { User } from "./user.ts";

@@ -1,4 +1,4 @@
-// A club's book from nothing, as its owner and his members meet it: `init`, `start` behind Caddy, and every way in.
+// A club's book from nothing, as its owner and their members meet it: `init`, `start` behind Caddy, and every way in.
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -171,7 +171,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await press(bob, "Create account");
   await bob.getByTestId("balance").getByText("100.00").waitFor();
 
-  // Behind Caddy a limit counts by the client's own address, whatever header he sends.
+  // Behind Caddy a limit counts by the client's own address, whatever header it sends.
   const registerFrom = (localAddress: string, claimed: string) =>
     new Promise((done, fail) => {
       const headers = { "content-type": "application/json", "x-forwarded-for": claimed };

@@ -161,13 +161,13 @@ export function marksContract(open: () => Promise<SqlDatabase>): void {
     expect([await told(), await rows()]).toEqual([[], []]);
   });
 
-  it("tells a restored book of an erased user's links before it asks for his break", async () => {
+  it("tells a restored book of an erased user's links before it asks for their break", async () => {
     const { ids, book, linker, clock, confirm, erase, told, rows } = await opened();
     for (const id of [ids.ann, ids.bob]) await confirm(id, "ann@example.org");
     book.until = START + 100 * HOUR;
     await erase(ids.ann);
     await told();
-    // The break was set on his other account, and this book lacks their link.
+    // The break was set on their other account, and this book lacks their link.
     Object.assign(book, { id: "restored", needsLink: true });
     clock.advance(HOUR);
     await linker.catchUp();

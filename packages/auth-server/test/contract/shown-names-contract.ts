@@ -20,7 +20,7 @@ export function shownNamesContract(open: () => Promise<SqlDatabase>): void {
     return { users, names: sqlShownNames(database), admit, idOf };
   }
 
-  it("gives a look to one user, whether as his shown name or as his login name", async () => {
+  it("gives a look to one user, whether as their shown name or as their login name", async () => {
     const { users, names, admit, idOf } = await opened();
     const ann = await idOf("ann", "Jürgen");
     const bob = await idOf("bob", "Bob 🏆");

@@ -53,7 +53,7 @@ it("records no event of a node without the user's token", async () => {
   expect(refusalOf(await server.post("/internal/audit", event))).toEqual(refused(401, "unauthenticated"));
 });
 
-it("a key for a customer's account needs his password, and he sees and ends only his own", async () => {
+it("a key for a customer's account needs their password, and they see and end only their own", async () => {
   const server = await testServer();
   const [boss, ann, bob] = [
     await server.join("boss", "admin"),

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { testServer } from "../fixtures.ts";
 
-it("support finds a customer by his address and keeps notes, which he cannot read and an erasure deletes", async () => {
+it("support finds a customer by their address and keeps notes, which they cannot read and an erasure deletes", async () => {
   const server = await testServer();
   const [admin, sam, ann] = [
     await server.join("eve", "admin"),

@@ -166,7 +166,7 @@ test("another program's table in the database does not prevent a restore", async
   expect((await restoreAccounts(copyAccounts(source), storeIn("own")))?.userIds.size).toBe(2);
 });
 
-test("a lost user gets his id again, but nobody gets an id that has a user", async () => {
+test("a lost user gets their id again, but nobody gets an id that has a user", async () => {
   const store = await filled(storeIn("lost"));
   expect(await recreateUser(store, USER + 2, "late")).toMatchObject({ id: `${USER + 2}` });
   await expect(recreateUser(store, USER, "thief")).rejects.toThrow("belongs to a user");

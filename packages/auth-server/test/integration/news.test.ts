@@ -104,7 +104,7 @@ async function club() {
   };
 }
 
-it("each receiver gets what he asked for, in his language and once, however many servers send", async () => {
+it("each receiver gets what they asked for, in their language and once, however many servers send", async () => {
   const { book, outside, server, put, boss, say, pass, withDevice } = await club();
   const [ann, bob, cem, dora] = [
     await withDevice("ann", "de"),

@@ -48,7 +48,7 @@ async function signIn(server: TestServer, login: string, body: object = {}) {
 }
 
 describe("a sign-in from elsewhere", () => {
-  it("creates a bettor without a password, and finds him again by issuer and subject", async () => {
+  it("creates a bettor without a password, and finds them again by issuer and subject", async () => {
     const server = await book();
     const { user } = (await (await signIn(server, "ann"))()).json();
     expect(user).toMatchObject({ username: "ann", role: "bettor" });

@@ -64,7 +64,7 @@ it("the earlier address learns that it was replaced or removed, but not by which
   expect(smtp.mails).toHaveLength(5);
 });
 
-it("an owner learns of each change of his password and passkeys, and of no attempt that failed", async () => {
+it("an owner learns of each change of their password and passkeys, and of no attempt that failed", async () => {
   const { server, send, askFor, press, next, ann } = await book();
   await press(await askFor(ann, "ann@example.org"));
   const addPasskey = async () => {

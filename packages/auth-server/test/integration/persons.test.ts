@@ -104,7 +104,7 @@ it("links are told at the start, before an idle pause, and a book that is still 
   expect(seen).toEqual(["asked"]);
 });
 
-it("staff see the failed logins of a user, and how long his name must wait", async () => {
+it("staff see the failed logins of a user, and how long their name must wait", async () => {
   const { server, ann, bob, send } = await open();
   const logins = async ({ id }: Session) => (await send("GET", `${id}/person`)).json().logins;
   for (let count = 0; count < 10; count++)

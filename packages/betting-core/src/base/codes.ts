@@ -63,7 +63,7 @@ export function multipleCauseOf(cause: number): MultipleCause | undefined {
   return MULTIPLE_CAUSE_BY_CODE[cause];
 }
 
-/** Whether the reference of a row with this cause is a payment. It is 0 where a customer moved the money himself. */
+/** Whether the reference of a row with this cause is a payment. It is 0 where a customer moved the money themselves. */
 export function refersToPayment(cause: number): boolean {
   return cause === CAUSE.deposit || cause === CAUSE.withdrawal || cause === CAUSE.chargeback;
 }

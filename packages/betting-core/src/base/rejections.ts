@@ -26,7 +26,7 @@ type Reason =
   | { readonly code: "unknown_outcome"; readonly outcome: string }
   /** Not open, or past `closesAt` (then `gameStatus` is `closed`). */
   | { readonly code: "betting_closed"; readonly gameStatus: GameStatus }
-  /** With `waitsForReturn`, the break's time is over, and the customer has not confirmed his return. */
+  /** With `waitsForReturn`, the break's time is over, and the customer has not confirmed their return. */
   | { readonly code: "excluded"; readonly excludedUntil: UnixMillis; readonly waitsForReturn?: true }
   /** The rule `verifiedOnly` holds, and the terms of the customer lack `verified`. */
   | { readonly code: "not_verified" }
@@ -111,7 +111,7 @@ type Reason =
   | { readonly code: "payment_claimed" }
   /** The book was restored, and has not been compared with the provider yet. */
   | { readonly code: "payouts_held" }
-  /** The balance of the withdrawal's owner is below 0, or under the rule `risk` that of all his accounts. */
+  /** The balance of the withdrawal's owner is below 0, or under the rule `risk` that of all the owner's accounts. */
   | { readonly code: "customer_in_debt" }
   /** The customer has 10 payments that wait, or has made 50 requests in 24 hours. */
   | { readonly code: "too_many_payments" }

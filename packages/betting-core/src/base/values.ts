@@ -72,7 +72,7 @@ export interface Rules {
   readonly multiples?: MultipleRules;
   /** Who moves money: customers by themselves (the default), a cashier, or nobody. */
   readonly payments?: "self" | "cashier" | "none";
-  /** With `payments: "none"`, a customer may fill his money up to `amount` once in `everyDays`. */
+  /** With `payments: "none"`, a customer may fill their money up to `amount` once in `everyDays`. */
   readonly allowance?: Allowance;
   /** Only customers with `verified` in their terms may deposit, bet and withdraw. */
   readonly verifiedOnly?: boolean;
@@ -111,7 +111,7 @@ export interface Rules {
   readonly linkAccounts?: boolean;
   /** Looser limits and the end of a break of 180 days or more wait for the customer's confirmation; from version 4 on. */
   readonly confirmLoosening?: boolean;
-  /** A customer is offered a limit before his first deposit, and reminded of his net deposits; from version 4 on. */
+  /** A customer is offered a limit before their first deposit, and reminded of their net deposits; from version 4 on. */
   readonly promptLimits?: boolean;
   /** The page shows the betting rules, and says in play that broadcasts lag; from version 4 on. */
   readonly showNotices?: boolean;

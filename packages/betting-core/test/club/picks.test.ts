@@ -145,7 +145,7 @@ test("a match shows its newest 200 singles, also from the archive", () => {
   expect(desk.book.club.picksOn(1, desk.book.at)).toHaveLength(200);
 });
 
-test("a member has a bet on the matches of his open singles and legs", () => {
+test("a member has a bet on the matches of their open singles and legs", () => {
   const desk = open();
   const { club } = desk.book;
   desk.place(2, 1, 100);

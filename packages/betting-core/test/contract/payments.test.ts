@@ -22,7 +22,7 @@ function withCashier(more = {}): Desk {
 const request = (desk: Desk, kind: string, amount: number) =>
   desk.accept("requestPayment", { actor: "alice", kind, amount }).payment.id;
 
-it.each(["cashier", "none"])("under %s no customer moves money by himself", (payments) => {
+it.each(["cashier", "none"])("under %s no customer moves money by themselves", (payments) => {
   const desk = deskWith(undefined, { rules: { payments } });
   expect(desk.answer("deposit", { actor: "alice", amount: 1 })).toBe("payments_off");
   expect(desk.answer("withdraw", { actor: "alice", amount: 1 })).toBe("payments_off");

@@ -47,7 +47,7 @@ it("a suspension of the feed that a person has lifted returns with the match", (
   expect(shown()).toBe("open");
 });
 
-it("a person's resumption lifts his own suspension first, and then the silence", () => {
+it("a person's resumption lifts their own suspension first, and then the silence", () => {
   const { desk, fallsSilent, change, shown } = fed();
   change("suspended", { reason });
   fallsSilent();

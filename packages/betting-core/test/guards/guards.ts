@@ -1,4 +1,4 @@
-// Every guard between a customer and his stake. Each is set just at its edge, and just beyond it.
+// Every guard between a customer and their stake. Each is set just at its edge, and just beyond it.
 
 import { type Command, gameId, unixMillis } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
@@ -13,7 +13,7 @@ type Bite = 0 | 1;
 export interface Guard {
   /** Runs before the customer looks at the prices. */
   readonly before?: (desk: Desk, bite: Bite, way: Way) => void;
-  /** Runs after he has looked. It may change what the node sends. */
+  /** Runs after the customer has looked. It may change what the node sends. */
   readonly onTheWay?: (desk: Desk, bite: Bite, attempt: Attempt) => Command | void;
   /** Runs while the request waits. */
   readonly meanwhile?: (desk: Desk, bite: Bite, attempt: Attempt) => void;
@@ -132,7 +132,7 @@ export function tryAgainst(guard: Guard, bite: Bite, way: Way): { answer: string
   return { answer, gain: desk.gain() - before };
 }
 
-/** The second admin previews a result, and the request gets in before his approval. @returns the approval's answer */
+/** The second admin previews a result, and the request gets in before their approval. @returns the approval's answer */
 export function approveResultAfter(way: Way, isSent: boolean): string {
   const desk = prepared(way);
   const fixtureId = way.fixture;

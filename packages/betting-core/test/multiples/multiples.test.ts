@@ -256,7 +256,7 @@ test("a correction can take the fund below 0; the book pays, and the house's fre
   expect(desk.refusal("createGame", game)).toMatchObject({ code: "house_underfunded", house: house - 4_000 });
 });
 
-test("lists show a customer only his own multiples, newest first", () => {
+test("lists show a customer only their own multiples, newest first", () => {
   const desk = fundedDesk();
   for (const actor of ["alice", "bob", "alice", "alice"]) place(desk, 100, double(), { actor });
   place(desk, 100, [

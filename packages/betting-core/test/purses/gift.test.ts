@@ -116,7 +116,7 @@ describe.each([
   ["single", single],
   ["double", double],
 ])(
-  "a customer of version 3 won, withdrew that, sold a %s from his gift at a loss, and deposited",
+  "a customer of version 3 won, withdrew that, sold a %s from their gift at a loss, and deposited",
   (_, stake) => {
     const life = (rowsSince = 0) => {
       // This desk archives only when it is told to. A sale in the archive has its own test below.
@@ -143,7 +143,7 @@ describe.each([
       expect(purse.free).toBe(0);
     });
 
-    it("his next sale counts once", () => {
+    it("their next sale counts once", () => {
       const { purse, price } = life();
       const next = stake(purse, 3, price).sell(30);
       expect(purse.account).toMatchObject({ balance: 7_000 + next, withdrawable: 7_000 });

@@ -34,7 +34,7 @@ test.each([
   expect(deskThat("refuseGuessedPrices").answer("putFixture", match([...BY_MODEL], { model }))).toBe(answer);
 });
 
-test("a person's model is no guess unless he says so, whatever its overround", () => {
+test("a person's model is no guess unless they say so, whatever its overround", () => {
   const desk = deskThat("refuseGuessedPrices");
   desk.accept("putFixture", match([]));
   expect(refused(desk, "setModel", { fixtureId: 1, model: GUESS })).toMatchObject({

@@ -28,7 +28,7 @@ it("in tennis the sets say who wins, and the games do not", () => {
   );
 });
 
-it("a runner's odds for a place can stand in for his odds to win", () => {
+it("a runner's odds for a place can stand in for its odds to win", () => {
   const toWin = offer({ type: "outright" }, 2.9, 2.9, 2.9);
   const toPlace = (last: number): Offer => offer({ type: "outright", line: 8 }, 1.1, 1.1, last);
   expect(allowsSureWin([toWin, toPlace(4)])).toBe(true);

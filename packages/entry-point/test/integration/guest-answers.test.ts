@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { gatewayTo, StandIn } from "../support/stand-ins.ts";
 
-it("guests share an answer, while a customer gets his own and sees his bet", async () => {
+it("guests share an answer, while a customer gets their own and sees their bet", async () => {
   // No answer grows old, however slow the machine is.
   vi.useFakeTimers({ toFake: ["performance"] });
   onTestFinished(() => void vi.useRealTimers());

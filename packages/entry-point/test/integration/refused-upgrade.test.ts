@@ -6,7 +6,7 @@ it.each([
   ["the gateway", "/elsewhere", /^HTTP\/1.1 404 .*"not_found"}$/s],
   ["a node", "/ws", /^HTTP\/1.1 429 .*too many$/s],
 ])(
-  "a WebSocket that %s refuses is closed, though its client keeps his half open",
+  "a WebSocket that %s refuses is closed, though its client keeps its half open",
   async (_who, path, refusal) => {
     const node = new StandIn("node", 1);
     node.onRequest = (_request, response) => response.writeHead(429, { "content-length": 8 }).end("too many");

@@ -29,7 +29,7 @@ export interface AccountChanges {
 }
 
 interface ChangesWanted extends Pick<AccountsWanted, "firstCustomer"> {
-  /** The caller has the changes up to this batch. Without it, he gets all that the journal has. */
+  /** The caller has the changes up to this batch. Without it, the caller gets all that the journal has. */
   readonly after: number | undefined;
   /** Whether changes that decide nothing may wait. */
   readonly isPatient: boolean;

@@ -47,7 +47,7 @@ export const PROBLEMS = {
     title: "Another admin must approve this",
     cause: "The action needs [two admins](docs/guides/two-admins.md).",
     advice:
-      "Another admin approves it in [the inbox](docs/guides/two-admins.md#the-other-admin-approves). Without `inboxId`, pass `approval` to him.",
+      "Another admin approves it in [the inbox](docs/guides/two-admins.md#the-other-admin-approves). Without `inboxId`, pass `approval` to that admin.",
   },
   limit_reached: {
     status: 403,

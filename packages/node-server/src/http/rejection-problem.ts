@@ -53,7 +53,7 @@ function problemOf(rejection: Rejection): Refusal {
       const excludedUntil = timeToWire(rejection.excludedUntil);
       const detail =
         rejection.waitsForReturn === true
-          ? `The break ran until ${excludedUntil}, and holds until the customer confirms his return.`
+          ? `The break ran until ${excludedUntil}, and holds until the customer confirms their return.`
           : `The account is excluded until ${excludedUntil}.`;
       return { code, detail, facts: { excludedUntil } };
     }

@@ -227,7 +227,7 @@ it.for([
   "postponement in a list",
   "change of names",
   "push",
-] as const)("no admin can watch a match without live scores before he approves the %s", async (what) => {
+] as const)("no admin can watch a match without live scores before they approve the %s", async (what) => {
   const { day, ask, press } = await startWithBets();
   const early = await ask(what);
   await day.pass(HOUR + 1_000);
@@ -280,7 +280,7 @@ it("a route that does not say how long it waits ends with the match in its path,
   ]);
 });
 
-it("a cashier cannot approve, and once he has lost his role his request ends and hides no payment", async () => {
+it("a cashier cannot approve, and once they have lost their role their request ends and hides no payment", async () => {
   const { node, day, inbox, first, press } = await start();
   const carl = { as: "carl", role: "cashier" };
   await node.post("/api/deposits", { amount: 500 }, { as: "cy" });

@@ -86,7 +86,7 @@ it("one admin can turn the linking of accounts on, but not off", async () => {
   expect((await change(true)).status).toBe(200);
 });
 
-it("a customer reads what waits for his word, and gives it", async () => {
+it("a customer reads what waits for their word, and gives it", async () => {
   const { node, day, deposit } = await open();
   const as = "ann";
   expect((await node.get("/api/limits", { as })).body).toMatchObject({ prompt: "firstLimit" });

@@ -80,7 +80,7 @@ it.each(ROLES)("the rights of the role %s name exactly the routes that it is not
   expect(guarded.toSorted()).toEqual((await routesOf(role)).toSorted());
 });
 
-it("an admin approves each write of a cashier, also where his own would need nobody", async () => {
+it("an admin approves each write of a cashier, also where their own would need nobody", async () => {
   const cass = { as: "cass", role: "cashier" };
   await node.get("/api/balance", { as: "ann" });
   await node.call("PUT", "/api/admin/rules", { as: "admin", body: { payments: "cashier", reason: "r" } });

@@ -43,7 +43,7 @@ const STRENGTHS = [
 ] as const;
 
 /**
- * Odd seeds have the recommended rules of an operator, and even ones his plain rules. Limits are out of the way, because they only take moves away, and the
+ * Odd seeds have the recommended rules of an operator, and even ones the plain rules. Limits are out of the way, because they only take moves away, and the
  * bets of all standings share them here. Pause and delay are as short as they can be, because the book's
  * clock runs on while the true match stands still.
  */

@@ -1,4 +1,4 @@
-// What the sharp customer can do with a stake, by the route that does it. He sends each route's command straight to the
+// What the sharp customer can do with a stake, by the route that does it. The test sends each route's command straight to the
 // book, because a search asks for some hundred thousand prices.
 
 import {

@@ -1,5 +1,5 @@
-// The sharp customer. He takes what the book offers at every standing of every moment, and notes what each holding sells
-// for at every standing that can follow. Then he works backwards: at each standing he sells if the price is above what
+// The sharp customer takes what the book offers at every standing of every moment, and notes what each holding sells
+// for at every standing that can follow. Then the search works backwards: at each standing the customer sells if the price is above what
 // waiting is worth. So each holding gets the exact expectation of its best policy, and no luck is involved.
 
 import { BOOK_VERSION, betId, minorUnits } from "@quorumbook/betting-core";
@@ -21,7 +21,7 @@ import { type Terms, TrueWorth } from "./true-worth.ts";
 export interface SearchOptions {
   readonly seed: number;
   readonly version?: number;
-  /** The customer plays at standings with this many goals at most. Beyond them he holds what he has. */
+  /** The customer plays at standings with this many goals at most. With more goals, they hold what they have. */
   readonly goalsMax: number;
   /** Each match has its markets with a push, and this many others. */
   readonly marketsMax: number;

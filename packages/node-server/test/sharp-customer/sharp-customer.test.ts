@@ -1,4 +1,4 @@
-// A customer who knows the book's own chances, and nothing else, must lose on average, whatever he does.
+// A customer who knows the book's own chances, and nothing else, must lose on average, whatever they do.
 
 import { minorUnits } from "@quorumbook/betting-core";
 import { budget, PATIENCE_MS } from "@quorumbook/test-support/budget";
@@ -35,7 +35,7 @@ it.each(SCENARIOS)("no policy gains on average in $name", { timeout: PATIENCE_MS
   }
 });
 
-it("at version 3, which takes the chance of a push for a constant, he gains by selling where stakes can go back", () => {
+it("at version 3, which takes the chance of a push for a constant, the customer gains by selling where stakes can go back", () => {
   const { policies } = search(AT_VERSION_3, { seed: 1, version: 3, ...SIZE });
   expect(policies[0]!.gain).toBeGreaterThan(0.05);
   expect(policies[0]!.what).toMatch(/draw no bet|handicap/i);
@@ -54,7 +54,7 @@ it("each route by which a customer stakes is a move of the search", () => {
   );
 });
 
-it("no other route of a customer gives him more than he has paid in", async () => {
+it("no other route of a customer gives them more than they have paid in", async () => {
   const node = await startMemoryNode({ rules: { welcome: { amount: minorUnits(0), stakeFirst: true } } });
   onTestFinished(() => node.close());
   const { book } = node.node.services.machine;

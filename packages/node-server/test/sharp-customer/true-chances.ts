@@ -1,5 +1,5 @@
 // The true chances of a match, as the sharp customer computes them. They are those of the book's model, written again
-// from the manual, but on the scenario's clock. So he notices when the book takes another time for granted.
+// from the manual, but on the scenario's clock. So the search notices when the book takes another time for granted.
 
 import {
   type Facts,

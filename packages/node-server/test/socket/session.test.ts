@@ -99,7 +99,7 @@ describe("a closed connection leaves nothing behind", () => {
   });
 });
 
-it("a customer with many long multiples gets them as he reads them", async () => {
+it("a customer with many long multiples gets them only as fast as the client reads", async () => {
   const day = new MatchDay(node);
   await day.admin("POST", "/api/admin/multiples/fund", { amount: 1_000_000, reason: "A test" });
   const markets = [{ type: "1x2", pricing: { odds: [1.05, 12, 30] } }];
@@ -144,7 +144,7 @@ it("a client of a large book gets its games and its own bets as it reads them", 
   expect(read).toBeGreaterThan(1 << 20);
 });
 
-it("a customer whose reads have used up his work budget can still write, and others can read", async () => {
+it("a customer whose reads have used up their work budget can still write, and others can read", async () => {
   const usage = { user: 0, system: 0 };
   const cpu = vi.spyOn(process, "threadCpuUsage").mockReturnValue(usage);
   vi.spyOn(node.node.services.machine.book.multiples, "list").mockImplementationOnce(() => {

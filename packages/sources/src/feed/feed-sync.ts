@@ -174,7 +174,7 @@ export class FeedSync {
     const { start, result } = match;
     const followed = known === undefined ? new FollowedMatch(commands) : this.#followerOf(known);
     const isWanted = known !== undefined || this.#isSoon(match, now);
-    // The trader may change any price before he gives the match back.
+    // The trader may change any price before giving the match back.
     if (known?.control === "hand") followed.imported = undefined;
     if (!isWanted || start === undefined || known?.control === "hand") return { fixture: known, finding: {} };
     const isLead = leads(context, match, known);

@@ -91,7 +91,7 @@ function isDecided(turn: Turn, at: number): boolean {
   return !isItsOwn && apartMs <= SAME_START_MS;
 }
 
-/** Whoever can edit a source must not get a lost stake back by it, nor a bet that he has sold. */
+/** Whoever can edit a source must not get a lost stake back by it, nor a bet that they have sold. */
 function tooGrave({ fixture }: Turn, { voided, sales, hasMore }: Preview): string | undefined {
   if (voided === 0) return undefined;
   if (isOver(fixture)) return "the match is settled";

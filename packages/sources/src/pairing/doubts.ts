@@ -1,4 +1,4 @@
-// Why a row waits for a person, and what he can do. docs/guides/teams.md lists the codes.
+// Why a row waits for a person, and what they can do. docs/guides/teams.md lists the codes.
 import type { Match } from "../match.ts";
 import type { Fixture } from "../sync/book.ts";
 import { nameOf, refusal, type Remark, timeInWords } from "../sync/preview.ts";

@@ -88,7 +88,7 @@ export const RECOMMENDED: readonly Habit[] = [
   {
     kinds: ["operator"],
     rules: { verifiedOnly: true },
-    does: "A customer bets and pays only after you have marked him as verified.",
+    does: "A customer bets and pays only after you have marked them as verified.",
   },
   {
     kinds: ["operator"],
@@ -108,7 +108,7 @@ export const RECOMMENDED: readonly Habit[] = [
   {
     kinds: ["club"],
     rules: { overroundBp: 100, saleCutBp: 100, multiples: { builderCutBp: 100 } },
-    does: "Prices and cash-outs keep only 1 %, so playing does not cost a member his rank.",
+    does: "Prices and cash-outs keep only 1 %, so playing does not cost a member their rank.",
   },
   {
     kinds: ["club"],

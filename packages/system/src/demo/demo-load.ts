@@ -16,7 +16,7 @@ import { CrowdChoices } from "./crowd-choices.ts";
 
 /** Enough for visible load, without saturating one machine. */
 const BETTORS = 5;
-/** A bettor's mean pause between two bets, in ms. He does not wait for the answer. */
+/** A bettor's mean pause between two bets, in ms. The bettor does not wait for the answer. */
 const PAUSE_MS = 200;
 /** After so many bets, a bettor waits for all answers and compares the book with them. */
 const CHECK_EVERY = 16;

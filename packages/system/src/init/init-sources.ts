@@ -87,7 +87,7 @@ function lackingKeys(answer: string, settings: Settings): { title: string; varia
     .filter(({ variable }) => !settings[variable]?.trim());
 }
 
-/** What the user must know about his choice, once it is written. */
+/** What the user must know about their choice, once it is written. */
 export function warningsOn(answer: string, kind: string, written: Settings, file: string): string[] {
   const feeds = feedsIn(answer);
   if (typeof feeds === "string") return [`The book will not start with these feeds: ${feeds}.`];

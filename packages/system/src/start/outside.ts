@@ -52,7 +52,7 @@ export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): 
   }).catch(() => undefined);
   const { payments = "self" } = (rules?.json ?? {}) as { payments?: string };
   if (payments === "self") {
-    notes.push('Warning: the rule "payments" is "self", so every customer can credit himself any amount.');
+    notes.push('Warning: the rule "payments" is "self", so every customer can credit themselves any amount.');
   }
   return [...notes, ""];
 }

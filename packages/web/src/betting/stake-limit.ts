@@ -12,7 +12,7 @@ export interface Bettor {
   readonly limits: Limits | null;
   /** The book's default share of a cap, in basis points. */
   readonly shareBp: number | undefined;
-  /** What the book has said that it takes from this bettor, with his other bets. */
+  /** What the book has said that it takes from this bettor, with their other bets. */
   readonly ownCap?: number | undefined;
 }
 

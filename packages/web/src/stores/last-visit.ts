@@ -1,4 +1,4 @@
-// Remembers on this device how a member stood when he last looked. The book stores no visits.
+// Remembers on this device how a member stood when they last looked. The book stores no visits.
 import type { SafeStorage } from "../api/storage.ts";
 
 /** A member who has not looked for this long is on a new visit, even in the same tab. */

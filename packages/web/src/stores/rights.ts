@@ -20,7 +20,7 @@ export class Rights {
     this.#role = role;
   }
 
-  /** An admin is offered everything until the server answers, so that he can work while the other one is down. */
+  /** An admin is offered everything until the server answers, so that they can work while the other one is down. */
   may(route: RouteName): boolean {
     const { ofBook, ofAccounts } = this.#known.value;
     return (

@@ -17,7 +17,8 @@ export const inbox = {
     own: "It waits for another admin.",
     changed:
       "The bets have changed since this was asked. Two admins must see the same figures, so ask again.",
-    byKey: "A program has asked for this. One admin must ask for it himself, and another approves it.",
+    byKey:
+      "A program has asked for this. One admin must ask for it in their own name, and another approves it.",
     outdated: "This request has ended, because its match has changed.",
     refused: (why: string) => `The book has refused this request: ${why}`,
   },

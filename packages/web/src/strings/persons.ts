@@ -37,7 +37,7 @@ export const persons = {
   netDeposits: "Net deposits",
   since: (amount: string, time: string) => `${amount} since ${time}`,
   kept: (time: string) =>
-    `This user is erased. Hashes that recognise him are kept until his break ends on ${time}.`,
+    `This user is erased. Hashes that recognise them are kept until their break ends on ${time}.`,
   rules: {
     title: "Care of customers",
     change: "Change the care of customers",

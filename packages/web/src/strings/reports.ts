@@ -6,7 +6,7 @@ export const reports = {
   breaks: "Breaks that hold now",
   noBreaks: "Nobody is on a break.",
   setBy: { own: "The customer", staff: "Staff", register: "A register" },
-  untilReturn: (time: string) => `${formatTime(time)}, and until he asks to return`,
+  untilReturn: (time: string) => `${formatTime(time)}, and until the customer asks to return`,
   largeWins: "Large wins",
   noWins: "No bet of this period has won that much.",
   kind: "Kind of bet",

@@ -18,7 +18,7 @@ const TABS = new Map(Object.entries(strings.screens));
 /** The staff's screens: everything below /admin. Without a name in the path, it shows the first that the user may use. */
 export function Console() {
   const offered = SCREENS.filter(({ needs }) => may(needs));
-  // The inbox has the second tab, which a phone still shows. A cashier starts at his payments all the same.
+  // The inbox has the second tab, which a phone still shows. A cashier starts at the payments all the same.
   const first = offered.find((each) => each.name !== "inbox");
   const [name = first?.name, id, item] = router.path.value.split("/").filter(Boolean).slice(1);
   if (name === "customers")

@@ -1,4 +1,4 @@
-// Support answers a caller from his file alone.
+// Support answers a caller from their file alone.
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
@@ -77,7 +77,7 @@ test("the file says why a bet cannot be cashed out, and what the customer's limi
   expect(limits).toMatch(/Deposits a day, left now\s+20\.00\s+Stakes a week, left now\s+168\.00/);
 });
 
-test("the file says how much the book takes from him on his picks, and why they cannot be combined", async () => {
+test("the file says how much the book takes from a customer on their picks, and why they cannot be combined", async () => {
   const una = await register("una");
   const together = { startsAt: inHours(3) };
   const [first] = await importMatches(call, [
@@ -107,7 +107,7 @@ test("the file says how much the book takes from him on his picks, and why they 
   await panel.getByText("up to 3.00 on them now. That is what your own limit leaves.").waitFor();
 });
 
-test("the file has the odds before a bet, his own receipts, and the way to a draw", async () => {
+test("the file has the odds before a bet, the customer's own receipts, and the way to a draw", async () => {
   const val = await register("val");
   const matches = await importMatches(call, [matchOf("Kent", "Leek"), matchOf("Mold", "Neath")]);
   const [one, two] = matches.map(({ gameIds }) => gameIds[0]);

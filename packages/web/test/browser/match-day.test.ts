@@ -280,7 +280,7 @@ test("a long day fits the page and the desk", { timeout: 900_000 }, async () => 
     await guest.getByText("Suspended: Team news").waitFor();
     expect(await places()).toEqual(before);
 
-    // The list grows at its end while the reader scrolls, and no line that he has passed moves.
+    // The list grows at its end while the reader scrolls, and no line that they have passed moves.
     const listed = () =>
       lines(guest).evaluateAll((all) => all.map((line) => line.getAttribute("data-testid")));
     const firstScreen = await listed();

@@ -113,7 +113,7 @@ describe.each([
     expect(forbidden.join()).toMatch(/\/api\/admin\/payments/);
   });
 
-  test("a cashier confirms a deposit at his desk, which has nothing else", async () => {
+  test("a cashier confirms a deposit at their desk, which has nothing else", async () => {
     const cashier = await suite.open(BLANK, DESKTOP);
     await signIn(cashier, "the-cashier", PASSWORD);
     await cashier.getByRole("link", { name: "Desk" }).click();
@@ -130,7 +130,7 @@ describe.each([
 describe("in a book that demands passkeys of its staff", () => {
   const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_ADMIN_SECOND_FACTOR: "1" }) });
 
-  test("a trader without one is told so, adds one, keeps his recovery codes in sight, and has his desk", async () => {
+  test("a trader without one is told so, adds one, keeps their recovery codes in sight, and has their desk", async () => {
     await suite.admin.getByTestId("lacks-passkey").waitFor();
     await suite.system.createAdmin("tina", "trader");
     // A passkey cannot belong to an IP address.

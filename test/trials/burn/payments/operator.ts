@@ -1,4 +1,4 @@
-// An operator whose site burns again and again while money moves. After each fire he restores the book elsewhere, and compares it
+// An operator whose site burns again and again while money moves. After each fire the operator restores the book elsewhere, and compares it
 // with the provider's statement. Then the old site comes back with its cashier.
 import { hash } from "node:crypto";
 import { writeFile } from "node:fs/promises";

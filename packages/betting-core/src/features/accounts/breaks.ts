@@ -19,7 +19,7 @@ export interface Break {
   /** A break from before version 4 has no known beginning. */
   readonly since?: UnixMillis;
   readonly until: UnixMillis;
-  /** The break holds beyond `until`, until the customer confirms his return. */
+  /** The break holds beyond `until`, until the customer confirms their return. */
   readonly waitsForReturn?: true;
 }
 
@@ -37,7 +37,7 @@ export function breaksOf(state: BookState, account: number, at: number): Break[]
   return state.persons.accountsOf(account).flatMap((each) => breaksOn(state, each, at));
 }
 
-/** Until when the account's person is on a break, or undefined if he is not. A past time waits for his return. */
+/** Until when the account's person is on a break, or undefined without a break. A past time waits for their return. */
 export function exclusionOf(state: BookState, account: number, at: number): UnixMillis | undefined {
   // Most bets end here.
   if (state.persons.get(account) === undefined && state.breaks.get(account) === undefined) {

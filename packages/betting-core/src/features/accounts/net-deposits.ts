@@ -1,4 +1,4 @@
-// What a customer has paid in, less what he has taken out, and when the book asks him to look at that and at his limits.
+// What a customer has paid in, less what they have taken out, and when the book asks them to look at that and at their limits.
 
 import { type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";

@@ -1,4 +1,4 @@
-// What the book must remember to tell a customer's own money from his gift and from the gains of his sales. Most accounts
+// What the book must remember to tell a customer's own money from their gift and from the gains of their cash-outs. Most accounts
 // have no row: see purses.ts.
 
 import { FixedColumn } from "../../base/columns/fixed-column.ts";
@@ -28,7 +28,7 @@ export interface SaleChange {
   readonly after: number | null;
 }
 
-/** This much of a stake was the customer's own money, because his gift did not cover it. */
+/** This much of a stake was the customer's own money, because their gift did not cover it. */
 export interface OwnStake {
   readonly of: Staked;
   readonly amount: number;

@@ -58,7 +58,7 @@ export const setLimits: Declaration<SetLimits, Changed & { readonly limits: Limi
     }
     const before = limitsAt(state.accounts.limits.get(account), state.at);
     const { excludedUntil, ...amounts } = canonical(command.limits);
-    // Clients send back what they have read. That must not make the break of staff or of another account his own.
+    // Clients send back what they have read. That must not make the break of staff or of another account the customer's own.
     const isRead = breaksOf(state, account, state.at).some(({ until }) => until === excludedUntil);
     const ownBreak = isRead ? undefined : excludedUntil;
     const after = replaced(state, before, { ...amounts, ...present("excludedUntil", ownBreak) });

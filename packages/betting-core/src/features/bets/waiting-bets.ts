@@ -94,7 +94,7 @@ export function decideWaitingBet(state: BookState, record: WaitingBet): void {
 
 /**
  * Odds that have risen meanwhile must fit the limits too, or the bet gets those of its arrival. A refusal would let its
- * owner take the bet back, by using up his limit after he has seen how the match goes on.
+ * owner take the bet back, by using up their limit after they have seen how the match goes on.
  */
 function withinRisk(state: BookState, record: WaitingBet, taken: BetTaken): BetTaken {
   const { account, position, stake, countedOdds } = record;

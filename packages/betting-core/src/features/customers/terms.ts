@@ -9,7 +9,7 @@ import { BASIS_POINTS, type MinorUnits, trusted } from "../../base/units.ts";
 export interface CustomerTerms {
   /** The largest stake of one bet, and under the rule `risk` of all bets on one match; 0 stops all bets. */
   readonly stakeMax?: MinorUnits;
-  /** Replaces `shareBp` of the rules. Under the rule `risk`, it is also his share of `personMax` and `dayMax`. */
+  /** Replaces `shareBp` of the rules. Under the rule `risk`, it is also the customer's share of `personMax` and `dayMax`. */
   readonly shareBp?: number;
   /** Whether the operator has checked who the customer is. The rule `verifiedOnly` asks for it. */
   readonly verified?: boolean;

@@ -11,7 +11,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { type ApprovalRecord, DAY_MS, MINUTES_15, type Watched } from "./approvals-table.ts";
 import { firstStartOf, isOutdated, stampOf } from "./stamp.ts";
 
-/** The lengths count UTF-16 units. Each author has bounds of his own, so that one cannot shut the others out. */
+/** The lengths count UTF-16 units. Each author has bounds of their own, so that one cannot shut the others out. */
 export const REQUEST_LENGTH_MAX = 65_536;
 const LENGTH_OF_AUTHOR_MAX = 4 * REQUEST_LENGTH_MAX;
 const REQUESTS_OF_AUTHOR_MAX = 64;

@@ -16,8 +16,8 @@ import { noteReview, promptOf } from "../accounts/net-deposits.ts";
 export interface ConfirmChoice extends Envelope {
   readonly type: "confirmChoice";
   /**
-   * `limits`: he still wants the looser limits that have waited for a day. `return`: he wants to bet again after a long
-   * break. `review`: he has answered the prompt of the rule `promptLimits`.
+   * `limits`: the customer still wants the looser limits that have waited for a day. `return`: they want to bet again after a long
+   * break. `review`: they have answered the prompt of the rule `promptLimits`.
    */
   readonly what: "limits" | "return" | "review";
 }

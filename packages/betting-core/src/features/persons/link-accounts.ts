@@ -12,11 +12,11 @@ import { lengthenBreak } from "../accounts/breaks.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
 import { shareLimits } from "../accounts/set-limits.ts";
 
-/** Each bet of a person reads all his accounts. */
+/** Each bet of a person reads all their accounts. */
 export const ACCOUNTS_MAX = 20;
 const CROWDED_BREAK_MS = 5 * 365 * DAY_MS;
 
-/** Says that two accounts belong to one person. His breaks then hold for both, and so do his lowest limits. */
+/** Says that two accounts belong to one person. That person's breaks then hold for both, and so do their lowest limits. */
 export interface LinkAccounts extends Envelope {
   readonly type: "linkAccounts";
   readonly userId: UserId;

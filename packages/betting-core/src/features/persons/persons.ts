@@ -14,15 +14,15 @@ export interface BreakView {
   /** A break from before version 4 has no known beginning. */
   readonly since?: UnixMillis;
   readonly until: UnixMillis;
-  /** The break holds beyond `until`, until the customer confirms his return. */
+  /** The break holds beyond `until`, until the customer confirms their return. */
   readonly waitsForReturn?: true;
 }
 
 /** The person behind an account. */
 export interface PersonView {
-  /** His other accounts, oldest first. */
+  /** The person's other accounts, oldest first. */
   readonly accounts: readonly UserId[];
-  /** The breaks of all his accounts. */
+  /** The breaks of all the person's accounts. */
   readonly breaks: readonly BreakView[];
   /** Those of this account. They are absent before its first payment. */
   readonly netDeposits?: NetDeposits;

@@ -45,7 +45,7 @@ export interface HouseDay extends Tally {
 export interface Results {
   /** Ranks the customers with a bet in the span, the best first. */
   table(from?: number, to?: number): readonly Standing[];
-  /** Returns one customer's row of that table; undefined if he has none. */
+  /** Returns one customer's row of that table; undefined if they have none. */
   standing(id: UserId, from?: number, to?: number): Standing | undefined;
   /** Returns one customer's sums for each run of `daysEach` days, beginning at `from`. */
   ofUser(id: UserId, from: number, to: number, daysEach: number): readonly Tally[];

@@ -78,9 +78,9 @@ export interface Club {
   table(season: number, query?: TableQuery): readonly Standing[];
   /** Whether a bet of that season on the match is decided. */
   hasResults(season: number, fixtureId: number): boolean;
-  /** The fixtures on which the member has an open single or leg, among his newest 1 000. */
+  /** The fixtures on which the member has an open single or leg, among their newest 1 000. */
   openMatchesOf(id: UserId): ReadonlySet<number>;
-  /** Whether one of these fixtures is among his `openMatchesOf`. */
+  /** Whether one of these fixtures is among the member's `openMatchesOf`. */
   hasBetOn(id: UserId, fixtureIds: readonly number[]): boolean;
   /** Whether members see each other's picks. */
   readonly showsPicks: boolean;

@@ -15,7 +15,7 @@ import { PAGE_LIMIT_MAX } from "../../state/views/paging.ts";
 import type { BetDetailView } from "../../views.ts";
 import type { ShownPick } from "./club.ts";
 
-/** A match shows this many singles and this many multiples. A member's page looks at as many of his. */
+/** A match shows this many singles and this many multiples. A member's page looks at as many of that member's. */
 const BETS_MAX = PAGE_LIMIT_MAX;
 
 /** Only bets after these are shown. Undefined in a book whose bets are private. */

@@ -65,7 +65,7 @@ function sweepNextSlice(state: BookState): void {
   first.sums.sweep(state, first, sweeps.betsPerEntry);
 }
 
-/** Sums the next small games of a long list, so that the next bet of a customer need not read all his bets on them. */
+/** Sums the next small games of a long list, so that the next bet of a customer need not read all their bets on them. */
 function sweepBacklog(state: BookState): void {
   const { settlements, accounts } = state;
   const { list, sweeps } = settlements;

@@ -3,7 +3,7 @@
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { RecordTable } from "./record-table.ts";
 
-/** Slots count from 1, and are used in turn. A bet that its owner placed himself has the slot 0. */
+/** Slots count from 1, and are used in turn. A bet that its owner placed in person has the slot 0. */
 const SLOTS = 127;
 /** A full list loses its oldest round of slots, so that the other entries keep theirs. */
 const ENTRIES_MAX = 9 * SLOTS;

@@ -111,7 +111,7 @@ async function asDeducted(
   return { fields: { deduction }, why: `Rule 4 deducts ${deduction} %.` };
 }
 
-/** A hash of the first admin's own counts only if it holds now. Otherwise he could name an effect that is yet to come. */
+/** A hash of the first admin's own counts only if it holds now. Otherwise that admin could name an effect that is yet to come. */
 async function hashOf(asked: Previewed, preview: Promise<Previewed>): Promise<string> {
   try {
     const { previewHash = UNSEEN } = await preview;

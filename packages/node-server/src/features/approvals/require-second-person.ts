@@ -1,4 +1,4 @@
-// Lets a write pass, asks for a second admin, or takes his approval.
+// Lets a write pass, asks for a second admin, or takes that admin's approval.
 import type { FastifyRequest } from "fastify";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "../../contract/route.ts";

@@ -38,7 +38,7 @@ export function aboutNoSale(name: string): (error: unknown) => never {
   };
 }
 
-/** Shows staff the answer that the customer gets when he asks for a price. */
+/** Shows staff the answer that the customer gets when they ask for a price. */
 export function cashOutNow(quote: { readonly price: number } | { readonly code: string }) {
   return { cashOut: "code" in quote ? { price: null, code: quote.code } : { price: quote.price } };
 }

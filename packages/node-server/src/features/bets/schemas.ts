@@ -165,5 +165,5 @@ export const CashOutQuoteAnswer = closed({
   inParts: InParts,
 });
 
-/** What the owner of an open bet is offered now, or the code of his refusal. */
+/** What the owner of an open bet is offered now, or the code of the refusal. */
 export const CashOutNow = Type.Optional(closed({ price: orNull(Count), code: Type.Optional(Type.String()) }));

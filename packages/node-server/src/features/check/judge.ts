@@ -274,7 +274,7 @@ function ofAccounts({ nodes }: ClusterAnswer): Maybe {
       "accounts",
       "lost",
       `auth-server does not know ${lost} of the book's first customers.`,
-      "Restore the accounts, or give each his login back with quorumbook recreate-user.",
+      "Restore the accounts, or give each customer their login back with quorumbook recreate-user.",
     )
   );
 }

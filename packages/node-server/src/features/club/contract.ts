@@ -79,7 +79,7 @@ export const SEASON_ROUTES = {
     summary: "The table of a season or a round, the best first",
     description:
       "It needs the rule `table`. `own` is the caller's row. `seasonRank` is a member's rank in the season " +
-      "after that round, and `moved` how far he rose in it.",
+      "after that round, and `moved` how far the member rose in it.",
     query: closed({ season, round: Type.Optional(RoundId), ...paging, consistency: Consistency }),
     answer: closed({
       items: Type.Array(MovedStanding),

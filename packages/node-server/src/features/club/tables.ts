@@ -6,7 +6,7 @@ import type { Round } from "./rounds.ts";
 /** Where a member stood in the season's table after a round. */
 export interface Movement {
   readonly seasonRank: number | null;
-  /** He rose by this many ranks in that round. It is null if he had no rank before. */
+  /** The member rose by this many ranks in that round. It is null if they had no rank before. */
   readonly moved: number | null;
 }
 

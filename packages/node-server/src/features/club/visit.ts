@@ -1,4 +1,4 @@
-// GET /api/visit: what has happened to a member since some time, and what he can do next.
+// GET /api/visit: what has happened to a member since some time, and what they can do next.
 import type { Book, UnixMillis, UserId } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
 import { timeToWire } from "../../contract/times.ts";
@@ -40,7 +40,7 @@ export function visitAnswer(book: Book, userId: UserId, since: number, now: Unix
   };
 }
 
-/** Counts the bets that a result has won or lost. A member knows of his own sales. */
+/** Counts the bets that a result has won or lost. A member knows of their own cash-outs. */
 function decidedSince(book: Book, userId: UserId, since: number): Visit["decided"] {
   const isDecided = ({ status }: { readonly status: string }): boolean =>
     status === "won" || status === "lost";

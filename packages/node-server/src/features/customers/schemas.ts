@@ -33,7 +33,7 @@ export const CustomerAnswer = closed({
         window: Type.Enum(["day", "week", "month"]),
         remaining: Count,
       }),
-      { description: "His own limits that leave least, for a deposit and for a bet" },
+      { description: "The customer's own limits that leave least, for a deposit and for a bet" },
     ),
   ),
   terms: CustomerTermsAnswer,

@@ -68,7 +68,7 @@ const write = {
 
 export const INBOX_ROUTES = {
   "GET /api/admin/inbox": {
-    summary: "What waits for the caller, and his own requests, oldest first",
+    summary: "What waits for the caller, and their own requests, oldest first",
     description:
       "The node files each request that gets `second_person_required`, which names the entry in `inboxId`. " +
       "To approve one, send its `method`, `path` and `body` with `approval` in the header `Book-Approval`. " +

@@ -1,4 +1,4 @@
-// The inbox of one member of staff. He sees a kind of work if his role may call the route that does it.
+// The inbox of one member of staff. They see a kind of work if their role may call the route that does it.
 import type { ApprovalView, Book } from "@quorumbook/betting-core";
 import type { Guard } from "../../contract/route.ts";
 import { timeToWire } from "../../contract/times.ts";
@@ -107,7 +107,7 @@ function requestOf(services: Services, identity: Identity, view: ApprovalView): 
   return { ...request, approval: services.secondPerson.sign({ ...proposal, expiresAt, entry }) };
 }
 
-/** No person has seen what a key asks for. So one admin must ask for it himself, and another approves that. */
+/** No person has seen what a key asks for. So one admin must ask for it in their own name, and another approves that. */
 function isAwaitingSecond({ state, byKey }: Pick<WaitingRequest, "state" | "byKey">): boolean {
   return byKey === undefined && (state === "open" || state === "approved");
 }

@@ -34,7 +34,7 @@ export const PAYMENT_ROUTES = {
     ...ownRead,
     summary: "Own payments, newest first",
     description:
-      "A customer has at most 10 waiting payments, and 50 requests in 24 hours. His statement shows a " +
+      "A customer has at most 10 waiting payments, and 50 requests in 24 hours. The customer's statement shows a " +
       "chargeback as a negative `deposit`, and a failed withdrawal as a positive `withdrawal`. Both have " +
       "the `paymentId`.",
     query: PageQuery,

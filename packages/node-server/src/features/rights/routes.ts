@@ -1,4 +1,4 @@
-// Tells a caller what he may do, by the same checks that refuse him otherwise.
+// Tells a caller what they may do, by the same checks that refuse them otherwise.
 import type { Route } from "../../contract/route.ts";
 import type { App } from "../../http/app.ts";
 import { serve } from "../../http/serve.ts";

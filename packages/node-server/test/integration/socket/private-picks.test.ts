@@ -47,7 +47,7 @@ async function answersNamingHim(node: TestNode): Promise<Record<string, string>>
   return naming;
 }
 
-it("what names another member does not change with his bets, until their match begins", async () => {
+it("what names another member does not change with their bets, until the match begins", async () => {
   const node = await startMemoryNode({ rules: { payments: "none", table: true, showPicks: true } });
   onTestFinished(() => node.close());
   const day = new MatchDay(node);

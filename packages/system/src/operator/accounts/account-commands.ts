@@ -57,10 +57,13 @@ export function accountCommands(program: Command, shell: Shell): void {
 
   shell
     .local(program.command("recreate-user"))
-    .description("give a customer whom a restore has lost his id, money and bets again")
+    .description("give a customer their id, money and bets back after a restore lost them")
     .argument("<id>", "as restore and verify list it", readCount)
     .argument("<name>", "3 to 32 of A-Z a-z 0-9 . _ -")
-    .addHelpText("after", `${WHERE}\nCheck first who he is, for example by his receipt or his payment.`)
+    .addHelpText(
+      "after",
+      `${WHERE}\nCheck first who they are, for example by their receipt or their payment.`,
+    )
     .action(async (id: number, name: string, _, command: Command) => {
       const made = await recreateUser(storeOf(shell), id, name);
       shell
@@ -78,7 +81,7 @@ export function accountCommands(program: Command, shell: Shell): void {
     .action(async (_, command: Command) => {
       await acceptLostAccounts(storeOf(shell));
       const words =
-        "auth-server now runs without the old customers. recreate-user gives each his money again";
+        "auth-server now runs without the old customers. recreate-user gives each customer their money back";
       shell.of(command).output.answer({ accepted: true }, words);
     });
 
@@ -110,12 +113,12 @@ export function accountCommands(program: Command, shell: Shell): void {
       });
   change(
     "reset-passkeys",
-    "remove a user's lost passkeys, and end his logins",
+    "remove a user's lost passkeys, and end their logins",
     "has no passkey now",
     async (store, name) => {
       const env = isTrialFolder(readDataDir(shell.env)) ? asTrial(shell.env) : shell.env;
       const failure = await resetPasskeys(store, name, env);
-      return failure && `. Tell him yourself, because the mail to him failed: ${failure}`;
+      return failure && `. Tell the user yourself, because the mail failed: ${failure}`;
     },
   );
   change(

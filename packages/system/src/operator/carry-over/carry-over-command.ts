@@ -207,7 +207,7 @@ async function actionsSince(desk: Desk, index: number): Promise<OwnAction[]> {
 /** `reconcile` may have entered some of them since. */
 async function stillLacking(desk: Desk, payments: readonly PaymentView[]): Promise<PaymentView[]> {
   const lacking: PaymentView[] = [];
-  for (const [userId, his] of Map.groupBy(payments, (payment) => payment.userId)) {
+  for (const [userId, ofUser] of Map.groupBy(payments, (payment) => payment.userId)) {
     const known = await desk.list((commands, cursor) =>
       commands.call("GET /api/admin/payments", {
         query: { userId, limit: PAGE, ...(cursor !== null && { cursor }) },
@@ -219,7 +219,7 @@ async function stillLacking(desk: Desk, payments: readonly PaymentView[]): Promi
           one.state === state &&
           (one.lastingId === lastingId || (reference !== null && one.reference === reference)),
       );
-    lacking.push(...his.filter((one) => !isKnown(one)));
+    lacking.push(...ofUser.filter((one) => !isKnown(one)));
   }
   return lacking.toSorted((one, other) => one.id - other.id);
 }

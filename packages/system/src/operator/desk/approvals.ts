@@ -32,7 +32,7 @@ export async function sendApproved(
 
 /**
  * The role `cashier` needs approvals for writes that an admin may make alone, such as a claim. No refusal asks
- * the admin for the approval then. He would write in his own name, and the request would stay in the inbox.
+ * the admin for the approval then. That admin would write in their own name, and the request would stay in the inbox.
  */
 function isThisPayment(asked: Approval | null, path: string, { method, body }: RequestInit): boolean {
   if (asked === null || typeof body !== "string" || !path.startsWith("/api/admin/payments")) return false;

@@ -11,7 +11,7 @@ export function approveCommand(program: Command, onDesk: OnDesk): void {
   onDesk(
     withPreview(program.command("approve"))
       .description("carry out the request of another admin, if two people are required")
-      .argument("<approval>", "the text that his command has printed, or the page's link"),
+      .argument("<approval>", "the text that the other admin's command has printed, or the page's link"),
     approve,
   );
 }
@@ -22,7 +22,7 @@ async function approve({ desk, output }: Context, given: string, options: Previe
   if (asked === null) throw new CommandError("this is no approval. Check that you copied all of it");
   if (asked.lacksBody)
     throw new CommandError(
-      "this approval is for a long file. Repeat his command with that file and --approval",
+      "this approval is for a long file. Repeat the other admin's command with that file and --approval",
     );
   const words = printable(await describe(desk, asked));
   if (!(await confirm(output, options, { json: asked, words }))) return;

@@ -241,7 +241,8 @@ async function erase({ desk, output }: Context, name: string, options: PreviewOp
     commands.call("GET /api/auth/users/:id/person", { params: { id } }),
   );
   const kept =
-    keptUntil && ` He is on a break, so keyed hashes that recognise him are kept until ${keptUntil}.`;
+    keptUntil &&
+    ` The customer is on a break, so keyed hashes that recognise them are kept until ${keptUntil}.`;
   output.answer({ id, erased: true, ...(keptUntil && { keptUntil }) }, `User ${id} is erased.${kept ?? ""}`);
 }
 

@@ -23,7 +23,7 @@ export function keyCommands(program: Command, onDesk: OnDesk): void {
       .argument("<name>", "the program that uses it")
       .addOption(new Option("--scope <scope>", "what it may do").choices(SCOPES).makeOptionMandatory())
       .option("--expires-at <time>", "default: in 90 days", readTime)
-      .option("--user <name>", "your own name; a customer creates his keys on his account page"),
+      .option("--user <name>", "your own name; a customer creates their keys on their account page"),
     createKey,
   );
   onDesk(

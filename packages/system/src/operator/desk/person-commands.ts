@@ -1,4 +1,4 @@
-// `quorumbook customer person`, `break`, `reference` …: a customer's breaks and his other accounts.
+// `quorumbook customer person`, `break`, `reference` …: a customer's breaks and their other accounts.
 import { type Command, Option } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
@@ -45,7 +45,7 @@ function answer({ output }: Context, person: Person): void {
     ["other accounts", person.accounts.map((id) => `id:${id}`).join(", ") || "none"],
     ...person.breaks.map(({ userId, by, until, waitsForReturn }) => [
       `break (${by})`,
-      `until ${until}${waitsForReturn ? " and his confirmation" : ""}, set on id:${userId}`,
+      `until ${until}${waitsForReturn ? " and the customer's confirmation" : ""}, set on id:${userId}`,
     ]),
   ];
   output.answer(person, table(rows));

@@ -17,7 +17,7 @@ interface Stored {
   readonly renewAt: number;
 }
 
-/** Where this user's logins are, or undefined if he has no home. */
+/** Where this user's logins are, or undefined if there is no home folder. */
 export function loginFolderFrom(env: Readonly<Record<string, string | undefined>>): string | undefined {
   const config = configFolder(env);
   return config && join(config, "quorumbook", "logins");

@@ -10,7 +10,7 @@ import { Step } from "./step.tsx";
 
 const passwordOf = (form: FormData) => formText(form, "password");
 
-/** The user's mail address, and his link to the OpenID provider. */
+/** The user's mail address, and their link to the OpenID provider. */
 export function WaysIn({ site: { mail, oidc } }: { site: Site }) {
   const { value: ways, problem, reload } = useAnswer(() => commands.doors.waysIn(), []);
   if (!ways) return <p class="quiet">{problem ? problemText(problem) : strings.loading}</p>;

@@ -5,7 +5,7 @@ import { router } from "../../routing.ts";
 import { care } from "../../strings/care.ts";
 import { confirmChoice, follow } from "./confirm-choice.ts";
 
-/** Stays on every page until the customer says, on his account page, that he has looked. */
+/** Stays on every page until the customer says, on their account page, that they have looked. */
 export function ReviewReminder() {
   const net = limits.value?.netDeposits;
   return (

@@ -6,7 +6,7 @@ import { strings } from "../../strings/staff.ts";
 /** The customer whose story is shown. */
 export interface Owner {
   readonly userId: string;
-  /** Changes when his story may have changed. */
+  /** Changes when the customer's story may have changed. */
   readonly revision: string;
   readonly onChange: () => void;
 }

@@ -7,7 +7,7 @@ import { Icon } from "../look/icon.tsx";
 import type { IconName } from "../look/icons.ts";
 import { whatOthersSee } from "./what-others-see.ts";
 
-/** What somebody should know before he joins: whose money it is, and what others will see. */
+/** What somebody should know before they join: whose money it is, and what others will see. */
 export function ClubFacts({ showNames }: { showNames: boolean }) {
   const { payments, welcome, allowance } = rules.value ?? {};
   const seen = whatOthersSee(showNames);

@@ -22,7 +22,7 @@ async function finish(answers: object): Promise<Problem | null> {
 
 export function Elsewhere({ site }: { site: Site }) {
   const [first, setFirst] = useState<Problem | null>(null);
-  // A newcomer must read first that his name is shown. The empty name makes the server ask, and a known user pass.
+  // A newcomer must read first that their name is shown. The empty name makes the server ask, and a known user pass.
   useEffect(() => void finish(site.showNames ? { username: "" } : {}).then(setFirst), []);
   if (first === null) return <p class="quiet">{strings.loading}</p>;
   if (first.code === "second_factor_required") {

@@ -1,4 +1,4 @@
-// What a new user enters, whether he has a password or comes from the OpenID provider.
+// What a new user enters, whether they have a password or come from the OpenID provider.
 import type { Site } from "@quorumbook/client";
 import { formText } from "../../input/form-text.ts";
 import { doors } from "../../strings/doors.ts";

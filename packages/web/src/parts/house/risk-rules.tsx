@@ -12,7 +12,7 @@ import { Panel } from "../staff/panel.tsx";
 const { risk: words } = strings;
 const NAMES = ["matchMax", "personMax", "dayMax", "smallStake"] as const;
 
-/** The limits of a match, of a person and of his day. */
+/** The limits of a match, of a person and of a person's day. */
 export function RiskRules() {
   const rules = knownRules.value;
   if (!rules || rules.version < SINCE.risk) return null;

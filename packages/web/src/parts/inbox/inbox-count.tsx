@@ -1,7 +1,7 @@
 import { session } from "../../client.ts";
 import { useInbox } from "./use-inbox.ts";
 
-/** How much waits for this user. His own requests wait for somebody else, unless they have failed. */
+/** How much waits for this user. Their own requests wait for somebody else, unless they have failed. */
 export function InboxCount() {
   const waiting = useInbox();
   if (!waiting) return null;

@@ -22,7 +22,7 @@ interface Props {
   readonly onChanged: () => void;
 }
 
-/** The person behind an account: his breaks, his other accounts, and what staff can do about them. */
+/** The person behind an account: their breaks, their other accounts, and what staff can do about them. */
 export function PersonPanel(props: Props) {
   const isKnown = (rules.value?.version ?? 1) >= SINCE.persons;
   return isKnown && may("GET /api/auth/users/:id/person") ? <Person {...props} /> : null;

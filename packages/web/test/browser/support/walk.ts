@@ -1,4 +1,4 @@
-// A visitor who opens every page that he can reach, presses every button there, and sends every dialog.
+// A visitor who opens every page that they can reach, presses every button there, and sends every dialog.
 import type { Page, Request } from "playwright-core";
 import { PASSWORD, signIn } from "./browser.ts";
 

@@ -194,6 +194,27 @@ it("one request voids the open bets and starts a season, whose predecessor keeps
   expect(await read("/api/balance", "bob")).toMatchObject({ balance: 10_000 });
 });
 
+it("a season starts although a correction has left the fund of multiples short", async () => {
+  const { node, day, match, finish } = await open();
+  const [first, second] = [await match(HOUR), await match(DAY)];
+  const legs = [first, second].map(({ result }) => ({
+    picks: [{ gameId: result, outcome: "opt1" }],
+    odds: 1.95,
+  }));
+  const fund = (amount: number) => day.admin("POST", "/api/admin/multiples/fund", { amount, reason });
+  const totals = () => node.node.services.machine.book.multiples.totals();
+  await fund(1_000);
+  await node.post("/api/multiples", { stake: 100, legs }, { as: "bob", key: freshKey() });
+  await day.pass(3 * HOUR);
+  await finish(first, [0, 1]);
+  await expect.poll(() => totals().reserved).toBe(0);
+  await fund(-totals().fund);
+  await finish(first, [1, 0]);
+  await expect.poll(() => totals().reserved).toBeGreaterThan(0);
+  const { body } = await day.admin("POST", "/api/admin/seasons", { season: 2, voidOpen: true });
+  expect(body).toEqual({ season: 2, changed: true });
+});
+
 it("a sold bet wins no round that is played only in the next season", async () => {
   const { node, day, third, finish, rounds } = await twoRounds();
   await day.bet("cy", third[0].result);

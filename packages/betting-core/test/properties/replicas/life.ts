@@ -128,7 +128,8 @@ export class Life {
     const isDue = (book?: Book) => book?.tickDue(unixMillis(replicas.now)) === true;
     while (isDue(replicas.leader) || isDue(replicas.unarchived)) replicas.log(TICK);
     const { singles, multiples } = club.openBets(1_000);
-    for (const multipleId of multiples) replicas.send(command("voidMultiple", { multipleId, reason }));
+    for (const multipleId of multiples)
+      replicas.send(command("voidMultiple", { multipleId, force: true, reason }));
     for (const betId of singles) replicas.send(command("voidBet", { betId, force: true, reason }));
     equal(answerOf(replicas.log(command("startSeason", { season: club.nextSeason().number }))), "accepted");
     this.#isClub = club.seasons().length < 3;

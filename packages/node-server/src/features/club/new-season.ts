@@ -30,14 +30,15 @@ export async function newSeason(
 }
 
 async function voidOpenBets({ gateway, machine }: Services, { actor }: Call, season: number): Promise<void> {
-  const why = { actor, reason: REASON, publicReason: REASON };
+  // Neither a margin nor a short fund of multiples may keep a season from ending.
+  const why = { actor, force: true, reason: REASON, publicReason: REASON };
   const isWanted = (): boolean => machine.book.club.nextSeason().number === season;
   let left = 2 * VOIDS_MAX;
   for (let looks = 0; looks < LOOKS_MAX && left > 0 && isWanted(); looks++) {
     const { singles, multiples } = machine.book.club.openBets(VOIDS_MAX);
     const commands: Command[] = [
       ...multiples.map((multipleId) => ({ type: "voidMultiple" as const, multipleId, ...why })),
-      ...singles.map((betId) => ({ type: "voidBet" as const, betId, force: true, ...why })),
+      ...singles.map((betId) => ({ type: "voidBet" as const, betId, ...why })),
     ].slice(0, left);
     if (commands.length === 0 && machine.book.club.beingPaid().size === 0) return;
     left -= commands.length;

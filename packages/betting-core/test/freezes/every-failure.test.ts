@@ -91,7 +91,8 @@ async function survive(before: BookSnapshot, work: FailedWork, [failing, ...late
   };
 
   // The bug is still there. Neither a repeat nor other work may meet it again.
-  onBoth(failing!);
+  // Only a key tells the repeat of a release from a new try, which must always be possible.
+  if (sent.type !== "releaseFreeze" || sent.key !== undefined) onBoth(failing!);
   for (const logged of later)
     if (!mayMeetTheBug(plainCommandOf(book, decodeLogged(logged.bytes)))) onBoth(logged);
   tickUntilIdle(book, onBoth);

@@ -56,8 +56,10 @@ export class ReplicaSet {
     unlessForgotten(() => {
       const { archive } = this.leader;
       if (archive.answer(command) !== undefined) return;
-      for (const id of subjectsOf(command).flatMap((subject) => archive.gamesAtRest(subject)))
-        for (const part of this.recallOf(id)) this.log(part);
+      // An invented part may have begun a wrong recall. The book refuses its end, and then takes a new one.
+      for (let tries = 0; tries < 2; tries++)
+        for (const id of subjectsOf(command).flatMap((subject) => archive.gamesAtRest(subject)))
+          for (const part of this.recallOf(id)) this.log(part);
       notEqual(answerOf(this.log(command)), "archived");
     });
   }

@@ -10,6 +10,8 @@ export const RULES = [
   "packages/betting-core/src/state/due",
   "packages/betting-core/src/state/payouts",
   "packages/betting-core/src/state/tables/pick-times.ts",
+  "packages/betting-core/src/state/tables/picks-tables.ts",
+  "packages/betting-core/src/disguise/hide-picks.ts",
   "packages/node-server/src/features/approvals",
   "packages/node-server/src/features/club/rounds.ts",
   "packages/node-server/src/features/guards",

@@ -16,7 +16,7 @@ import { takeSnapshot } from "../snapshot/encode-snapshot.ts";
 import { SECTION } from "../snapshot/snapshot-header.ts";
 import type { BookState } from "../state/book-state.ts";
 import { Aliases } from "./aliases.ts";
-import { hidePicks } from "./hide-picks.ts";
+import { hidePicks, withoutPick } from "./hide-picks.ts";
 
 /** The book stays as it is. The copy decides the command in the same way, unless that depends on the letters of a text. */
 export async function disguise(
@@ -31,7 +31,7 @@ export async function disguise(
   if (plain.type === "revealSeed")
     aliases.set(commitmentOf(plain.seed), commitmentOf(aliases.of(plain.seed)));
   const recalled = plain.type === "recallGame" ? addRecall(aliases, original, plain) : undefined;
-  const command = aliases.in(plain);
+  const command = aliases.in(withoutPick(original, plain));
   const copy = await readSnapshot(book.snapshot().encode(), options, rewriter(aliases, original));
   renewStamps(original, copy);
   hidePicks(copy);

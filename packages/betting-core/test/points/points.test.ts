@@ -176,6 +176,24 @@ describe("a pick", () => {
     expect([desk.view(1).isLate, desk.table()]).toEqual([false, ["1 ann 3", "2 bob 1.5"]]);
   });
 
+  test("that changes after a closed match was reopened is known to all, however often that is repeated", () => {
+    const desk = new PointsDesk();
+    const move = (startsAt: number) => desk.accept("recordStart", { fixtureId: 1, startsAt });
+    for (const member of ["ann", "bob", "cyd"]) desk.pick(1, HOME, member);
+    move(startOf(2));
+    move(++desk.now);
+    expect(desk.points.reopeningOf(1, 1)).toBeUndefined();
+    move(startOf(1));
+    const at = desk.now;
+    desk.pick(1, DRAW, "bob");
+    desk.pick(2, DRAW, "cyd");
+    expect(desk.points.reopeningOf(1, 1)).toEqual({ at, times: 1, changedBy: ["bob"] });
+    desk.finish(1, { state: "postponed" });
+    desk.joker(2);
+    desk.finish(1);
+    expect(desk.points.reopeningOf(1, 1)).toEqual({ at, times: 2, changedBy: ["ann", "bob"] });
+  });
+
   test("that does not fit is refused, and changes nothing", () => {
     const [results, scores] = [new PointsDesk(), new PointsDesk({ pick: "score" })];
     for (const [desk, pick] of [
@@ -222,7 +240,24 @@ describe("a pick", () => {
       const { snapshot } = await disguise(desk.book, command("expire", {}));
       const { points } = (await restoreBook(snapshot.encode())).club;
       expect(points.table(1, { asItStands: true })).toEqual([]);
-      return [events, desk.book.audit(), desk.book.history.root()];
+      const failed = [
+        command("setPick", {
+          fixtureId: 1,
+          winner: choice,
+          score: [choice, 0],
+          through: choice,
+          salt: choice,
+          key: "failed-pick",
+        }),
+        command("setJoker", { fixtureId: choice, joker: true, salt: choice, key: "failed-joker" }),
+      ].map(async (each) => {
+        const report = await disguise(desk.book, each);
+        return [
+          report.command,
+          Buffer.concat(await Array.fromAsync(report.snapshot.encode())).toString("base64"),
+        ];
+      });
+      return [events, desk.book.audit(), desk.book.history.root(), await Promise.all(failed)];
     });
     expect(await traces[0]).toEqual(await traces[1]);
   });

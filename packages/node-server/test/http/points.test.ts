@@ -21,6 +21,7 @@ async function open(points: object | null = {}) {
     );
   let sides = 0;
   return {
+    node,
     day,
     read,
     lead,
@@ -101,6 +102,13 @@ it("a club plays two rounds and a question, and keeps its champion in a season f
   expect(await sheet()).toMatchObject({ game: null, matches: [{ asks: null }], missing: 0 });
 });
 
+it("no pick or joker is taken while the book's time may be behind", async () => {
+  const { node, match, pick, joker } = await open();
+  const played = await match(HOUR);
+  node.node.services.gateway.isTimeInDoubt = () => true;
+  expect([(await pick(played, 1)).status, (await joker(played)).status]).toEqual([503, 503]);
+});
+
 it("a round opens a week before its first match, or when the round before it begins", async () => {
   const { day, lead, match, pick } = await open();
   const matches = [await match(20 * DAY, "1"), await match(23 * DAY, "2"), await match(60 * DAY, "3")];
@@ -121,8 +129,33 @@ it("a match that moves to another week stays in its round", async () => {
   expect(await read("/api/points/rounds")).toMatchObject({ items: [{ matches: 1 }, { matches: 1 }] });
 });
 
-it("an old round comes to the front again when its moved match is the next", async () => {
-  const { day, sheet, match } = await open();
+it("a postponed match stays on the first screen until it has a result", async () => {
+  const { day, sheet, match, pick, finish } = await open({ openDays: 30 });
+  const [late, ...played] = [await match(HOUR, "1"), await match(HOUR, "1"), await match(HOUR, "1")];
+  await match(14 * DAY, "2");
+  await pick(late, 2);
+  await day.pass(2 * HOUR);
+  await finish(late, { state: "postponed" });
+  expect((await sheet()).moved).toEqual([]);
+  for (const each of played) await finish(each, { score: [1, 0] });
+  expect(await sheet()).toMatchObject({
+    round: { number: 2 },
+    moved: [{ state: "off", pick: { winner: 2 } }],
+  });
+  await day.admin("POST", `${late.path}/start`, { startsAt: day.time(10 * DAY) });
+  await pick(late, 1, "bob");
+  expect(await sheet()).toMatchObject({
+    round: { number: 2 },
+    moved: [{ state: "open", reopened: { times: 1, changes: 1, changedBy: ["bob"] } }],
+  });
+  await day.pass(11 * DAY);
+  expect((await sheet()).moved).toMatchObject([{ state: "running" }]);
+  await finish(late, { score: [0, 1] });
+  expect((await sheet()).moved).toEqual([]);
+});
+
+it("in a season for money, an old round comes to the front again when its moved match is the next", async () => {
+  const { day, sheet, match } = await open(null);
   for (const [days, round] of [
     [1, "1"],
     [1, "1"],

@@ -44,6 +44,7 @@ export function storeFixture(
   const { fixtures, games, at, version } = state;
   if (version < SINCE.marketsFollowFixture) return fixtures.put(next.id, next);
   const old = fixtures.get(next.id);
+  if (old !== undefined) state.coupons.noteReopening(old, next, at);
   const starts =
     old !== undefined &&
     endsAtStart(state, old) &&

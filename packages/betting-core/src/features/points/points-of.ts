@@ -14,7 +14,7 @@ import { pointsTable } from "./points-table.ts";
 import type { PickCell, PickView, Points } from "./points.ts";
 import { JOKER_FACTOR, TENTHS, tenthsOf, tenthsOfWinner } from "./score-pick.ts";
 import { jokerRefusal } from "./set-joker.ts";
-import { countedPick, jokerOf } from "./what-counts.ts";
+import { accountsThatChanged, countedPick, jokerOf } from "./what-counts.ts";
 
 const EMPTY: PickCell = { pick: null, joker: false, points: null };
 const NOT_OPENED = { ...EMPTY, asks: null, options: [], asksThrough: false, result: null, isLate: false };
@@ -45,6 +45,13 @@ export function pointsOf(state: BookState): Points {
       if (contest === undefined) return null;
       const cell = cellOf(state, contest, userId);
       return cell.pick && (hasReallyBegun(contest.fixture, now(at)) ? cell : EMPTY);
+    },
+    reopeningOf(season, fixtureId) {
+      const coupon = contestOf(state, fixtureId, season)?.coupon;
+      if (coupon?.reopened === undefined) return undefined;
+      const { reopened } = coupon;
+      const changed = accountsThatChanged(state, coupon, (at) => at >= reopened.at);
+      return { ...reopened, changedBy: changed.map((account) => accounts.nameOf(account)) };
     },
     lacksPick(userId, fixtureId, at) {
       const contest = openContest(state, fixtureId, now(at));

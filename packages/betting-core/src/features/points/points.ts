@@ -80,6 +80,11 @@ export interface Points {
   viewOf(userId: UserId, season: number, fixtureId: number, at: number): PickView | undefined;
   /** What the others may see of a member's pick: null if there is none, and an empty cell until the match has begun. */
   shownOf(userId: UserId, season: number, fixtureId: number, at: number): PickCell | null;
+  /** If a match took changes again after it had closed: since when, how often, and who has changed a pick or joker since. */
+  reopeningOf(
+    season: number,
+    fixtureId: number,
+  ): { readonly at: number; readonly times: number; readonly changedBy: readonly UserId[] } | undefined;
   /** Whether the match takes picks, and the member has not answered all that it asks. */
   lacksPick(userId: UserId, fixtureId: number, at: number): boolean;
   /** Whether the member could put the joker on this match. */

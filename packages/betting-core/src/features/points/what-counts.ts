@@ -34,16 +34,22 @@ export function fixtureOfCoupon({ coupons, fixtures }: BookState, id: number): F
   return fixtures.get((coupons.get(id) as Coupon).fixtureId) as FixtureRecord;
 }
 
-/**
- * Counts the members who made a change between a fixture's stored start and this one. Any move of the round's joker
- * counts, because otherwise a dry run would tell where it is.
- */
+/** Counts the members who made a change between a fixture's stored start and this one. */
 export function membersBetweenStarts(state: BookState, moved: FixtureRecord): number {
-  const { coupons, picks, jokers } = state;
-  const coupon = coupons.find(moved.id);
+  const coupon = state.coupons.find(moved.id);
   if (coupon === undefined) return 0;
   const [was, is] = [lateFrom(fixtureOfCoupon(state, coupon.id)), lateFrom(moved)];
-  const isBetween = (at: number, place: number): boolean => place % 2 === 0 && at < was !== at < is;
-  const all = [...picks.on(coupon.id), ...jokers.on(coupons.firstOfRound(coupon))];
-  return new Set(all.filter(({ changes }) => changes.some(isBetween)).map(({ account }) => account)).size;
+  return accountsThatChanged(state, coupon, (at) => at < was !== at < is).length;
+}
+
+/** Oldest account first. Any move of the round's joker counts, because otherwise the answer would tell where it is. */
+export function accountsThatChanged(
+  { coupons, picks, jokers }: BookState,
+  coupon: Coupon,
+  isInSpan: (at: number) => boolean,
+): number[] {
+  const rows = [...picks.on(coupon.id), ...jokers.on(coupons.firstOfRound(coupon))].filter(({ changes }) =>
+    changes.some((at, place) => place % 2 === 0 && isInSpan(at)),
+  );
+  return [...new Set(rows.map(({ account }) => account))].sort((one, other) => one - other);
 }

@@ -1,5 +1,7 @@
 // What a club's game for points stores: the matches that take picks, and each member's choices. It stores no points.
 
+import type { FixtureRecord } from "./fixtures-table.ts";
+import { isUnplayed } from "./pick-times.ts";
 import { RecordTable, type TableDeclaration } from "./record-table.ts";
 
 export const COUPONS: TableDeclaration = { tag: 180, section: 180, digestPart: "games" };
@@ -25,6 +27,8 @@ export interface Coupon extends PickOffer {
   readonly round: number;
   /** Its season ended before it began, so its picks count for nothing. The fixture can get a new coupon. */
   readonly isDropped?: true;
+  /** When the match first turned out to be unplayed after its picks had closed, and how often that has happened. */
+  readonly reopened?: { readonly at: number; readonly times: number };
 }
 
 export class CouponsTable extends RecordTable<Coupon> {
@@ -40,6 +44,14 @@ export class CouponsTable extends RecordTable<Coupon> {
     return Array.from(this.entries(), ([, coupon]) => coupon).filter(
       (coupon) => coupon.season === season && coupon.isDropped !== true,
     );
+  }
+
+  /** Whoever can move a start could use that to see the picks, or the match, before choosing. So it leaves a mark. */
+  noteReopening(old: FixtureRecord, next: FixtureRecord, at: number): void {
+    const coupon = this.find(next.id);
+    if (coupon === undefined || isUnplayed(old, at) || !isUnplayed(next, at)) return;
+    const before = coupon.reopened ?? { at, times: 0 };
+    this.put(coupon.id, { ...coupon, reopened: { at: before.at, times: before.times + 1 } });
   }
 
   /** The jokers of a round are stored under its first coupon. */

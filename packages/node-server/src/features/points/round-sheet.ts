@@ -2,6 +2,7 @@
 import {
   ArchiveError,
   type Book,
+  type ClubMatch,
   type FixtureView,
   type PointsStanding,
   type UserId,
@@ -19,6 +20,8 @@ import type { PointsRound, RoundSheet } from "./schemas.ts";
 import { isWinner, pointsOfRound } from "./tables.ts";
 
 const PLAY_MS = 4 * 3_600_000;
+const MOVED_MAX = 50;
+const NAMES_MAX = 20;
 
 export function roundSheet(asked: AskedSeason, userId: UserId): Static<typeof RoundSheet> {
   const { book, season, rounds, now } = asked;
@@ -31,7 +34,9 @@ export function roundSheet(asked: AskedSeason, userId: UserId): Static<typeof Ro
   };
   const match = (id: number) => {
     const [fixture, view] = [unlessForgotten(book, id), points.viewOf(userId, season, id, now)];
-    return fixture && view ? [{ fixture: fixtureAnswer(fixture), ...unchanged(view) }] : [];
+    return fixture && view
+      ? [{ fixture: fixtureAnswer(fixture), ...unchanged(view), ...reopening(asked, id) }]
+      : [];
   };
   return {
     at: timeToWire(now),
@@ -41,26 +46,65 @@ export function roundSheet(asked: AskedSeason, userId: UserId): Static<typeof Ro
     previous: neighbour(-1),
     next: neighbour(1),
     matches: fixtureIds.flatMap(match),
+    moved: movedMatches(asked)
+      .filter((id) => !fixtureIds.includes(id))
+      .slice(0, MOVED_MAX)
+      .flatMap(match),
     questions: points.questions(season).flatMap(match),
     missing: fixtureIds.filter((id) => points.lacksPick(userId, id, now)).length,
     canMoveJoker: fixtureIds.some((id) => points.takesJoker(userId, id, now)),
   };
 }
 
+function reopening({ book, season }: AskedSeason, fixtureId: number) {
+  const found = book.club.points.reopeningOf(season, fixtureId);
+  if (found === undefined) return {};
+  const { at, times, changedBy } = found;
+  return {
+    reopened: {
+      at: timeToWire(at),
+      times,
+      changes: changedBy.length,
+      changedBy: changedBy.slice(0, NAMES_MAX),
+    },
+  };
+}
+
+/** The matches with picks that no round waits for. Those with a start come first, the earliest at the top. */
+function movedMatches({ book: { club }, season, rounds }: AskedSeason): number[] {
+  const isInTurn = ({ id, startsAt }: ClubMatch): boolean =>
+    rounds.some(
+      (round) =>
+        startsAt >= round.startsAt && startsAt <= round.lastStartsAt && round.fixtureIds.includes(id),
+    );
+  const unsettled = club
+    .matches()
+    .filter(({ id, state }) => state !== "over" && club.points.openedIn(id)?.season === season)
+    .sort((one, other) => one.startsAt - other.startsAt);
+  return [
+    ...unsettled.filter((match) => match.state !== "postponed" && !isInTurn(match)),
+    ...unsettled.filter(({ state }) => state === "postponed"),
+  ].map(({ id }) => id);
+}
+
 /** The round that was asked for, or else the one that matters now. An overdue result does not keep its round in front. */
-export function roundInSight({ book, round, rounds, now }: AskedSeason): Round | undefined {
+export function roundInSight(asked: AskedSeason): Round | undefined {
+  const { round, rounds, now } = asked;
   const running = rounds.findLast(
     ({ state, lastStartsAt }) => state === "running" && now < lastStartsAt + DAY_MS,
   );
-  return round ?? running ?? roundOfNextMatch(book, rounds, now) ?? rounds.at(-1);
+  return round ?? running ?? roundOfNextMatch(asked) ?? rounds.at(-1);
 }
 
-/** That may be a match of an old round that was moved. It stays the next one while it is being played. */
-function roundOfNextMatch(book: Book, rounds: readonly Round[], now: number): Round | undefined {
+/** A match stays the next one while it is being played. One that every sheet lists as `moved` brings no old round back. */
+function roundOfNextMatch(asked: AskedSeason): Round | undefined {
+  const { book, rounds, now } = asked;
+  const moved = new Set(movedMatches(asked));
   const [next] = book.club
     .matches()
     .filter(
-      ({ state, startsAt }) => (state === "scheduled" || state === "playing") && now < startsAt + PLAY_MS,
+      ({ id, state, startsAt }) =>
+        !moved.has(id) && (state === "scheduled" || state === "playing") && now < startsAt + PLAY_MS,
     )
     .sort((one, other) => one.startsAt - other.startsAt);
   return (

@@ -49,6 +49,18 @@ export const RoundMatch = closed({
   result: orNull(closed({ winners: Type.Array(Winner), score, through })),
   ...cell,
   isLate: Type.Boolean({ description: "Your last change came after the real start, and does not count" }),
+  reopened: Type.Optional(
+    closed({
+      at: Type.With(Time, {
+        description: "When the match was first postponed or moved after its picks had closed",
+      }),
+      times: Count,
+      changes: Type.With(Count, {
+        description: "So many members have changed this pick or the round's joker since",
+      }),
+      changedBy: Type.Array(UserId, { description: "At most 20 of them, oldest account first" }),
+    }),
+  ),
 });
 
 const standing = { rank: orNull(Id), userId: UserId, points: Points, picks: Count, right: Count };
@@ -73,6 +85,10 @@ export const RoundSheet = closed({
   previous: orNull(PointsRound),
   next: orNull(PointsRound),
   matches: Type.Array(RoundMatch),
+  moved: Type.Array(RoundMatch, {
+    description:
+      "Matches of other rounds that are postponed or played out of turn, until they have a result. At most 50",
+  }),
   questions: Type.Array(RoundMatch),
   missing: Type.With(Count, { description: "The round's open matches that lack your pick, or a part of it" }),
   canMoveJoker: Type.Boolean(),

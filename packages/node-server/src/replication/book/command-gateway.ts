@@ -32,6 +32,8 @@ const RECALLS_MAX = 3;
 const PRICED_BY_TIME: ReadonlySet<CommandType> = new Set([
   "placeBet",
   "placeMultiple",
+  "setPick",
+  "setJoker",
   "cashOut",
   "requestCashOut",
   "cashOutMultiple",

@@ -24,8 +24,6 @@ export async function writeReport(path: string, { book, command, entry }: Failed
       `entry ${entry.index} was not tried, because its rule had failed before. Run bug-report without a number`,
     );
   }
-  if (real.place === undefined && (command.type === "setPick" || command.type === "setJoker"))
-    throw new CommandError(`entry ${entry.index} does not fail, and has a member's pick, which is private`);
   const copy = attempt(await restoreBook(snapshot, BOOK_OPTIONS), disguised.command, entry);
   const isSame = copy.place !== undefined && JSON.stringify(copy.place) === JSON.stringify(real.place);
   const head: ReportHead = {

@@ -49,11 +49,21 @@ export function pickSign(pick: MatchPick | null, fixture: Fixture): string {
   return isDuel(fixture) ? String(pick.winner) : (fixture.participants[pick.winner - 1] ?? "");
 }
 
-/** Three letters for a column of the grid: `ARS`, or `MCI` for Man City. */
+/** Three letters for a column of the grid: `ARS`, `NEW` for Newcastle Utd, `MUN` for Man Utd, or `WHU`. */
 export function sideCode(fixture: Fixture, side: number): string {
-  const name = shortNameOf(fixture, side);
-  const [first = name, second] = name.match(/\p{L}{3,}/gu) ?? [];
-  return (second ? first.slice(0, 1) + second.slice(0, 2) : first.slice(0, 3)).toUpperCase();
+  const name = shortNameOf(fixture, side).replace(/\bUtd\b/, "United");
+  const [first = name, second, third] = name.match(/\p{L}{3,}/gu) ?? [];
+  if (!second || (first.length > 3 && /^(United|Town)$/.test(second))) return first.slice(0, 3).toUpperCase();
+  return (first.charAt(0) + (third ? second.charAt(0) + third.charAt(0) : second.slice(0, 2))).toUpperCase();
+}
+
+/** Whether every part of a pick came true. One that is partly right can still give points. */
+export function isAllRight(
+  { winner, score, through }: MatchPick,
+  result: NonNullable<RoundMatch["result"]>,
+): boolean {
+  const isResultRight = score ? score.join() === result.score?.join() : result.winners.includes(winner ?? -1);
+  return isResultRight && (through === undefined || through === result.through);
 }
 
 /** The winner of a single knock-out match goes through, so one tap answers both. A second leg does not tell. */

@@ -36,9 +36,21 @@ export const organiser = {
     ending: (winner: string | undefined) => (winner === undefined ? "in a draw" : `in a win for ${winner}`),
     save: "Save the result",
     other: "More",
-    hint: "A result counts at once. “More” leads to corrections and postponements.",
+    hint: "A result counts at once. “More” lets you postpone the match.",
     saved: (match: string, score: string, waiting: number) =>
       `${match} ended ${score}. The bets are paid${waiting === 0 ? "" : `, except on ${counted(waiting, "market")}. Complete the result under Club, Desk`}.`,
+  },
+  matches: {
+    title: "Matches",
+    hint: "To correct a result, or to move or postpone a match, tap the match in its round.",
+    enter: "Enter the result",
+    correct: "Correct the result",
+    corrected: "The organiser has corrected the result",
+    move: "Move or postpone",
+    moveHint:
+      "Picks and bets move with the match. Without a new start it is postponed, and two days after its old start it is called off.",
+    newStart: "New start, if you know it",
+    save: "Save",
   },
   question: {
     title: "Questions for the season",

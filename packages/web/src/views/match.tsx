@@ -4,6 +4,7 @@ import type { Fixture } from "@quorumbook/client";
 import { fixtures, offer, session } from "../client.ts";
 import { formatList } from "../text/list.ts";
 import { isProvisional, sidesOf } from "../matches/play.ts";
+import { isOrganiser } from "../may.ts";
 import { OwnBets } from "../parts/bets/own-bets.tsx";
 import { MatchLagNotice } from "../parts/care/lag-notice.tsx";
 import { showsPicks } from "../parts/club/has-rounds.ts";
@@ -21,6 +22,10 @@ import { strings } from "../strings.ts";
 import { NotFoundPage } from "./not-found.tsx";
 
 const MatchPicks = lazyPage(async () => (await import("../parts/club/match-picks.tsx")).MatchPicks, true);
+const MatchTools = lazyPage(
+  async () => (await import("../parts/organiser/match-tools.tsx")).MatchTools,
+  true,
+);
 
 export function MatchPage({ fixtureId }: { fixtureId: number }) {
   const isFound = useFound(() => offer.readFixture(fixtureId));
@@ -44,6 +49,7 @@ function Match({ fixture }: { fixture: Fixture }) {
   return (
     <article class="page match">
       <MatchBoard fixture={fixture} />
+      {isOrganiser() && sidesOf(fixture) && <MatchTools match={fixture} />}
       <BreakBanner />
       <MatchLagNotice fixtureId={fixture.id} />
       {facts !== "" && (

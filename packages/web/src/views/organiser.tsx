@@ -1,7 +1,9 @@
 import "../styles/organiser.css";
 import { isOrganiser } from "../may.ts";
 import { ClubRules } from "../parts/club/club-rules.tsx";
+import { DialogButton } from "../parts/controls/dialog-button.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
+import { FileDialog } from "../parts/desk/file-dialog.tsx";
 import { ClubChat } from "../parts/organiser/club-chat.tsx";
 import { isQuestion, readOpenFixtures } from "../parts/organiser/open-fixtures.ts";
 import { ResultsToEnter } from "../parts/organiser/results-to-enter.tsx";
@@ -14,6 +16,7 @@ import { useOverdue } from "../parts/overdue/proposals.tsx";
 import { Panel, Screen } from "../parts/staff/panel.tsx";
 import { Pending } from "../parts/staff/trouble.tsx";
 import { organiser } from "../strings/organiser.ts";
+import { strings } from "../strings/staff.ts";
 
 /** All that a club's organiser does during a season, on one screen that fits a phone. */
 export function OrganiserPage() {
@@ -44,6 +47,7 @@ export function OrganiserPage() {
             </Panel>
           )}
           <ResultsToEnter matches={matches} onChange={reload} />
+          {isOrganiser() && <Matches onChange={reload} />}
           <SeasonQuestions questions={open.filter(isQuestion)} matches={matches} onChange={reload} />
           <ClubChat />
           <ClubRules />
@@ -53,5 +57,19 @@ export function OrganiserPage() {
         <Pending problem={problem} />
       )}
     </Screen>
+  );
+}
+
+function Matches({ onChange }: { onChange: () => void }) {
+  const importer = (
+    <DialogButton
+      text={strings.import.titles.import}
+      dialog={(close) => <FileDialog kind="import" onDone={onChange} onClose={close} />}
+    />
+  );
+  return (
+    <Panel title={organiser.matches.title} tools={importer}>
+      <p class="quiet">{organiser.matches.hint}</p>
+    </Panel>
   );
 }

@@ -3,6 +3,7 @@ import type { PointsRound, RoundMatch, RoundSheet } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { fixtures } from "../client.ts";
 import { hasBegun, withTaps } from "../club/picks.ts";
+import { isOrganiser } from "../may.ts";
 import { roundName, tallyText, Unread, winnersText } from "../parts/club/club-parts.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { lastStart } from "../parts/day/listing.ts";
@@ -13,6 +14,7 @@ import { GameRules } from "../parts/round/game-rules.tsx";
 import { Grid } from "../parts/round/grid.tsx";
 import { outbox, tapsElsewhere } from "../parts/round/outbox.ts";
 import { PickLine } from "../parts/round/pick-line.tsx";
+import { PickedSoFar } from "../parts/round/picked-so-far.tsx";
 import { RoundHead } from "../parts/round/round-head.tsx";
 import { OtherRounds, Refused, StillOpen } from "../parts/round/round-notes.tsx";
 import { SeasonTop } from "../parts/round/season-top.tsx";
@@ -32,21 +34,29 @@ export function RoundPage() {
   if (!saved) return <Unread problem={problem} />;
   const { round, season, game } = saved;
   const taps = outbox.value.since(saved.index);
-  const shown = (match: RoundMatch): RoundMatch => {
-    const fixture = fixtures.find(match.fixture.id) ?? match.fixture;
-    return withTaps({ ...match, fixture }, taps, round?.id ?? "", lastStart.value);
+  const shown =
+    (roundId = "") =>
+    (match: RoundMatch): RoundMatch => {
+      const fixture = fixtures.find(match.fixture.id) ?? match.fixture;
+      return withTaps({ ...match, fixture }, taps, roundId, lastStart.value);
+    };
+  const sheet = {
+    ...saved,
+    matches: saved.matches.map(shown(round?.id)),
+    moved: saved.moved.map(shown()),
+    questions: saved.questions.map(shown()),
   };
-  const sheet = { ...saved, matches: saved.matches.map(shown), questions: saved.questions.map(shown) };
   return (
     <div class="with-aside round-page">
       <div class="page" data-testid="round">
         <div class="round-top">
           {round && <RoundHead sheet={sheet} round={round} />}
           {refused.slice(0, 1).map((tap) => (
-            <Refused key={tap.key} tap={tap} saved={[...saved.matches, ...saved.questions]} />
+            <Refused key={tap.key} tap={tap} saved={[...saved.matches, ...saved.moved, ...saved.questions]} />
           ))}
         </div>
         {round ? <Matches key={round.id} sheet={sheet} round={round} /> : <NoRound />}
+        {sheet.moved.length > 0 && <Moved {...sheet} />}
         {sheet.questions.length > 0 && <Questions {...sheet} />}
       </div>
       <div class="page">
@@ -91,7 +101,21 @@ function Matches({ sheet, round }: { sheet: RoundSheet; round: PointsRound }) {
           line={(match) => <PickLine key={match.fixture.id} match={match} jokerOf={jokerOf} />}
         />
       </div>
+      {round.state === "coming" && <PickedSoFar round={round.id} />}
     </>
+  );
+}
+
+/** These count for their own rounds, so this round's joker cannot go to them. */
+function Moved({ moved }: RoundSheet) {
+  return (
+    <section class="card matches" data-testid="moved">
+      <ByDay
+        title={words.moved}
+        matches={moved}
+        line={(match) => <PickLine key={match.fixture.id} match={match} />}
+      />
+    </section>
   );
 }
 
@@ -136,6 +160,11 @@ function NoRound() {
       <h1 class="visually-hidden">{strings.nav.round}</h1>
       <Icon name="pitch" />
       <p>{words.noRound}</p>
+      {isOrganiser() && (
+        <a class="button" href="/admin/club" lang="en">
+          Add matches
+        </a>
+      )}
     </div>
   );
 }

@@ -222,4 +222,33 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       await ann.locator("details").getByRole("cell", { name: "Spain 5 pts" }).waitFor();
     },
   );
+
+  await step("the organiser corrects who went through, on the match's own page", async () => {
+    await admin.goto("/matches/12");
+    await admin.getByRole("button", { name: "Correct the result" }).click();
+    for (const side of ["Italy", "England"]) await admin.getByLabel(`Score of ${side}`).fill("1");
+    await admin.getByLabel("Who went through?").selectOption("Italy");
+    await admin.getByRole("button", { name: "Save the result" }).click();
+    await textOf("round-winner").toBe("Ann won Semi-finals 9 pts");
+    await textOf("round").toContain("The result was 1–1 → England.");
+    await ann.locator("#pick-12 .pick-mark.near").waitFor();
+  });
+
+  await step(
+    "a match that is postponed after its start stays in sight, and says who has changed a pick since",
+    async () => {
+      const final = matchOf("Spain", "Italy", { competition: "Cup", round: "Final" });
+      await offer([final]);
+      await suite.callAs("ann")("POST", "/api/fixtures/14/pick", { score: [3, 0] });
+      await begin([final]);
+      await admin.goto("/matches/14");
+      await admin.getByRole("button", { name: "Move or postpone" }).click();
+      await admin.getByRole("button", { name: "Save", exact: true }).click();
+      await textOf("moved").toMatch(/Postponed 3–0.*may have been seen/);
+      await offer([final]);
+      await suite.callAs("ben")("POST", "/api/fixtures/14/pick", { score: [3, 0] });
+      await ann.reload();
+      await textOf("round").toContain("Pick or joker changed since: Ben.");
+    },
+  );
 });

@@ -8,7 +8,7 @@ import { money } from "../../strings/money.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Icon } from "../look/icon.tsx";
 import { MemberLink } from "./club-parts.tsx";
-import { hasRounds } from "./has-rounds.ts";
+import { hasRounds, isRoundFirst } from "./has-rounds.ts";
 import { PickEnd, termsOf } from "./pick-facts.tsx";
 import { useClubChanges } from "./use-club-changes.ts";
 
@@ -25,6 +25,8 @@ export function MatchPicks({ fixture }: { fixture: Fixture }) {
     (one, other) => one.game.id - other.game.id || one.outcome.localeCompare(other.outcome),
   );
   if (!picks?.length) {
+    // In a season for points, "picks" are those of the round, and this list has only bets.
+    if (isRoundFirst.value) return null;
     const isPast =
       main !== "open" && main !== "suspended" && Date.parse(fixture.startsAt) <= serverClock.now.peek();
     return (
@@ -37,7 +39,7 @@ export function MatchPicks({ fixture }: { fixture: Fixture }) {
   return (
     <section class="card panel" data-testid="picks">
       <header class="spread">
-        <h2>{words.who}</h2>
+        <h2>{isRoundFirst.value ? words.whoBet : words.who}</h2>
         {hasRounds() && <a href="/table">{money.table.title}</a>}
       </header>
       {groupBy(picks, ({ game, label }) => pickName(game, label)).map(([name, same]) => (

@@ -172,6 +172,7 @@ function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
           <Field name="sets" label={words.sets} inputMode="decimal" initial={facts?.sets?.join("-")} />
         )}
         {(namesQualifier ||
+          (hasScore && fixture.knockOut) ||
           (hasScore && decidedBy === "winner") ||
           markets.some(({ type }) => type === "winner")) && (
           <Choice

@@ -9,11 +9,16 @@ import { whatOthersSee } from "./what-others-see.ts";
 
 /** What somebody should know before they join: whose money it is, and what others will see. */
 export function ClubFacts({ showNames }: { showNames: boolean }) {
-  const { payments, welcome, allowance } = rules.value ?? {};
+  const { payments, welcome, allowance, seasonGame } = rules.value ?? {};
   const seen = whatOthersSee(showNames);
   const isClub = payments === "none";
   return (
     <ul class="facts-list">
+      {seasonGame && (
+        <Fact icon="star">
+          <b>{doors.forPoints}</b> {doors.freeChanges}
+        </Fact>
+      )}
       {isClub && (
         <Fact icon="coin">
           <b>{doors.playOnly}</b> {doors.noPayments}

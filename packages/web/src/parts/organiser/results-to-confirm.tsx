@@ -3,7 +3,8 @@ import type { Fixture } from "@quorumbook/client";
 import { organiser } from "../../strings/organiser.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSubmit } from "../controls/use-submit.ts";
-import { type Overdue, type Proposal, ProposalText, resultText } from "../overdue/proposals.tsx";
+import { type Overdue, type Proposal, ProposalText } from "../overdue/proposals.tsx";
+import { resultText } from "../overdue/result-text.ts";
 import { Trouble } from "../staff/trouble.tsx";
 import { announceSaved, settle } from "./settle.ts";
 

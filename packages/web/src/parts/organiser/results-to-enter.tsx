@@ -2,6 +2,7 @@ import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Fixture } from "@quorumbook/client";
 import { serverClock } from "../../client.ts";
 import { sportOf } from "../../matches/play.ts";
+import { isOrganiser } from "../../may.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSubmit } from "../controls/use-submit.ts";
@@ -44,7 +45,7 @@ function ScoreForm({ match, onChange }: { match: Fixture; onChange: () => void }
       <ScoreFields match={match} />
       <Trouble of={trouble} />
       <p class="spread">
-        <a href={`/admin/matches/${match.id}`}>{words.other}</a>
+        <a href={`${isOrganiser() ? "" : "/admin"}/matches/${match.id}`}>{words.other}</a>
         <BusyButton type="submit" class="button primary" isBusy={isBusy}>
           {words.save}
         </BusyButton>

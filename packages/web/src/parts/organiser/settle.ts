@@ -8,12 +8,18 @@ export async function settle(
   fixtureId: number,
   result: Omit<Facts, "state">,
   key: string,
+  reason?: string,
 ): Promise<Answer<FactsRecorded>> {
   const mayWait = (rules.value?.version ?? 1) >= SINCE.partialFacts;
   const facts: Facts = { state: "final", ...result, ...(mayWait && { partial: true }) };
   const preview = await commands.previewFacts(fixtureId, facts);
   if (!preview.ok) return preview;
-  return await commands.recordFacts(fixtureId, facts, { previewHash: preview.value.previewHash }, key);
+  return await commands.recordFacts(
+    fixtureId,
+    facts,
+    { previewHash: preview.value.previewHash, ...(reason && { reason }) },
+    key,
+  );
 }
 
 export function announceSaved({ fixture: { name, participants, facts, lacking = [] } }: FactsRecorded): void {

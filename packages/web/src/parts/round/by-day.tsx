@@ -7,6 +7,8 @@ import { dayName } from "../day/listing.ts";
 /** A round's matches under the names of their days. @param columns the names above the buttons */
 export function ByDay<Match extends { readonly fixture: Fixture }>(props: {
   matches: readonly Match[];
+  /** It stands before the name of each day. */
+  title?: string;
   columns?: readonly string[] | undefined;
   line: (match: Match) => ComponentChildren;
 }) {
@@ -14,7 +16,10 @@ export function ByDay<Match extends { readonly fixture: Fixture }>(props: {
   return days.map(([day, matches]) => (
     <div key={day}>
       <div class="match-group">
-        <h2>{dayName(day)}</h2>
+        <h2>
+          {props.title && `${props.title} · `}
+          {dayName(day)}
+        </h2>
         <p aria-hidden="true">
           {props.columns?.map((name) => (
             <span key={name}>{name}</span>

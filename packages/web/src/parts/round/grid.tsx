@@ -117,7 +117,13 @@ function MemberRow(props: {
       </th>
       {props.matches.map((match) => {
         const cell = cells[props.fixtureIds.indexOf(match.fixture.id)];
-        return <td key={match.fixture.id}>{cell?.pick ? <PickMark match={match} cell={cell} /> : "·"}</td>;
+        // A phone has no tooltip, and the colour alone does not say what a score has given.
+        const gain = cell?.pick?.score && cell.points ? `+${formatPoints(cell.points)}` : undefined;
+        return (
+          <td key={match.fixture.id} data-gain={gain}>
+            {cell?.pick ? <PickMark match={match} cell={cell} /> : "·"}
+          </td>
+        );
       })}
       <td class="number">{formatPoints(points)}</td>
     </tr>

@@ -5,8 +5,10 @@ import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
 import { words } from "../../strings/round.ts";
 import { moveFocus } from "../betting/outcome-group.tsx";
+import { listMembers } from "../club/member-name.ts";
 import { Clock, Score, Team } from "../day/match-parts.tsx";
 import { Icon } from "../look/icon.tsx";
+import { resultText } from "../overdue/result-text.ts";
 import { outbox, save } from "./outbox.ts";
 import { PickMark } from "./pick-mark.tsx";
 import { ScoreFields } from "./score-fields.tsx";
@@ -20,18 +22,20 @@ export function PickLine({ match, jokerOf }: OfMatch & { jokerOf?: string | unde
   const { fixture, joker } = match;
   const isOpen = match.state === "open" && match.asks !== null;
   const isUnsaved = outbox.value.unsaved.value.some((tap) => tap.fixtureId === fixture.id && !tap.refusal);
+  const corrected = fixture.replacedFacts?.findLast(({ facts }) => facts.state === "final");
   const Fields = match.asks === "score" ? ScoreFields : isDuel(fixture) ? ResultButtons : AnswerList;
   return (
     <li class={isUnsaved ? "pick-line unsaved" : "pick-line"} id={`pick-${fixture.id}`}>
       <Subject match={match} />
       {isOpen ? <Fields match={match} /> : <Closed match={match} isUnsaved={isUnsaved} />}
-      {isOpen && jokerOf !== undefined && (
+      {isOpen && (joker || jokerOf !== undefined) && (
         <button
           type="button"
           class="joker"
           aria-label={`${words.joker}: ${fixture.name}`}
           aria-pressed={joker}
-          onClick={() => save(fixture, { joker: !joker, roundId: jokerOf })}
+          disabled={jokerOf === undefined}
+          onClick={() => jokerOf && save(fixture, { joker: !joker, roundId: jokerOf })}
         >
           <Icon name="star" />
         </button>
@@ -39,7 +43,20 @@ export function PickLine({ match, jokerOf }: OfMatch & { jokerOf?: string | unde
       {match.asksThrough && (isOpen || match.pick?.through !== undefined) && <Through match={match} />}
       {isUnsaved && isOpen && <span class="visually-hidden">{words.notSaved}</span>}
       {match.isLate && <p class="note warn">{words.afterStart}</p>}
+      {corrected && (
+        <p class="note">{words.corrected(formatTime(corrected.at), resultText(fixture, corrected.facts))}</p>
+      )}
+      {match.reopened && <Reopened {...match.reopened} />}
     </li>
+  );
+}
+
+function Reopened({ at, times, changes, changedBy }: NonNullable<RoundMatch["reopened"]>) {
+  return (
+    <p class={changes > 0 ? "note warn" : "note"}>
+      {words.reopened(formatTime(at), times)}{" "}
+      {changes > 0 && words.changedSince(listMembers(changedBy, changes))}
+    </p>
   );
 }
 
@@ -109,8 +126,13 @@ function AnswerList({ match: { fixture, options, pick } }: OfMatch) {
 }
 
 function Through({ match: { fixture, pick, state, result } }: OfMatch) {
+  const isMissing = pickSign(pick, fixture) !== "" && pick?.through === undefined;
   return (
-    <div class="pick-through" role="group" aria-label={`${words.through} ${fixture.name}`}>
+    <div
+      class={isMissing ? "pick-through missing" : "pick-through"}
+      role="group"
+      aria-label={`${words.through} ${fixture.name}`}
+    >
       <small>{words.through}</small>
       {[1, 2].map((through) => (
         <button
@@ -133,11 +155,12 @@ function Closed({ match, isUnsaved }: OfMatch & { isUnsaved: boolean }) {
   const { state, pick, points, fixture } = match;
   if (isUnsaved) return <p class="pick-closed trouble">{words.unconfirmed}</p>;
   const hasPick = pickSign(pick, fixture) !== "" || pick?.through !== undefined;
+  const idle =
+    fixture.state === "postponed" ? fixture.state : (state === "waiting" || state === "off") && state;
   const plain = hasPick ? words.yourPick : words.noPick;
   return (
     <p class="pick-closed">
-      <small>{state === "waiting" || state === "off" ? words.states[state] : plain}</small>{" "}
-      {hasPick && <PickMark match={match} cell={match} />}{" "}
+      <small>{idle ? words.states[idle] : plain}</small> {hasPick && <PickMark match={match} cell={match} />}{" "}
       <b class={points ? "number gain" : "number"} aria-hidden="true">
         {points !== null && `${points > 0 ? "+" : ""}${formatPoints(points)}`}
       </b>

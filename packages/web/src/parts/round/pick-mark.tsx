@@ -1,12 +1,12 @@
 import type { RoundMatch } from "@quorumbook/client";
-import { formatPoints, pickSign, sideCode } from "../../club/picks.ts";
+import { formatPoints, isAllRight, pickSign, sideCode } from "../../club/picks.ts";
 import { words } from "../../strings/round.ts";
 
-/** A pick on a closed match. It is filled when it has won points, and dashed while the live score gives it some. */
+/** A pick on a closed match. It is filled when it is right, pale when a part of it is, and dashed while the live score gives it some. */
 export function PickMark(props: { match: RoundMatch; cell: Pick<RoundMatch, "pick" | "joker" | "points"> }) {
   const { fixture, state, result } = props.match;
   const { pick, joker, points } = props.cell;
-  const won = pick?.score && pick.score.join() !== result?.score?.join() ? "near" : "right";
+  const won = pick && result && isAllRight(pick, result) ? "right" : "near";
   const standing = points === null ? "" : points === 0 ? "wrong" : state === "over" ? won : "ahead";
   const detail = [joker && words.joker, points !== null && words.points(formatPoints(points))]
     .filter(Boolean)

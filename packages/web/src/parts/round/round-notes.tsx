@@ -35,7 +35,7 @@ export function Refused({ tap, saved }: { tap: Tap; saved: readonly RoundMatch[]
 }
 
 /** Leads to the open matches below the grid. It stays when all are picked, so that no button moves under a finger. */
-export function StillOpen({ matches, questions }: RoundSheet) {
+export function StillOpen({ matches, moved, questions }: RoundSheet) {
   const row = (title: string, all: readonly RoundMatch[]) => {
     const open = all.filter(({ state }) => state === "open");
     const missing = open.filter((match) => !isPicked(match));
@@ -55,6 +55,7 @@ export function StillOpen({ matches, questions }: RoundSheet) {
   return (
     <>
       {matches.some(hasBegun) && row(words.toCome, matches)}
+      {row(words.moved, moved)}
       {row(words.questions, questions)}
     </>
   );

@@ -28,7 +28,8 @@ export function useSheet(round: string | null, changes = 0): Reading<RoundSheet 
     if (!answer.ok) return answer;
     const { value, index } = answer;
     batch(() => {
-      for (const { fixture } of [...value.matches, ...value.questions]) fixtures.put(fixture, index);
+      for (const { fixture } of [...value.matches, ...value.moved, ...value.questions])
+        fixtures.put(fixture, index);
       if (!round) presentGame.value = value.game;
     });
     return { ...answer, value: { ...value, index } };

@@ -37,6 +37,7 @@ export const de: typeof en = {
   },
   picks: {
     title: "Tipps",
+    whoBet: "Wer hat worauf gewettet",
     who: "Wer hat was getippt",
     later:
       "Die Tipps aller erscheinen hier, sobald das Spiel begonnen hat und keine Wetten mehr möglich sind.",

@@ -34,6 +34,7 @@ export const en = {
   },
   picks: {
     title: "Picks",
+    whoBet: "Who bet on what",
     who: "Who picked what",
     later: "Everybody's picks appear here when the match has begun and betting is closed.",
     none: "Nobody's pick is shown for this match.",

@@ -37,6 +37,7 @@ export const es: typeof en = {
   },
   picks: {
     title: "Pronósticos",
+    whoBet: "Quién apostó a qué",
     who: "Quién eligió qué",
     later:
       "Los pronósticos de todos aparecen aquí cuando el partido ha empezado y las apuestas están cerradas.",

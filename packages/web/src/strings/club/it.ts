@@ -37,6 +37,7 @@ export const it: typeof en = {
   },
   picks: {
     title: "Pronostici",
+    whoBet: "Chi ha scommesso su cosa",
     who: "Chi ha scelto cosa",
     later: "I pronostici di tutti appaiono qui quando la partita è iniziata e le scommesse sono chiuse.",
     none: "Per questa partita non è mostrato alcun pronostico.",

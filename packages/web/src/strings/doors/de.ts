@@ -3,6 +3,8 @@ import type { en } from "./en.ts";
 export const de: typeof en = {
   invited: "Sie sind eingeladen",
   join: (name: string) => `Bei ${name} mitmachen`,
+  forPoints: "Tippen Sie jeden Spieltag um Punkte.",
+  freeChanges: "Bis ein Spiel beginnt, können Sie Ihren Tipp ändern.",
   playOnly: "Nur Spielgeld.",
   noPayments: "Es wird nichts eingezahlt und nichts ausgezahlt.",
   toStart: (amount) => `${amount} zum Start.`,

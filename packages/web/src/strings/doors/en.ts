@@ -1,6 +1,8 @@
 export const en = {
   invited: "You are invited",
   join: (name: string) => `Join ${name}`,
+  forPoints: "Pick each round for points.",
+  freeChanges: "You can change a pick until its match begins.",
   playOnly: "Play money only.",
   noPayments: "You cannot pay in, and nothing is paid out.",
   toStart: (amount: string) => `${amount} to start.`,

@@ -3,6 +3,8 @@ import type { en } from "./en.ts";
 export const es: typeof en = {
   invited: "Tienes una invitación",
   join: (name: string) => `Únete a ${name}`,
+  forPoints: "Pronostica cada jornada y suma puntos.",
+  freeChanges: "Puedes cambiar un pronóstico hasta que empiece el partido.",
   playOnly: "Solo dinero ficticio.",
   noPayments: "No se puede ingresar ni retirar dinero.",
   toStart: (amount) => `${amount} para empezar.`,

@@ -3,6 +3,8 @@ import type { en } from "./en.ts";
 export const it: typeof en = {
   invited: "Hai un invito",
   join: (name: string) => `Entra in ${name}`,
+  forPoints: "Pronostica ogni giornata e fai punti.",
+  freeChanges: "Puoi cambiare un pronostico fino all'inizio della partita.",
   playOnly: "Solo soldi finti.",
   noPayments: "Non si deposita e non si preleva nulla.",
   toStart: (amount) => `${amount} per iniziare.`,

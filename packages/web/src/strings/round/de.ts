@@ -23,6 +23,12 @@ export const de: typeof en = {
   yourPick: "Ihr Tipp",
   noPick: "Kein Tipp",
   toCome: "Kommende Spiele",
+  moved: "Verlegte Spiele",
+  reopened: (time, times) =>
+    `Die Tipps waren geschlossen und womöglich sichtbar, bevor dieses Spiel am ${time} verlegt wurde${times > 1 ? `, insgesamt ${times}-mal` : ""}.`,
+  changedSince: (names) => `Tipp oder Joker seither geändert: ${names}.`,
+  corrected: (time, before) => `Am ${time} korrigiert. Das Ergebnis war ${before}.`,
+  pickedSoFar: (names) => `Schon getippt: ${names}`,
   questions: "Saisonfragen",
   noRound: "Diese Saison hat noch keine Spiele. Der erste Spieltag erscheint hier.",
   nobody: "Noch ist kein Tipp entschieden.",
@@ -32,6 +38,7 @@ export const de: typeof en = {
   share: "Als Bild teilen",
   states: {
     waiting: "Noch nicht offen",
+    postponed: "Verschoben",
     off: "Abgesagt",
   },
   refusals: {

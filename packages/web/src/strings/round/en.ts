@@ -22,6 +22,12 @@ export const en = {
   yourPick: "Your pick",
   noPick: "No pick",
   toCome: "Still to come",
+  moved: "Moved matches",
+  reopened: (time: string, times: number) =>
+    `Picks had closed and may have been seen before this match was moved on ${time}${times > 1 ? `, ${times} times in all` : ""}.`,
+  changedSince: (names: string) => `Pick or joker changed since: ${names}.`,
+  corrected: (time: string, before: string) => `Corrected on ${time}. The result was ${before}.`,
+  pickedSoFar: (names: string) => `Picked so far: ${names}`,
   questions: "Season questions",
   noRound: "This season has no matches yet. Its first round will appear here.",
   nobody: "No pick has a result yet.",
@@ -31,6 +37,7 @@ export const en = {
   share: "Share as a picture",
   states: {
     waiting: "Not open yet",
+    postponed: "Postponed",
     off: "Called off",
   },
   refusals: {

@@ -23,6 +23,12 @@ export const es: typeof en = {
   yourPick: "Tu elección",
   noPick: "Sin pronóstico",
   toCome: "Por jugar",
+  moved: "Partidos aplazados",
+  reopened: (time, times) =>
+    `Los pronósticos estaban cerrados y pudieron verse antes de que este partido se aplazara el ${time}${times > 1 ? `, ${times} veces en total` : ""}.`,
+  changedSince: (names) => `Pronóstico o comodín cambiado desde entonces: ${names}.`,
+  corrected: (time, before) => `Corregido el ${time}. El resultado era ${before}.`,
+  pickedSoFar: (names) => `Ya han pronosticado: ${names}`,
   questions: "Preguntas de la temporada",
   noRound: "Esta temporada aún no tiene partidos. La primera jornada aparecerá aquí.",
   nobody: "Aún no se ha decidido ningún pronóstico.",
@@ -32,6 +38,7 @@ export const es: typeof en = {
   share: "Compartir como imagen",
   states: {
     waiting: "Aún no abierto",
+    postponed: "Aplazado",
     off: "Suspendido",
   },
   refusals: {

@@ -23,6 +23,12 @@ export const it: typeof en = {
   yourPick: "La tua scelta",
   noPick: "Nessun pronostico",
   toCome: "Da giocare",
+  moved: "Partite spostate",
+  reopened: (time, times) =>
+    `I pronostici erano chiusi e forse visibili prima che questa partita fosse spostata il ${time}${times > 1 ? `, ${times} volte in tutto` : ""}.`,
+  changedSince: (names) => `Pronostico o jolly cambiato da allora: ${names}.`,
+  corrected: (time, before) => `Corretto il ${time}. Il risultato era ${before}.`,
+  pickedSoFar: (names) => `Hanno già scelto: ${names}`,
   questions: "Domande della stagione",
   noRound: "Questa stagione non ha ancora partite. La prima giornata apparirà qui.",
   nobody: "Nessun pronostico è ancora deciso.",
@@ -32,6 +38,7 @@ export const it: typeof en = {
   share: "Condividi come immagine",
   states: {
     waiting: "Non ancora aperta",
+    postponed: "Rinviata",
     off: "Sospesa",
   },
   refusals: {

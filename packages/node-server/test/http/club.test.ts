@@ -208,7 +208,7 @@ it("a season starts although a correction has left the fund of multiples short",
   await day.pass(3 * HOUR);
   await finish(first, [0, 1]);
   await expect.poll(() => totals().reserved).toBe(0);
-  await fund(-totals().fund);
+  await fund(0 - totals().fund);
   await finish(first, [1, 0]);
   await expect.poll(() => totals().reserved).toBeGreaterThan(0);
   const { body } = await day.admin("POST", "/api/admin/seasons", { season: 2, voidOpen: true });

@@ -79,13 +79,15 @@ export interface Match {
   readonly stageName?: string | undefined;
   readonly group?: string | undefined;
   readonly isNeutral?: boolean | undefined;
-  /** This and the next three follow from the whole competition: see `shape/`. */
+  /** This and the next four follow from the whole competition: see `shape/`. */
   readonly stage?: Stage | undefined;
   readonly hasUnknownSide?: boolean | undefined;
   /** Its place in a tie of two legs that the source does not name. */
   readonly foundTie?: { readonly ref: string; readonly leg: number } | undefined;
   /** In a second leg: the goals by which its home side leads, once the book has the result of the first. */
   readonly lead?: number | undefined;
+  /** The ref of its other leg, if the book has offered that as a whole tie. */
+  readonly mistakenLeg?: string | undefined;
   /** The home side is first. Empty in a result that has only a ref. */
   readonly participants: readonly string[];
   /** For each side. An empty one is not known. */

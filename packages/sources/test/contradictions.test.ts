@@ -68,3 +68,40 @@ test.each([
   const [{ result, faults } = {}] = (await readSourceFile(JSON.stringify(json))).matches;
   expect(result ? resultInWords(result, []) : faults?.[0]?.code).toBe(read);
 });
+
+const RESULT_NAMES = ["Halbzeit", "Endergebnis", "nach Verlängerung", "nach Elfmeterschießen"];
+
+// A goal is its score and its minute, with p for a penalty.
+test.each([
+  ["1-0 2-1", "2-1@88 1-0@10 1-1@50", { score: [2, 1], halfTime: [1, 0] }],
+  ["0-1 0-2", "0-1@74 0-2@81", { score: [0, 2] }],
+  ["1-0 2-0", "1-0@6 2-0@26", { score: [2, 0] }],
+  ["1-0 1-0 1-0 1-0", "1-0@47", { score: [1, 0], halfTime: [1, 0] }],
+  ["- 0-0 1-0", "1-0@95", { score: [0, 0], scoreAfterOvertime: [1, 0] }],
+  ["- 1-0 1-0", "1-0@110", { score: [0, 0], scoreAfterOvertime: [1, 0] }],
+  ["- 3-4 0-0 3-4", "1-0@0p", { score: [0, 0], winner: 2 }],
+  ["- 1-0 1-0 4-3", "1-0@5", { score: [1, 0] }],
+  ["- 1-0 1-0", "1-0@95", undefined],
+  ["- 1-0", "1-0@110", undefined],
+  ["- 1-0", "1-0@0", undefined],
+  ["- 2-0", "2-0@30", undefined],
+  ["- 2-0", "1-0@90p 2-0@90p", undefined],
+  ["- 3-0 1-0", "1-0@30", undefined],
+])("OpenLigaDB's cup results %s with the goals %s prove %j", async (results, scored, proven) => {
+  const match = {
+    ...openLigaDb(0),
+    group: { groupName: "Achtelfinale" },
+    matchResults: results.split(" ").flatMap((score, at) => {
+      const [pointsTeam1, pointsTeam2] = score.split("-").map(Number);
+      return score === "-"
+        ? []
+        : { resultTypeID: at + 1, resultName: RESULT_NAMES[at], pointsTeam1, pointsTeam2 };
+    }),
+    goals: scored.split(" ").map((goal) => {
+      const [scoreTeam1, scoreTeam2, matchMinute] = goal.split(/\D/).map(Number);
+      return { scoreTeam1, scoreTeam2, matchMinute, isPenalty: goal.endsWith("p") };
+    }),
+  };
+  const [{ result, counts } = {}] = (await readSourceFile(JSON.stringify(match))).matches;
+  expect(counts === undefined ? result : undefined).toEqual(proven && { state: "final", ...proven });
+});

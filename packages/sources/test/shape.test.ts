@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Match, readSourceFile } from "../src/index.ts";
+import { type Listing, type Match, readSourceFile } from "../src/index.ts";
 import { withShape } from "../src/shape/with-shape.ts";
 import { withTies } from "../src/shape/with-ties.ts";
 
@@ -7,11 +7,17 @@ const DAY = 86_400_000;
 const BEGIN = Date.parse("2030-06-01T18:00:00Z");
 const GROUPS = ["Ash,Elm", "Bay,Cove", "Elm,Oak", "Cove,Dune", "Oak,Ash", "Dune,Bay"];
 
-/** Each row is `home,away,round,group`, and is played a day after the one before. */
-async function shaped(rows: readonly string[], day = -1): Promise<readonly Match[]> {
+/** Each row is `home,away,round,group,stage,neutral,state`, and is played a day after the one before. */
+async function shaped(
+  rows: readonly string[],
+  day = -1,
+  origin: Listing["origin"] = "sheet",
+): Promise<readonly Match[]> {
   const lines = rows.map((row, at) => `${new Date(BEGIN + at * DAY).toISOString()},${row}`);
-  const listing = await readSourceFile(["start,home,away,round,group", ...lines].join("\n"));
-  return withTies(withShape(listing, BEGIN + day * DAY), []).matches;
+  const listing = await readSourceFile(
+    ["start,home,away,round,group,stage,neutral,state", ...lines].join("\n"),
+  );
+  return withTies(withShape({ ...listing, origin }, BEGIN + day * DAY), []).matches;
 }
 
 const unknownIn = async (rows: readonly string[], day?: number) =>
@@ -21,7 +27,7 @@ const unknownIn = async (rows: readonly string[], day?: number) =>
 
 test("a plan without any labels shows its groups, its final and its neutral ground", async () => {
   const matches = await shaped([...GROUPS, "Ash,Bay"]);
-  expect(matches.map(({ stage, group = stage }) => group).join(" ")).toBe("1 2 1 2 1 2 knockOut");
+  expect(matches.map(({ stage, group = stage }) => group).join(" ")).toBe("1 2 1 2 1 2 cup");
   expect(matches.every(({ isNeutral }) => isNeutral)).toBe(true);
 });
 
@@ -83,7 +89,7 @@ test("sides that meet twice in a round play one tie, and a leg alone decides not
     "series 1",
     "series 2",
     "series -",
-    "knockOut -",
+    "cup -",
   ]);
   expect(matches[0]?.foundTie?.ref).toBe(matches[1]?.foundTie?.ref);
 });
@@ -92,3 +98,37 @@ test("stand-ins that share their names do not form another group", async () => {
   const rest = ["Birinci,İkinci", "Birinci,Üçüncü", "İkinci,İkinci", "Galip 7,Galip 8"];
   expect(await unknownIn([...GROUPS, ...rest])).toEqual(rest);
 });
+
+const EARLIER = ["Ash,Fir,1", "Elm,Yew,1"];
+const SEMI = "Ash,Elm,Semi-final";
+const QUARTERS = ["Ash,Elm", "Oak,Bay", "Cove,Dune", "Lea,Moor"].map((sides) => `${sides},Quarter-final`);
+
+test.each([
+  ["alone", [SEMI], "cup", "cup"],
+  ["alone in a final", ["Ash,Elm,Final"], "cup", "cup"],
+  ["at the end of a list", [...EARLIER, SEMI], "cup", "cup"],
+  ["at its start", [SEMI, "TBD,TBD,Final"], "cup", "cup"],
+  ["in a stage that is called Knockout", [`${SEMI},,Knockout`], "cup", "cup"],
+  ["again under another label", [...EARLIER, SEMI, "Elm,Ash,Return", "TBD,TBD,Final"], "cup", "cup"],
+  ["before a postponed leg", [SEMI, "Elm,Ash,Semi-final,,,,postponed"], "series", "series"],
+  ["twice in play-offs", ["Ash,Elm,Playoffs Matchday 1", "Elm,Ash,Playoffs Matchday 2"], "series", "series"],
+  ["in a whole plan", [...EARLIER, SEMI, "TBD,TBD,Final"], "knockOut", "knockOut"],
+  ["with the stage knockOut", [`${SEMI},,knockOut`], "knockOut", "knockOut"],
+  ["on neutral ground", [`${SEMI},,,yes`], "knockOut", "knockOut"],
+  ["in the final of a season", [...EARLIER, "Ash,Elm,Final"], "cup", "knockOut"],
+  ["early in a cup of single matches", [...EARLIER, ...QUARTERS], "cup", "knockOut"],
+])("a match is a whole tie only by evidence: sides that meet %s", async (_, rows, inSheet, published) => {
+  const at = rows.findIndex((row) => row.startsWith("Ash,Elm"));
+  expect((await shaped(rows))[at]?.stage).toBe(inSheet);
+  expect((await shaped(rows, -1, "published"))[at]?.stage).toBe(published);
+});
+
+test.each(["round", "stage", "group"])(
+  "a knock-out round under %s may have had extra time",
+  async (column) => {
+    const { matches } = await readSourceFile(
+      `home,away,score,${column}\nAsh,Elm,2-1,Octavos\nOak,Bay,2-1,Grupo A`,
+    );
+    expect(matches.map(({ counts }) => counts)).toEqual(["perhapsExtraTime", undefined]);
+  },
+);

@@ -74,21 +74,47 @@ test("a feed opens and settles who goes through, after two legs and in a final",
   const [west, east] = (await book.winnerOf("West"))!.outcomes;
   expect(west!.odds).toBeGreaterThan(3 * east!.odds!);
   matches[2]!.team2 = "East";
-  await play(1, { ft: [2, 0], et: [2, 0], p: [3, 4] });
+  await play(1, { ft: [2, 0], et: [2, 0] });
+  Object.assign(matches[1]!, { score: { ft: [2, 0], et: [2, 0], p: [3, 4] } });
+  for (let round = 0; round < 2; round++) await feed();
   expect((await book.winnerOf("West"))?.grades).toEqual(["lost", "won"]);
   await play(2, { ft: [0, 0], et: [1, 0] });
   expect((await book.winnerOf("North"))?.grades).toEqual(["won", "lost"]);
   expect((await book.fixture({ q: "North" })).games[0]?.grades).toEqual(["lost", "won", "lost"]);
 });
 
-test("a second leg that is listed late is named in the preview", async () => {
+test("a match that is listed alone decides who goes through only if its sheet says so, and until a second leg appears", async () => {
   await using book = await desk();
-  const rows = ["league,round,start,home,away", `Cup,Semi-final,${day(1)},East,West`];
-  expect(await book.send("import", rows)).toContain("and who goes through");
-  expect(await book.send("import", [...rows, `Cup,Semi-final,${day(8)},West,East`])).toContain(
-    "Void that market",
-  );
-  expect(await book.winnerOf("West")).toBeUndefined();
+  const [header, first] = ["league,round,start,home,away,stage", `Cup,Semi-final,${day(1)},East,West`];
+  const firstLeg = async () => (await book.commands.fixture(1)).games.find(({ type }) => type === "winner");
+  expect(await book.send("import", [header, first])).toContain("it may be one of two legs");
+  expect(await firstLeg()).toBeUndefined();
+  await book.send("import", [header, `${first},knockOut`]);
+  await book.send("import", [header, first]);
+  expect((await book.commands.fixture(1)).stage).toBe("knockOut");
+
+  const second = `Cup,Semi-final,${day(8)},West,East`;
+  expect(await book.send("import", [header, second])).toContain("Void that market");
+  await book.send("import", [header, first, second]);
+  book.advance(2 * DAY);
+  await book.send("scores", [`${header},score`, `${first},,1-0`], "--regular-time");
+  expect((await firstLeg())?.status).toBe("closed");
+});
+
+test("a sheet's winner of the second leg does not decide a level tie", async () => {
+  await using book = await desk();
+  const header = "league,round,start,home,away,score,winner,aet";
+  const [first, second] = [`Cup,Final,${day(1)},East,West`, `Cup,Final,${day(3)},West,East`];
+  await book.send("import", [header, first, second]);
+  book.advance(2 * DAY);
+  await book.send("scores", [header, `${first},1-0,East`]);
+  await book.send("import", [header, second]);
+  book.advance(2 * DAY);
+  await book.send("scores", [header, `${second},1-0,West`]);
+  const { ref, lacking } = await book.commands.fixture(2);
+  expect(lacking).toMatchObject([{ lacks: "winner" }]);
+  await book.run(["score", ref, "1-0", "--winner", "away", "--yes"]);
+  expect((await book.winnerOf("West"))?.grades).toEqual(["lost", "won"]);
 });
 
 test("a stand-in that no plan has shown gives its fixture to the real side", async () => {

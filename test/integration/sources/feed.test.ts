@@ -466,7 +466,7 @@ test("one answer with a date far ahead does not freeze the prices", async () => 
   expect((await book.answers(dated(1.8, BEGIN))).model).toMatchObject(modelAt(1.8));
 });
 
-test("a cup match of OpenLigaDB waits for a person", async () => {
+test("a cup match of OpenLigaDB waits for a person, unless its goals prove the score", async () => {
   await using book = await following("openligadb");
   const match = {
     matchID: 1,
@@ -484,6 +484,11 @@ test("a cup match of OpenLigaDB waits for a person", async () => {
   const fixture = await book.answers(over, HOUR);
   expect([fixture.state, fixture.live]).toEqual(["scheduled", undefined]);
   expect(book.waiting()).toEqual([expect.stringContaining("whether 5-4 counts extra time")]);
+  const extraTime = { resultTypeID: 4, resultName: "nach Verlängerung", pointsTeam1: 0, pointsTeam2: 0 };
+  const kicks = { resultTypeID: 5, resultName: "nach Elfmeterschießen", pointsTeam1: 5, pointsTeam2: 4 };
+  over[0]!.matchResults.push(extraTime, kicks);
+  await book.answers(over, HOUR);
+  expect((await book.answers(over, HOUR)).facts).toMatchObject({ score: [0, 0], winner: 1 });
 });
 
 test("the command asks the address of its setting, and says what is wrong without showing the key", async () => {

@@ -18,7 +18,7 @@ import type { WaitingRecord } from "../state/tables/waiting-table.ts";
 import type { AuditFacts, AuditView } from "../views.ts";
 
 const WORDS = `1x2 abandoned account accounts addition address any approve approved bankroll
-better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm done
+better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm cup done
 doubleChance drawNoBet ended europeanHandicap exact exclusion failed feed final finish firstHalf graded
 growMargin halfFull halfLost halfTime halfWon hand handicap history identity import keys knockOut league limits lmsr lost
 market match matches multiple none oneSource open other outright own payment payments payouts person playing postponed push

@@ -72,6 +72,13 @@ function paid(desk: Desk, ...games: number[]): string[] {
 }
 
 describe("two legs", () => {
+  it("leave who qualifies to a person, if the book knows only that a match is a leg", () => {
+    const desk = deskWith(withoutTie(leg(1, undefined, { stage: "series" })));
+    record(desk, 1, final([1, 0]));
+    expect(paid(desk, 1, 2)).toEqual(["East", "closed"]);
+    expect(desk.book.fixture(1)?.lacking).toEqual([{ gameId: 2, lacks: "tie" }]);
+  });
+
   it("pay the side with more goals in both, in the markets of both legs", () => {
     const desk = twoLegs();
     desk.place(2, 1, 1_000);

@@ -3,7 +3,7 @@ import type { Facts } from "@quorumbook/client";
 import type { Match, Result } from "../match.ts";
 import { isSameDay } from "../pairing/evidence.ts";
 import { ask, type Fixture, hasBegun, refusalIn, wireTime } from "../sync/book.ts";
-import { factsOf } from "../sync/facts.ts";
+import { factsOf, winnerFor } from "../sync/facts.ts";
 import { lackingInWords } from "../sync/lacking.ts";
 import { resultInWords, timeInWords } from "../sync/preview.ts";
 import { isTooEarly } from "../sync/real-start.ts";
@@ -142,15 +142,19 @@ async function showEnd(turn: Turn, { state, score, halfTime }: Result): Promise<
   return true;
 }
 
-function newsOf({ result }: Match, { facts: known }: Fixture): Pick<Facts, "halfTime" | "winner"> {
+function newsOf(match: Match, fixture: Fixture): Pick<Facts, "halfTime" | "winner"> {
+  const [{ result }, { facts: known }] = [match, fixture];
   if (result?.state !== "final" || known?.state !== "final") return {};
+  const winner = winnerFor(match, result, fixture);
   return {
     ...(known.halfTime === undefined && result.halfTime && { halfTime: [...result.halfTime] }),
-    ...(known.winner === undefined && result.winner && { winner: result.winner }),
+    ...(known.winner === undefined && winner && { winner }),
   };
 }
 
-function isDisputed({ counts, start }: Match, result: Result, fixture: Fixture): boolean {
+function isDisputed(match: Match, written: Result, fixture: Fixture): boolean {
+  const { counts, start } = match;
+  const result = { ...written, winner: winnerFor(match, written, fixture) };
   const { facts } = fixture;
   if (result.state === "abandoned") return facts?.state === "final";
   if (result.state !== "final" || counts === "perhapsExtraTime") return false;
@@ -163,8 +167,10 @@ function isDisputed({ counts, start }: Match, result: Result, fixture: Fixture):
   return differs(score, result.score) || fields.some((field) => differs(facts[field], result[field]));
 }
 
-/** The rest of a tie needs no person. */
-function lackOf({ lacking, voidsAt }: Fixture): Finding {
+/** The rest of a tie needs no person, if the book knows that tie. */
+function lackOf({ lacking, voidsAt, tie }: Fixture): Finding {
+  if (tie === undefined && lacking?.some(({ lacks }) => lacks === "tie") === true)
+    return { waiting: `it is only one leg of a tie, so a person must void or settle "To qualify"` };
   return voidsAt === undefined
     ? {}
     : { waiting: `${lackingInWords(lacking)}, until ${timeInWords(voidsAt)}` };

@@ -37,9 +37,9 @@ const TITLES = {
   margin: "margin",
   score: "score result ft fulltime finalscore ergebnis resultado risultato résultat resultat uitslag",
   homeGoals:
-    "homegoals homescore hometeamscore hometeamgoalcount fthg hg scorehome homepoints homepts score1 team1score t1score toreheim",
+    "homegoals homescore hometeamscore hometeamgoalcount fthg hg scorehome homepoints homepts score1 team1score t1score toreheim hometeamgoals goleslocal golsmandante mandanteplacar",
   awayGoals:
-    "awaygoals awayscore awayteamscore awayteamgoalcount ftag ag scoreaway awaypoints awaypts visitorscore visitorpts visitorgoals score2 team2score t2score toregast",
+    "awaygoals awayscore awayteamscore awayteamgoalcount ftag ag scoreaway awaypoints awaypts visitorscore visitorpts visitorgoals score2 team2score t2score toregast awayteamgoals golesvisitante golsvisitante visitanteplacar",
   halfTime: "halftime ht halftimescore halbzeit halbzeitergebnis",
   homeHalf: "hthg",
   awayHalf: "htag",

@@ -1,10 +1,12 @@
 // What a sheet says of a match outside the columns of its result: next to a side, in its notes, or by its round.
 import type { Match } from "../match.ts";
+import { namedStageOf } from "../shape/labels.ts";
 import { isKnockOutRound } from "../text/knock-outs.ts";
 import { takeMark, withMark } from "../text/marks.ts";
 import { cellOf, type Layout, type Row, type SheetRows } from "./sheet-rows.ts";
 
-const EXTRA_TIME_TITLE = /^(et|aet.*|.*goals?aet|extratime|ot|pens?|pso|(penalty)?shootout|[hv]pen)$/;
+const EXTRA_TIME_TITLE =
+  /^(et|aet.*|.*goals?aet|extratime|ot|pens?|pso|(penalty)?shootout|[hv]pen|(et|pens?)(home|away)|(home|away)(et|pens?))$/;
 const NO = /^(0|0 ?[-–:] ?0|-|no?|na|false|nein)?$/i;
 /** A note is read this far. */
 const NOTE_LENGTH_MAX = 500;
@@ -47,15 +49,16 @@ export function withNotes(match: Match, { layout, rows }: SheetRows): Match {
   return marked;
 }
 
-/** The rounds whose matches cannot end level, unless the sheet has a place to mention extra time. */
-export function roundsWithExtraTime(layout: Layout, rows: readonly Row[]): Set<string> {
+/** Tells the matches that cannot end level, unless the sheet has a place to mention extra time. */
+export function extraTimeTest(layout: Layout, rows: readonly Row[]): (match: Match) => boolean {
   if (layout.places.has("overtime") || layout.keys.some((key) => EXTRA_TIME_TITLE.test(key)))
-    return new Set();
+    return () => false;
   const rounds = Map.groupBy(rows, (row) => cellOf(layout, row, "round"));
   const named = [...rounds.keys()].filter(isKnockOutRound);
   const numbered = [...rounds.keys()].filter((round) => /^(round |r)?\d{1,2}\b/i.test(round));
   // Before its final, the rounds of a cup shrink. Those of a league before its play-offs do not.
   const sizes = numbered.map((round) => rounds.get(round)?.length ?? 0);
   const isCup = named.length > 0 && sizes.some((size) => size >= 2 * (sizes.at(-1) ?? 0));
-  return new Set(isCup ? [...named, ...numbered] : named);
+  const knockOuts = new Set(isCup ? [...named, ...numbered] : named);
+  return (match) => knockOuts.has(match.round ?? "") || namedStageOf(match) === "knockOut";
 }

@@ -12,7 +12,7 @@ import { layoutOf } from "./header.ts";
 import { publisherOf } from "./publishers.ts";
 import type { FileOptions } from "./read-source-file.ts";
 import { marketsOf, WHOLE } from "./sheet-markets.ts";
-import { roundsWithExtraTime, withMarkedSides, withNotes } from "./sheet-marks.ts";
+import { extraTimeTest, withMarkedSides, withNotes } from "./sheet-marks.ts";
 import { resultOfRows } from "./sheet-result.ts";
 import { cellOf, type CellType, type Layout, oneOf, type Row, SheetRows } from "./sheet-rows.ts";
 import { withSideColumns } from "./sheet-sides.ts";
@@ -74,7 +74,7 @@ export function readSheet(table: Grid, options: FileOptions): Listing {
   );
   const hasGroups = rows.some((row) => cellOf(layout, row, "group") !== "");
   const isOwn = ["ref", "competition", "startsat"].every((title) => titles.includes(title));
-  const knockOuts = roundsWithExtraTime(layout, rows);
+  const mayGoOn = extraTimeTest(layout, rows);
   const spellings = isOwn ? undefined : usualSpellings(rows.map((row) => cellOf(layout, row, "competition")));
   const written = [...Map.groupBy(rows, (row) => matchKey(layout, row)).values()].map((group): Match => {
     const cells = new SheetRows(
@@ -88,7 +88,7 @@ export function readSheet(table: Grid, options: FileOptions): Listing {
     const isFootball = (match.sport ?? options.sport ?? "football") === "football";
     const mayCountExtraTime =
       publisher?.mayCountExtraTime?.((column) => cells.text(column), hasGroups) ??
-      (!isOwn && match.result?.score !== undefined && isFootball && knockOuts.has(cells.text("round")));
+      (!isOwn && match.result?.score !== undefined && isFootball && mayGoOn(match));
     return {
       ...match,
       ...(/^tb[acd]$/i.test(cells.text("time")) && { isProvisional: true }),

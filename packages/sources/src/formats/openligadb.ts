@@ -15,6 +15,7 @@ import {
   valueAt,
   withoutRegularTime,
 } from "./json.ts";
+import { contradictsHalfTime, pointsOf, provenResult } from "./openligadb-goals.ts";
 
 const HALF_TIME = 1;
 const FINAL = 2;
@@ -28,8 +29,7 @@ export function isOpenLigaDb(json: unknown): boolean {
 export function readOpenLigaDb(json: unknown): Listing {
   const matches = eachMatch(Array.isArray(json) ? json : [json], (match, place) => ({
     ref: refOfId(textAt(match, "matchID")),
-    // No field names the sport, and a feed has nobody to ask.
-    sport: sportInTitle(`${textAt(match, "leagueName")} ${textAt(match, "leagueShortcut")}`),
+    sport: sportOf(match),
     competition: textAt(match, "leagueName") || undefined,
     round: textAt(match, "group.groupName") || undefined,
     shortNames: [textAt(match, "team1.shortName"), textAt(match, "team2.shortName")],
@@ -48,6 +48,11 @@ export function readOpenLigaDb(json: unknown): Listing {
   };
 }
 
+/** No field names the sport, and a feed has nobody to ask. */
+function sportOf(match: unknown): Match["sport"] {
+  return sportInTitle(`${textAt(match, "leagueName")} ${textAt(match, "leagueShortcut")}`);
+}
+
 /** The results of old seasons have the type 0, and only a name. */
 function typeOf(result: unknown): number {
   const name = textAt(result, "resultName");
@@ -57,12 +62,7 @@ function typeOf(result: unknown): number {
 
 function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" | "counts" | "faults"> {
   const results = listAt(match, "matchResults");
-  const scoreOf = (type: number) =>
-    scoreAt(
-      results.find((one) => typeOf(one) === type),
-      "pointsTeam1",
-      "pointsTeam2",
-    );
+  const scoreOf = (type: number) => pointsOf(results.find((one) => typeOf(one) === type));
   const score = scoreOf(FINAL);
   const round = textAt(match, "group.groupName");
   const isLeague = round === "" || LEAGUE_ROUND.test(round);
@@ -70,8 +70,14 @@ function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" |
   if (valueAt(match, "matchIsFinished") !== true)
     return score && isLeague ? { live: { phase: "playing", score } } : {};
   if (score === undefined) return unusableResult(place, "the match is finished, but has no final score");
-  if (results.some((one) => typeOf(one) > FINAL) && !isLeague) {
-    return withoutRegularTime(place);
+  const isFootball = (sportOf(match) ?? "football") === "football";
+  const written = scoreOf(HALF_TIME);
+  const halfTime = written && isFootball && contradictsHalfTime(match, written) ? undefined : written;
+  if (!isLeague) {
+    const later = results.filter((one) => typeOf(one) > FINAL);
+    const proven = isFootball ? provenResult(match, score, later) : undefined;
+    if (proven !== undefined) return { result: { ...proven, halfTime } };
+    if (later.length > 0) return withoutRegularTime(place);
   }
   // The list of goals may be incomplete, but cannot go beyond the end.
   const beyond = listAt(match, "goals")
@@ -79,6 +85,6 @@ function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" |
     .findLast(([home, away]) => home > score[0] || away > score[1]);
   if (beyond !== undefined)
     return contradiction(place, `it ended ${score.join("-")}, but has a goal to ${beyond.join("-")}`);
-  const result = { state: "final", score, halfTime: scoreOf(HALF_TIME) } as const;
+  const result = { state: "final", score, halfTime } as const;
   return { result, counts: isLeague ? undefined : "perhapsExtraTime" };
 }

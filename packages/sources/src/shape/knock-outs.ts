@@ -1,23 +1,42 @@
 // The matches of a competition after which a side is out.
 import { areWhole, type Groups } from "./groups.ts";
-import { namedStageOf } from "./labels.ts";
+import { namedStageOf, roundKeyOf } from "./labels.ts";
 import { type Meeting, pairsOf, sidesOf } from "./meeting.ts";
 import { slotPatternOf } from "./slots.ts";
 
+/** Such rounds may be a league, or ties. */
+const EXTRA_ROUND = /play-?off|qualif|prelim|relegation/i;
+
+/** Earliest first. */
 export function knockOutsOf(meetings: readonly Meeting[], groups: Groups): Set<Meeting> {
   const grouped = new Set([...groups.values()].flat());
   const groupsEnd = areWhole([...groups.values()])
     ? meetings.findLast((one) => grouped.has(one))?.at
     : undefined;
   const isCup = groups.size === 0 && isCupPlan(meetings);
+  const legs = legsOf(meetings.filter((one) => !grouped.has(one) && one.match.stageName !== "league"));
   const likely = meetings.filter((meeting) => {
+    if (legs.has(meeting)) return true;
     const named = namedStageOf(meeting.match);
     if (grouped.has(meeting) || named === "league") return false;
     return named === "knockOut" || isCup || meeting.at > (groupsEnd ?? Infinity);
   });
   // Even with a match for third place, a knock-out stage has no more pairs than sides. A league has.
   const rounds = [...Map.groupBy(likely, ({ match }) => match.round ?? match.stageName).values()];
-  return new Set(rounds.filter((round) => pairsOf(round) <= sidesOf(round).size).flat());
+  const found = new Set(rounds.filter((round) => pairsOf(round) <= sidesOf(round).size).flat());
+  return new Set(likely.filter((meeting) => found.has(meeting)));
+}
+
+/** The extra rounds in which each side meets one other twice. Their numbers may count the rounds, or the legs. */
+function legsOf(meetings: readonly Meeting[]): Set<Meeting> {
+  const extra = meetings.filter(({ match }) => EXTRA_ROUND.test(match.round ?? ""));
+  const rounds = [
+    ...Map.groupBy(extra, ({ match }) => match.round).values(),
+    ...Map.groupBy(extra, ({ match }) => roundKeyOf(match.round)).values(),
+  ];
+  return new Set(
+    rounds.filter((all) => all.length === sidesOf(all).size && all.length === 2 * pairsOf(all)).flat(),
+  );
 }
 
 /** A whole cup has one tie less than it has teams, and perhaps a match for third place. Its rounds need no names. */

@@ -22,6 +22,10 @@ export function meetingsOf(matches: readonly Match[]): Meeting[] {
     .sort((one, other) => one.at - other.at);
 }
 
+export function pairOf({ participants }: Match): string {
+  return participants.map(sideKeyOf).sort().join("\n");
+}
+
 export function sideKeyOf(name: string): string {
   const { key, group } = teamKeyOf(name);
   return `${key} ${group}`.trim();

@@ -6,7 +6,7 @@ import { slotPatternOf } from "./slots.ts";
 
 /** Such a side can stand in a group, where it has the matches of any other. */
 const AWAITED =
-  /^([A-L][1-4]|(QF|SF|VF|HF|AF)[ -]?\d)$|(play-? ?off|qualifier|repechaje|repesca|barrage|spareggio|פלייאוף|плей-офф|\bpath).* [A-F\d]$/iu;
+  /^([A-L][1-4]|(QF|SF|VF|HF|AF)[ -]?\d|(por|a) (definir(se)?|confirmar)|da definire|à déterminer|noch offen)$|(play-? ?off|qualifier|repechaje|repesca|barrage|spareggio|פלייאוף|плей-офф|\bpath).* [A-F\d]$/iu;
 
 export function isNamedAsUnknown(name: string): boolean {
   return isPlaceholder(name) || AWAITED.test(name);

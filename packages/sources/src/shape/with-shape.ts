@@ -1,10 +1,11 @@
 // Gives each match of a listing its place in its competition: see docs/guides/competitions.md.
-import { isPlaceholder } from "@quorumbook/betting-core/internal";
+import { isPlaceholder, SPORT } from "@quorumbook/betting-core/internal";
 import type { Listing, Match } from "../match.ts";
 import { areWhole, groupsOf } from "./groups.ts";
 import { knockOutsOf } from "./knock-outs.ts";
 import { namedGroupOf, namedStageOf, stageIn } from "./labels.ts";
-import { type Meeting, meetingsOf, roundRobinsOf } from "./meeting.ts";
+import { meetingsOf, roundRobinsOf } from "./meeting.ts";
+import { singleMatchesOf } from "./single-matches.ts";
 import { unknownSidesOf } from "./unknown-sides.ts";
 
 /** Groups that meet once within so short a time play in one place. A World Cup takes 39 days. */
@@ -14,7 +15,9 @@ export function withShape(listing: Listing, now: number): Listing {
   const { origin, matches } = listing;
   if (origin === "own") return { ...listing, matches: matches.map(asWritten) };
   const seasons = Map.groupBy(matches, ({ competition, season }) => `${competition}\n${season}`);
-  const shaped = new Map([...seasons.values()].flatMap((season) => shapesOf(meetingsOf(season), now)));
+  const shaped = new Map(
+    [...seasons.values()].flatMap((season) => shapesOf(season, origin === "published", now)),
+  );
   const asOther = (match: Match): Match => ({
     ...match,
     hasUnknownSide: match.participants.some(isPlaceholder),
@@ -24,11 +27,14 @@ export function withShape(listing: Listing, now: number): Listing {
 
 function asWritten(match: Match): Match {
   if (match.participants.length !== 2) return match;
-  const stage = match.stageName === "series" ? "series" : stageIn(match.stageName);
+  const { stageName } = match;
+  const named = stageIn(stageName) === "knockOut" ? "cup" : stageIn(stageName);
+  const stage = stageName === "series" || stageName === "knockOut" ? stageName : named;
   return { ...match, stage, group: match.group && namedGroupOf(match) };
 }
 
-function shapesOf(meetings: readonly Meeting[], now: number): (readonly [Match, Match])[] {
+function shapesOf(matches: readonly Match[], isPublished: boolean, now: number): (readonly [Match, Match])[] {
+  const meetings = meetingsOf(matches);
   const groups = groupsOf(meetings);
   const groupOf = new Map(
     [...groups].flatMap(([name, own]) => own.map((meeting) => [meeting, name] as const)),
@@ -39,6 +45,7 @@ function shapesOf(meetings: readonly Meeting[], now: number): (readonly [Match, 
     areWhole([...groups.values()]) &&
     [...groups.values()].every((group) => roundRobinsOf(group) === 1) &&
     (meetings.at(-1)?.at ?? 0) - (meetings[0]?.at ?? 0) <= TOURNAMENT_MS;
+  const singles = singleMatchesOf({ matches, meetings, knockOuts, unknown, isInOnePlace, isPublished });
   return meetings.map((meeting) => {
     const { match, sides } = meeting;
     const group = groupOf.get(meeting);
@@ -47,12 +54,14 @@ function shapesOf(meetings: readonly Meeting[], now: number): (readonly [Match, 
       group !== undefined ||
       (match.stageName !== undefined && namedStageOf(match) === "league") ||
       match.participants.some(isPlaceholder);
+    // Where draws are rare, nothing but the bracket asks who goes through.
+    const mayBeLeg = SPORT[match.sport ?? "football"].draws === "usual" && !singles.has(meeting);
     const shaped: Match = {
       ...match,
       group,
       ...(isLeague && { stage: "league" }),
       ...(knockOuts.has(meeting) && {
-        stage: "knockOut",
+        stage: mayBeLeg ? "cup" : "knockOut",
         round: match.round ?? match.stageName ?? match.group,
       }),
       isNeutral: match.isNeutral ?? (isInOnePlace || undefined),

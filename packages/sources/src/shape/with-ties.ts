@@ -20,7 +20,7 @@ export function withTies(listing: Listing, fixtures: readonly Fixture[]): Listin
   const keyOf = (title: string, sides: readonly string[]): string =>
     [competitionKeyOf(title).key, ...sides].join("\n");
   const meetings = meetingsOf(
-    listing.matches.filter(({ stage, tie }) => stage === "knockOut" || tie !== undefined),
+    listing.matches.filter(({ stage = "league", tie }) => stage !== "league" || tie !== undefined),
   );
   const tieKeyOf = ({ match, pair }: Meeting): string =>
     keyOf(titleOf(match), [pair, roundKeyOf(match.round)]);
@@ -39,7 +39,7 @@ export function withTies(listing: Listing, fixtures: readonly Fixture[]): Listin
       Math.abs(time - at) > DAY_MS / 2 && Math.abs(time - at) < TIE_MS;
     const others = (listed.get(tieKeyOf(meeting)) ?? [])
       .slice(-GAMES_MAX)
-      .filter((one) => isOtherDay(one.at) && (one.match.result?.state ?? "final") === "final");
+      .filter((one) => isOtherDay(one.at) && isOtherLeg(one, meeting));
     const reverse = booked
       .get(keyOf(titleOf(match), sides.toReversed()))
       ?.findLast(
@@ -52,9 +52,19 @@ export function withTies(listing: Listing, fixtures: readonly Fixture[]): Listin
     if (isAlone) continue;
     const isFootball = (match.sport ?? "football") === "football";
     const foundTie = isFootball ? tieOf(meeting, others, reverse, titleOf(match)) : undefined;
-    placed.set(match, { ...match, stage: "series", foundTie, lead: leadAfter(reverse) });
+    const mistakenLeg = reverse && isOfferedAsTie(reverse) ? reverse.ref : undefined;
+    placed.set(match, { ...match, stage: "series", foundTie, lead: leadAfter(reverse), mistakenLeg });
   }
   return { ...listing, matches: listing.matches.map((match) => placed.get(match) ?? match) };
+}
+
+export function isOfferedAsTie({ stage, tie, model }: Fixture): boolean {
+  return stage === "knockOut" && tie === undefined && model !== undefined;
+}
+
+/** A match that is off at the same ground is this one, at its old date. */
+function isOtherLeg({ match: { result }, sides }: Meeting, meeting: Meeting): boolean {
+  return (result?.state ?? "final") === "final" || sides[0] !== meeting.sides[0];
 }
 
 /** Undefined unless the book has, or will have, both legs in one tie. */

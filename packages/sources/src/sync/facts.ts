@@ -1,6 +1,7 @@
 // A source's result as the facts of one fixture, or the reason why it cannot be those.
 import { SPORT } from "@quorumbook/betting-core/internal";
 import type { Commands, Facts } from "@quorumbook/client";
+import { winnerOf } from "../formats/json.ts";
 import type { Match, Result } from "../match.ts";
 import { resultInSport } from "../sports/in-sport.ts";
 import { namesKnockOut } from "../text/knock-outs.ts";
@@ -53,11 +54,10 @@ export async function factsOf(
     return refusal("unknown_runner", `no participant has the number or name "${unknown}"`);
   const order = result.order?.map((tied) => tied.map((runner) => positionOf(runner, fixture)));
   const names = order?.map((tied) => tied.map((position) => fixture.participants[position - 1] ?? ""));
-  const isSecondLeg = result.state === "final" && fixture.tie?.leg === 2 && fixture.tie.bestOf === undefined;
   const facts = {
     ...result,
     order,
-    ...(isSecondLeg && { winner: match.shootOutWinner ?? result.winner }),
+    winner: winnerFor(match, result, fixture),
     ...(result.state === "final" && version >= PARTIAL_VERSION && { partial: true }),
     ...(result.state === "postponed" &&
       version >= LIVE_VERSION && { startsAt: postponedStart(match, fixture) }),
@@ -66,6 +66,19 @@ export async function factsOf(
     facts: JSON.parse(JSON.stringify(facts)) as Facts,
     words: resultInWords({ ...result, order: names }, fixture.participants),
   };
+}
+
+/** In a second leg of football, the book's `winner` is the side that goes through. */
+export function winnerFor(
+  match: Match,
+  result: Result,
+  { tie, stage, sport = "football" }: Fixture,
+): Result["winner"] {
+  const { state, winner, score, scoreAfterOvertime = score } = result;
+  if (state !== "final" || sport !== "football" || tie?.leg !== 2 || tie.bestOf !== undefined) return winner;
+  // A sheet that knows no ties may name the winner of each match, who can still lose the shoot-out.
+  const isOfMatch = stage === "series" && match.tie === undefined && winner === winnerOf(scoreAfterOvertime);
+  return match.shootOutWinner ?? (isOfMatch ? undefined : winner);
 }
 
 /** Outside football, a score that may count overtime still tells who won, and often no market asks more. */
@@ -86,8 +99,8 @@ function countsOf(
 }
 
 /** What a bare score of this fixture may count. A league match of football has no extra time. */
-function countsIn({ sport, competition, round, tie }: Fixture): Match["counts"] {
-  if (tie !== undefined || namesKnockOut(competition, round)) return "perhapsExtraTime";
+function countsIn({ sport, competition, round, tie, stage = "league" }: Fixture): Match["counts"] {
+  if (tie !== undefined || stage !== "league" || namesKnockOut(competition, round)) return "perhapsExtraTime";
   return sport !== undefined && SPORT[sport].score.withOvertime ? "overtime" : undefined;
 }
 

@@ -4,6 +4,7 @@ import type { Rules } from "@quorumbook/client";
 import { expectedGoalsOf, fairMarketsOf, guessInWords } from "../guess/guessed-prices.ts";
 import { sportOfMatch } from "../guess/played.ts";
 import type { Market, Match, Start } from "../match.ts";
+import { isOfferedAsTie } from "../shape/with-ties.ts";
 import { type Fixture, hasBegun } from "./book.ts";
 import { marketsOfModel, type Model, openingOdds, tieMarketOf } from "./modelled-markets.ts";
 import type { OfferContext } from "./offer.ts";
@@ -73,11 +74,12 @@ export function modelledPrices(
 }
 
 /** What a person must know if a match was offered as a whole tie, and turns out to be one of its legs. */
-export function lateLegDoubt({ stage }: Match, known: Fixture | undefined): string | undefined {
-  const wasAlone = known?.stage === "knockOut" && known.tie === undefined && known.model !== undefined;
-  return stage === "series" && wasAlone && known.state === "scheduled"
-    ? "its sides now meet twice, but its market on who goes through counts only this match. Void that market"
-    : undefined;
+export function lateLegDoubt({ stage, mistakenLeg }: Match, known: Fixture | undefined): string | undefined {
+  const ref =
+    stage === "series" && known?.state === "scheduled" && isOfferedAsTie(known) ? known.ref : mistakenLeg;
+  return (
+    ref && `its sides now meet twice, but "To qualify" of ${ref} was priced for one match. Void that market`
+  );
 }
 
 /** The model prices a single match by itself. It knows no first leg, so a second leg gets quoted odds. */

@@ -70,6 +70,9 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
     }));
     return {
       ...offer,
+      ...(markets.some(({ type }) => type === "winner") && {
+        remarks: [...remarks, ...legRemarks(match, known, rules, `its "To qualify" counts only this match`)],
+      }),
       fixture: onTheWire({ ...terms, markets: asked }),
       detail: marketInWords(main) + (markets.length > 1 ? `, and ${markets.length - 1} more` : ""),
       stakeMax: stakeMaxOf(main.odds, main.margin ?? limitOf(rules)),
@@ -79,14 +82,22 @@ export function offerOf(match: Match, start: Start, pair: Pair, context: OfferCo
   const guessed = isClosed ? undefined : guessedOffer(match, start, known, context);
   if (guessed === undefined)
     return { ...offer, fixture: onTheWire(terms), detail: known ? "" : "no markets" };
-  const doubt = lateLegDoubt(match, known);
   return {
     ...offer,
-    ...(doubt !== undefined && { remarks: [{ code: "second_leg", text: doubt }] }),
+    remarks: legRemarks(match, known, rules, "it gets no market on who goes through"),
     fixture: onTheWire({ ...terms, ...guessed.prices }),
     detail: `${marketInWords(guessed.main)}, ${guessed.words}`,
     stakeMax: stakeMaxOf(guessed.main.odds, limitOf(rules)),
   };
+}
+
+/** @param outcome what follows if nothing says whether the match is a whole tie */
+function legRemarks(match: Match, known: Fixture | undefined, { version }: Rules, outcome: string): Remark[] {
+  if (version < SINCE.stages || (match.sport ?? "football") !== "football") return [];
+  const doubt = lateLegDoubt(match, known);
+  if (doubt !== undefined) return [{ code: "second_leg", text: doubt }];
+  const text = `it may be one of two legs, and ${outcome}. List both legs, or give a single match the stage knockOut`;
+  return match.stage === "cup" && known === undefined ? [{ code: "may_be_leg", text }] : [];
 }
 
 /** All but the prices. A known fixture keeps its ref, its competition and, unless a side is renamed, its spelling. */
@@ -158,9 +169,9 @@ function marksOf(match: Match, { renamedSides, competitionId }: Pair, { origin, 
 /** Another tie changes whom a result pays, so only a new fixture gets one that the source does not name. */
 function shapeOf(match: Match, known: Fixture | undefined) {
   const { stage, group, isNeutral, tie, foundTie } = match;
-  // A later list may have only one of the legs.
+  // A later list may show less of the plan, such as only one of the legs.
   const keepsStage =
-    (stage === "knockOut" && known?.stage === "series") || lateLegDoubt(match, known) !== undefined;
+    (known?.stage === "series" && stage !== "league") || (known?.stage === "knockOut" && stage === "cup");
   return {
     stage: keepsStage ? undefined : stage,
     group: group?.slice(0, LABEL_MAX).toWellFormed(),

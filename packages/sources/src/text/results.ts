@@ -7,7 +7,7 @@ const STATE_WORDS: Readonly<Record<Result["state"] | "open", string>> = {
   halfTime: "halftime ht",
   abandoned: "abandoned abd cancelled canceled canc calledoff noresult matchabandoned",
   postponed: "postponed pst ppd pp",
-  open: "scheduled timed confirmed notstarted incomplete ns upcoming live inplay inprogress 1h 2h",
+  open: "scheduled timed confirmed notstarted incomplete ns upcoming pending live inplay inprogress 1h 2h",
 };
 
 export function readScore(text: string): Score | undefined {

@@ -38,7 +38,7 @@ export function bracketOf(state: BookState, matches: readonly FixtureRecord[]): 
   const meetings = new Map<string, FixtureRecord[]>();
   for (const match of matches.toSorted((one, other) => one.startsAt - other.startsAt || one.id - other.id)) {
     const ids = teamIdsOf(state, match).sort((one, other) => one - other);
-    const key = `${ids.join()} ${match.tie?.ref ?? (match.stage === "series" ? "" : match.id)}`;
+    const key = `${ids.join()} ${match.tie?.ref ?? (match.stage === "knockOut" ? match.id : "")}`;
     if (!ids.includes(0)) append(meetings, key, match);
   }
   // Without a name, a round is told by the number of ties that have led to it.

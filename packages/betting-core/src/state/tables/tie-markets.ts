@@ -1,5 +1,6 @@
 // The markets that follow a tie, whichever of its fixtures they belong to.
 
+import { sportOf } from "../../markets/sport.ts";
 import type { Tie, TiePart } from "../../markets/tie.ts";
 import type { BookState } from "../book-state.ts";
 import type { FixtureRecord } from "./fixtures-table.ts";
@@ -27,4 +28,9 @@ export function partsOfTie(state: BookState, fixture: FixtureRecord, changed: Fi
     const { tie, facts } = stored.id === changed.id ? changed : stored;
     return order === undefined ? [] : [{ leg: tie?.leg, facts, isSwapped: order === "swapped" }];
   });
+}
+
+/** Whether this is one leg of a football tie whose other leg the book cannot find. Its score does not say who qualifies. */
+export function isLoneLeg(fixture: FixtureRecord): boolean {
+  return fixture.stage === "series" && fixture.tie === undefined && sportOf(fixture) === "football";
 }

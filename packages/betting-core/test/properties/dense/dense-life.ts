@@ -67,6 +67,7 @@ function open(stage: Stage): void {
   const money = { openingBankroll: 100_000_000, welcomeBalance: 10_000, refuseUnsafePricing: false };
   must(stage.send("openBook", { actor: "system", ...money, rules, version }));
   if (isClub) stage.send("setRules", { points: {}, reason });
+  if (isClub) stage.send("rateTeams", { sport: "football", ratings: [{ name: "City", points: 1_700 }] });
   stage.send("watchGains", { needsApproval: true, feedAccounts: [] });
   must(stage.send("fundMultiples", { amount: 20_000_000, reason }));
   for (const fixture of fixturesOf(stage)) must(stage.send("putFixture", fixture));

@@ -38,6 +38,7 @@ import { stateOf } from "./state/state-of.ts";
 import { isOver } from "./state/tables/fixtures-table.ts";
 import { copyGame, type GameRecord, STOP } from "./state/tables/game-record.ts";
 import { RUN_LEAVES } from "./state/tables/history-table.ts";
+import { isLoneLeg } from "./state/tables/tie-markets.ts";
 import { betViewUnder, fateOf } from "./state/views/bet-view.ts";
 
 /**
@@ -242,7 +243,8 @@ function checkFixtures(state: BookState): void {
       const { desk, text, status, result } = state.games.get(game) as MarketRecord;
       same(desk.fixture, id, `fixture of game ${text.id}`);
       if (result !== null) continue;
-      const mayWait = fixture.voidsAt !== undefined || fixture.tieMarkets?.includes(game) === true;
+      const mayWait =
+        fixture.voidsAt !== undefined || fixture.tieMarkets?.includes(game) === true || isLoneLeg(fixture);
       invariant(
         !isOver(fixture) || (mayWait && status === "closed"),
         `fixture ${id} is over, but game ${text.id} has no result`,

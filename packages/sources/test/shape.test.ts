@@ -7,7 +7,7 @@ const DAY = 86_400_000;
 const BEGIN = Date.parse("2030-06-01T18:00:00Z");
 const GROUPS = ["Ash,Elm", "Bay,Cove", "Elm,Oak", "Cove,Dune", "Oak,Ash", "Dune,Bay"];
 
-/** Each row is `home,away,round,group,stage,neutral,state`, and is played a day after the one before. */
+/** Each row is `home,away,round,group,stage,neutral,state,league`, and is played a day after the one before. */
 async function shaped(
   rows: readonly string[],
   day = -1,
@@ -15,7 +15,7 @@ async function shaped(
 ): Promise<readonly Match[]> {
   const lines = rows.map((row, at) => `${new Date(BEGIN + at * DAY).toISOString()},${row}`);
   const listing = await readSourceFile(
-    ["start,home,away,round,group,stage,neutral,state", ...lines].join("\n"),
+    ["start,home,away,round,group,stage,neutral,state,league", ...lines].join("\n"),
   );
   return withTies(withShape({ ...listing, origin }, BEGIN + day * DAY), []).matches;
 }
@@ -29,6 +29,11 @@ test("a plan without any labels shows its groups, its final and its neutral grou
   const matches = await shaped([...GROUPS, "Ash,Bay"]);
   expect(matches.map(({ stage, group = stage }) => group).join(" ")).toBe("1 2 1 2 1 2 cup");
   expect(matches.every(({ isNeutral }) => isNeutral)).toBe(true);
+});
+
+test("a group stage shows its groups before any later match is listed", async () => {
+  const matches = await shaped(GROUPS.map((sides) => `${sides},Gruppenphase`));
+  expect(matches.map(({ group }) => group).join(" ")).toBe("1 2 1 2 1 2");
 });
 
 test("groups that play at home and away are not on neutral ground", async () => {
@@ -112,6 +117,7 @@ test.each([
   ["again under another label", [...EARLIER, SEMI, "Elm,Ash,Return", "TBD,TBD,Final"], "cup", "cup"],
   ["before a postponed leg", [SEMI, "Elm,Ash,Semi-final,,,,postponed"], "series", "series"],
   ["twice in play-offs", ["Ash,Elm,Playoffs Matchday 1", "Elm,Ash,Playoffs Matchday 2"], "series", "series"],
+  ["in the first round of a national cup", ["Ash,Elm,1. Runde,,,,,DFB-Pokal"], "cup", "cup"],
   ["in a whole plan", [...EARLIER, SEMI, "TBD,TBD,Final"], "knockOut", "knockOut"],
   ["with the stage knockOut", [`${SEMI},,knockOut`], "knockOut", "knockOut"],
   ["on neutral ground", [`${SEMI},,,yes`], "knockOut", "knockOut"],

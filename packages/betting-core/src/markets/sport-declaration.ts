@@ -41,6 +41,8 @@ export interface SportDeclaration {
   /** Whether a match can end without a winner. */
   readonly draws: "usual" | "rare" | "never";
   readonly score: ScoreDeclaration;
+  /** Whether one digit is a side's whole score in a pick, so that the cursor can move on by itself. */
+  readonly isLowScoring: boolean;
   /** The playing time and the shortest breaks. A race, or a match that a player gives up, can end at once. */
   readonly shortestMinutes: number;
 

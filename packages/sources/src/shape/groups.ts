@@ -1,5 +1,5 @@
 // The groups of a competition: those that it names, or those that its plan shows.
-import { namedGroupOf } from "./labels.ts";
+import { isGroupStage, namedGroupOf } from "./labels.ts";
 import { type Meeting, roundRobinsOf, sidesOf } from "./meeting.ts";
 
 export type Groups = ReadonlyMap<string, readonly Meeting[]>;
@@ -33,7 +33,10 @@ function unnamedGroupsOf(meetings: readonly Meeting[]): Meeting[][] {
   const [sides, rest] = [sidesOf(found.flat()), meetings.slice(found.flat().length)];
   const goingOn = sidesOf(rest);
   const isTournament =
-    rest.length > 0 && rest.length <= sides.size && [...sides].some((side) => !goingOn.has(side));
+    // Some sources list no knock-out match until its sides are known.
+    (rest.length > 0 || meetings.every(({ match }) => isGroupStage(match))) &&
+    rest.length <= sides.size &&
+    [...sides].some((side) => !goingOn.has(side));
   const startOf = (group: readonly Meeting[]): number => Math.min(...group.map(({ at }) => at));
   return isTournament ? found.sort((one, other) => startOf(one) - startOf(other)) : [];
 }

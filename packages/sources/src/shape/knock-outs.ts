@@ -4,6 +4,7 @@ import { namedStageOf, roundKeyOf } from "./labels.ts";
 import { type Meeting, pairsOf, sidesOf } from "./meeting.ts";
 import { slotPatternOf } from "./slots.ts";
 
+const NATIONAL_CUP = /pokal|\bfa cup|copa del rey|coppa italia|coupe de france|beker|taça de portugal/i;
 /** Such rounds may be a league, or ties. */
 const EXTRA_ROUND = /play-?off|qualif|prelim|relegation/i;
 
@@ -13,7 +14,7 @@ export function knockOutsOf(meetings: readonly Meeting[], groups: Groups): Set<M
   const groupsEnd = areWhole([...groups.values()])
     ? meetings.findLast((one) => grouped.has(one))?.at
     : undefined;
-  const isCup = groups.size === 0 && isCupPlan(meetings);
+  const isCup = groups.size === 0 && (isCupPlan(meetings) || isCupSoFar(meetings));
   const legs = legsOf(meetings.filter((one) => !grouped.has(one) && one.match.stageName !== "league"));
   const likely = meetings.filter((meeting) => {
     if (legs.has(meeting)) return true;
@@ -37,6 +38,13 @@ function legsOf(meetings: readonly Meeting[]): Set<Meeting> {
   return new Set(
     rounds.filter((all) => all.length === sidesOf(all).size && all.length === 2 * pairsOf(all)).flat(),
   );
+}
+
+/** A national cup is drawn round by round, and never has as many ties as teams. */
+function isCupSoFar(meetings: readonly Meeting[]): boolean {
+  const isRound = ({ match: { competition = "", round } }: Meeting): boolean =>
+    round !== undefined && NATIONAL_CUP.test(competition);
+  return meetings.every(isRound) && pairsOf(meetings) < sidesOf(meetings).size;
 }
 
 /** A whole cup has one tie less than it has teams, and perhaps a match for third place. Its rounds need no names. */

@@ -7,7 +7,7 @@ const GROUP = /\b(?:group|gruppe|grupo|groupe|gruppo|girone|groep|pool|poule)[ _
 const LEAGUE =
   /match ?day|spieltag|jornada|journée|giornata|group|grup|vorrunde|^league$|(league|liga).?(stage|phase)|regular|final (round|day)|play-?offs?\W+\d+$/i;
 const KNOCK_OUT =
-  /^(series|cup)$|octavos|cuartos|ottavi|quarti|oitavas|quartas|huitième|(third|3rd).place|platz 3|tercer puesto|wild.?card|k\.?-?o\.?-(runde|phase)/i;
+  /^(series|cup|division(al)?|conference|eliminator)$|super ?bowl|octavos|cuartos|ottavi|quarti|oitavas|quartas|huitième|(third|3rd).place|platz 3|tercer puesto|wild.?card|k\.?-?o\.?-(runde|phase)/i;
 const FINAL = /(^|[,:] )(grand? )?(finale?|endspiel)$/i;
 const LEGS = [
   /\b((1st|first) leg|leg 1|hinspiele?|ida|andata|aller)\b/i,
@@ -31,6 +31,10 @@ export function namedGroupOf(match: Match): string | undefined {
   if (!/[\p{L}\p{N}]/u.test(group)) return GROUP.exec(`${stageName} | ${round}`)?.[1];
   const [whole, name] = GROUP.exec(group) ?? [];
   return whole === group ? name : group;
+}
+
+export function isGroupStage({ stageName, round }: Match): boolean {
+  return /group|grup|vorrunde/i.test(`${stageName} ${round}`);
 }
 
 export function isFinal({ round, stageName, group }: Match): boolean {

@@ -277,7 +277,7 @@ function rowOf(step: Step, item: ImportItem | undefined): PreviewRow {
   const { warnings = [], duplicateOf } = item;
   const remarks = warnings.map((code): Remark => {
     if (code === "duplicate")
-      return { code, text: `the book has these sides on that day already, as ${duplicateOf}` };
+      return { code, text: `the book has these sides within a day of this start already, as ${duplicateOf}` };
     if (code === "names_differ")
       return { code, text: `it has bets, so it keeps its names${known ? `: ${known.name}` : ""}` };
     return { code, text: WARNINGS[code] ?? code };

@@ -1,12 +1,10 @@
+import { SPORT } from "@quorumbook/betting-core/internal";
 import type { RoundMatch } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { changedPick } from "../../club/picks.ts";
 import { sportOf } from "../../matches/play.ts";
 import { words } from "../../strings/round.ts";
 import { save } from "./outbox.ts";
-
-/** In these sports one digit is a whole score, so the cursor moves on by itself. */
-const LOW_SCORING = new Set(["football", "iceHockey", "tennis", "volleyball", "esports"]);
 
 /** A score is saved as soon as it has both numbers. Emptying both takes the pick back. */
 export function ScoreFields({ match }: { match: RoundMatch }) {
@@ -21,7 +19,7 @@ export function ScoreFields({ match }: { match: RoundMatch }) {
     setHalf(isHalf ? [home, away] : null);
     if (!isHalf)
       save(fixture, { pick: changedPick(match, home ? { score: [Number(home), Number(away)] } : {}) });
-    if (digits !== "" && LOW_SCORING.has(sportOf(fixture))) focusNext(field);
+    if (digits !== "" && SPORT[sportOf(fixture)].isLowScoring) focusNext(field);
   };
   return (
     <div

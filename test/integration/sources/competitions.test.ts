@@ -28,7 +28,12 @@ async function desk() {
   const oddsOf = async (q: string) => (await book.fixture({ q })).games[0]!.outcomes.map(({ odds }) => odds!);
   const winnerOf = async (q: string) =>
     (await book.fixture({ q })).games.find(({ type }) => type === "winner");
-  return { ...book, run, send, oddsOf, winnerOf };
+  const fixtureOf = async (id: number) => {
+    const answer = await book.commands.fixture(id);
+    if (!answer.ok) throw new Error(`no fixture ${id}`);
+    return answer.value;
+  };
+  return { ...book, fixtureOf, run, send, oddsOf, winnerOf };
 }
 
 test("a feed opens and settles who goes through, after two legs and in a final", async () => {
@@ -86,12 +91,12 @@ test("a feed opens and settles who goes through, after two legs and in a final",
 test("a match that is listed alone decides who goes through only if its sheet says so, and until a second leg appears", async () => {
   await using book = await desk();
   const [header, first] = ["league,round,start,home,away,stage", `Cup,Semi-final,${day(1)},East,West`];
-  const firstLeg = async () => (await book.commands.fixture(1)).games.find(({ type }) => type === "winner");
+  const firstLeg = async () => (await book.fixtureOf(1)).games.find(({ type }) => type === "winner");
   expect(await book.send("import", [header, first])).toContain("it may be one of two legs");
   expect(await firstLeg()).toBeUndefined();
   await book.send("import", [header, `${first},knockOut`]);
   await book.send("import", [header, first]);
-  expect((await book.commands.fixture(1)).stage).toBe("knockOut");
+  expect((await book.fixtureOf(1)).stage).toBe("knockOut");
 
   const second = `Cup,Semi-final,${day(8)},West,East`;
   expect(await book.send("import", [header, second])).toContain("Void that market");
@@ -111,7 +116,7 @@ test("a sheet's winner of the second leg does not decide a level tie", async () 
   await book.send("import", [header, second]);
   book.advance(2 * DAY);
   await book.send("scores", [header, `${second},1-0,West`]);
-  const { ref, lacking } = await book.commands.fixture(2);
+  const { ref, lacking } = await book.fixtureOf(2);
   expect(lacking).toMatchObject([{ lacks: "winner" }]);
   await book.run(["score", ref, "1-0", "--winner", "away", "--yes"]);
   expect((await book.winnerOf("West"))?.grades).toEqual(["lost", "won"]);

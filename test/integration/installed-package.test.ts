@@ -37,11 +37,14 @@ const FIRST_BOT = "docs/start/first-bot.md";
 
 let folder: string;
 let tarball: string;
+/** The folder in which the tarball is installed. No test changes it. */
+let original: string;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorumbook-installed-"));
   await run("npm", ["pack", "--loglevel=error", "--pack-destination", folder], { cwd: projectRoot });
   tarball = join(folder, "quorumbook-0.4.0.tgz");
+  original = await install(tarball);
 }, INSTALL_MS);
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -52,8 +55,16 @@ async function install(source: string): Promise<string> {
   return home;
 }
 
+/** A folder with the installed tarball. Linking its files takes far less time than another installation. */
+async function newHome(): Promise<string> {
+  const home = await mkdtemp(join(folder, "home-"));
+  await run("cp", ["-al", join(original, "node_modules"), home]);
+  for (const name of ["package.json", "package-lock.json"]) await cp(join(original, name), join(home, name));
+  return home;
+}
+
 test("is one small package, with no native module but argon2's", async () => {
-  const home = await install(tarball);
+  const home = await newHome();
   const installed = await readdir(join(home, "node_modules"));
   expect(installed.filter((name) => !name.startsWith("."))).toEqual(["quorumbook"]);
   const files = await readdir(join(home, "node_modules"), { recursive: true, withFileTypes: true });
@@ -90,17 +101,17 @@ test("is one small package, with no native module but argon2's", async () => {
 }, 600_000);
 
 test("has the manual with its pictures, and no link to a file or a heading that it lacks", async () => {
-  const own = join(await install(tarball), "node_modules/quorumbook");
+  const own = join(await newHome(), "node_modules/quorumbook");
   expect(await readdir(join(own, "docs"))).toEqual(await readdir(join(projectRoot, "docs")));
   expect(deadLinksIn(own)).toEqual([]);
 }, 600_000);
 
 describe.each([
-  ["a tarball", () => tarball],
-  ["a git address", () => `git+file://${projectRoot}`],
-])("installed from %s", (_name, source) => {
+  ["a tarball", newHome],
+  ["a git address", () => install(`git+file://${projectRoot}`)],
+])("installed from %s", (_name, installed) => {
   test("keeps a bettor's bet over a SIGTERM to npx and a new start", async () => {
-    const home = await install(source());
+    const home = await installed();
     const system = { home, port: await freeEntryPort() };
     const url = `http://127.0.0.1:${system.port}`;
     const admin = new QuorumbookClient({ url });
@@ -133,7 +144,7 @@ describe.each([
 });
 
 test("runs the examples of the manual, and imports fixtures by its command", async () => {
-  const home = await install(tarball);
+  const home = await newHome();
   const port = await freeEntryPort();
   const system = await start({ home, port });
   const options = asAdmin(home, port);
@@ -178,7 +189,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
 }, 600_000);
 
 test("the manual's first bot outlives the leader, and its second run places nothing", async () => {
-  const home = await install(tarball);
+  const home = await newHome();
   const port = await freeEntryPort();
   const system = await start({ home, port });
   try {
@@ -263,7 +274,7 @@ async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Pro
 }
 
 test("follows the recovery page: a burnt system comes back from its continuous backup", async () => {
-  const home = await install(tarball);
+  const home = await newHome();
   await followRecovery(home, { ...env, PATH: join(home, "node_modules/.bin") + delimiter + PATH });
 }, 600_000);
 
@@ -276,7 +287,7 @@ async function start({ home, port }: { home: string; port: number }): Promise<Pr
 }
 
 test("its types compile in a strict project, and reject misuse", async () => {
-  const home = await install(tarball);
+  const home = await newHome();
   const options = { strict: true, skipLibCheck: false, noEmit: true, module: "nodenext", target: "es2024" };
   const typeRoots = [join(projectRoot, "node_modules/@types")];
   const config = {

@@ -23,7 +23,7 @@ const PATH = (process.env["PATH"] ?? "")
 const env = {
   PATH,
   HOME: process.env["HOME"] ?? tmpdir(),
-  NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
+  NODE_COMPILE_CACHE: join(projectRoot, "node_modules/.cache/compiled"),
   // If the installed Node is too old, the downloaded one is cached for the next run.
   XDG_CACHE_HOME: join(projectRoot, "node_modules/.cache/installed"),
 };

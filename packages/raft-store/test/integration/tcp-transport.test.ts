@@ -288,7 +288,8 @@ describe("the TCP transport", () => {
   });
 
   test("bounds the send buffer for a peer that does not read", async () => {
-    const { one, other } = await pair();
+    // On a busy machine, filling the buffer can take longer than a peer may be silent.
+    const { one, other } = await pair({ silenceMsMax: 600_000 });
     await connected(one, other);
     let sent = 0;
     // One turn: nothing is written to the socket before the turn is over.

@@ -2,7 +2,13 @@
 import { isIP } from "node:net";
 import { minuteOf } from "@quorumbook/server-kit";
 import { seal } from "../held/seal.ts";
-import type { ChangeRefusal, ClusterMember, MemberChange, OwnNode } from "../supervisor/own-node.ts";
+import type {
+  ChangeRefusal,
+  ClusterMember,
+  MemberChange,
+  Membership,
+  OwnNode,
+} from "../supervisor/own-node.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { until } from "../lib/until.ts";
 import { addressIn } from "./addresses.ts";
@@ -45,9 +51,11 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
   if (memberKey !== undefined && !(await seal({}, [memberKey]).catch(() => false)))
     throw new CommandError("the new machine's key is malformed");
 
-  const seen = await until(() => node.members(), admitter.patienceMs);
+  const seen = await until(() => membersSeenBy(node), admitter.patienceMs);
   if (seen === undefined)
-    throw new CommandError("this member's node does not answer. Ask another member for a token");
+    throw new CommandError(
+      "this member's node does not answer, has not caught up, or was removed. Ask another member for a token",
+    );
   if (seen.members.some((member) => member.nodeId === nodeId)) throw new CommandError(USED);
   const old = request.replaces === undefined ? undefined : named(seen.members, request.replaces);
   if (old !== undefined) await requireDead(admitter, old);
@@ -77,6 +85,12 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
     replaces: old?.nodeId,
     accountsAt: takesAccounts ? nodeId : secrets.accountsAt,
   };
+}
+
+/** A node that has just joined lists no members, or those of long ago. The new machine could not start with that list. */
+async function membersSeenBy(node: Admitter["node"]): Promise<Membership | undefined> {
+  const seen = await node.members();
+  return seen?.members.some(({ nodeId }) => nodeId === seen.nodeId) === true ? seen : undefined;
 }
 
 function named(members: readonly ClusterMember[], name: string): ClusterMember {

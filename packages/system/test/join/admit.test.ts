@@ -128,6 +128,14 @@ describe("a token", () => {
     await expect(ask(token)).resolves.toBeDefined();
   });
 
+  it("waits for a member that has not yet read its own join", async () => {
+    const [token, all] = [issue(), members];
+    for (members of [[], [member(2)]]) await expect(ask(token)).rejects.toThrow("has not caught up");
+    const granted = ask(token, { patienceMs: 10_000 });
+    members = all;
+    expect(Object.keys((await granted).peers)).toEqual(["node1", "node2", "node3"]);
+  });
+
   it("works if the log's first answer is lost", async () => {
     nextAnswers = [{ refusal: { code: "outcome_unknown", detail: "" }, takesEffect: true }];
     await expect(ask(issue(), { patienceMs: 10_000 })).resolves.toBeDefined();

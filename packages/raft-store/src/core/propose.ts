@@ -56,6 +56,8 @@ function batchesOf(proposals: readonly Proposal[]): Proposal[][] {
  */
 export function handleForward(state: RaftState, from: NodeId, message: Forward, now: UnixMillis): void {
   if (state.role !== "leader" || message.term !== state.currentTerm) return;
+  // A removed node keeps its connection, and may not have learned of its removal.
+  if (!state.progress.has(from)) return;
   const { session, settledBelow, proposals } = message;
   const { refused, reason } = appendProposals(state, session, settledBelow, proposals, now);
   const seen = state.sessions.get(session);

@@ -39,6 +39,19 @@ test("no change before the leader has committed in its own term, nor two at once
   });
 });
 
+test("the leader drops the commands of a removed node that has not learned of its removal", () => {
+  const group = new CoreGroup();
+  group.elect("a");
+  group.isolate("c");
+  change(group, "a", { type: "remove", nodeId: nodeId("c") });
+  group.settle();
+  group.heal();
+  for (const id of ["b", "c"])
+    expect(group.propose(id, 1, `from ${id}`).proposals).toMatchObject([{ outcome: "sent" }]);
+  group.settle();
+  expect(group.commands("a")).toEqual(["from b"]);
+});
+
 test("a configuration whose entry is truncated is undone (§6)", () => {
   const group = new CoreGroup();
   group.elect("a");

@@ -19,6 +19,7 @@ function administration(leader: NodeId | null) {
     knows: leader,
     leader: () => host.knows,
     leads: () => host.knows === A,
+    lists: (node: NodeId) => node === A || node === B,
     wallNow: () => unixMillis(1),
     step: (input: Input) => void inputs.push(input),
     send: (to: NodeId, message: Administer | AdministerReply) => {
@@ -70,6 +71,15 @@ test("a follower forwards a request to the leader once, and again only if it did
   expect(sent).toHaveLength(2);
   it.onReply({ ...reply, outcome: "done", index: logIndex(9) });
   expect(await asked).toBe(9);
+});
+
+test("the leader takes a request from a member, but not from a node that was removed", () => {
+  const { it, inputs, sent } = administration(A);
+  const request = { type: "Administer", session: 1, request: 2, operation: promote } as const;
+  it.onRequest(nodeId("removed"), request);
+  expect([inputs, sent]).toMatchObject([[], [{ to: "removed", message: { outcome: "not-leader" } }]]);
+  it.onRequest(B, request);
+  expect(inputs).toMatchObject([{ type: "changeMembership" }]);
 });
 
 test("a non-leader replies not-leader", () => {

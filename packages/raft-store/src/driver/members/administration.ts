@@ -17,6 +17,8 @@ export interface AdministrationHost {
   readonly session: number;
   leader(): NodeId | null;
   leads(): boolean;
+  /** Whether the latest configuration has this node. */
+  lists(node: NodeId): boolean;
   wallNow(): UnixMillis;
   step(input: Input): void;
   /** False if there is no connection to `to`: nothing was sent. */
@@ -115,9 +117,12 @@ export class Administration {
   }
 
   onRequest(from: NodeId, { session, request, operation }: Administer): void {
-    this.#executeAsLeader(operation, (outcome, index = logIndex(0)) => {
+    const answer: Answer = (outcome, index = logIndex(0)) => {
       this.#host.send(from, { type: "AdministerReply", session, request, outcome, index });
-    });
+    };
+    // A removed node keeps its connection, and must not add itself again or remove the others.
+    if (this.#host.lists(from)) this.#executeAsLeader(operation, answer);
+    else answer("not-leader");
   }
 
   onReply({ session, request, outcome, index }: AdministerReply): void {

@@ -12,6 +12,8 @@ export const RULES = [
   "packages/betting-core/src/state/tables/pick-times.ts",
   "packages/betting-core/src/state/tables/picks-tables.ts",
   "packages/betting-core/src/disguise/hide-picks.ts",
+  "packages/node-server/src/backup/succession/off-site-key.ts",
+  "packages/node-server/src/backup/succession/own-mark.ts",
   "packages/node-server/src/features/approvals",
   "packages/node-server/src/features/club/rounds.ts",
   "packages/node-server/src/features/guards",
@@ -32,10 +34,13 @@ export const RULES = [
   "packages/sources/src/formats/openligadb-goals.ts",
   "packages/sources/src/pairing",
   "packages/sources/src/shape",
+  "packages/system/src/held/cluster-values.ts",
+  "packages/system/src/held/seal.ts",
   "packages/system/src/join/admit.ts",
   "packages/system/src/join/issued-tokens.ts",
   "packages/system/src/join/shared-settings.ts",
   "packages/system/src/join/token.ts",
+  "packages/system/src/settings/secret-parts.ts",
 ];
 
 /** Returns the source files at a path of the project, or in the book's feature of that name. */

@@ -39,6 +39,7 @@ export async function liveDensely(stage: Stage): Promise<void> {
       if (step === raiseAt) raise(stage);
       followRisk(stage, step);
       followGains(stage);
+      followCluster(stage, step);
       if (step === restartAt) await stage.restart();
       stage.wait(stage.dice.pick([0, 1, 1, MINUTE]));
       stage.dice.weighted(MOVES)(stage);
@@ -108,6 +109,14 @@ function followGains(stage: Stage): void {
   }
   for (const { wins, waits } of stage.book.gains.unapproved().customers.flatMap(({ gains }) => gains))
     if (waits && wins > 0) stage.met.add("a win that waits");
+}
+
+/** Guards and records touch no bet, so they take no turn from the moves. */
+function followCluster(stage: Stage, step: number): void {
+  if (step % 30 !== 0) return;
+  stage.send("setGuards", { saleGainMax: step, mayWeaken: stage.seed % 2 === 0, reason });
+  const ifIndex = stage.book.clusterRecords()[0]?.index ?? 0;
+  stage.send("putRecord", { actor: "system", cluster: "ours", name: "values", ifIndex, text: String(step) });
 }
 
 function notePendingMoney(stage: Stage, userId: UserId): void {

@@ -26,6 +26,8 @@ const MUST_HAPPEN = [
 ];
 const MUST_HAPPEN_FROM_5 = [
   "a raise",
+  "setGuards",
+  "putRecord",
   "a late pick",
   "setJoker",
   "pending money",

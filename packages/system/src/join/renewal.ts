@@ -12,7 +12,7 @@ export interface Certificates {
 export type OnRenewal = (listener: (renewed: Certificates) => void) => void;
 
 /** Raft keeps its old connections just as long. */
-const GRACE_MS = 4_000;
+export const GRACE_MS = 4_000;
 
 /** Ends the connections that are open now, once their present requests have had time to finish. */
 export function endAfterGrace(sockets: ReadonlySet<Socket>): void {

@@ -43,8 +43,10 @@ function stolenIn({ self, members, values }: View, name: string): Holder {
     const list = known.map(
       ({ id, address }, at) => `${id} at ${address}${at < members.length ? "" : " (removed)"}`,
     );
+    const fault =
+      only === undefined ? `no machine is called "${name}"` : `several machines have had the address ${name}`;
     throw new CommandError(
-      `--stolen must name one machine, not "${name}". Nothing was changed. The machines are ${list.join(", ")}`,
+      `${fault}. Nothing was changed. Give --stolen one of these ids:\n  ${list.join("\n  ")}`,
     );
   }
   if (only.id === self) throw new CommandError(`${name} is this machine. Run the command on another member`);

@@ -1,9 +1,11 @@
 // `quorumbook rotate-secrets`: replaces every secret that the book has made.
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { listAccess, readStoreConfig } from "@quorumbook/auth-server";
 import { minuteOf, recordIn } from "@quorumbook/server-kit";
 import { ClusterValues, type View } from "../held/cluster-values.ts";
 import { readMachine } from "../join/machine.ts";
+import { GRACE_MS } from "../join/renewal.ts";
 import { ControlClient } from "../control/control-client.ts";
 import { isTrialFolder } from "../data-folder/data-folder.ts";
 import { readDataDir } from "../config/settings.ts";
@@ -30,6 +32,11 @@ Without an option, nobody is logged out. A machine that is down gets the new sec
 If the command is interrupted, run it again.
 `;
 
+/** An idle book must be silent for two minutes before it counts as dead. */
+const TAKEOVER_MS = 180_000;
+/** A planted name must not move the cursor, and hide its own line. */
+const CONTROL_CHARACTERS = /[^\P{C}\n]/gu;
+
 /** @returns the exit code */
 export async function rotateCommand(
   argv: readonly string[],
@@ -52,14 +59,21 @@ export async function rotateCommand(
     );
   const cluster = ClusterValues.at(dataDir);
   if (stolen !== undefined) await removeStolen(cluster, stolen, say);
+  await untilTakenOver(cluster, say);
   const logsOut = options.has("log-out") ? "all" : stolen === undefined ? undefined : "staff";
   const running = await ControlClient.find(dataDir)?.ownSettings();
   const revision = await rotate(cluster, { receiptKeyPath: running?.["QUORUMBOOK_RECEIPT_KEY"], logsOut });
   say("The new secrets are in the log, sealed to each member.");
   for (const id of await cluster.untilTaken(revision, say))
     say(`${id} is down, and takes them when it returns`);
-  const hasAccountsFollowed = await untilAccountsFollow(cluster);
-  for (const line of passwordsToChange(await cluster.require())) say(line);
+  // Until its old connections have ended, a thief could still add to what the lists below show.
+  const [hasAccountsFollowed] = await Promise.all([
+    untilAccountsFollow(cluster),
+    sleep(stolen === undefined ? 0 : GRACE_MS),
+  ]);
+  const view = await cluster.require();
+  if (stolen !== undefined) say(machinesToReview(view));
+  for (const line of passwordsToChange(view)) say(line);
   if (!hasAccountsFollowed)
     throw new CommandError(
       "the old signing keys and sessions still work, because the accounts are out of reach. They follow once they are back",
@@ -79,6 +93,14 @@ export async function rotateCommand(
   return exitCodes.ok;
 }
 
+/** A book that was just recovered still needs its present key. If the time runs out, `rotate` says why. */
+async function untilTakenOver(cluster: ClusterValues, say: (line: string) => void): Promise<void> {
+  const isOver = async (): Promise<boolean> => (await cluster.require()).isTakingOver !== true;
+  if (await isOver()) return;
+  say("waiting until this book has taken over the address of its backup, which can take two minutes");
+  await until(isOver, TAKEOVER_MS, cluster.pace.lookMs);
+}
+
 async function untilAccountsFollow(cluster: ClusterValues): Promise<boolean> {
   const generation = secretsIn((await cluster.require()).values)?.accounts.generation ?? 0;
   const haveFollowed = async (): Promise<boolean> => {
@@ -87,6 +109,16 @@ async function untilAccountsFollow(cluster: ClusterValues): Promise<boolean> {
     return reached.length > 0 && reached.every((one) => Number(one) >= generation);
   };
   return (await until(haveFollowed, cluster.pace.patienceMs, cluster.pace.lookMs)) === true;
+}
+
+/** Any member can let a machine join, so the stolen one may have done that. */
+function machinesToReview({ members }: View): string {
+  return [
+    "\nThese machines get the new secrets. If one of them is not yours, run this command for it too, before you change a password:",
+    ...members.map(({ id, address }) => `  ${id} at ${address}`),
+  ]
+    .join("\n")
+    .replaceAll(CONTROL_CHARACTERS, "?");
 }
 
 function passwordsToChange({ records, members }: View): string[] {
@@ -125,6 +157,5 @@ async function accessToReview(env: NodeJS.ProcessEnv): Promise<string> {
       ? "There are no program keys."
       : table([["key", "name", "scope", "account", "created"], ...keyRows]),
   ];
-  // A planted name must not move the cursor, and hide its own line.
-  return text.join("\n\n").replaceAll(/[^\P{C}\n]/gu, "?");
+  return text.join("\n\n").replaceAll(CONTROL_CHARACTERS, "?");
 }

@@ -41,7 +41,7 @@ async function attempt(what: string, work: Promise<unknown>): Promise<void> {
   const failure = await Promise.race([
     work.then(
       () => undefined,
-      ({ message, code }: NodeJS.ErrnoException) => message || String(code),
+      ({ message, code }: NodeJS.ErrnoException) => message.trim() || String(code),
     ),
     sleep(ANSWER_MS, `there is no answer within ${ANSWER_MS / 1000} s`, { ref: false }),
   ]);

@@ -1,18 +1,18 @@
 // A book replaces its secrets alone, grows to four machines, and loses one. Each try with that machine's files is made
 // before its removal too, where it must succeed.
-import { hash, sign } from "node:crypto";
+import { hash, randomUUID, sign } from "node:crypto";
 import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect, createServer, type TLSSocket } from "node:tls";
 import { checkpointBody, type Receipt, signedCheckpoint } from "@quorumbook/betting-core";
 import { type Answer, QuorumbookClient } from "@quorumbook/client";
-import { receiptKeyOf } from "@quorumbook/node-server/operations";
-import { freePort, newFolder, waitFor } from "@quorumbook/test-support";
+import { BookNotes, endBook, newMark, placeOf, receiptKeyOf } from "@quorumbook/node-server/operations";
+import { freePort, newFolder, Program, waitFor } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, describe, expect, it } from "vitest";
 import { ClusterValues } from "../../src/held/cluster-values.ts";
-import { readHeld } from "../../src/held/held-files.ts";
+import { readHeld, readMemberKey } from "../../src/held/held-files.ts";
 import { certify } from "../../src/join/certificates.ts";
 import { readKeyPair, readMachine } from "../../src/join/machine.ts";
 import { ACCOUNTS_PROTOCOL, lineOf, VALUES_PROTOCOL } from "../../src/join/messages.ts";
@@ -39,8 +39,9 @@ function valueOf<Value>(answer: Answer<Value>): Value {
 const idOf = (system: System) => readMachine(system.dataDir)?.nodeId ?? "";
 const keyAt = async ({ origin }: System) =>
   ((await httpJson(`${origin}/api/receipt-key`)).json as { key: string }).key;
-const membersBy = (dataDir: string) =>
-  new OwnNode(portsFrom(first.port).nodeHttp(1), readMarker(dataDir)?.clusterSecret ?? "").members();
+const nodeOf = ({ port }: System, dataDir: string) =>
+  new OwnNode(portsFrom(port).nodeHttp(1), readMarker(dataDir)?.clusterSecret ?? "");
+const membersBy = (dataDir: string) => nodeOf(first, dataDir).members();
 const expectVoters = (count: number) =>
   expect
     .poll(
@@ -62,8 +63,15 @@ async function enter(how: "login" | "register", username: string) {
   });
   const authorization = `Bearer ${(json as { accessToken: string }).accessToken}`;
   const cookie = (headers["set-cookie"] as string[]).map((line) => line.split(";")[0]).join("; ");
+  const get = (path: string) => httpJson(`${first.origin}/api/${path}`, { headers: { authorization } });
   return {
-    read: async () => (await httpJson(`${first.origin}/api/balance`, { headers: { authorization } })).status,
+    get,
+    read: async (path = "balance") => (await get(path)).status,
+    bet: async () => {
+      const body = { gameId: 1, outcome: "opt2", stake: 100, odds: 1.01, accept: "any" };
+      const headers = { authorization, "idempotency-key": randomUUID() };
+      return (await httpJson(`${first.origin}/api/bets`, { method: "POST", body, headers })).status;
+    },
     refresh: async () =>
       (await httpJson(`${first.origin}/api/auth/refresh`, { method: "POST", body: {}, headers: { cookie } }))
         .status,
@@ -106,6 +114,8 @@ describe("a cluster of four machines", () => {
   let down: System;
   let stolen: System;
   let stolenKey: string;
+  let notes: BookNotes;
+  const lootedReceiptKey = () => receiptKeyOf(readFileSync(join(loot, "receipts.key"), "utf8"));
 
   /** Calls the first machine with a certificate that the stolen authority has made for the member that is down. */
   async function callAsDownMember(port: "raft" | "accounts"): Promise<TLSSocket | undefined> {
@@ -130,11 +140,7 @@ describe("a cluster of four machines", () => {
   function inventedReceipt(): Receipt {
     const root = hash("sha256", Buffer.concat([Buffer.of(0), Buffer.from(receipt.leaf, "base64")]), "buffer");
     const body = checkpointBody({ origin: stolenKey.split("+")[0] ?? "", size: 1, root });
-    const signature = sign(
-      null,
-      Buffer.from(body),
-      receiptKeyOf(readFileSync(join(loot, "receipts.key"), "utf8")),
-    );
+    const signature = sign(null, Buffer.from(body), lootedReceiptKey());
     return { ...receipt, leafIndex: 0, path: [], checkpoint: signedCheckpoint(body, stolenKey, signature) };
   }
 
@@ -192,17 +198,47 @@ describe("a cluster of four machines", () => {
     });
   });
 
-  it("makes the files of a stolen machine worthless, while it runs and another member is down", async () => {
+  it("goes on taking bets after it has read a mark that has every key of a member", async () => {
     for (const name of ["machine", "held", "quorumbook.json", "receipts.key"])
       cpSync(join(stolen.dataDir, name), join(loot, name), { recursive: true });
+    notes = (await BookNotes.allIn(placeOf(backup, {}, "the backup")))[0] ?? expect.fail("no book");
+    const memberKey = readMemberKey(loot) ?? expect.fail("no key");
+    await endBook({ notes, key: lootedReceiptKey() }, await newMark(notes, Date.now(), [memberKey]));
+    const staff = await enter("login", "chief");
+    // An idle book looks at its store only once a minute.
+    await expect.poll(() => staff.bet()).toBe(201);
+    await expect.poll(async () => (await staff.get("cluster/check")).text).toContain("lift-mark");
+    await expect.poll(() => staff.bet()).toBe(201);
+  });
+
+  it("makes the files of a stolen machine worthless, while it runs and another member is down", async () => {
     stolenKey = await keyAt(stolen);
     await down.stop();
     const token = await first.command(["join-token"]);
     const [staff, customer] = [await enter("login", "chief"), await enter("register", "ann")];
     expect(await whatTheFilesOpen()).toEqual(["raft", "accounts", "members", "values", "receipts"]);
     const open = (await callAsDownMember("accounts")) ?? expect.fail("no connection");
+    const thief = nodeOf(stolen, loot);
+    await expect.poll(() => thief.call("/records")).toHaveProperty("json");
+    await expect.poll(() => staff.read("cluster/backup")).toBe(200);
 
-    const said = await first.command(["rotate-secrets", "--stolen", idOf(stolen)]);
+    const rotation = new Program([...first.quorumbook, "rotate-secrets", "--stolen", idOf(stolen)], {
+      cwd: first.folder,
+      env: first.env,
+    });
+    await rotation.says("is no longer a member");
+    // Its node still has its connections to the others.
+    const [read] = await Promise.all([
+      thief.call("/records"),
+      thief.change({ type: "add-learner", nodeId: "planted", address: `127.0.0.1:${await freePort()}` }),
+    ]);
+    expect(read).not.toHaveProperty("json");
+    await rotation.says(`${idOf(first)} has taken the change`);
+    expect(await callAsDownMember("accounts")).toBeUndefined();
+
+    expect([await rotation.ended, rotation.err]).toEqual([0, ""]);
+    const said = rotation.out;
+    expect(said.match(/\S+(?= at 127)/g)?.toSorted()).toEqual([first, second, down].map(idOf).toSorted());
     expect(said).toMatch(/^chief +admin/m);
     expect(said).not.toMatch(/^ann /m);
     expect(await whatTheFilesOpen()).toEqual([]);
@@ -212,6 +248,9 @@ describe("a cluster of four machines", () => {
       return open.destroyed;
     });
     await expect.poll(() => staff.read()).toBe(401);
+    expect(await staff.read("cluster/backup")).toBe(401);
+    const opened = await first.run(["verify", backup, "--key", join(loot, "held/member.key")]);
+    expect(opened.err).toContain("is not encrypted to the key");
     expect([await staff.refresh(), await customer.refresh()]).toEqual([401, 200]);
     expect((await (await newSystem()).run(["join"], { input: token })).err).toContain("print a new token");
     expect((await verify(receipt)).out).toContain("Valid");
@@ -223,6 +262,18 @@ describe("a cluster of four machines", () => {
     await down.start();
     await expectVoters(3);
     await expect.poll(() => keyAt(down)).toBe(await keyAt(second));
+  });
+
+  it("lets the off-site key lift the thief's mark", async () => {
+    const staff = await enter("login", "chief");
+    const findings = async () =>
+      ((await staff.get("cluster/check")).json as { findings: object[] }).findings
+        .map((one) => JSON.stringify(one))
+        .join();
+    await first.command(["lift-mark", backup, "--book", notes.id, "--key", join(first.folder, "backup.key")]);
+    await expect.poll(async () => (await staff.bet()) < 500).toBe(true);
+    await expect.poll(findings).not.toContain("lift-mark");
+    expect(first.program.output).not.toContain("MaxListenersExceededWarning");
   });
 
   it("is restored with its bets from before the rotations, and its present key", async () => {

@@ -207,7 +207,9 @@ describe("a cluster of four machines", () => {
     const staff = await enter("login", "chief");
     // An idle book looks at its store only once a minute.
     await expect.poll(() => staff.bet()).toBe(201);
-    await expect.poll(async () => (await staff.get("cluster/check")).text).toContain("lift-mark");
+    await expect
+      .poll(async () => (await staff.get("cluster/check")).text)
+      .toContain("somebody has this book's keys");
     await expect.poll(() => staff.bet()).toBe(201);
   });
 

@@ -9,7 +9,7 @@ import { eventually } from "../deployments/checks.ts";
 import { runProgram } from "../system/run-program.ts";
 import { expectAlerts } from "./alerts.ts";
 import { betOn } from "./crowd.ts";
-import { HUB, NAME } from "./network.ts";
+import { HUB, NAME, type Network } from "./network.ts";
 import type { Visitor } from "./visitor.ts";
 
 const RECOVERY_MS_MAX = 5_000;
@@ -19,6 +19,7 @@ const BALANCER = `${HUB}:9081`;
 
 interface Ward {
   readonly folder: string;
+  readonly network: Network;
   readonly hosts: readonly string[];
   readonly admin: Visitor;
   readonly customer: Visitor;
@@ -28,7 +29,7 @@ interface Ward {
 }
 
 export async function trySickMachines(ward: Ward): Promise<void> {
-  const { folder, hosts } = ward;
+  const { folder, hosts, network } = ward;
   for (const [at, host] of hosts.entries()) {
     const leader = hosts[(at + 1) % hosts.length] ?? "";
     const { nodeId } = await ward.admin.json<{ nodeId: string }>(leader, "/api/cluster");
@@ -40,11 +41,11 @@ export async function trySickMachines(ward: Ward): Promise<void> {
     await lead();
     await whileCut(host, [leader], () => expectService(ward, host, "its way to the leader"));
     await expectRecovery(ward);
-    await tellSupervisor(folder, host, "kill");
+    await network.runOn(host, "quorumbook cluster kill node1");
     await expectService(ward, host, "its node");
     await lead();
     await eventually("an alert", () => expectAlerts(folder, leader, ["QuorumbookMemberSilent"]));
-    await tellSupervisor(folder, host, "restart");
+    await network.runOn(host, "quorumbook cluster restart node1");
     await expectRecovery(ward);
   }
   await tryBalancer(ward);
@@ -61,10 +62,6 @@ async function whileCut(host: string, from: readonly string[], work: () => Promi
   await on(host, "iptables", ...`-A OUTPUT -p tcp -d ${from.join(",")} ! --sport 443 -j DROP`.split(" "));
   await work();
   await on(host, "iptables", "-F");
-}
-
-async function tellSupervisor(folder: string, host: string, action: string): Promise<void> {
-  await runProgram(join(folder, "bin/ssh"), host, join(folder, "bin/quorumbook"), "cluster", action, "node1");
 }
 
 async function timed({ isPatient, say }: Ward, what: string, work: Promise<unknown>): Promise<void> {

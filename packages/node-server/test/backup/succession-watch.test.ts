@@ -246,6 +246,11 @@ test("a backup key signs, whichever sign its point has", async () => {
   }
 });
 
+test("a mistyped backup key proves nothing", () => {
+  const mistyped = offSite.publicKey.slice(0, -1) + (offSite.publicKey.endsWith("q") ? "p" : "q");
+  expect(isSignedOffSite(mistyped, "this", signOffSite(offSite, "this"))).toBe(false);
+});
+
 describe("a book with an off-site key", () => {
   const guarded = { publicKeys: [offSite.publicKey] };
   const stateOf = async ({ standing, look }: ReturnType<typeof node>) => {

@@ -1,10 +1,10 @@
 // Signatures by the operator's backup key. It is an X25519 key, which is the same curve as Ed25519 in another form, so it
 // can sign as in Signal's XEdDSA. Every node has its public half already, and no server has the private one.
-import { createPublicKey, generateKeyPairSync, hash, verify } from "node:crypto";
-
-const FIELD = 2n ** 255n - 19n;
-const ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
-const BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+// The arithmetic comes from the library that age uses, and node:crypto alone decides whether a signature is valid.
+import { createPublicKey, hash, randomBytes, verify } from "node:crypto";
+import { ed25519 } from "@noble/curves/ed25519.js";
+import { bytesToNumberLE } from "@noble/curves/utils.js";
+import { bech32 } from "@scure/base";
 
 /** Both are in the text form of age. */
 export interface OffSiteKey {
@@ -13,57 +13,32 @@ export interface OffSiteKey {
 }
 
 /** Returns an Ed25519 signature (RFC 8032 §5.1.6), in base64. */
-export function signOffSite({ privateKey, publicKey }: OffSiteKey, message: string): string {
-  // A new Ed25519 key is a random scalar with its point, which is just what a nonce is.
-  const { d = "", x = "" } = generateKeyPairSync("ed25519").privateKey.export({ format: "jwk" });
-  const nonce = scalarOf(hash("sha512", Buffer.from(d, "base64url"), "buffer"));
-  const point = Buffer.from(x, "base64url");
-  const challenge = numberOf(
-    hash("sha512", Buffer.concat([point, edwardsOf(publicKey), Buffer.from(message)]), "buffer"),
-  );
-  const secret = scalarOf(keyBytesIn(privateKey)) % ORDER;
-  // An X25519 key leaves the sign of its point open. Only the signature that verifies may leave this function.
-  const signature = [secret, ORDER - secret]
-    .map((scalar) => Buffer.concat([point, bytesOf((nonce + challenge * scalar) % ORDER)]).toString("base64"))
-    .find((candidate) => isSignedOffSite(publicKey, message, candidate));
-  if (signature === undefined)
-    throw new RangeError("the two halves of the backup key do not belong together");
-  return signature;
+export function signOffSite({ privateKey }: OffSiteKey, message: string): string {
+  const { BASE, Fn } = ed25519.Point;
+  const scalarOf = (...parts: Uint8Array[]): bigint =>
+    Fn.create(bytesToNumberLE(hash("sha512", Buffer.concat(parts), "buffer")));
+  // RFC 7748 §5 clears the three lowest bits and the highest, and sets the one below that.
+  const clamped = Fn.create(BigInt.asUintN(251, numberIn(privateKey) / 8n) * 8n + 2n ** 254n);
+  // An X25519 key leaves the sign of its point open, so both sides take the point with the even x.
+  const secret = BASE.multiply(clamped).x % 2n === 0n ? clamped : Fn.neg(clamped);
+  const nonce = scalarOf(Fn.toBytes(secret), Buffer.from(message), randomBytes(64));
+  const point = BASE.multiply(nonce).toBytes();
+  const challenge = scalarOf(point, BASE.multiply(secret).toBytes(), Buffer.from(message));
+  return Buffer.concat([point, Fn.toBytes(Fn.add(nonce, Fn.mul(challenge, secret)))]).toString("base64");
 }
 
 export function isSignedOffSite(publicKey: string, message: string, signature: string): boolean {
-  const x = edwardsOf(publicKey).toString("base64url");
-  const key = createPublicKey({ key: { kty: "OKP", crv: "Ed25519", x }, format: "jwk" });
+  // One mistyped key in the settings must not hide the signature of another.
+  if (bech32.decodeUnsafe(publicKey) === undefined) return false;
+  const { Fp } = ed25519.Point;
+  const u = Fp.create(numberIn(publicKey));
+  // RFC 7748 §4.1 gives the point's other form.
+  const y = Fp.div(Fp.sub(u, 1n), Fp.add(u, 1n));
+  const jwk = { kty: "OKP", crv: "Ed25519", x: Buffer.from(Fp.toBytes(y)).toString("base64url") };
+  const key = createPublicKey({ key: jwk, format: "jwk" });
   return verify(null, Buffer.from(message), key, Buffer.from(signature, "base64"));
 }
 
-/** y = (u − 1) / (u + 1), by RFC 7748 §4.1. The division is a power, by Fermat's little theorem. */
-function edwardsOf(publicKey: string): Buffer {
-  const u = numberOf(keyBytesIn(publicKey));
-  let [y, square] = [u - 1n + FIELD, u + 1n];
-  for (let exponent = FIELD - 2n; exponent > 0n; exponent /= 2n) {
-    if (exponent % 2n === 1n) y = (y * square) % FIELD;
-    square = (square * square) % FIELD;
-  }
-  return bytesOf(y);
-}
-
-/** After the last 1, each of 52 letters has five bits. Four bits of padding and a checksum follow the key. */
-function keyBytesIn(text: string): Buffer {
-  let bits = 0n;
-  for (const letter of text.toLowerCase().slice(-58, -6)) bits = bits * 32n + BigInt(BECH32.indexOf(letter));
-  return bytesOf(bits / 16n).reverse();
-}
-
-/** RFC 7748 §5 clears the three lowest bits and the highest, and sets the one below that. */
-function scalarOf(bytes: Buffer): bigint {
-  return ((numberOf(bytes) % 2n ** 254n) / 8n) * 8n + 2n ** 254n;
-}
-
-function numberOf(littleEndian: Buffer): bigint {
-  return littleEndian.reduceRight((sum, byte) => sum * 256n + BigInt(byte), 0n);
-}
-
-function bytesOf(number: bigint): Buffer {
-  return Buffer.from(number.toString(16).padStart(64, "0"), "hex").reverse();
+function numberIn(key: string): bigint {
+  return bytesToNumberLE(bech32.decodeToBytes(key).bytes);
 }

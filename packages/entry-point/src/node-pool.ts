@@ -3,6 +3,9 @@ import type { Targets, Upstream } from "./upstream.ts";
 import { WatchedNode } from "./watched-node.ts";
 import { ServedBook } from "./served-book.ts";
 
+/** The fault that cuts a node off may also cut the way to the spare. A probe must find another way before a bet needs it. */
+const PROBE_SPARE_MS = 1_000;
+
 /** The game nodes behind the gateway. */
 export class NodePool implements Targets {
   readonly whenNone = "no_leader";
@@ -20,7 +23,7 @@ export class NodePool implements Targets {
   #hasStarted = false;
 
   constructor(silentAfterMs: number, warn: (message: string) => void = () => undefined, spare?: Address) {
-    this.#spare = spare && new WatchedNode(spare, silentAfterMs, () => this.#onProbed());
+    this.#spare = spare && new WatchedNode(spare, silentAfterMs, () => this.#onProbed(), PROBE_SPARE_MS);
     this.#warn = warn;
     this.#silentAfterMs = silentAfterMs;
   }

@@ -29,6 +29,7 @@ export class WatchedNode extends Upstream {
   readonly #bets = new BetStreams(this.address);
   readonly #onProbed: () => void;
   readonly #silentAfterMs: number;
+  readonly #unusedMs: number;
   readonly #waiting = new Waiting<OnStuck>();
   readonly #sockets = new Set<() => void>();
   #silenceMs = 0;
@@ -38,8 +39,9 @@ export class WatchedNode extends Upstream {
   #nextProbe: { readonly timer: NodeJS.Timeout; readonly pauseMs: number } | undefined;
   #isStopped = false;
 
-  constructor(address: Address, silentAfterMs: number, onProbed: () => void) {
+  constructor(address: Address, silentAfterMs: number, onProbed: () => void, unusedMs = PROBE_UNUSED_MS) {
     super(address);
+    this.#unusedMs = unusedMs;
     this.#onProbed = onProbed;
     this.#silentAfterMs = silentAfterMs;
   }
@@ -97,7 +99,7 @@ export class WatchedNode extends Upstream {
   #pauseMs(): number {
     if (this.waiting > 0) return PROBE_BUSY_MS;
     const isUnused = this.health === "ready" && !this.#wasUsed && this.#sockets.size === 0;
-    return isUnused ? PROBE_UNUSED_MS : PROBE_IDLE_MS;
+    return isUnused ? this.#unusedMs : PROBE_IDLE_MS;
   }
 
   stop(): void {

@@ -446,7 +446,7 @@ test("a calendar offers no match that is off, and only the score of a cup waits 
 test("the report says what was done, although each first answer was lost", async () => {
   await using book = await bookOnAClock();
   const send = fetch;
-  using _repeating = vi.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
+  using repeating = vi.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
     if (init?.body !== undefined) await (await send(url, init)).text();
     return send(url, init);
   });
@@ -460,4 +460,5 @@ test("the report says what was done, although each first answer was lost", async
   book.advance(2 * DAY);
   expect((await book.run(["score", "m-1", "2-1"])).out).toContain("Markets: 1 settled");
   expect((await book.run(["score", "m-1", "2-1"])).out).toContain("Markets: 1 same");
+  expect(repeating).toHaveBeenCalled();
 });

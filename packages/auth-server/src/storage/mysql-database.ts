@@ -154,7 +154,7 @@ function prepared(pool: Pool): MysqlPool {
       if (error !== null || !adapted.has(connection) || current.has(connection))
         return callback(error, connection);
       connection.destroy();
-      take(callback);
+      return take(callback);
     });
   return {
     end: (callback) => pool.end(callback),

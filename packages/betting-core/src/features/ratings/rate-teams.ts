@@ -63,8 +63,8 @@ export const rateTeams: Declaration<RateTeams, Changed> = {
     const changes: string[] = [];
     for (const { name, competition = "", points, at = state.at } of ratings) {
       const [id] = teamIdsOf(state, { sport, competition, participants: [name, name] });
-      const team =
-        teams.mainOf(id) ?? (teams.add({ sport, name, ...teamKeyOf(name, competition) }) as NameRecord);
+      const team = (teams.mainOf(id) ??
+        teams.add({ sport, name, ...teamKeyOf(name, competition) })) as NameRecord;
       const rating = { points, at: Math.min(at, state.at) };
       if (team.rating?.points === points && team.rating.at === rating.at) continue;
       teams.put(team.id, amended(team, { rating }));

@@ -23,7 +23,8 @@ export function lazyPage<Props extends object>(
   function LazyPage(props: Props) {
     const [state, setState] = useState<"loading" | "here" | "failed">(Loaded ? "here" : "loading");
     useEffect(() => {
-      if (Loaded) return;
+      // `Loaded` would not do: a preload that has ended since the render draws nothing by itself.
+      if (state === "here") return;
       const fetchPage = async (): Promise<void> => {
         try {
           Loaded = await loadStyled();

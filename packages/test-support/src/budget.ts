@@ -23,5 +23,9 @@ export function stride(quick: number): number {
   return isThorough || isNightly ? 1 : quick;
 }
 
-/** Time that a unit test may take, in milliseconds. CI gives the thorough run only what other tests leave of the cores. */
-export const PATIENCE_MS = isNightly ? 3_600_000 : isThorough ? 900_000 : 180_000;
+/** Time that a unit test may take, in milliseconds. CI gives them only what other tests leave of the cores. */
+export const PATIENCE_MS = isNightly
+  ? 3_600_000
+  : isThorough || process.env["CI"] === "true"
+    ? 900_000
+    : 180_000;

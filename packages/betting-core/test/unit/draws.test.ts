@@ -270,8 +270,9 @@ test("draws are uniformly distributed, for every number of outcomes", () => {
     const counts = Array.from({ length: below }, () => 0);
     const draws = budget(1_000_000, 1_000_000, 100_000);
     const key = new Uint8Array(32);
+    const view = new DataView(key.buffer);
     for (let number = 0; number < draws; number++) {
-      new DataView(key.buffer).setUint32(0, number);
+      view.setUint32(0, number);
       const drawn = drawNumber(key, below);
       counts[drawn] = (counts[drawn] ?? 0) + 1;
     }

@@ -1,4 +1,5 @@
 // A visitor who opens every page that they can reach, presses every button there, and sends every dialog.
+import { waitFor } from "@quorumbook/test-support";
 import type { Page, Request } from "playwright-core";
 import { PASSWORD, signIn } from "./browser.ts";
 
@@ -56,7 +57,11 @@ export async function walk(
   );
   const untilQuiet = async (): Promise<void> => {
     try {
-      for (let calm = 0; calm < 2; ) calm = (await page.evaluate(isDrawn)) && open.size === 0 ? calm + 1 : 0;
+      for (let calm = 0; calm < 2; ) {
+        // Each look costs the browser a frame, so there is none while a request is under way.
+        await waitFor("the page's requests are answered", () => open.size === 0);
+        calm = (await page.evaluate(isDrawn)) && open.size === 0 ? calm + 1 : 0;
+      }
     } catch (cause) {
       throw new Error(`${username} lost the page after ${doing}`, { cause });
     }

@@ -5,6 +5,7 @@ import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { waitFor } from "@quorumbook/test-support";
 import { builtPackage } from "@quorumbook/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
@@ -45,7 +46,7 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   const cluster = async () =>
     (await site.ask("cluster")).json as {
       leader: string;
-      nodes: { nodeId: string; digest: { value: string } }[];
+      nodes: { nodeId: string; digest: { index: number; value: string } }[];
     };
 
   const first = await site.run("start");
@@ -85,15 +86,18 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   expect((await run("set-aside", `${index}`, "--accept-risk")).out).toContain(`Entry ${index} is set aside`);
   await expect.poll(async () => (await unlucky())?.json["code"], PATIENTLY).toBe("set_aside");
   await site.run("cluster", "resume", absent);
-  const digests = async () => [...new Set((await cluster()).nodes.map(({ digest }) => digest?.value))];
-  await expect
-    .poll(async () => [await digestIn(address, "--key", key)].join() === (await digests()).join(), PATIENTLY)
-    .toBe(true);
-  const [digest] = await digests();
+  // A request that has waited at the paused node may still add an entry, so the replay names this index.
+  const agreed = await waitFor("the nodes and the backup agree", async () => {
+    const backedUp = await digestIn(address, "--key", key);
+    const { nodes } = await cluster();
+    return nodes.every(({ digest }) => digest?.value === backedUp) && nodes[0]?.digest;
+  });
+  expect(agreed.index).toBeGreaterThanOrEqual(index);
+  const [digest, upToThere] = [agreed.value, ["--index", `${agreed.index}`]];
   await first.stop();
 
   const folder = join(site.data, absent);
-  expect(await digestIn(folder)).toBe(digest);
+  expect(await digestIn(folder, ...upToThere)).toBe(digest);
   expect(await digestIn(folder, "--index", `${index - 1}`)).toBe(digestBefore);
   const atEntry = await digestIn(folder, "--index", `${index}`);
   expect(atEntry).not.toBe(digestBefore);
@@ -124,6 +128,6 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
 
   const restored = await newSite(home, "restored", { ...settings, QUORUMBOOK_NODES: "1" });
   expect((await restored.run("restore", address, "--key", key, "--trial", "--no-start")).text).toContain(
-    `digest ${digest}`,
+    `digest ${await digestIn(address, "--key", key)}`,
   );
 });

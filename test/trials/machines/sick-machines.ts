@@ -38,6 +38,7 @@ export async function trySickMachines(ward: Ward): Promise<void> {
         ward.admin.json(leader, "/api/cluster/leader", { body: { nodeId } }),
       );
     await whileCut(host, [HUB], () => expectService(ward, host, "its way to the database"));
+    await expectRecovery(ward);
     await lead();
     await whileCut(host, [leader], () => expectService(ward, host, "its way to the leader"));
     await expectRecovery(ward);
@@ -84,10 +85,11 @@ function expectService(ward: Ward, host: string, lost: string): Promise<void> {
   return timed(ward, `${host} has lost ${lost}: bet and login`, served);
 }
 
-/** Each machine answers with its own node again. */
+/** Each machine answers with its own node and accounts again, so that the next loss is its only one. */
 function expectRecovery({ hosts, admin }: Ward): Promise<void> {
   return eventually("three ready nodes", async () => {
-    for (const host of hosts) await on(host, "curl", "-sf", "127.0.0.1:8091/readyz");
+    for (const host of hosts)
+      for (const port of [8081, 8091]) await on(host, "curl", "-sf", `127.0.0.1:${port}/readyz`);
     const views = await Promise.all(
       hosts.map((host) => admin.json<{ nodeId: string }>(host, "/api/cluster")),
     );

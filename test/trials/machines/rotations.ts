@@ -7,6 +7,7 @@ import { CommandError, projectRoot } from "@quorumbook/system/command";
 import { eventually } from "../deployments/checks.ts";
 import { type Crowd, newCustomer } from "./crowd.ts";
 import type { Network } from "./network.ts";
+import { nodeIdAt } from "./node-id.ts";
 import type { Database } from "./services.ts";
 import type { Visitor } from "./visitor.ts";
 
@@ -50,7 +51,7 @@ export async function rotateUnderLoad({ network, crowd, admin, isPatient, say }:
     say(figures);
   };
   await rotate("a rotation");
-  const { nodeId } = await admin.json<{ nodeId: string }>(VICTIM, "/api/cluster");
+  const nodeId = await nodeIdAt(VICTIM);
   await eventually(`${VICTIM} leads`, () => admin.json(VICTIM, "/api/cluster/leader", { body: { nodeId } }));
   let cut: Promise<void> | undefined;
   await rotate("a rotation whose leader dies", (said) => {

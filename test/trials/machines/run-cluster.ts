@@ -1,14 +1,13 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect } from "node:tls";
 import { CommandError, projectRoot } from "@quorumbook/system/command";
 import { eventually } from "../deployments/checks.ts";
 import { expectAlerts } from "./alerts.ts";
 import { betOn, Crowd, newCustomer } from "./crowd.ts";
 import { HUB, Network } from "./network.ts";
+import { nodeIdAt } from "./node-id.ts";
 import { ACME_URL, rootFileIn, type Source, startAuthority, startDatabase, startSource } from "./services.ts";
 import { handleTheft, rotateUnderLoad } from "./rotations.ts";
 import { trySickMachines } from "./sick-machines.ts";
@@ -145,23 +144,17 @@ function manualFor(host: string): string {
 /** Each machine has its certificate for the name, sees three voters, and speaks TLS to the others. */
 async function expectThreeVoters(network: Network, visitor: Visitor): Promise<void> {
   for (const host of network.hosts) {
-    const nodeId = await eventually(`three voters at ${host}`, async () => {
+    await eventually(`three voters at ${host}`, async () => {
       const cluster = await visitor.json<Cluster>(host, "/api/cluster");
       assert.deepEqual(cluster.nodes.map(({ role }) => role).sort(), ["follower", "follower", "leader"]);
-      return cluster.nodeId;
+      for (const port of [8100, 8101]) assert.equal(await nodeIdAt(host, port), cluster.nodeId);
     });
-    for (const port of [8100, 8101]) {
-      const socket = connect({ host, port, rejectUnauthorized: false });
-      await once(socket, "secureConnect");
-      assert.equal(socket.getPeerCertificate().subjectaltname, `DNS:${nodeId}`);
-      socket.destroy();
-    }
   }
 }
 
 /** The worst machine to lose leads, and so has the feeds and the backup. */
 async function giveAllDuties({ admin, source }: Stage, host: string): Promise<void> {
-  const { nodeId } = await admin.json<Cluster>(host, "/api/cluster");
+  const nodeId = await nodeIdAt(host);
   await eventually(`${host} leads`, () => admin.json(host, "/api/cluster/leader", { body: { nodeId } }));
   await eventually(`${host} runs the feeds`, async () => assert.equal(source.lastAsker, host));
 }

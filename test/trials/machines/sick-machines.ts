@@ -10,6 +10,7 @@ import { runProgram } from "../system/run-program.ts";
 import { expectAlerts } from "./alerts.ts";
 import { betOn } from "./crowd.ts";
 import { HUB, NAME, type Network } from "./network.ts";
+import { nodeIdAt } from "./node-id.ts";
 import type { Visitor } from "./visitor.ts";
 
 const RECOVERY_MS_MAX = 5_000;
@@ -32,7 +33,7 @@ export async function trySickMachines(ward: Ward): Promise<void> {
   const { folder, hosts, network } = ward;
   for (const [at, host] of hosts.entries()) {
     const leader = hosts[(at + 1) % hosts.length] ?? "";
-    const { nodeId } = await ward.admin.json<{ nodeId: string }>(leader, "/api/cluster");
+    const nodeId = await nodeIdAt(leader);
     const lead = () =>
       eventually(`${leader} leads`, () =>
         ward.admin.json(leader, "/api/cluster/leader", { body: { nodeId } }),

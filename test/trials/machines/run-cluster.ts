@@ -79,7 +79,18 @@ export async function runCluster(
   const crowd = await Crowd.start(ca, records, gameId);
   for (const host of FIRST) await eventually(`no alert at ${host}`, () => expectAlerts(folder, host, []));
   const customer = await newCustomer(ca, FIRST[0], "regular");
-  await trySickMachines({ folder, network, hosts: FIRST, admin, customer, gameId, isPatient, say });
+  const latecomer = await newCustomer(ca, FIRST[0], "latecomer");
+  await trySickMachines({
+    folder,
+    network,
+    hosts: FIRST,
+    admin,
+    customer,
+    latecomer,
+    gameId,
+    isPatient,
+    say,
+  });
 
   for (const [dead, successor] of TURNS) {
     const others = network.hosts.filter((host) => host !== dead);

@@ -24,6 +24,8 @@ interface Ward {
   readonly hosts: readonly string[];
   readonly admin: Visitor;
   readonly customer: Visitor;
+  /** Another customer, who logs in. A login ends the browser's earlier session, and so the token of a waiting bet. */
+  readonly latecomer: Visitor;
   readonly gameId: number;
   readonly isPatient: boolean;
   readonly say: (line: string) => void;
@@ -80,7 +82,7 @@ function expectService(ward: Ward, host: string, lost: string): Promise<void> {
   const served = Promise.all([
     eventually("a bet", () => ward.customer.json(host, "/api/bets", bet)),
     eventually("a login", () =>
-      ward.customer.enter(host, "login", ward.isPatient ? undefined : LOGIN_MS_MAX),
+      ward.latecomer.enter(host, "login", ward.isPatient ? undefined : LOGIN_MS_MAX),
     ),
   ]);
   return timed(ward, `${host} has lost ${lost}: bet and login`, served);

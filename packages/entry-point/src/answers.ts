@@ -1,4 +1,5 @@
 import type { Answer } from "./exchange.ts";
+import { OUTAGE_PAGE } from "./outage-page.ts";
 
 /** The gateway's own refusals. Each guarantees that nothing was done, so it is sent as problem+json. */
 export const problems = {
@@ -34,15 +35,6 @@ export function problemAnswer(code: ProblemCode, requestId: string): Answer {
     requestId,
   );
 }
-
-/** It needs no script and no other file. deploy/nginx has the same text. */
-const OUTAGE_PAGE =
-  '<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">' +
-  '<meta http-equiv="refresh" content="3"><title>Back soon</title>' +
-  "<main><h1>Back soon</h1><p>The site cannot be reached at the moment. This page tries again by itself." +
-  '<p lang="de">Die Seite ist gerade nicht erreichbar. Sie l&auml;dt von selbst neu.' +
-  '<p lang="es">El sitio no est&aacute; disponible ahora. Esta p&aacute;gina lo reintenta sola.' +
-  '<p lang="it">Il sito non &egrave; raggiungibile al momento. Questa pagina riprova da sola.</main>';
 
 /** A browser that asks for a page during an outage gets one that tries again. */
 export function outageAnswer(requestId: string): Answer {

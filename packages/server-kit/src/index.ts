@@ -38,6 +38,7 @@ export { inSlices } from "./in-slices.ts";
 export { cleanText } from "./text/clean-text.ts";
 export { decodeText } from "./text/decode-text.ts";
 export { InputError } from "./text/input-error.ts";
+export { knownLanguage, type Language, LANGUAGES } from "./text/languages.ts";
 export { readDecimal, readWhole } from "./text/read-decimal.ts";
 export { columnNames, placeAnswers, placeOfColumn, titleKey } from "./text/column-names.ts";
 export { findGrid, type GridRow, likelyHeader } from "./text/find-grid.ts";

@@ -1,10 +1,12 @@
 // Loads the reader's language. Numbers and dates follow the browser's locale in every language.
+import type { SportLanguage } from "@quorumbook/betting-core/internal";
+import { knownLanguage, type Language } from "@quorumbook/server-kit/text";
 import { reloadWhenUp } from "./api/reload.ts";
 import { preferences } from "./client.ts";
-import { LANGUAGES, type Language } from "./stores/preferences.ts";
 import { strings } from "./strings/first-load.ts";
 
-const TABLES: Record<Language, () => Promise<typeof strings>> = {
+/** The key's type also makes the compiler ask for the names of the sports in a new language. */
+const TABLES: Record<Language & SportLanguage, () => Promise<typeof strings>> = {
   en: async () => strings,
   de: async () => (await import("./strings/de.ts")).de,
   es: async () => (await import("./strings/es.ts")).es,
@@ -15,9 +17,7 @@ const TABLES: Record<Language, () => Promise<typeof strings>> = {
 export async function loadLanguage(): Promise<void> {
   const chosen = preferences.language.peek();
   preferences.language.subscribe((next) => next === chosen || void reloadWhenUp());
-  const [language = "en"] = [chosen, ...navigator.languages].flatMap((tag) =>
-    LANGUAGES.filter((known) => known === tag.split("-")[0]),
-  );
+  const [language = "en"] = [chosen, ...navigator.languages].flatMap((tag) => knownLanguage(tag) ?? []);
   try {
     Object.assign(strings, await TABLES[language]());
     document.documentElement.lang = language;

@@ -4,8 +4,9 @@ import {
   type BulletinMember,
   type BulletinRound,
   type BulletinRow,
+  type Language,
 } from "@quorumbook/server-kit";
-import type { Language, Message } from "./message.ts";
+import type { Message } from "./message.ts";
 import { WORDS } from "./words.ts";
 
 const DAY_SECONDS = 86_400;

@@ -1,9 +1,9 @@
 // The routes of news, for members and for the organiser.
+import { LANGUAGES } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { Routes } from "../contract/route.ts";
 import { closed, NoBody, OrNull } from "../http/schemas.ts";
 import { CHATS } from "./chat.ts";
-import { LANGUAGES } from "./message.ts";
 import { TOPICS } from "./receivers.ts";
 
 const wish = {

@@ -1,8 +1,5 @@
 // A message before it takes the form of its channel, and what became of it.
 
-export const LANGUAGES = ["en", "de", "es", "it"] as const;
-export type Language = (typeof LANGUAGES)[number];
-
 /** All of it is plain text. */
 export interface Message {
   readonly title: string;

@@ -1,5 +1,6 @@
 // Who has asked for which news. Addresses stay in the accounts' database: none reaches the book's log or an answer.
 import { hash } from "node:crypto";
+import { knownLanguage, type Language } from "@quorumbook/server-kit";
 import { type Selectable, sql } from "kysely";
 import type { Attribution } from "../audit/audit-log.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
@@ -7,7 +8,6 @@ import type { NewsReceiversTable, SqlDatabase } from "../storage/schema.ts";
 import { insertAudit } from "../storage/sql-audit.ts";
 import { checkedId } from "../storage/user-row.ts";
 import type { UnixMillis, UserId } from "../units.ts";
-import { LANGUAGES, type Language } from "./message.ts";
 
 export const TOPICS = ["reminder", "result", "overdue"] as const;
 export type Topic = (typeof TOPICS)[number];
@@ -109,7 +109,7 @@ export function toReceiver(row: Selectable<NewsReceiversTable>): Receiver {
     channel: row.channel,
     userId: row.user_id === null ? undefined : checkedId(row.user_id),
     secret: row.secret,
-    language: LANGUAGES.find((known) => known === row.language) ?? "en",
+    language: knownLanguage(row.language) ?? "en",
     topics: TOPICS.filter((topic) => row.topics.split(",").includes(topic)),
     problem: row.problem,
   };

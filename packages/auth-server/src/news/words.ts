@@ -1,5 +1,5 @@
 // The words of messages, in the languages of the page.
-import type { Language } from "./message.ts";
+import type { Language } from "@quorumbook/server-kit";
 
 const en = {
   locale: "en-GB",

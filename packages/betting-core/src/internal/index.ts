@@ -32,3 +32,4 @@ export { FEED_ACCOUNTS_MAX } from "../features/gains/watch-gains.ts";
 export { changedGuards, needsTwo, stricterGuards, weakerGuards } from "../features/guards/guards.ts";
 export { defaultLimitOf } from "../features/house/rules.ts";
 export { disguise } from "../disguise/disguise.ts";
+export type { SportLanguage } from "../markets/sport-declaration.ts";

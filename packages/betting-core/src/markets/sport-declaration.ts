@@ -1,6 +1,7 @@
 // The questions that each sport must answer.
 
 /** The languages of the page. */
+/** The book imports nothing, so it has its own list. The page does not compile while this lacks one of its languages. */
 export type SportLanguage = "en" | "de" | "es" | "it";
 
 /** What the score of a match looks like. */

@@ -7,5 +7,6 @@ export { findGrid, type GridRow, likelyHeader } from "./find-grid.ts";
 export { checkCells, checkRows, COLUMNS_MAX, HEADER_WITHIN_ROWS } from "./grid-limits.ts";
 export { fieldLabel, refusalInWords, textInWords } from "./in-words.ts";
 export { InputError } from "./input-error.ts";
+export { knownLanguage, type Language, LANGUAGE_NAMES, LANGUAGES } from "./languages.ts";
 export { readDecimal, readWhole } from "./read-decimal.ts";
 export { someOf } from "./some-of.ts";

@@ -1,10 +1,8 @@
 // The reader's display settings, stored in the browser.
 import { type Signal, effect, signal } from "@preact/signals";
 import type { AcceptPolicy } from "@quorumbook/client";
+import { type Language, LANGUAGES } from "@quorumbook/server-kit/text";
 import { ODDS_FORMATS, type OddsFormat } from "../text/odds.ts";
-
-export const LANGUAGES = ["en", "de", "es", "it"] as const;
-export type Language = (typeof LANGUAGES)[number];
 
 export interface TextStorage {
   getItem(key: string): string | null;

@@ -3,5 +3,6 @@ import { de } from "./care/de.ts";
 import { en } from "./care/en.ts";
 import { es } from "./care/es.ts";
 import { it } from "./care/it.ts";
+import { inLanguage } from "./in-language.ts";
 
-export const care = { de, es, it }[document.documentElement.lang] ?? en;
+export const care = inLanguage({ en, de, es, it });

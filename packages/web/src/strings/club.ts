@@ -3,5 +3,6 @@ import { de } from "./club/de.ts";
 import { en } from "./club/en.ts";
 import { es } from "./club/es.ts";
 import { it } from "./club/it.ts";
+import { inLanguage } from "./in-language.ts";
 
-export const club = { de, es, it }[document.documentElement.lang] ?? en;
+export const club = inLanguage({ en, de, es, it });

@@ -3,5 +3,6 @@ import { de } from "./doors/de.ts";
 import { en } from "./doors/en.ts";
 import { es } from "./doors/es.ts";
 import { it } from "./doors/it.ts";
+import { inLanguage } from "./in-language.ts";
 
-export const doors = { de, es, it }[document.documentElement.lang] ?? en;
+export const doors = inLanguage({ en, de, es, it });

@@ -3,5 +3,6 @@ import { de } from "./money/de.ts";
 import { en } from "./money/en.ts";
 import { es } from "./money/es.ts";
 import { it } from "./money/it.ts";
+import { inLanguage } from "./in-language.ts";
 
-export const money = { de, es, it }[document.documentElement.lang] ?? en;
+export const money = inLanguage({ en, de, es, it });

@@ -1,4 +1,6 @@
 // The texts about news. They load with their pages.
+import { inLanguage } from "./in-language.ts";
+
 const en = {
   title: "Reminders and results",
   here: "On this device",
@@ -63,4 +65,4 @@ const it: typeof en = {
   stopped: "Non riceverai più promemoria o risultati per mail.",
 };
 
-export const newsWords = { de, es, it }[document.documentElement.lang] ?? en;
+export const newsWords = inLanguage({ en, de, es, it });

@@ -84,7 +84,6 @@ export const organiser = {
     url: "Webhook of Discord, Slack or Telegram",
     urlHint: "For Telegram: https://api.telegram.org/botTOKEN/sendMessage?chat_id=CHAT",
     language: "Language of the messages",
-    languages: { en: "English", de: "Deutsch", es: "Español", it: "Italiano" },
     connect: "Connect",
     services: { discord: "Discord", slack: "Slack", telegram: "Telegram" },
     connected: (service: string) => `News goes to ${service}.`,

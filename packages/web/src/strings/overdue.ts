@@ -1,4 +1,6 @@
 // The texts about results that are missing. They load with their part.
+import { inLanguage } from "./in-language.ts";
+
 const en = {
   missing: (count: number) => (count === 1 ? "1 result is missing" : `${count} results are missing`),
   hint: "If you know a result, propose it. It counts once the organiser has confirmed it.",
@@ -63,4 +65,4 @@ const it: typeof en = {
   tooLate: "A questa partita non manca più il risultato.",
 };
 
-export const overdueWords = { de, es, it }[document.documentElement.lang] ?? en;
+export const overdueWords = inLanguage({ en, de, es, it });

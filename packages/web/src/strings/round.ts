@@ -3,5 +3,6 @@ import { de } from "./round/de.ts";
 import { en } from "./round/en.ts";
 import { es } from "./round/es.ts";
 import { it } from "./round/it.ts";
+import { inLanguage } from "./in-language.ts";
 
-export const words = { de, es, it }[document.documentElement.lang] ?? en;
+export const words = inLanguage({ en, de, es, it });

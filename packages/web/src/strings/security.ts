@@ -3,5 +3,6 @@ import { de } from "./security/de.ts";
 import { en } from "./security/en.ts";
 import { es } from "./security/es.ts";
 import { it } from "./security/it.ts";
+import { inLanguage } from "./in-language.ts";
 
-export const security = { de, es, it }[document.documentElement.lang] ?? en;
+export const security = inLanguage({ en, de, es, it });

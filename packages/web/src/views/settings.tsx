@@ -1,3 +1,4 @@
+import { LANGUAGE_NAMES } from "@quorumbook/server-kit/text";
 import { type Signal, useSignal } from "@preact/signals";
 import { allowNotifications, canNotify } from "../api/notifications.ts";
 import { preferences } from "../client.ts";
@@ -5,8 +6,6 @@ import { Choice } from "../parts/controls/choice.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { NewsSettings } from "../parts/news/news-settings.tsx";
 import { strings } from "../strings.ts";
-
-const LANGUAGE_NAMES = { en: "English", de: "Deutsch", es: "Español", it: "Italiano" };
 
 export function SettingsPage() {
   const words = strings.settings;

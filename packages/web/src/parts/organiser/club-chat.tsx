@@ -1,3 +1,4 @@
+import { LANGUAGE_NAMES } from "@quorumbook/server-kit/text";
 import type { Answer } from "@quorumbook/client";
 import { type ClubNews, news } from "../../api/news.ts";
 import { notices } from "../../client.ts";
@@ -58,7 +59,7 @@ export function ClubChat() {
           <Choice
             name="language"
             label={words.language}
-            choices={words.languages}
+            choices={LANGUAGE_NAMES}
             initial={document.documentElement.lang}
           />
           <Trouble of={connect.trouble} />

@@ -39,9 +39,15 @@ export class AuthPool implements Targets {
     let best: WatchedNode | undefined;
     for (const server of this.#servers) {
       if (tried.has(server) || (server === this.#spare && server.health !== "ready")) continue;
-      if (best === undefined || rankOf(server) < rankOf(best)) best = server;
+      if (best === undefined || this.#rankOf(server) < this.#rankOf(best)) best = server;
     }
     return best;
+  }
+
+  /** Lower is better. A probe of the spare travels far, so a slow one is still better than a server that says no. */
+  #rankOf(server: WatchedNode): number {
+    if (server.isSilent) return server === this.#spare ? 1 : 3;
+    return server.health === "ready" ? 0 : 2;
   }
 
   close(): void {
@@ -50,9 +56,4 @@ export class AuthPool implements Targets {
       server.agent.destroy();
     }
   }
-}
-
-/** Lower is better. */
-function rankOf({ health, isSilent }: WatchedNode): number {
-  return isSilent ? 2 : Number(health !== "ready");
 }

@@ -210,6 +210,12 @@ describe("the OpenAPI document", () => {
 });
 
 describe("for operators", () => {
+  it("the server is not ready while its database hangs", async () => {
+    const server = await testServer();
+    Object.assign(server.services.accounts.users, { ping: () => new Promise(() => undefined) });
+    expect(refusalOf(await server.get("/readyz"))).toEqual(refused(503, "overloaded"));
+  });
+
   it("the server reports health, readiness and metrics", async () => {
     const server = await testServer();
     await server.join("alice");

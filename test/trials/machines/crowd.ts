@@ -8,6 +8,7 @@ import { Visitor } from "./visitor.ts";
 const PEOPLE = 6;
 const PACE_MS = 100;
 const TRY_MS = 1_500;
+const STAY_MS = 2_000;
 
 interface Bet {
   readonly id: number;
@@ -43,8 +44,10 @@ export class Crowd {
   }
 
   async #work(visitor: Visitor, bets: Bet[], hosts: readonly string[], gameId: number): Promise<void> {
-    let turn = this.#working.length;
+    const seat = this.#working.length;
     while (!this.#isStopping) {
+      // All move on together, so that they never gather at a dead machine and make a pause of their own.
+      let turn = seat + Math.floor(performance.now() / STAY_MS);
       const call = { body: betOn(gameId, bets.length), key: randomUUID(), timeoutMs: TRY_MS };
       const { bet } = await eventually("a bet", () =>
         visitor
@@ -60,7 +63,6 @@ export class Crowd {
       );
       this.#notePause();
       bets.push({ id: bet.id, stake: bet.stake });
-      if (bets.length % 20 === 0) turn += 1;
       await pause(PACE_MS);
     }
   }

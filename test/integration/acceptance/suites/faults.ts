@@ -266,7 +266,10 @@ export function faultsSuite(world: () => World): void {
         expect(performance.now() - from).toBeLessThan(6_500);
         expectStatus(refused, 503);
         expect(["no_leader", "outcome_unknown"]).toContain(refused.body.code);
-        const linearizable = await node.get<Problem>(`/api/games/${game.id}?consistency=linearizable`);
+        const linearizable = await node.send<Problem>(
+          "GET",
+          `/api/games/${game.id}?consistency=linearizable`,
+        );
         expectStatus(linearizable, 503);
         expect(["no_leader", "replica_behind"]).toContain(linearizable.body.code);
         expectStatus(await node.get(`/api/games/${game.id}`), 200);

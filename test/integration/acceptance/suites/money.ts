@@ -356,7 +356,9 @@ export function balancedBookSuite(world: () => World): void {
     it("the money equation holds on every node, and the exposure is the sum of the games'", async () => {
       for (const { httpPort } of await world().system.status()) {
         const http = new Http(httpPort, world().admin.token);
-        const { body } = await http.get<Book>("/api/admin/book?consistency=linearizable");
+        const book = await http.get<Book>("/api/admin/book?consistency=linearizable");
+        expectStatus(book, 200);
+        const { body } = book;
         const { house, escrow, balances, held, openingBankroll, deposits, chargebacks, withdrawals } = body;
         expect(balances + held + escrow + house).toBe(openingBankroll + deposits - chargebacks - withdrawals);
         const unsettled: number[] = [];

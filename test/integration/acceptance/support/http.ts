@@ -1,5 +1,6 @@
 // A raw HTTP client. It checks each answer against the conventions that all routes share.
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
+import { waitFor } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import type { Coverage } from "../tour/coverage.ts";
 import { problemFacts } from "./forms.ts";
@@ -49,8 +50,15 @@ export class Http {
     return new Http(this.#port, token, this.#coverage);
   }
 
+  /** A node may refuse a linearizable read while it catches up or has no leader, so that read is repeated. */
   get<Body = never>(path: string, options?: Options): Promise<Answer<Body>> {
-    return this.send("GET", path, undefined, options);
+    const ask = () => this.send<Body>("GET", path, undefined, options);
+    if (!path.includes("consistency=linearizable")) return ask();
+    return waitFor(`port ${this.#port} answers ${path}`, async () => {
+      const answer = await ask();
+      if (answer.status === 503) throw new Error(answer.text);
+      return answer;
+    });
   }
 
   post<Body = never>(path: string, body?: unknown, options?: Options): Promise<Answer<Body>> {

@@ -91,7 +91,7 @@ export async function resetPasskeys(
       const to = await sqlRecovery(database).addressOf(id);
       if (mail === undefined || to === null) return undefined;
       const { name: siteName, helpUrl } = await sqlSiteStore(database, site).read();
-      const letter = changeLetter({
+      const letter = changeLetter(await sqlRecovery(database).languageOf(id), {
         siteName,
         helpUrl,
         username,

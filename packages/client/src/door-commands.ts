@@ -74,12 +74,17 @@ export class DoorCommands {
     return this.#http.get("/api/auth/me/ways-in");
   }
   /** Mails a link that confirms the address. Null removes the address at once. */
-  setEmail(email: string | null, currentPassword: string): Promise<Answer<unknown>> {
-    return this.#http.request("PUT", "/api/auth/email", { body: { email, currentPassword } });
+  setEmail(email: string | null, currentPassword: string, language?: string): Promise<Answer<unknown>> {
+    return this.#http.request("PUT", "/api/auth/email", {
+      body: { email, currentPassword, ...(language && { language }) },
+    });
   }
-  /** @param token from the link in the mail */
-  confirmEmail(token: string): Promise<Answer<undefined>> {
-    return this.#http.post("/api/auth/email/confirm", { body: { token } });
+  /**
+   * @param token from the link in the mail
+   * @param language of all further mails about the account, such as `de`
+   */
+  confirmEmail(token: string, language?: string): Promise<Answer<undefined>> {
+    return this.#http.post("/api/auth/email/confirm", { body: { token, ...(language && { language }) } });
   }
   /** Answers where a browser signs in at the OpenID provider. */
   startElsewhere(invitation?: string): Promise<Answer<{ url: string }>> {

@@ -1,4 +1,5 @@
 // The routes of a user's mail address, and of a forgotten password.
+import { LANGUAGES } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { CONFIRMATION_REFUSALS, type Routes } from "../contract/route.ts";
 import { closed, ConfirmBody, DateTime, newPassword, NoBody, OrNull, UserParams } from "../http/schemas.ts";
@@ -6,6 +7,7 @@ import { closed, ConfirmBody, DateTime, newPassword, NoBody, OrNull, UserParams 
 const EmailBody = Type.Object(
   {
     email: OrNull(Type.String({ maxLength: 1024, description: "null removes the address" })),
+    language: Type.Optional(Type.Enum(LANGUAGES, { description: "of the mail with the link. Default: en" })),
     ...ConfirmBody.properties,
   },
   closed,
@@ -44,7 +46,15 @@ export const EMAIL_ROUTES = {
   },
   "POST /api/auth/email/confirm": {
     summary: "Confirm a mail address with the token from its mail",
-    body: Type.Object({ token: Type.String({ maxLength: 1024 }) }, closed),
+    body: Type.Object(
+      {
+        token: Type.String({ maxLength: 1024 }),
+        language: Type.Optional(
+          Type.Enum(LANGUAGES, { description: "of all further mails about the account. Default: en" }),
+        ),
+      },
+      closed,
+    ),
     answer: null,
     refusals: ["link_invalid", "forbidden"],
     access: "anyone",

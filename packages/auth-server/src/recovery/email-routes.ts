@@ -11,7 +11,7 @@ import { newToken } from "../tickets/tickets.ts";
 import { EMAIL_ROUTES } from "./contract.ts";
 import { confirmationLetter } from "./letters.ts";
 import { addressKey } from "./recovery.ts";
-import { tellOwner } from "./tell-owner.ts";
+import { mailboxOf, tellOwner } from "./tell-owner.ts";
 
 const HOUR_MS = 3_600_000;
 const LINK_LIFE_MS = 24 * HOUR_MS;
@@ -26,7 +26,7 @@ export function emailRoutes(app: App, services: Services): void {
 
   serve(app, EMAIL_ROUTES, {
     "PUT /api/auth/email": async (request) => {
-      const { email, currentPassword } = request.body;
+      const { email, currentPassword, language = "en" } = request.body;
       const to = email === null ? null : addressKey(email);
       if (to !== null && (to.length > ADDRESS_LENGTH_MAX || !ADDRESS.test(to))) {
         throw invalidField("/email", "must be one mail address, such as ann@example.org");
@@ -34,7 +34,7 @@ export function emailRoutes(app: App, services: Services): void {
       const { id: userId, username } = (await confirmedCaller(services, request, currentPassword)).user;
       await services.marks.keepPresent(userId);
       if (to === null) {
-        const before = await recovery.addressOf(userId);
+        const before = await mailboxOf(services, userId);
         await recovery.removeAddress(userId, { at: accounts.clock(), origin: originOf(request) });
         logAudit(request, { action: "email_changed", userId });
         await tellOwner(services, request, userId, "addressRemoved", before);
@@ -53,7 +53,7 @@ export function emailRoutes(app: App, services: Services): void {
       await tickets.issue({ purpose: "email", token, userId, content: to, lifeMs: LINK_LIFE_MS });
       const { name: siteName } = await site.read();
       const url = pageOrigin + confirmationPage(token);
-      outbox.post({ to, siteName, ...confirmationLetter(siteName, username, url) }, (reason) => {
+      outbox.post({ to, siteName, ...confirmationLetter(language, siteName, username, url) }, (reason) => {
         request.log.error({ reason, userId }, "could not mail a confirmation link");
       });
       return {};
@@ -66,14 +66,14 @@ export function emailRoutes(app: App, services: Services): void {
 
     "POST /api/auth/email/confirm": async (request) => {
       const by = { at: accounts.clock(), origin: originOf(request) };
-      const { token } = request.body;
+      const { token, language } = request.body;
       const asked = await tickets.find("email", token);
-      const before = asked?.userId === undefined ? null : await recovery.addressOf(asked.userId);
-      const userId = await recovery.confirmAddress(token, by);
+      const before = asked?.userId && (await mailboxOf(services, asked.userId));
+      const userId = await recovery.confirmAddress(token, by, language);
       if (userId === undefined) throw new ProblemError(LINK_INVALID);
       logAudit(request, { action: "email_changed", userId });
       await linkNow(services, request, userId);
-      if (before !== asked?.content) await tellOwner(services, request, userId, "address", before);
+      if (before?.to !== asked?.content) await tellOwner(services, request, userId, "address", before);
     },
   });
 }

@@ -1,4 +1,5 @@
 // A forgotten password: reset links, and the confirmed address that they may be mailed to.
+import { knownLanguage, type Language } from "@quorumbook/server-kit";
 import { sql, type Transaction } from "kysely";
 import type { Attribution } from "../audit/audit-log.ts";
 import { insertMark } from "../persons/marks.ts";
@@ -31,11 +32,13 @@ export interface Recovery {
   /** Uses the link up, sets the password and ends all sessions. Returns undefined if the link does not work. */
   reset(token: string, passwordHash: string, by: ByOwner): Promise<UserId | undefined>;
   addressOf(userId: UserId): Promise<string | null>;
+  /** The language of the user's mails. */
+  languageOf(userId: UserId): Promise<Language>;
   addressesOfAdmins(): Promise<readonly string[]>;
   /** The accounts that have confirmed the address and are not disabled. */
   ownersOf(address: string): Promise<readonly User[]>;
   /** Uses the link up and stores its address, with a mark. Returns undefined if the link does not work. */
-  confirmAddress(token: string, by: ByOwner): Promise<UserId | undefined>;
+  confirmAddress(token: string, by: ByOwner, language?: Language): Promise<UserId | undefined>;
   removeAddress(userId: UserId, by: ByOwner): Promise<void>;
 }
 
@@ -77,6 +80,12 @@ export function sqlRecovery(database: SqlDatabase, pageOrigin = ""): Recovery {
         async () => (await users.where("id", "=", Number(userId)).executeTakeFirst())?.email ?? null,
       ),
 
+    languageOf: (userId) =>
+      guarded(database, async () => {
+        const own = database.queries.selectFrom("mail_languages").where("user_id", "=", Number(userId));
+        return knownLanguage((await own.select("language").executeTakeFirst())?.language) ?? "en";
+      }),
+
     addressesOfAdmins: () =>
       guarded(database, async () => {
         const admins = database.queries
@@ -98,12 +107,16 @@ export function sqlRecovery(database: SqlDatabase, pageOrigin = ""): Recovery {
         return (await owners.orderBy("id").limit(sql.lit(ACCOUNTS_OF_ADDRESS_MAX)).execute()).map(toUser);
       }),
 
-    confirmAddress: (token, by) =>
+    confirmAddress: (token, by, language = "en") =>
       inTransaction(database, async (trx) => {
         const ticket = await takeTicket(trx, "email", token, by.at);
         if (ticket?.userId === undefined) return undefined;
         await setAddress(trx, ticket.userId, ticket.content, by);
         await insertMark(database, trx, ticket.userId, "address", ticket.content);
+        const user_id = Number(ticket.userId);
+        if (language === "en")
+          await trx.deleteFrom("mail_languages").where("user_id", "=", user_id).execute();
+        else await trx.replaceInto("mail_languages").values({ user_id, language }).execute();
         return ticket.userId;
       }),
 

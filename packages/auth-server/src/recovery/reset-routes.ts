@@ -77,7 +77,8 @@ async function mailLinks(services: Services, request: FastifyRequest, to: string
   const owners = (await recovery.ownersOf(to)).filter(
     ({ role }) => role === "bettor" || guards.adminsMayPromote,
   );
-  if (owners.length === 0 || !(await tickets.takeTurn(`reset ${to}`, MAILS_AN_HOUR, 3_600_000))) return;
+  const [first] = owners;
+  if (first === undefined || !(await tickets.takeTurn(`reset ${to}`, MAILS_AN_HOUR, 3_600_000))) return;
   const links = [];
   for (const owner of owners) {
     const link = await recovery.makeLink(owner, by);
@@ -85,7 +86,8 @@ async function mailLinks(services: Services, request: FastifyRequest, to: string
   }
   if (links.length === 0) return;
   const { name: siteName } = await site.read();
-  outbox.post({ to, siteName, ...resetLetter(siteName, links) }, (reason) => {
+  const letter = resetLetter(await recovery.languageOf(first.id), siteName, links);
+  outbox.post({ to, siteName, ...letter }, (reason) => {
     request.log.error({ reason }, "could not mail a reset link");
   });
 }

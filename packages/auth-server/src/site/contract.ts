@@ -21,6 +21,7 @@ const SiteAnswer = Type.Object({
   colour: Nullable,
   notice: Nullable,
   payText: Nullable,
+  verificationText: Type.Optional(Nullable),
   termsUrl: Nullable,
   helpUrl: Nullable,
   ageMin: OrNull(Type.Integer()),
@@ -39,6 +40,7 @@ export const SiteBody = Type.Object(
     ),
     notice: Type.Optional(OrNull(Text)),
     payText: Type.Optional(OrNull(Text)),
+    verificationText: Type.Optional(OrNull(Text)),
     termsUrl: Type.Optional(OrNull(Link)),
     helpUrl: Type.Optional(OrNull(Link)),
     ageMin: Type.Optional(OrNull(Type.Integer({ minimum: 1, maximum: 99 }))),
@@ -65,7 +67,7 @@ export const SITE_ROUTES = {
       "of 4.5 on it. `notice` is shown on every page, and `payText` to a customer who has requested a " +
       "deposit. All texts are shown as plain text. `termsUrl` and `helpUrl` are https links. With " +
       "`termsUrl` or the minimum age `ageMin`, registration needs `accepted: true`. `showNames` lets " +
-      "signed-in users read each other's names.",
+      "signed-in users read each other's names. `verificationText` tells an unverified customer what to do.",
     body: SiteBody,
     bodyBytesMax: BODY_BYTES_MAX,
     answer: SiteAnswer,

@@ -42,7 +42,8 @@ export function siteRoutes(app: App, { site, accounts, registration, outbox, pro
 
 /** An answer of GET may be sent back as it is. An empty text removes the value, as a form leaves it. */
 function changeOf(body: Static<typeof SiteBody>, now: Site): SiteChange {
-  const { name, showNames, ageMin, logo, colour, notice, payText, termsUrl, helpUrl } = body;
+  const { name, showNames, ageMin, logo, colour, notice, payText, verificationText, termsUrl, helpUrl } =
+    body;
   return {
     ...(name !== undefined && { name }),
     ...(showNames !== undefined && { showNames }),
@@ -51,6 +52,7 @@ function changeOf(body: Static<typeof SiteBody>, now: Site): SiteChange {
     ...(colour !== undefined && { colour: colour && readableColour(colour) }),
     ...(notice !== undefined && { notice: notice?.trim() || null }),
     ...(payText !== undefined && { payText: payText?.trim() || null }),
+    ...(verificationText !== undefined && { verificationText: verificationText?.trim() || null }),
     ...(termsUrl !== undefined && { termsUrl: readLink("/termsUrl", termsUrl) }),
     ...(helpUrl !== undefined && { helpUrl: readLink("/helpUrl", helpUrl) }),
   };

@@ -18,6 +18,7 @@ export interface Site {
   readonly colour: string | null;
   readonly notice: string | null;
   readonly payText: string | null;
+  readonly verificationText: string | null;
   readonly termsUrl: string | null;
   readonly helpUrl: string | null;
   readonly ageMin: number | null;
@@ -43,6 +44,7 @@ const UNSET = {
   colour: null,
   notice: null,
   payText: null,
+  verificationText: null,
   termsUrl: null,
   helpUrl: null,
   ageMin: null,

@@ -34,6 +34,7 @@ export async function eraseUser(
     "identities",
     "notes",
     "shown_names",
+    "mail_languages",
     "news_receivers",
   ] as const) {
     await trx.deleteFrom(table).where("user_id", "=", id).execute();

@@ -20,6 +20,7 @@ import { sharedSecrets } from "./migrations/012-shared-secrets.ts";
 import { notes } from "./migrations/014-notes.ts";
 import { personMarks } from "./migrations/015-person-marks.ts";
 import { journal } from "./migrations/016-journal.ts";
+import { mailLanguages } from "./migrations/017-mail-languages.ts";
 import type { SqlDatabase } from "./schema.ts";
 
 const ADDITIONS = "added_migration";
@@ -50,6 +51,7 @@ function additionsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
     "014-notes": notes(kind),
     "015-person-marks": personMarks(kind),
     "016-journal": journal(kind),
+    "017-mail-languages": mailLanguages(kind),
   };
 }
 

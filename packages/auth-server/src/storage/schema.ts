@@ -218,6 +218,7 @@ export interface Schema {
   readonly identities: IdentitiesTable;
   readonly site: SiteTable;
   readonly notes: NotesTable;
+  readonly mail_languages: { readonly user_id: number; readonly language: string };
   readonly shown_names: ShownNamesTable;
   readonly person_marks: PersonMarksTable;
   readonly person_key: PersonKeyTable;

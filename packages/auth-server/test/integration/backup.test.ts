@@ -58,6 +58,7 @@ async function filled(store: Store): Promise<Store> {
     .insertInto("notes")
     .values({ user_id: USER, id: 1, author: USER, at: USER, content: "Rief an ☎️\n🏆" })
     .execute();
+  await queries.insertInto("mail_languages").values({ user_id: USER, language: "de" }).execute();
   await queries.insertInto("person_key").values({ id: 1, secret: "s" }).execute();
   const mark = {
     user_id: USER,
@@ -135,6 +136,7 @@ test.skipIf(!isInstalled)(
       "site",
       "notes",
       "shown_names",
+      "mail_languages",
       "person_key",
       "person_marks",
       "invitations",

@@ -64,6 +64,20 @@ it("the earlier address learns that it was replaced or removed, but not by which
   expect(smtp.mails).toHaveLength(5);
 });
 
+it("mails come in the language in which their address was confirmed, also the warning of a new address", async () => {
+  const { smtp, server, send, askFor, press, next, ann } = await book();
+  await send(ann, "PUT", "/email", { email: "ann@example.org", language: "de", ...confirmed });
+  const token = (await smtp.nextLink()).hash.slice("#token=".length);
+  expect(smtp.mails[0]?.subject).toBe("Bestätigen Sie Ihre Adresse für Quorumbook");
+  await server.post("/api/auth/email/confirm", { token, language: "de" });
+  await server.post("/api/auth/forgot", { email: "ann@example.org" });
+  expect(await next()).toBe("ann@example.org: Ein neues Passwort für Quorumbook");
+  await press(await askFor(ann, "thief@example.net"));
+  expect(await next()).toBe("ann@example.org: Quorumbook: Ihre E-Mail-Adresse wurde ersetzt");
+  await send(ann, "PUT", "/email", { email: null, ...confirmed });
+  expect(await next()).toBe("thief@example.net: Your mail address was removed");
+});
+
 it("an owner learns of each change of their password and passkeys, and of no attempt that failed", async () => {
   const { server, send, askFor, press, next, ann } = await book();
   await press(await askFor(ann, "ann@example.org"));

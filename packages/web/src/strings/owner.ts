@@ -9,6 +9,7 @@ export const owner = {
     colour: "Colour, such as #0b6b50",
     colourHint: "A light colour is darkened, so that text stays readable.",
     notice: "Notice on every page",
+    verificationText: "What a new customer must do to be verified",
     payText: "Text after a request for a deposit",
     termsUrl: "Link to the terms (https)",
     helpUrl: "Link to help (https)",

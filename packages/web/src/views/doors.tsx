@@ -10,6 +10,7 @@ import { Elsewhere } from "../parts/doors/elsewhere.tsx";
 import { fromFragment } from "../parts/doors/newcomer.tsx";
 import { router } from "../routing.ts";
 import { doors } from "../strings/doors.ts";
+import { pageLanguage } from "../strings/in-language.ts";
 import { security } from "../strings/security.ts";
 import { problemText, strings } from "../strings.ts";
 import { LoginPage } from "./login.tsx";
@@ -85,7 +86,7 @@ function ConfirmAddress() {
     <DoorScreen title={doors.confirmTitle}>
       <DoorForm
         action={doors.confirmAction}
-        send={() => commands.doors.confirmEmail(fromFragment("token") ?? "")}
+        send={() => commands.doors.confirmEmail(fromFragment("token") ?? "", pageLanguage())}
         onDone={() => router.go("/login/notice#email_confirmed", { replace: true })}
       >
         <p>{doors.confirmHint}</p>

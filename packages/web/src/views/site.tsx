@@ -20,7 +20,7 @@ export function SitePage() {
   // Title, manifest and colours are set when the page loads.
   const { isBusy, trouble, onSubmit } = useSubmit(save, () => void reloadWhenUp());
   if (!site) return <Pending problem={problem} />;
-  const long = (name: "notice" | "payText" | "termsUrl" | "helpUrl") => (
+  const long = (name: "notice" | "verificationText" | "payText" | "termsUrl" | "helpUrl") => (
     <label>
       <span>{words[name]}</span>
       {name.endsWith("Url") ? (
@@ -41,6 +41,7 @@ export function SitePage() {
         {site.logo !== null && <Checkbox name="noLogo" label={words.removeLogo} initial={false} />}
         <Field name="colour" label={words.colour} initial={site.colour ?? ""} hint={words.colourHint} />
         {long("notice")}
+        {long("verificationText")}
         {long("payText")}
         {long("helpUrl")}
         {long("termsUrl")}
@@ -71,6 +72,7 @@ async function save(form: FormData): Promise<Answer<Site> | string> {
     name: formText(form, "name"),
     colour: text("colour")?.replace(/^#?/, "#") ?? null,
     notice: text("notice"),
+    verificationText: text("verificationText"),
     payText: text("payText"),
     termsUrl: text("termsUrl"),
     helpUrl: text("helpUrl"),

@@ -17,6 +17,7 @@ const KEYS: Readonly<Record<string, string | false>> = {
   site: "field",
   notes: "user_id",
   shown_names: "user_id",
+  mail_languages: "user_id",
   person_marks: "user_id",
   person_key: "id",
   news_receivers: "id",

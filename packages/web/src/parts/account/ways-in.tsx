@@ -2,6 +2,7 @@ import type { Site } from "@quorumbook/client";
 import { commands, notices } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
 import { doors } from "../../strings/doors.ts";
+import { pageLanguage } from "../../strings/in-language.ts";
 import { security } from "../../strings/security.ts";
 import { problemText, strings } from "../../strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
@@ -23,7 +24,9 @@ export function WaysIn({ site: { mail, oidc } }: { site: Site }) {
         {mail && (
           <Step
             action={doors.setEmail}
-            send={(form) => commands.doors.setEmail(formText(form, "email"), passwordOf(form))}
+            send={(form) =>
+              commands.doors.setEmail(formText(form, "email"), passwordOf(form), pageLanguage())
+            }
             onDone={() => notices.show("good", doors.confirmEmail)}
           >
             <label>

@@ -20,11 +20,6 @@ export function mayAsCustomer(route: RouteName): boolean {
   return rights.value?.may(route) ?? true;
 }
 
-/** The desk opens for those who may use one of its screens. */
-export function mayUseDesk(): boolean {
-  return may("GET /api/admin/fixtures") || may("POST /api/admin/payments");
-}
-
 /** The admin of a club plays like any member, and has one page more. */
 export function isOrganiser(): boolean {
   return may("GET /api/auth/news/club") && rules.value?.payments === "none";

@@ -3,7 +3,6 @@ import type { Role, Transaction, TransactionCause } from "@quorumbook/client";
 
 export const customers = {
   title: "Customers",
-  search: "Name or number, or mail address",
   searchHint: "A number can be that of a single, a multiple (M12), a receipt or a payment.",
   noHit: (query: string) => `Nothing matches “${query}”.`,
   whichOne: "This can mean several things. Ask the caller for their name, and choose one.",

@@ -11,8 +11,6 @@ export const de: typeof strings = {
     label: "Hauptmenü",
     matches: "Spiele",
     desk: "Trading",
-    customers: "Kunden",
-    cluster: "Cluster",
     signIn: "Anmelden",
     join: "Mitmachen",
     playMoney: "Spielgeld",

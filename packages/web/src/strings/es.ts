@@ -11,8 +11,6 @@ export const es: typeof strings = {
     label: "Principal",
     matches: "Partidos",
     desk: "Trading",
-    customers: "Clientes",
-    cluster: "Clúster",
     signIn: "Entrar",
     join: "Unirse",
     playMoney: "Dinero ficticio",

@@ -11,8 +11,6 @@ export const frame = {
     label: "Main",
     matches: "Matches",
     desk: "Desk",
-    customers: "Customers",
-    cluster: "Cluster",
     signIn: "Sign in",
     join: "Join",
     playMoney: "Play money",

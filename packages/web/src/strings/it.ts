@@ -11,8 +11,6 @@ export const it: typeof strings = {
     label: "Principale",
     matches: "Partite",
     desk: "Trading",
-    customers: "Clienti",
-    cluster: "Cluster",
     signIn: "Accedi",
     join: "Iscriviti",
     playMoney: "Soldi finti",

@@ -13,6 +13,7 @@ import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
 import { isNarrow, isWide } from "../parts/frame/screen-width.ts";
+import { useLanding } from "../parts/frame/use-landing.ts";
 import { Welcome } from "../parts/frame/welcome.tsx";
 import { mayBet } from "../parts/payments/has-money.ts";
 import { SlipPanel } from "../parts/slip/slip-panel.tsx";
@@ -64,9 +65,20 @@ const hasRules = computed(() => refreshes.value > 0);
 
 export function App() {
   useShortcuts();
+  useLanding();
   // The round brings the outbox, which sends the picks that an earlier visit left, whichever page is open.
   useLayoutEffect(() => effect(() => (isRoundFirst.value ? RoundPage.preload() : undefined)), []);
   const route = shownRoute();
+  // Customers never load the staff's frame, and staff do not see the customers' while theirs loads.
+  if (route.page === "admin" && session.state.value.type === "unknown")
+    return <p class="empty">{strings.loading}</p>;
+  if (["admin", "cluster"].includes(route.page) && rights.value && !session.lacksSecondFactor.value)
+    return (
+      <>
+        <Console>{isForOrganiser() && <OrganiserNote />}</Console>
+        <NoticeList />
+      </>
+    );
   const withSlip = hasSlip(route);
   return (
     <div class={withSlip && mayBet() && slip.entries.value.length > 0 ? "app with-sheet" : "app"}>
@@ -129,7 +141,7 @@ function Rail() {
 
 function Page({ route }: { route: Route }) {
   // These pages read amounts, which takes the book's currency.
-  const readsMoney = ["account", "table", "honours", "member", "admin", "bets", "rules"].includes(route.page);
+  const readsMoney = ["account", "table", "honours", "member", "bets", "rules"].includes(route.page);
   if (readsMoney && !hasRules.value) return <p class="quiet">{strings.loading}</p>;
   switch (route.page) {
     case "games":
@@ -181,11 +193,7 @@ function Page({ route }: { route: Route }) {
         </SignedIn>
       );
     case "admin":
-      return (
-        <ForStaff>
-          <Console />
-        </ForStaff>
-      );
+      return <OnlyForStaff />;
     case "cluster":
       return <ClusterPage />;
     case "doors":
@@ -210,12 +218,11 @@ function SignedIn({ children }: { children: ComponentChildren }) {
   return type === "user" ? <>{children}</> : <LoginPage />;
 }
 
-/** Customers never load the staff's screens. */
-function ForStaff({ children }: { children: ComponentChildren }) {
+/** What everybody but the staff sees below /admin. */
+function OnlyForStaff() {
   if (session.lacksSecondFactor.value) return null;
-  if (rights.value) return <>{children}</>;
   // The demonstration shows everybody a link to the desk, so it also says how to get in.
-  if (isOpenDemo.value && session.state.value.type !== "unknown")
+  if (isOpenDemo.value)
     return (
       <>
         <p class="page narrow note">{strings.deskOfDemo}</p>

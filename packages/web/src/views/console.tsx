@@ -2,67 +2,86 @@ import "../styles/console.css";
 import "../styles/desk.css";
 import "../styles/live-desk.css";
 import "../styles/customers.css";
-import { Fragment } from "preact";
-import { isOrganiser, may, rights } from "../may.ts";
-import { InboxCount } from "../parts/inbox/inbox-count.tsx";
-import { ClubTabs, isClubScreen } from "../parts/organiser/club-tabs.tsx";
+import "../styles/console-frame.css";
+import { type ComponentChildren, Fragment } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import { refreshes } from "../client.ts";
+import { may, rights } from "../may.ts";
+import { Menu, MenuBar, WaysOut } from "../parts/console/menu.tsx";
+import { menuItems, screenPath } from "../parts/console/menu-items.ts";
+import { SearchBox } from "../parts/console/search-box.tsx";
+import { Brand } from "../parts/frame/brand.tsx";
+import { ConnectionNotice } from "../parts/frame/connection-notice.tsx";
+import { isNarrow } from "../parts/frame/screen-width.ts";
+import { FollowInbox } from "../parts/inbox/use-inbox.ts";
 import { RestoreNotice } from "../parts/payments/after-restore.tsx";
+import { CONTENT_ID } from "../router.ts";
 import { router } from "../routing.ts";
+import { consoleWords } from "../strings/console.ts";
 import { strings } from "../strings/staff.ts";
-import { CustomersPage } from "./customers.tsx";
+import { ClusterPage } from "./cluster.tsx";
+import { CustomerPage } from "./customers.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 import { SCREENS } from "./screens.tsx";
 
-const TABS = new Map(Object.entries(strings.screens));
+/** /admin shows the first of these that the user may open. */
+const DESKS = ["matches", "payments", "customers", "cluster"];
+/** /admin/start, where staff land, leads to the first of these. */
+const STARTS = ["today", "matches", "inbox", "customers", "cluster"];
 
-/** The staff's screens: everything below /admin. Without a name in the path, it shows the first that the user may use. */
-export function Console() {
-  const offered = SCREENS.filter(({ needs }) => may(needs));
-  // The inbox has the second tab, which a phone still shows. A cashier starts at the payments all the same.
-  const first = offered.find((each) => each.name !== "inbox");
-  const [name = first?.name, id, item] = router.path.value.split("/").filter(Boolean).slice(1);
-  if (name === "customers")
-    return may("GET /api/admin/users/:id/bets") ? (
-      <>
-        {isClubScreen(name) && <ClubTabs current={name} />}
-        <CustomersPage userId={id} item={item} />
-      </>
-    ) : (
-      <Closed />
-    );
-  const screen = offered.find((each) => each.name === name);
-  if (screen === undefined)
-    return name === undefined || SCREENS.some((each) => each.name === name) ? <Closed /> : <NotFoundPage />;
+/** The staff's own frame, with the screen that the path names. @param children notes that stand above the screen */
+export function Console({ children }: { children: ComponentChildren }) {
+  const allowed = SCREENS.filter(({ needs }) => may(needs)).map((screen) => screen.name);
+  const firstOf = (names: readonly string[]) => names.find((each) => allowed.includes(each));
+  const [name = firstOf(DESKS), id, item] = router.path.value
+    .replace(/^\/admin/, "")
+    .split("/")
+    .filter(Boolean);
+  const start = name === "start" ? firstOf(STARTS) : undefined;
+  useLayoutEffect(() => {
+    if (start !== undefined) router.go(screenPath(start), { replace: true });
+  }, [start]);
+  const items = menuItems(allowed);
   return (
-    <>
-      {isClubScreen(screen.name) ? (
-        <ClubTabs current={screen.name} />
+    <div class="console" lang="en" data-screen={name} data-testid="console">
+      <a class="skip" href={`#${CONTENT_ID}`}>
+        {strings.skipToContent}
+      </a>
+      {allowed.includes("inbox") && <FollowInbox />}
+      <header class="console-top">
+        <Brand />
+        <SearchBox screens={items} />
+        <ConnectionNotice />
+        <WaysOut />
+      </header>
+      {isNarrow.value ? (
+        <MenuBar items={items} current={name} />
       ) : (
-        <nav class="tabs console-nav" aria-label={strings.nav.desk}>
-          {offered
-            .filter((each) => TABS.has(each.name))
-            .map((tab) => (
-              <a
-                key={tab.name}
-                href={tab.name === "matches" ? "/admin" : `/admin/${tab.name}`}
-                aria-current={tab === screen ? "page" : undefined}
-              >
-                {TABS.get(tab.name)} {tab.name === "inbox" && <InboxCount />}
-              </a>
-            ))}
-          {isOrganiser() && <a href="/cluster">{strings.nav.cluster}</a>}
+        <nav class="console-side" aria-label={consoleWords.menu}>
+          <Menu items={items} current={name} />
         </nav>
       )}
-      {may("GET /api/admin/restore") && name !== "payments" && <RestoreNotice />}
-      <Fragment key={id}>
-        {id !== undefined && numberOf(id) === undefined ? <NotFoundPage /> : screen.page(numberOf(id))}
-      </Fragment>
-    </>
+      <main id={CONTENT_ID} tabIndex={-1}>
+        {children}
+        {may("GET /api/admin/restore") && name !== "payments" && <RestoreNotice />}
+        <Content name={name === "start" ? start : name} id={id} item={item} />
+      </main>
+    </div>
   );
 }
 
-function Closed() {
-  return <p class="quiet">{rights.value?.wasAsked ? strings.forbidden : strings.loading}</p>;
+function Content({ name, id, item }: Record<"name" | "id" | "item", string | undefined>) {
+  // Everybody may look at the cluster, also while the book does not answer.
+  if (name === "cluster") return <ClusterPage />;
+  const screen = SCREENS.find((each) => each.name === name);
+  if (name !== undefined && screen === undefined) return <NotFoundPage />;
+  if (screen === undefined || !may(screen.needs))
+    return <p class="quiet">{rights.value?.wasAsked ? strings.forbidden : strings.loading}</p>;
+  // Amounts need the book's currency.
+  if (refreshes.value === 0) return <p class="quiet">{strings.loading}</p>;
+  if (name === "customers" && id !== undefined) return <CustomerPage key={id} userId={id} item={item} />;
+  if (id !== undefined && numberOf(id) === undefined) return <NotFoundPage />;
+  return <Fragment key={id}>{screen.page(numberOf(id))}</Fragment>;
 }
 
 function numberOf(text = ""): number | undefined {

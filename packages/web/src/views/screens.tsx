@@ -1,4 +1,4 @@
-// The screens of the desk, in the order of their tabs.
+// The screens of the console. parts/console/menu-items.ts gives each its place in the menu.
 import type { RouteName } from "@quorumbook/client";
 import type { ComponentChild } from "preact";
 import { AccessLogPage } from "./access-log.tsx";
@@ -7,6 +7,8 @@ import { AdminGamesPage } from "./admin-games.tsx";
 import { ApprovePage } from "./approve.tsx";
 import { AuditPage } from "./audit.tsx";
 import { CashierPage } from "./cashier.tsx";
+import { ClusterPage } from "./cluster.tsx";
+import { CustomersPage } from "./customers.tsx";
 import { DeskPage } from "./desk.tsx";
 import { DeskMatchPage } from "./desk-match.tsx";
 import { HousePage } from "./house.tsx";
@@ -21,7 +23,7 @@ import { TeamsPage } from "./teams.tsx";
 import { WinnersPage } from "./winners.tsx";
 
 export interface DeskScreen {
-  /** The part of its path after /admin. It has a tab if `strings.screens` has this name. */
+  /** The part of its path after /admin. It is in the menu if `strings.screens` has this name. */
   readonly name: string;
   /** Only those who may call this route get the screen. */
   readonly needs: RouteName;
@@ -36,6 +38,8 @@ export const SCREENS: readonly DeskScreen[] = [
     page: (id) => (id ? <DeskMatchPage fixtureId={id} /> : <DeskPage />),
   },
   { name: "inbox", needs: "GET /api/admin/inbox", page: () => <InboxPage /> },
+  { name: "customers", needs: "GET /api/admin/users/:id/bets", page: () => <CustomersPage /> },
+  { name: "cluster", needs: "GET /api/cluster/figures", page: () => <ClusterPage /> },
   { name: "club", needs: "GET /api/auth/news/club", page: () => <OrganiserPage /> },
   {
     name: "games",

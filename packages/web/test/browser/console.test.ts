@@ -103,7 +103,7 @@ test("a single bet is found on its game's page or by its number, and voided", as
   await anna.getByText(/Void: .* 50\.00 returned/).waitFor();
   await admin.getByText("We cancelled this bet.").waitFor();
   expect(await admin.getByRole("button", { name: "Void or correct" }).count()).toBe(0);
-  await admin.getByLabel("Name or number").fill("99999999");
+  await admin.getByLabel("Find anything").fill("99999999");
   await admin.getByText("Nothing matches “99999999”.").waitFor();
   await admin.goto("/admin/audit");
   await admin

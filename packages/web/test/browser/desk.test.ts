@@ -223,7 +223,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     "three presses lead from a name to a sentence for the caller, and two from a bet's number",
     async () => {
       await page.getByRole("link", { name: "Customers", exact: true }).click();
-      await page.getByLabel("Name or number").fill("TO");
+      await page.getByLabel("Find anything").fill("TO");
       await page.getByTestId("hits").getByText("tom").click();
       await page.getByTestId("customer-story").getByText("Over 2.25").click();
       await page.getByText("Half of your bet on Over 2.25 lost. We returned the other half, 5.00.").waitFor();
@@ -235,7 +235,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
       await page.getByTestId("customer-statement").waitFor({ state: "detached" });
       await page.getByLabel("Story and statement before").clear();
 
-      await page.getByLabel("Name or number").fill("1");
+      await page.getByLabel("Find anything").fill("1");
       await page.keyboard.press("Enter");
       await page.getByText("Your bet on Arsenal won. We paid 19.50 into your account.").waitFor();
     },

@@ -126,7 +126,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
   await step(
     "a number that a single and a multiple share opens neither, and the file has both in one story with a note",
     async () => {
-      const field = ann.getByLabel("Name or number");
+      const field = ann.getByLabel("Find anything");
       await ann.goto("/admin/customers");
       await field.fill("receipt 1");
       await field.press("Enter");

@@ -192,7 +192,7 @@ test("a match is played from the form that adds it to the correction of its resu
       expect(await inFourLooks(anna)).toEqual([]);
 
       await desk.goto("/admin/customers");
-      await desk.getByLabel("Name or number").fill(name);
+      await desk.getByLabel("Find anything").fill(name);
       await desk.getByTestId("hits").getByText(name).click();
       await desk.getByText("Your live bet of 5.00 on Leeds was not placed.").waitFor();
       await desk.getByTestId("customer-story").locator("summary").click();

@@ -41,14 +41,18 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
   await admin.setViewportSize(PHONE.viewport);
   const links = (page: Page) => page.locator(".top-nav a").allTextContents();
 
-  await step("their page has five tabs, which all fit", async () => {
+  await step("their bar has the four screens of a club, and the menu has none about real money", async () => {
     await admin.goto("/");
     await admin.getByRole("link", { name: "Club", exact: true }).click();
-    const tabs = admin.getByRole("navigation", { name: "Club" });
+    const tabs = admin.getByRole("navigation", { name: "Menu" });
     await expect
       .poll(() => tabs.getByRole("link").allTextContents())
-      .toEqual(["Club", "Invite", "Members", "Site", "Desk"]);
+      .toEqual(["Club", "Invite", "Members", "Site"]);
     expect(await tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
+    await tabs.getByRole("button", { name: "Menu" }).click();
+    await admin.getByRole("dialog").getByRole("link", { name: "Audit log" }).waitFor();
+    expect(await admin.getByRole("link", { name: /^(Payments|Winners)$/ }).count()).toBe(0);
+    await admin.getByRole("button", { name: "Close", exact: true }).click();
     await admin.getByRole("button", { name: "Make the club private" }).click();
     await admin.getByText("Anybody can still join.").waitFor();
     await look("page", admin);
@@ -70,7 +74,8 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
       await ann.getByRole("main").getByText("Calder").first().waitFor();
       await importMatches(call, [matchOf("Farley", "Garston", { round: "2", startsAt: inHours(31) })]);
       await ann.locator(".match-line").getByText("Farley").first().waitFor();
-      expect(await links(admin)).toEqual([...(await links(ann)), "Club"]);
+      await admin.getByRole("link", { name: "Friday Kickers" }).click();
+      await expect.poll(() => links(admin)).toEqual([...(await links(ann)), "Club"]);
     },
   );
 

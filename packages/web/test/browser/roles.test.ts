@@ -116,7 +116,7 @@ describe.each([
   test("a cashier confirms a deposit at their desk, which has nothing else", async () => {
     const cashier = await suite.open(BLANK, DESKTOP);
     await signIn(cashier, "the-cashier", PASSWORD);
-    await cashier.getByRole("link", { name: "Desk" }).click();
+    await cashier.getByRole("link", { name: "Payments" }).click();
     const deposit = cashier.getByTestId("waiting-payments").getByRole("row").filter({ hasText: "Deposit" });
     await deposit.getByRole("button", { name: "Confirm" }).click();
     await cashier.getByRole("dialog").getByLabel("Reference").fill("till 1");

@@ -10,7 +10,6 @@ import { useAnswer } from "../controls/use-answer.ts";
 import { PersonPanel } from "../persons/person-panel.tsx";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { ExportButton } from "../staff/export-button.tsx";
-import { userName } from "../staff/links.tsx";
 import { May } from "../staff/may.tsx";
 import { PagedTable } from "../staff/paged.tsx";
 import { Figures, Panel, Signed } from "../staff/panel.tsx";
@@ -38,7 +37,6 @@ export function CustomerFile({ userId, wanted }: { userId: string; wanted: strin
   return (
     <>
       <div class="stack">
-        <h2 class="customer-name">{userName(userId)}</h2>
         {customer ? (
           <>
             <Trouble of={problem} />

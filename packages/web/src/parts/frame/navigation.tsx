@@ -1,6 +1,6 @@
-import { rules } from "../../client.ts";
+import { rules, session } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
-import { isOrganiser, may, mayUseDesk } from "../../may.ts";
+import { isOrganiser, rights } from "../../may.ts";
 import { hasSlip } from "../../router.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings/first-load.ts";
@@ -16,7 +16,7 @@ import { isNarrow } from "./screen-width.ts";
 export function Navigation() {
   const path = router.path.value;
   const words = strings.nav;
-  const isCustomers = path.startsWith("/admin/customers");
+  const isStaff = rights.value !== null && !session.lacksSecondFactor.value;
   const isCovered = router.isSheetOpen.value && isNarrow.value;
   const link = (href: string, icon: IconName, text: string, isHere = path === href) => (
     <a class="tab" href={href} aria-current={isHere && !isCovered ? "page" : undefined}>
@@ -46,19 +46,11 @@ export function Navigation() {
       ) : (
         link("/", "pitch", words.matches, hasPrices)
       )}
-      {isBetting && link("/bets", "bets", strings.bets.title)}
+      {isBetting && mayBet() && link("/bets", "bets", strings.bets.title)}
       {!isRoundFirst.value && table}
-      {isOrganiser() ? (
-        link("/admin/club", "people", "Club", /^\/(admin|cluster)/.test(path))
-      ) : (
-        <>
-          {(mayUseDesk() || isOpenDemo.value) &&
-            link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
-          {may("GET /api/admin/users/:id/bets") &&
-            link("/admin/customers", "people", words.customers, isCustomers)}
-          {may("GET /api/cluster/figures") && link("/cluster", "server", words.cluster)}
-        </>
-      )}
+      {isOrganiser()
+        ? link("/admin/club", "people", "Club")
+        : (isStaff || isOpenDemo.value) && link("/admin", "desk", words.desk)}
       {mayBet() && isBetting && (
         <button
           type="button"

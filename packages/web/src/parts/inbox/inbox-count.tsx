@@ -1,9 +1,9 @@
 import { session } from "../../client.ts";
-import { useInbox } from "./use-inbox.ts";
+import { inbox } from "./use-inbox.ts";
 
 /** How much waits for this user. Their own requests wait for somebody else, unless they have failed. */
 export function InboxCount() {
-  const waiting = useInbox();
+  const waiting = inbox.value;
   if (!waiting) return null;
   const { approvals, gains = [], ...others } = waiting;
   const due = approvals.filter(

@@ -1,4 +1,4 @@
-// Keeps the inbox current while a screen of the desk is open. The tab's count and the page share one reading.
+// Keeps the inbox current while the console is open. The menu's count and the page share one reading.
 import { signal } from "@preact/signals";
 import type { Problem, RouteAnswer } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
@@ -23,11 +23,11 @@ export async function readInbox(): Promise<void> {
   if (answer.ok) inbox.value = answer.value;
 }
 
-export function useInbox(): Inbox | null {
+export function FollowInbox(): null {
   useReading(
     () => readInbox().then(() => true),
     [Math.floor(serverClock.now.value / READ_EVERY_MS), paymentChanges.value],
   );
   useEffect(() => () => void (inbox.value = null), []);
-  return inbox.value;
+  return null;
 }

@@ -103,7 +103,7 @@ export async function signIn(page: Page, username: string, password: string): Pr
   await page.getByLabel("User name").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(password);
   await page.getByRole("button", { name: "Sign in" }).click();
-  await page.getByTestId("balance").waitFor();
+  await page.getByTestId(/^(balance|console)$/).waitFor();
 }
 
 /** Deposits 1 000.00 more than an account begins with, on the account page. */

@@ -1,0 +1,76 @@
+// Where each screen stands in the menu.
+import { rules } from "../../client.ts";
+import { isOrganiser } from "../../may.ts";
+import { consoleWords } from "../../strings/console.ts";
+import { organiser } from "../../strings/organiser.ts";
+import { strings } from "../../strings/staff.ts";
+import { ICONS } from "../look/icons.ts";
+
+type ScreenName = keyof typeof strings.screens;
+type Group = keyof typeof consoleWords.groups | "first";
+
+export interface MenuItem {
+  readonly name: string;
+  readonly text: string;
+  readonly path: string;
+  readonly group: Group;
+  /** A line on a grid of 24 by 24. */
+  readonly icon: string;
+}
+
+/** In the order of the menu. */
+const PLACES = {
+  today: ["first", "M4 11 12 4l8 7v9h-5.5v-6h-5v6H4z"],
+  inbox: ["first", "M3 13 6 5h12l3 8v6H3zm0 0h5l1.5 3h5l1.5-3h5"],
+  matches: ["trading", ICONS.pitch[0]],
+  games: ["trading", ICONS.flag[0]],
+  multiples: ["trading", ICONS.stack[0]],
+  winners: ["trading", "m3 17 6-6 4 4 8-8m-5 0h5v5"],
+  teams: ["trading", ICONS.shield[0]],
+  customers: ["people", ICONS.people[0]],
+  payments: ["people", "M3 6h18v12H3zm0 4h18M7 14.5h3"],
+  invitations: ["people", "M3 6h18v12H3zm0 1 9 6 9-6"],
+  club: ["people", ICONS.cup[0]],
+  reports: ["business", "M4 4v16h16M9 16v-4m4.5 4V7M18 16v-6"],
+  house: ["business", "m3 9 9-5 9 5zm3 3v5m6-5v5m6-5v5M3 20h18"],
+  site: ["business", "M3 5h18v14H3zm0 4h18M9 9v10"],
+  pages: ["business", ICONS.slip[0]],
+  staff: ["system", "M3 8h18v11H3zm6 0V5h6v3M3 13h18"],
+  keys: ["system", "M4 16a4 4 0 1 0 8 0 4 4 0 1 0-8 0m7-3 9-9m-4 4 3 3"],
+  audit: ["system", ICONS.bets[0]],
+  access: ["system", ICONS.eye[0]],
+  cluster: ["system", ICONS.server[0]],
+} satisfies Record<ScreenName, [Group, string]> & Record<string, [Group, string]>;
+
+const TEXTS = new Map<string, string>(Object.entries(strings.screens));
+
+export function screenPath(name: string): string {
+  if (name === "matches") return "/admin";
+  return name === "cluster" ? "/cluster" : `/admin/${name}`;
+}
+
+/** A club's organiser has their four screens first. @param allowed the names of the screens that the user may open */
+export function menuItems(allowed: readonly string[]): MenuItem[] {
+  const items = Object.entries(PLACES)
+    .filter(([name]) => allowed.includes(name) && suitsBook(name))
+    .map(([name, [group, icon]]) => ({
+      name,
+      group,
+      icon,
+      path: screenPath(name),
+      text: TEXTS.get(name) ?? name,
+    }));
+  if (!isOrganiser()) return items;
+  return [
+    ...Object.entries(organiser.tabs).flatMap(([name, text]) =>
+      items.filter((item) => item.name === name).map((item) => ({ ...item, text, group: "first" as const })),
+    ),
+    ...items.filter(({ name }) => !Object.hasOwn(organiser.tabs, name)),
+  ];
+}
+
+/** A screen that this kind of book has no use for keeps its address. */
+function suitsBook(name: string): boolean {
+  if (name === "club") return isOrganiser() || rules.value?.table === true;
+  return !(isOrganiser() && ["today", "winners", "payments"].includes(name));
+}

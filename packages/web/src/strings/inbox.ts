@@ -1,10 +1,56 @@
 // The inbox, and the requests that wait for a second admin.
+import { cashier } from "./cashier.ts";
 import { counted } from "./counted.ts";
 
 export const inbox = {
   title: "Inbox",
   empty: "Nothing waits for you.",
   more: (count: number) => `${counted(count, "more entry", "more entries")} will follow.`,
+  columns: {
+    kind: "What",
+    subject: "Customer",
+    amount: "Amount",
+    note: "Details",
+    since: "Since",
+    actions: "Actions",
+  },
+  kinds: { freeze: "Freeze", request: "Approval", late: "Late bets", gains: "Gains", feed: "Feed" },
+  total: (count: number) => counted(count, "entry", "entries"),
+  ticked: (count: number) => `${count} selected`,
+  tickAll: "Select all payments",
+  keys: [
+    ["J", "down"],
+    ["K", "up"],
+    ["X", "select"],
+    ["Shift X", "all"],
+  ],
+  verbs: {
+    approve: {
+      key: "a",
+      text: "Approve",
+      noun: "request",
+      hint: "Each request is carried out as it stands here.",
+    },
+    decline: { key: "d", text: "Decline", noun: "request", hint: "The payments stay as they are." },
+    withdraw: { key: "t", text: "Take back", noun: "request", hint: "The payments stay as they are." },
+    claim: { key: "l", text: cashier.claim, noun: "withdrawal", hint: cashier.claimHint },
+    confirm: {
+      key: "c",
+      text: cashier.confirm,
+      noun: "payment",
+      hint: "Confirm only when exactly this money has moved. Enter the bank's or provider's id of each transfer.",
+    },
+    fail: { key: "f", text: cashier.fail, noun: "payment", hint: cashier.failHint },
+  },
+  batch: {
+    title: (verb: string, count: number, noun: string) => `${verb} ${counted(count, noun)}`,
+    done: (count: number) => `Done for ${counted(count, "payment")}.`,
+    filed: (count: number) => `An admin must still approve ${counted(count, "payment")}.`,
+    decidedMeanwhile:
+      "This payment has been claimed or decided since it was listed. Reload the page to see it.",
+  },
+  askedBy: (name: string) => `asked by ${name}`,
+  otherAmount: (amount: string) => `The customer asked for ${amount}.`,
   filed: "Not done yet: it waits in the inbox for a second admin.",
   withdraw: "Withdraw",
   takeBack: "Take the request back",

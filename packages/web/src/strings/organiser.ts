@@ -5,6 +5,7 @@ export const organiser = {
   title: "Club",
   /** By the names of the desk's screens. */
   tabs: { club: "Club", invitations: "Invite", customers: "Members", site: "Site" },
+  desk: "Desk",
   source: {
     title: "The source differs",
     differs: (count: number) => `The source proposes ${counted(count, "change")}.`,

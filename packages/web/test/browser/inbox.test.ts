@@ -1,5 +1,5 @@
 // A match day with a feed and two admins, in which nobody copies a link or types a score.
-import { type Fixture, type Page as Listed, QuorumbookClient } from "@quorumbook/client";
+import { type Fixture, type Page as Listed, type Payment, QuorumbookClient } from "@quorumbook/client";
 import { Feed, type Match as Row, SERVICES } from "@quorumbook/sources";
 import type { Page } from "playwright-core";
 import { beforeAll, beforeEach, expect, test } from "vitest";
@@ -7,6 +7,7 @@ import { inAllLooks } from "./support/axe.ts";
 import { BLANK, PASSWORD, PHONE, signIn } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
 import { type Call, callAs } from "./support/rest.ts";
+import { countInSight } from "./support/sight.ts";
 import { startSuite, step } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1, settings: async () => ({ QUORUMBOOK_SECOND_PERSON: "settle,void" }) });
@@ -18,7 +19,7 @@ let ann: Page;
 let bob: Page;
 let tom: Call;
 
-const entries = (page: Page) => page.getByTestId("inbox").getByRole("listitem");
+const entries = (page: Page) => page.getByTestId("inbox").locator("> tbody > tr");
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 const balance = async () =>
   (await tom<{ balance: number }>("GET", "/api/balance?consistency=linearizable")).balance;
@@ -187,4 +188,77 @@ test("a result whose bets have changed goes back to the first admin, and late be
   await press(ann, "Void them");
   await press(bob, "Approve and carry out");
   await expect.poll(balance).toBe(before);
+});
+
+test("twenty payments fit one screen, and a cashier and an admin decide them without a mouse", async () => {
+  const asBob = callAs(suite.system.origin, { ...suite.system.admin, username: "bob" });
+  await bob.goto(BLANK);
+  await tom("POST", "/api/deposits", { amount: 5_000 });
+  await call("PUT", "/api/admin/rules", { payments: "cashier", reason: "Real money" }, asBob);
+  await suite.system.createAdmin("carl", "cashier");
+  for (const username of ["payer-a", "payer-b", "payer-c", "payer-d"]) {
+    await call("POST", "/api/auth/register", { username, password: PASSWORD });
+    const payer = suite.callAs(username);
+    for (let count = 1; count <= 5; count++) await payer("POST", "/api/deposits", { amount: count * 1_000 });
+  }
+  const payments = async (state: string) =>
+    (await call<Listed<Payment>>("GET", `/api/admin/payments?state=${state}&consistency=linearizable`)).items;
+  const viewport = { width: 1280, height: 900 };
+  const carl = await suite.open(BLANK, { viewport });
+  await ann.setViewportSize(viewport);
+
+  await step("the cashier lands in the inbox, fails one and confirms the others", async () => {
+    await signIn(carl, "carl", PASSWORD);
+    await expect.poll(() => countInSight(carl, ".inbox > tbody > tr")).toBe(20);
+    expect(await inAllLooks(carl)).toEqual([]);
+    await carl.keyboard.type("jjkxfNever arrived\n");
+    await carl.getByText("An admin must still approve 1 payment.").waitFor();
+    await carl.keyboard.type("Xc");
+    await carl.getByRole("heading", { name: "Confirm 19 payments" }).waitFor();
+    // The last reference repeats the first.
+    for (let place = 0; place < 19; place++) {
+      await carl.keyboard.insertText(`bank-${place % 18}`);
+      await carl.keyboard.press("Enter");
+    }
+    await carl.getByText("An admin must still approve 19 payments.").waitFor();
+    expect(await payments("requested")).toHaveLength(20);
+  });
+
+  await step(
+    "the admin approves all, the book refuses one, and each of the others has its audit row",
+    async () => {
+      await expect.poll(() => entries(ann).getByText("asked by carl").count()).toBe(20);
+      expect(await countInSight(ann, ".inbox > tbody > tr")).toBe(20);
+      await ann.keyboard.type("Xa\n");
+      await ann.getByText("Done for 19 payments.").waitFor();
+      expect(await ann.getByRole("dialog").getByRole("alert").allTextContents()).toEqual([
+        expect.stringMatching(/reference/),
+      ]);
+      expect([(await payments("requested")).length, (await payments("failed")).length]).toEqual([1, 1]);
+      const { items } = await call<Listed<object>>("GET", "/api/admin/audit?limit=100");
+      expect(items.filter((row) => /bank-|Never arrived/.test(JSON.stringify(row)))).toHaveLength(19);
+      await ann.keyboard.press("Escape");
+    },
+  );
+
+  await step("a withdrawal that a colleague has paid in the meantime is not given back", async () => {
+    await tom("POST", "/api/withdrawals", { amount: 1_000 });
+    const { id } = (await payments("requested")).find(({ kind }) => kind === "withdrawal")!;
+    await ann.getByRole("checkbox", { name: `Withdrawal ${id}` }).check();
+    await ann.keyboard.type("fWrong account");
+    await asBob("POST", `/api/admin/payments/${id}/confirm`, { reference: "out-1" }, call);
+    await ann.keyboard.press("Enter");
+    await ann.getByText("has been claimed or decided since it was listed").waitFor();
+    expect((await payments("confirmed")).map((payment) => payment.id)).toContain(id);
+    await ann.keyboard.press("Escape");
+  });
+
+  await step("the search opens a customer's file by keyboard", async () => {
+    await ann.keyboard.press("Control+k");
+    await ann.keyboard.insertText("payer");
+    await ann.getByTestId("hits").getByText("payer-c").waitFor();
+    const second = await ann.getByTestId("hits").locator("strong").nth(1).innerText();
+    for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await ann.keyboard.press(key);
+    await ann.getByRole("heading", { name: second }).waitFor();
+  });
 });

@@ -41,7 +41,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
   await admin.setViewportSize(PHONE.viewport);
   const links = (page: Page) => page.locator(".top-nav a").allTextContents();
 
-  await step("their bar has the four screens of a club, and the menu has none about real money", async () => {
+  await step("their bar has the four screens of a club, and the menu has none about profit", async () => {
     await admin.goto("/");
     await admin.getByRole("link", { name: "Club", exact: true }).click();
     const tabs = admin.getByRole("navigation", { name: "Menu" });
@@ -51,7 +51,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
     expect(await tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
     await tabs.getByRole("button", { name: "Menu" }).click();
     await admin.getByRole("dialog").getByRole("link", { name: "Audit log" }).waitFor();
-    expect(await admin.getByRole("link", { name: /^(Payments|Winners)$/ }).count()).toBe(0);
+    expect(await admin.getByRole("link", { name: /^(Today|Winners)$/ }).count()).toBe(0);
     await admin.getByRole("button", { name: "Close", exact: true }).click();
     await admin.getByRole("button", { name: "Make the club private" }).click();
     await admin.getByText("Anybody can still join.").waitFor();

@@ -72,5 +72,5 @@ export function menuItems(allowed: readonly string[]): MenuItem[] {
 /** A screen that this kind of book has no use for keeps its address. */
 function suitsBook(name: string): boolean {
   if (name === "club") return isOrganiser() || rules.value?.table === true;
-  return !(isOrganiser() && ["today", "winners", "payments"].includes(name));
+  return !(isOrganiser() && ["today", "winners"].includes(name));
 }

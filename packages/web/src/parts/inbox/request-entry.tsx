@@ -24,7 +24,7 @@ export function useFiguresRevision(): string {
 /** A request that needs two admins. If it cannot be approved as it stands, the press asks for it again in the reader's name. */
 export function RequestEntry(props: { request: WaitingRequest; place: number; revision: string }) {
   const { request, place, revision } = props;
-  const { id, approval, body, state } = request;
+  const { id, approval, state } = request;
   const { value: effect, problem } = useAnswer(() => effectOf(request), [revision]);
   const isAtRest = useAtRest(place);
   const isOwn = request.by === session.user.value?.id;
@@ -52,7 +52,7 @@ export function RequestEntry(props: { request: WaitingRequest; place: number; re
             text={strings.approval.approve}
             isPrimary
             disabled={!isAtRest || (!effect && state === "open")}
-            send={() => commands.approve(`${approval}~${encodeURIComponent(JSON.stringify(body))}`)}
+            send={() => approve(request)}
             onDone={announceDone}
           />
         )}
@@ -66,6 +66,10 @@ export function RequestEntry(props: { request: WaitingRequest; place: number; re
       </div>
     </>
   );
+}
+
+export function approve({ approval, body }: WaitingRequest) {
+  return commands.approve(`${approval}~${encodeURIComponent(JSON.stringify(body))}`);
 }
 
 /** The list is live, so an entry that has just come or moved must not take a press that was meant for another. */

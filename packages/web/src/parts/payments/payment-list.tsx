@@ -55,6 +55,10 @@ function nameOf({ kind, id }: Payment): string {
   return `${words.kinds[kind]} ${id}`;
 }
 
+export function paymentSubject(payment: Payment): string {
+  return `${nameOf(payment)} of ${userName(payment.userId)}, ${formatMoney(payment.amount)}`;
+}
+
 export function PaymentState({ payment, debts }: { payment: Payment; debts: number | undefined }) {
   const { kind, userId, state, reference, reason, breach, claim, lastingId } = payment;
   const claimed =
@@ -77,9 +81,9 @@ function Debt({ userId, debts }: { userId: string; debts: number | undefined }) 
 }
 
 export function PaymentActions({ payment }: { payment: Payment }) {
-  const { id, kind, state, amount, userId, claim, lastingId } = payment;
+  const { id, kind, state, amount, claim, lastingId } = payment;
   if (kind === "chargeback" || !may("POST /api/admin/payments/:id/confirm")) return null;
-  const subject = `${nameOf(payment)} of ${userName(userId)}, ${formatMoney(amount)}`;
+  const subject = paymentSubject(payment);
   const onDone = (): void => void paymentChanges.value++;
   const fail = state === "requested" ? words.fail : words.returned;
   const isPayout = kind === "withdrawal" && state === "requested" && lastingId !== undefined;

@@ -74,10 +74,7 @@ export async function walk(
   const known = new Set(paths.map(withoutNumbers));
   for (const path of waiting) {
     doing = path;
-    await page.evaluate((to) => {
-      history.pushState(null, "", to);
-      dispatchEvent(new PopStateEvent("popstate"));
-    }, path);
+    await visit(page, path);
     await untilQuiet();
     if (!paths.includes(path) && (await page.getByText("may not open this page").count()) > 0)
       found.deadLinks.push(path);
@@ -97,7 +94,22 @@ export async function walk(
       await page.evaluate(() => document.querySelector<HTMLDialogElement>("dialog[open]")?.close());
     }
   }
+  doing = "the search";
+  await visit(page, "/admin");
+  // The digits could be a receipt, a name or an account, so every kind of search is sent.
+  for (const text of ["1234567890", "ann@example.com"]) {
+    await page.getByLabel("Find anything").fill(text);
+    await page.getByTestId("hits").locator("[role=status], [role=alert]").waitFor();
+  }
+  await untilQuiet();
   return found;
+}
+
+function visit(page: Page, path: string): Promise<void> {
+  return page.evaluate((to) => {
+    history.pushState(null, "", to);
+    dispatchEvent(new PopStateEvent("popstate"));
+  }, path);
 }
 
 /** Runs in the page. A screen that says it is loading may wait for the socket or compile its script, which no request shows. */
@@ -114,7 +126,9 @@ function pressNext({ pressed, spared }: { pressed: readonly string[]; spared: Re
   const labelOf = (control: Element): string =>
     (control.getAttribute("aria-label") ?? control.textContent ?? "").replaceAll(/[\d.,]+/g, "#");
   const next = [
-    ...document.querySelectorAll<HTMLElement>("main :is(button:enabled, details:not([open]) > summary)"),
+    ...document.querySelectorAll<HTMLElement>(
+      "main :is(button:enabled, details:not([open]) > summary, .inbox > thead input)",
+    ),
   ].findLast(
     (control) =>
       control.checkVisibility() && !pressed.includes(labelOf(control)) && !spared.test(labelOf(control)),

@@ -1,0 +1,138 @@
+// The rows of payments: those that wait for a cashier, and a cashier's decisions that wait for an admin.
+import type { Payment } from "@quorumbook/client";
+import { useRef } from "preact/hooks";
+import { fieldText } from "../../audit/field-text.ts";
+import { commands, session } from "../../client.ts";
+import { cashier } from "../../strings/cashier.ts";
+import { inbox as words } from "../../strings/inbox.ts";
+import { strings } from "../../strings/staff.ts";
+import { formatMoney } from "../../text/money.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { PaymentActions, PaymentState, paymentSubject } from "../payments/payment-list.tsx";
+import { CustomerLink, userName } from "../staff/links.tsx";
+import type { Decide, Entry } from "./entry.ts";
+import { approve } from "./request-entry.tsx";
+import type { WaitingRequest } from "./use-inbox.ts";
+
+const DECISION = /^\/api\/admin\/payments\/(\d+)\/(confirm|fail|claim)$/;
+
+export function paymentEntry(payment: Payment): Entry {
+  const { id, kind, userId, amount, requestedAt, claim, lastingId } = payment;
+  const params = { id };
+  const confirm: Decide = (reference, key) =>
+    commands.call("POST /api/admin/payments/:id/confirm", { params, body: { reference, amount } }, key);
+  const claimIt: Decide = (_, key) =>
+    commands.call("POST /api/admin/payments/:id/claim", { params, body: {} }, key);
+  const fail: Decide = async (reason, key) => {
+    // The same route takes back a paid withdrawal, and a colleague may have paid this one since it was listed.
+    const now = await readPayment(id);
+    if (!now.ok) return now;
+    if (now.value.state !== "requested" || now.value.claim) return words.batch.decidedMeanwhile;
+    return await commands.call("POST /api/admin/payments/:id/fail", { params, body: { reason } }, key);
+  };
+  // Somebody may be paying a claimed withdrawal, so that one is failed only by its own button.
+  const unclaimed = !claim && {
+    fail,
+    ...(kind === "withdrawal" && lastingId !== undefined && { claim: claimIt }),
+  };
+  return {
+    key: `payment ${id}`,
+    kind: `${cashier.kinds[kind]} ${id}`,
+    subject: <CustomerLink userId={userId} />,
+    amount,
+    note: <PaymentState payment={payment} debts={undefined} />,
+    since: requestedAt,
+    actions: <PaymentActions payment={payment} />,
+    batch: { name: paymentSubject(payment), verbs: { confirm, ...unclaimed } },
+  };
+}
+
+/** Whether the request decides a payment, and nothing stands in its way. Such a request fits on one line. */
+export function isPlainDecision({ path, state, byKey }: WaitingRequest): boolean {
+  return DECISION.test(path) && state === "open" && !byKey;
+}
+
+/** Each request gets its row once its payment has been read. */
+export function useDecisionEntries(requests: readonly WaitingRequest[]) {
+  const known = useRef(new Map<string, Payment>()).current;
+  const keys = requests.map(keyOf);
+  const { problem } = useAnswer<unknown>(async () => {
+    for (const key of known.keys()) if (!keys.includes(key)) known.delete(key);
+    const answers = await Promise.all(
+      requests
+        .filter((request) => !known.has(keyOf(request)))
+        .map(async (request) => {
+          const answer = await readPayment(Number(DECISION.exec(request.path)?.[1]));
+          if (answer.ok) known.set(keyOf(request), answer.value);
+          return answer;
+        }),
+    );
+    return answers.find((answer) => !answer.ok) ?? { ok: true, value: null, index: 0 };
+  }, [keys.join()]);
+  const entries = requests.flatMap((request) => {
+    const payment = known.get(keyOf(request));
+    return payment ? [decisionEntry(request, payment)] : [];
+  });
+  return { entries, unread: problem ? requests.filter((request) => !known.has(keyOf(request))) : [] };
+}
+
+function decisionEntry(request: WaitingRequest, payment: Payment): Entry {
+  const { id, by, approval, askedAt } = request;
+  const { amount = payment.amount, ...fields } = request.body as { readonly amount?: number };
+  const facts = [
+    strings.approval.actions[DECISION.exec(request.path)?.[2] ?? ""],
+    ...Object.entries(fields).map(([name, value]) => `${name} ${fieldText(name, value)}`),
+    by === session.user.value?.id ? words.notes.own : words.askedBy(userName(by)),
+  ];
+  const decline: Decide = async () => {
+    const answer = await commands.call("DELETE /api/admin/inbox/:id", { params: { id } });
+    return answer.ok && !answer.value.changed ? words.tooLate : answer;
+  };
+  return {
+    key: keyOf(request),
+    kind: `${cashier.kinds[payment.kind]} ${payment.id}`,
+    subject: <CustomerLink userId={payment.userId} />,
+    amount,
+    note: (
+      <>
+        {facts.join(" · ")}
+        {(payment.state !== "requested" || payment.kind === "withdrawal") && (
+          <>
+            {" "}
+            · <PaymentState payment={payment} debts={undefined} />
+          </>
+        )}
+        {amount !== payment.amount && (
+          <strong class="loss"> {words.otherAmount(formatMoney(payment.amount))}</strong>
+        )}
+      </>
+    ),
+    since: askedAt,
+    batch: {
+      name: paymentSubject({ ...payment, amount }),
+      verbs:
+        approval === undefined
+          ? { withdraw: decline }
+          : { approve: () => approveUnchanged(request, payment), decline },
+    },
+  };
+}
+
+/** An approval is for the payment as its row shows it. */
+async function approveUnchanged(request: WaitingRequest, shown: Payment) {
+  const now = await readPayment(shown.id);
+  if (!now.ok) return now;
+  const isSame = now.value.state === shown.state && now.value.claim?.by === shown.claim?.by;
+  return isSame ? await approve(request) : words.batch.decidedMeanwhile;
+}
+
+function keyOf({ id, askedAt }: WaitingRequest): string {
+  return `request ${id} ${askedAt}`;
+}
+
+function readPayment(id: number) {
+  return commands.call("GET /api/admin/payments/:id", {
+    params: { id },
+    query: { consistency: "linearizable" },
+  });
+}

@@ -61,6 +61,7 @@ const FLOORS = [
   "dispatch",
   "queries",
   "queries/club",
+  "queries/daybook",
   "snapshot",
   ".",
   // A copy of a book for a bug report.

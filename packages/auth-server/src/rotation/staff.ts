@@ -1,19 +1,13 @@
 // Who can act for the house. After a theft, the operator reviews them all.
-import type { Kysely, SelectQueryBuilder } from "kysely";
 import type { AuthConfig } from "../config.ts";
 import { guarded } from "../storage/guard.ts";
 import { connectTo } from "../storage/open-database.ts";
-import type { Schema } from "../storage/schema.ts";
-import { toUser } from "../storage/user-row.ts";
+import { staffIn, toUser } from "../storage/user-row.ts";
 import { wallClock } from "../units.ts";
 
 interface Access {
   readonly staff: readonly { username: string; role: string; createdAt: number }[];
   readonly keys: readonly { id: number; name: string; scope: string; username: string; createdAt: number }[];
-}
-
-export function staffIn(db: Kysely<Schema>): SelectQueryBuilder<Schema, "users", object> {
-  return db.selectFrom("users").where((is) => is("role", "!=", "bettor").or("staff_role", "is not", null));
 }
 
 /** Lists the staff accounts and the program keys that work, the oldest first. @throws StoreError */

@@ -1,4 +1,4 @@
-// What game nodes report: uses of keys, and events for the audit log. The leader of a club also asks who is
+// What game nodes report: uses of keys, and events for the audit log. They also ask who is staff, and who is
 // disabled. The entry point hides these paths.
 import { Type } from "typebox";
 import { deviceName } from "../http/device-name.ts";
@@ -7,8 +7,9 @@ import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
 import type { Services } from "../http/services.ts";
 import { hashKey } from "../keys/program-key.ts";
 
-/** Far more than a club has, and about 180 kB. */
-const DISABLED_MAX = 10_000;
+/** A list of this length has about 1.6 MB. */
+const DISABLED_MAX = 100_000;
+const STAFF_MAX = 10_000;
 
 const KeyUses = Type.Object({
   keys: Type.Array(
@@ -54,6 +55,10 @@ export function nodeReportRoutes(
 
   app.post("/internal/disabled", { schema: { hide: true } }, async () => ({
     userIds: await accounts.users.disabledIds(DISABLED_MAX),
+  }));
+
+  app.post("/internal/staff", { schema: { hide: true } }, async () => ({
+    userIds: (await accounts.users.list({ onlyStaff: true, limit: STAFF_MAX })).map(({ id }) => id),
   }));
 
   app.post("/internal/audit", { schema: { hide: true, body: NodeEvent } }, async ({ body }) => {

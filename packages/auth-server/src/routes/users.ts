@@ -21,13 +21,14 @@ export function usersRoutes(app: App, services: Services): void {
 
   serve(app, USER_ROUTES, {
     "GET /api/auth/users": async (request) => {
-      const { username, q, ids, email } = request.query;
+      const { username, q, ids, email, staff } = request.query;
       if (username !== undefined) {
         const named = await users.findCredentials(username);
         return { items: named === undefined ? [] : [toUserAnswer(named)], nextCursor: null };
       }
       const filter = {
         namePart: q,
+        onlyStaff: staff === "true",
         email: email && addressKey(email),
         ids: ids?.split(",").flatMap((id) => parseUserId(id) ?? []),
       };

@@ -13,7 +13,7 @@ import { nextUserId } from "./next-user-id.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { revokeFamilies } from "./sql-refresh-token-repository.ts";
 import type { Schema, SqlDatabase, UsersTable } from "./schema.ts";
-import { checkedId, roleColumns, toUser } from "./user-row.ts";
+import { checkedId, roleColumns, toUser, staffIn } from "./user-row.ts";
 
 /** In each round one of the racing registrations wins, and MySQL's pool lets ten race on each server. */
 const ID_RETRIES = 30;
@@ -113,11 +113,12 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
         return row && toCredentials(row);
       }),
 
-    list: ({ before, limit, namePart, ids, email }) =>
+    list: ({ before, limit, namePart, ids, email, onlyStaff }) =>
       guarded(database, async () => {
         // Names are ASCII, and MySQL would compare other text by its collation.
         if (ids?.length === 0 || /[^!-~]/.test(namePart ?? "")) return [];
-        let page = queries.selectFrom("users").selectAll().orderBy("id", "desc").limit(sql.lit(limit));
+        const users = onlyStaff ? staffIn(queries) : queries.selectFrom("users");
+        let page = users.selectAll().orderBy("id", "desc").limit(sql.lit(limit));
         if (before !== undefined) page = page.where("id", "<", Number(before));
         if (ids) page = page.where("id", "in", ids.map(Number));
         if (email !== undefined) page = page.where("email", "=", email);

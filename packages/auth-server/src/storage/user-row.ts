@@ -1,8 +1,8 @@
 // Converts rows of the users table.
-import type { Selectable } from "kysely";
+import type { Selectable, Kysely, SelectQueryBuilder } from "kysely";
 import { parseUserId, type UserId, unixMillis } from "../units.ts";
 import { ROLES, type Role, type User } from "../users/user.ts";
-import type { UsersTable } from "./schema.ts";
+import type { UsersTable, Schema } from "./schema.ts";
 
 export function toUser(row: Selectable<UsersTable>): User {
   const stored = row.role === "bettor" || row.role === "support" ? (row.staff_role ?? row.role) : row.role;
@@ -29,3 +29,8 @@ export function checkedId(value: number | bigint | undefined): UserId {
   if (id === undefined) throw new Error(`the database gave "${value}" as the id of a user`);
   return id;
 }
+
+export function staffIn(db: Kysely<Schema>): SelectQueryBuilder<Schema, "users", object> {
+  return db.selectFrom("users").where((is) => is("role", "!=", "bettor").or("staff_role", "is not", null));
+}
+

@@ -59,6 +59,7 @@ export interface UserRepository {
     readonly limit: number;
     /** Only users whose name contains this text, in any case. */
     readonly namePart?: string | undefined;
+    readonly onlyStaff?: boolean;
     readonly ids?: readonly UserId[] | undefined;
     /** Only users who have confirmed this address, as `addressKey` writes it. */
     readonly email?: string | undefined;

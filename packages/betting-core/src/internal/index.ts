@@ -33,3 +33,9 @@ export { changedGuards, needsTwo, stricterGuards, weakerGuards } from "../featur
 export { defaultLimitOf } from "../features/house/rules.ts";
 export { disguise } from "../disguise/disguise.ts";
 export type { SportLanguage } from "../markets/sport-declaration.ts";
+export { bettingReport } from "../queries/daybook/betting-report.ts";
+export { customerList } from "../queries/daybook/customer-list.ts";
+export { type Counting, Daybook } from "../queries/daybook/daybook.ts";
+export { noFigures } from "../queries/daybook/figures.ts";
+export { largestLiabilities } from "../queries/daybook/liabilities.ts";
+export type { Place } from "../queries/daybook/sorted-page.ts";

@@ -3,6 +3,7 @@
 import { ACCOUNT_ROUTES } from "./accounts/contract.ts";
 import { ARCHIVE_ROUTES } from "./archive/contract.ts";
 import { BET_ROUTES } from "./bets/contract.ts";
+import { BUSINESS_ROUTES } from "./business/contract.ts";
 import { CHECK_ROUTES } from "./check/contract.ts";
 import { CLUB_ROUTES, SEASON_ROUTES } from "./club/contract.ts";
 import { CLUSTER_ROUTES } from "./cluster/contract.ts";
@@ -77,4 +78,5 @@ export const ROUTE_LIST = [
   STATEMENT_ROUTES,
   TEAM_ROUTES,
   WINNER_ROUTES,
+  BUSINESS_ROUTES,
 ] as const;

@@ -4,7 +4,7 @@ const ANSWER_MS_MAX = 4_000;
 
 /** Posts JSON and returns the answer. Rejects if auth-server does not answer with success. */
 export type PostToAuth = (
-  path: "keys/check" | "audit" | "check" | "book" | "members" | "disabled",
+  path: "keys/check" | "audit" | "check" | "book" | "members" | "disabled" | "staff",
   body: object,
 ) => Promise<unknown>;
 

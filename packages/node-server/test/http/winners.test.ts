@@ -1,6 +1,6 @@
 // The routes about winners. Ann takes City at 2.00, and the odds close at 1.80, as in docs/guides/winners.md.
 import { expect, it, onTestFinished } from "vitest";
-import { oneAtATime } from "../../src/features/winners/one-at-a-time.ts";
+import { oneAtATime } from "../../src/http/one-at-a-time.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
 
@@ -83,7 +83,7 @@ it("a trader can only tighten terms, and the audit log has the reason", async ()
 });
 
 it("a node runs one survey at a time, refuses a ninth, and continues after a failure", async () => {
-  const inTurn = oneAtATime();
+  const inTurn = oneAtATime("requests about winners");
   const first = Promise.withResolvers<number>();
   let begun = 0;
   const count = () => Promise.resolve(++begun);

@@ -72,6 +72,8 @@ export interface MemoryNodeOptions {
   readonly beginsAt?: number;
   readonly rateLimit?: number;
   readonly secondPerson?: readonly GuardedAction[];
+  /** The users that auth-server lists as `staff` and as `disabled`. */
+  readonly listedUsers?: Readonly<Record<string, readonly string[]>>;
   readonly saleGainMax?: number;
   readonly bankroll?: number;
   readonly payUrl?: string;
@@ -141,7 +143,8 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     fetchKeys: issuer.fetchKeys,
     revocationsUrl: new URL("http://auth.invalid/internal/revocations"),
     fetchRevocations: async () => ({ items: self.revoked }),
-    postToAuth: async (_path, asked) => ({
+    postToAuth: async (path, asked) => ({
+      userIds: options.listedUsers?.[path] ?? [],
       valid: (options.keys ?? []).filter((key) =>
         JSON.stringify(asked).includes((key as { keyHash: string }).keyHash),
       ),

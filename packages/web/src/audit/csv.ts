@@ -1,7 +1,7 @@
 import { editableMoney } from "../text/money.ts";
 
-/** Text, a whole number, or money in minor units. */
-export type Cell = string | number | { readonly money: number } | null | undefined;
+/** Text, a whole number, money in minor units, or a date such as 2027-08-14. */
+export type Cell = string | number | { readonly money: number } | { readonly day: string } | null | undefined;
 
 /** A spreadsheet runs a cell that starts like this as a formula. */
 const FORMULA = /^\s*[=+\-@]|^[\t\r]/;
@@ -22,7 +22,7 @@ export function csv(rows: readonly (readonly Cell[])[], locale?: string): string
 
 function cellText(cell: NonNullable<Cell>, locale: string | undefined): string {
   if (typeof cell === "number") return String(cell);
-  if (typeof cell === "object") return editableMoney(cell.money, locale);
+  if (typeof cell === "object") return "day" in cell ? cell.day : editableMoney(cell.money, locale);
   const text = FORMULA.test(cell) || MISREAD.test(cell) ? `'${cell}` : cell;
   return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -31,7 +31,7 @@ interface Repriced {
 
 /** A multiple shows its newest corrections. The statement has all of them. */
 const CORRECTIONS_MAX = 20;
-/** Only the events of recent settlements read `partRows`. */
+/** Reports and the events of settlements read `partRows`. */
 const PART_ROWS_MAX = 32;
 
 /** Returns the multiple as it is due. @param record the multiple, perhaps with a new decision or cash-out */

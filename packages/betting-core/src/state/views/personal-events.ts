@@ -1,10 +1,8 @@
 // One user's events of a settlement. They are the same before and after its rows are written.
 
-import { CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import { type BetId, type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { BalanceChanged, BetSettled } from "../../events.ts";
 import type { BookState } from "../book-state.ts";
-import { standingStakeOf } from "../payouts/standing.ts";
 import { comingRows } from "../settlements/coming-rows.ts";
 import { eachOwnBet } from "../settlements/own-bets.ts";
 import type { Owed } from "../settlements/pending-settlements.ts";
@@ -16,9 +14,9 @@ import {
   type Settlement,
 } from "../settlements/settlement.ts";
 import { owedTo } from "../settlements/unwritten-rows.ts";
-import { moveIn, stakeOfMove } from "../tables/bet-history.ts";
 import { betViewUnder } from "./bet-view.ts";
 import { withCorrections } from "./corrections.ts";
+import { openStakeChangeOf } from "./open-stake-change.ts";
 
 /**
  * Makes one user's events of some settlements. It reads the user's ledger since the games' first bets, or the games'
@@ -166,31 +164,11 @@ class BalanceHistory {
     }
     const { ledger } = this.#state;
     while (this.#row > seq) {
-      this.#balance -= ledger.amountOf(this.#row);
-      this.#openStake -= this.#openStakeChangeOf(this.#row) - this.#releasedBy(this.#row);
-      this.#row = ledger.previous.get(this.#row);
+      const posting = ledger.postingOf(this.#row)!;
+      this.#balance -= posting.amount;
+      this.#openStake -= openStakeChangeOf(this.#state, this.#row, posting) - this.#releasedBy(this.#row);
+      this.#row = posting.previous;
     }
     return { balance: this.#balance, openStake: this.#openStake };
-  }
-
-  #openStakeChangeOf(row: number): number {
-    const { ledger, bets, departures, multiples } = this.#state;
-    const [cause, id] = [ledger.cause.get(row), ledger.reference.get(row)];
-    const ofMultiple = multipleCauseOf(cause);
-    if (ofMultiple !== undefined) {
-      const { cost, partRows } = multiples.read(id)!;
-      return partRows?.find(([own]) => own === row)?.[1] ?? ofMultiple.opens * cost;
-    }
-    if (cause === CAUSE.stake) return bets.stake.get(id);
-    const closes = cause === CAUSE.payout || cause === CAUSE.refund || cause === CAUSE.settled;
-    if (!closes && cause !== CAUSE.saleUndone) return 0;
-    // A move has one row, and a second one if it comes back to a result. Any other row is that of a settlement.
-    const index = ledger.index.get(row);
-    const last = departures
-      .historyOf(id)
-      .findLast((record) => record.index === index && (record.posted?.row ?? row) <= row);
-    const move = last && moveIn(last, bets.stake.get(id));
-    const stake = move === undefined ? standingStakeOf(this.#state, id, index) : stakeOfMove(move);
-    return closes ? 0 - stake : stake;
   }
 }

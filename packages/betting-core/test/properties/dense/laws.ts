@@ -6,6 +6,7 @@ import { asReleased } from "./as-released.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
 import { withinRisk } from "./naive/within-risk.ts";
 import { picksInTime } from "./picks-in-time.ts";
+import { reportsAddUp } from "./reports-add-up.ts";
 import { CUSTOMERS, type Stage, type Watcher } from "./stage.ts";
 
 export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
@@ -14,6 +15,7 @@ export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   withinRisk,
   picksInTime,
   asReleased,
+  reportsAddUp,
   depositsAreFree,
 ];
 

@@ -1,17 +1,14 @@
 // Only the accounts know who is disabled, and only the book ranks. The leader compares the two, so the tables also follow
 // a command on the server, an outage and a restore.
-import { SYSTEM, userId as asUserId } from "@quorumbook/betting-core";
+import { SYSTEM } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
-import { Type } from "typebox";
-import { compileGuard } from "../../contract/validation.ts";
 import { Deadline } from "../../replication/log/deadline.ts";
+import { listedUsers } from "../../security/listed-users.ts";
 import type { Services } from "../../services.ts";
 
 /** The next comparison makes the further changes. */
 const CHANGES_MAX = 50;
-
-const guard = compileGuard(Type.Object({ userIds: Type.Array(Type.String()) }));
 
 export function disabledMembersJob(services: Services): Job {
   return {
@@ -30,9 +27,8 @@ async function followDisabled({ machine, log, gateway, succession, postToAuth }:
     return;
   const { table, payments } = machine.book.rules();
   const known = new Set(machine.book.club.disabledMembers());
-  const answer = table === true && payments === "none" ? await postToAuth("disabled", {}) : { userIds: [] };
-  if (!guard.accepts(answer)) throw new Error("auth-server did not return a list of users");
-  const disabled = new Set(answer.userIds.map(asUserId).filter((id) => machine.book.hasAccount(id)));
+  const listed = table === true && payments === "none" ? await listedUsers(postToAuth, "disabled") : [];
+  const disabled = new Set(listed.filter((id) => machine.book.hasAccount(id)));
   const changed = [...known, ...disabled].filter((id) => known.has(id) !== disabled.has(id));
   for (const userId of changed.slice(0, CHANGES_MAX))
     await gateway.submit(

@@ -11,6 +11,7 @@ import { oddsToWire, priceToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
+import { oneAtATime } from "../../http/one-at-a-time.ts";
 import { accepted } from "../../http/request-hooks.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
@@ -18,13 +19,12 @@ import type { Services } from "../../services.ts";
 import { accountOf, customerToChange } from "../customers/routes.ts";
 import { inSteps } from "../positions/in-steps.ts";
 import { DAYS_MAX, WINNER_ROUTES } from "./contract.ts";
-import { oneAtATime } from "./one-at-a-time.ts";
 
 const DAY_MS = 86_400_000;
 
 export function winnerRoutes(app: App, services: Services): void {
   const { gateway, machine } = services;
-  const inTurn = oneAtATime();
+  const inTurn = oneAtATime("requests about winners");
   const read = <Answer>(
     days: number,
     ask: (winners: BookWinners, from: number, now: number) => Steps<Answer>,

@@ -8,15 +8,31 @@ import { shorten } from "../../text/shorten.ts";
 const HEIGHT = 240;
 const VALUE_LABEL_WIDTH = 84;
 const BAR_WIDTH_MAX = 64;
-/** The least width of a name below a bar, and the width of one character. */
-const NAME = { width: 120, character: 7 } as const;
+/** The least width of a name or a date below a bar, and the width of one character. */
+const NAME = { width: 120, dateWidth: 72, character: 7 } as const;
 /** The height of a horizontal bar. A narrow screen shortens its name. */
 const ROW = { height: 30, names: 222, most: 28, narrow: 460, namesNarrow: 112, mostNarrow: 14 } as const;
 const AXIS_HEIGHT = 40;
 
+export interface BarsData {
+  readonly names: readonly string[];
+  /** Minor units, one for each name. */
+  readonly values: readonly number[];
+  /** These stand behind the values, in grey. */
+  readonly behind?: readonly number[];
+  /** Draws a line across all bars. */
+  readonly limit?: number;
+}
+
+export interface BarsOptions {
+  /** The bars stay vertical, and only as many have a name as there is room for. */
+  readonly isTimeline?: boolean;
+  /** Is called with the place of the bar under the pointer. */
+  readonly onPoint?: (place: number | undefined) => void;
+}
+
 export interface BarsChart {
-  /** Values are minor units, one for each name. @param limit draws a line across all bars */
-  show(names: readonly string[], values: readonly number[], limit?: number): void;
+  show(data: BarsData): void;
   destroy(): void;
 }
 
@@ -34,14 +50,14 @@ function shapeFor(width: number, bars: number): Shape {
 }
 
 /** The chart has no legend: the text next to it explains the bars and the line. */
-export function drawBars(target: HTMLElement): BarsChart {
+export function drawBars(target: HTMLElement, options: BarsOptions): BarsChart {
   let chart: uPlot | undefined;
   let shape: Shape | undefined;
   let names: readonly string[] = [];
-  let data: uPlot.AlignedData = [[], [], [], []];
+  let data: uPlot.AlignedData = [[], [], [], [], []];
 
   const redraw = (): void => {
-    const next = shapeFor(target.clientWidth, names.length);
+    const next = shapeFor(target.clientWidth, options.isTimeline ? 0 : names.length);
     const isSame =
       next.isHorizontal === shape?.isHorizontal &&
       next.isNarrow === shape.isNarrow &&
@@ -53,7 +69,7 @@ export function drawBars(target: HTMLElement): BarsChart {
     chart?.destroy();
     shape = next;
     chart = new uPlot(
-      optionsOf(target, next, () => names),
+      optionsOf(target, next, () => names, options),
       data,
       target,
     );
@@ -65,10 +81,11 @@ export function drawBars(target: HTMLElement): BarsChart {
   });
   follow.observe(target);
   return {
-    show(now, values, limit) {
+    show({ names: now, values, behind, limit }) {
       names = now;
       data = [
         values.map((_, at) => at + 1),
+        values.map((_, at) => behind?.[at] ?? null),
         values.map((value) => (value >= 0 ? value : null)),
         values.map((value) => (value < 0 ? value : null)),
         values.map(() => limit ?? null),
@@ -82,14 +99,15 @@ export function drawBars(target: HTMLElement): BarsChart {
   };
 }
 
-function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly string[]): uPlot.Options {
+function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly string[], { isTimeline, onPoint }: BarsOptions): uPlot.Options {
   const { isHorizontal, isNarrow } = shape;
   const style = getComputedStyle(target);
   const ink = style.getPropertyValue("--muted");
   const grid = { stroke: style.getPropertyValue("--line"), width: 1 };
   const bars = uPlot.paths.bars?.({ size: [0.6, BAR_WIDTH_MAX], align: 0 });
-  const barWidth = (target.clientWidth - VALUE_LABEL_WIDTH) / Math.max(1, names().length);
-  const fittingLength = Math.floor(barWidth / NAME.character);
+  const barWidth = (): number => (target.clientWidth - VALUE_LABEL_WIDTH) / Math.max(1, names().length);
+  const barsPerName = (): number => (isTimeline ? Math.ceil(NAME.dateWidth / barWidth()) : 1);
+  const fittingLength = Math.floor((barsPerName() * barWidth()) / NAME.character);
   const most = isHorizontal ? (isNarrow ? ROW.mostNarrow : ROW.most) : fittingLength;
   const barSeries = (colour: string): uPlot.Series => ({
     fill: style.getPropertyValue(colour),
@@ -121,6 +139,7 @@ function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly stri
     },
     series: [
       {},
+      barSeries("--line"),
       barSeries("--up"),
       barSeries("--down"),
       { stroke: style.getPropertyValue("--warn"), width: 2, dash: [8, 5], points: { show: false } },
@@ -132,7 +151,7 @@ function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly stri
         grid: { show: false },
         ticks: { show: false },
         size: isHorizontal ? (isNarrow ? ROW.namesNarrow : ROW.names) : 36,
-        splits: () => names().map((_, at) => at + 1),
+        splits: () => names().flatMap((_, at, { length }) => ((length - 1 - at) % barsPerName() === 0 ? [at + 1] : [])),
         values: (_chart, ticks) => ticks.map((at) => shorten(names()[at - 1] ?? "", most)),
       },
       {
@@ -146,6 +165,7 @@ function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly stri
       },
     ],
     legend: { show: false },
-    cursor: { show: false },
+    cursor: { show: onPoint !== undefined, x: false, y: false, points: { show: false }, drag: { x: false } },
+    hooks: { setCursor: [({ cursor }) => onPoint?.(cursor.idx ?? undefined)] },
   };
 }

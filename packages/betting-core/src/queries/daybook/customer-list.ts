@@ -1,0 +1,89 @@
+// All customers, with their state and their figures since the account was opened.
+
+import { BASIS_POINTS, type UserId } from "../../base/units.ts";
+import { exclusionOf } from "../../features/accounts/breaks.ts";
+import { notVerified } from "../../features/accounts/not-verified.ts";
+import { welcomeOf } from "../../features/accounts/open-account.ts";
+import { termsOfPerson } from "../../features/customers/terms.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { Counting, Daybook } from "./daybook.ts";
+import { type PageWanted, type SortedPage, sortedPage } from "./sorted-page.ts";
+
+/** A customer is shown with the first of these that holds, and is `active` if none does. */
+const RESTRICTIONS = ["blocked", "onBreak", "inDebt", "unverified", "limited"] as const;
+type Restriction = (typeof RESTRICTIONS)[number];
+
+interface CustomersWanted extends PageWanted {
+  readonly sort: "opened" | "balance" | "netDeposits" | "result" | "lastBet";
+  readonly state?: Restriction | "active" | undefined;
+  /** Only customers with a bet since the first time, and none since the second. */
+  readonly betSince?: number | undefined;
+  readonly noBetSince?: number | undefined;
+  readonly now: number;
+  /** The book knows neither roles nor who may sign in. */
+  readonly staff: readonly UserId[];
+  readonly blocked: readonly UserId[];
+}
+
+interface CustomerRow {
+  readonly userId: UserId;
+  readonly state: Restriction | "active";
+  readonly balance: number;
+  readonly openedAt: number;
+  readonly netDeposits: number;
+  readonly result: number;
+  /** It is 0 before the first bet. */
+  readonly lastBetAt: number;
+}
+
+const NO_FIGURES = { netDeposits: 0, result: 0, lastBetAt: 0 };
+
+/** The last three fields of a row are right once the daybook covers all days. */
+export function customerList({ state, lifetimes }: Daybook, wanted: CustomersWanted): Counting<SortedPage<CustomerRow>> {
+  const { accounts } = state;
+  const { sort, betSince = 0, noBetSince = Number.POSITIVE_INFINITY } = wanted;
+  const staff = new Set(wanted.staff.map((id) => accounts.find(id)));
+  const holds = restrictionsOf(state, wanted);
+  const stateOf = (account: number) => RESTRICTIONS.find((name) => holds[name](account)) ?? "active";
+  const hasState = (account: number): boolean =>
+    wanted.state === undefined ||
+    (wanted.state === "active" ? stateOf(account) === "active" : holds[wanted.state](account));
+  const valueOf = (account: number): number | undefined => {
+    const life = lifetimes.get(account) ?? NO_FIGURES;
+    if (staff.has(account) || life.lastBetAt < betSince || life.lastBetAt >= noBetSince || !hasState(account))
+      return undefined;
+    if (sort === "opened") return 0;
+    return sort === "balance" ? accounts.balance.get(account) : life[sort === "lastBet" ? "lastBetAt" : sort];
+  };
+  return sortedPage(downFrom(accounts.count), wanted, valueOf, (account) => {
+    const { netDeposits, result, lastBetAt } = lifetimes.get(account) ?? NO_FIGURES;
+    return {
+      userId: accounts.nameOf(account),
+      state: stateOf(account),
+      balance: state.balanceOf(account),
+      openedAt: welcomeOf(state, account).at,
+      netDeposits,
+      result,
+      lastBetAt,
+    };
+  });
+}
+
+function restrictionsOf(state: BookState, wanted: CustomersWanted): Record<Restriction, (account: number) => boolean> {
+  const blocked = new Set(wanted.blocked.map((id) => state.accounts.find(id)));
+  const usualShare = state.rules?.shareBp ?? BASIS_POINTS;
+  return {
+    blocked: (account) => blocked.has(account),
+    onBreak: (account) => exclusionOf(state, account, wanted.now) !== undefined,
+    inDebt: (account) => state.accounts.balance.get(account) < 0,
+    unverified: (account) => notVerified(state, account) !== undefined,
+    limited(account) {
+      const terms = termsOfPerson(state, account);
+      return terms?.stakeMax !== undefined || (terms?.shareBp ?? usualShare) < usualShare;
+    },
+  };
+}
+
+function* downFrom(count: number): Generator<number> {
+  for (let id = count; id > 0; id--) yield id;
+}

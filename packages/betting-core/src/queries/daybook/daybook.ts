@@ -1,0 +1,159 @@
+// The ledger's sums by day and by customer. All reports read them.
+
+import { ArchiveError } from "../../base/errors.ts";
+import type { Book } from "../../book.ts";
+import type { Posting } from "../../state/archive/segment-layout.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { firstRowOf } from "../../state/settlements/settlement.ts";
+import { stateOf } from "../../state/state-of.ts";
+import { addFigures, addUnder, type Figures, figuresOf, noFigures } from "./figures.ts";
+import { sourceOf } from "./groups.ts";
+
+/** A step ends after this many rows, or once it has read a file. */
+const ROWS_PER_STEP = 256;
+/** The sums by customer of this many periods are kept. Each takes about 10 MB for 100 000 customers. */
+const PERIODS_MAX = 4;
+
+/**
+ * A read that pauses, and yields which part of its ledger rows it has counted. A caller may drop it while that is below
+ * 1: the next read goes on from there. The same holds after an `ArchiveError`.
+ */
+export type Counting<Answer> = Generator<number, Answer, undefined>;
+
+interface Day {
+  readonly total: Figures;
+  readonly bySource: Map<number, Figures>;
+  /** How many customers have placed a bet. */
+  customers: number;
+  firstRow: number;
+  lastRow: number;
+}
+
+interface Lifetime {
+  netDeposits: number;
+  result: number;
+  /** These three are 0 until the customer's first bet. */
+  lastBetAt: number;
+  firstBetDay: number;
+  lastBetDay: number;
+}
+
+/**
+ * A written row never changes, and a correction is a new row. So the sums need each row only once: they cover one
+ * stretch of the ledger, which grows forward with the book, and back as far as somebody asks. They are no part of the
+ * replicated state, and cost a bet nothing.
+ */
+export class Daybook {
+  readonly state: BookState;
+  readonly dayOf: (at: number) => number;
+  readonly days: Map<number, Day> = new Map();
+  /** By account. They are complete once all days are covered. */
+  readonly lifetimes: Map<number, Lifetime> = new Map();
+
+  /** The rows with `#low` < row ≤ `#high` are counted. */
+  #low: number;
+  #high: number;
+  /** The day of the oldest row that was read. All later days are complete. */
+  #lowDay = Number.POSITIVE_INFINITY;
+  /** The period that was asked for last comes last. */
+  readonly #periods = new Map<string, { next: number; readonly sums: Map<number, Figures> }>();
+
+  /** @param dayOf gives a time's day in the book's time zone, counted from 1970-01-01 */
+  constructor(book: Book, dayOf: (at: number) => number) {
+    this.state = stateOf(book);
+    this.dayOf = dayOf;
+    this.#low = this.#high = this.#lastWritten();
+  }
+
+  /** Counts all rows from that day on. */
+  *cover(from: number): Counting<void> {
+    const { archive } = this.state;
+    const last = this.#lastWritten();
+    const older = archive.segments.findLast(({ at, number }) => number <= archive.forgotten || this.dayOf(at) < from);
+    const floor = older?.ledger ?? 0;
+    const lacksOlder = (): boolean => this.#low > floor && this.#lowDay >= from;
+    const left = (): number => Math.max(0, last - this.#high) + (lacksOlder() ? this.#low - floor : 0);
+    yield* this.#inSteps(last - Math.min(floor, this.#high), left, () => {
+      const isNewer = this.#high < last;
+      this.#read(isNewer ? this.#high + 1 : this.#low, this.#count);
+      if (isNewer) this.#high++;
+      else this.#low--;
+    });
+  }
+
+  /** The covered days with `from` ≤ day ≤ `to` that have figures. */
+  daysIn(from: number, to: number): [number, Day][] {
+    return [...this.days].filter(([day]) => day >= from && day <= to).sort(([one], [other]) => one - other);
+  }
+
+  /** Sums covered days by account. It reads their rows again, because a sum for each day and customer would fill the memory. */
+  *byAccount(from: number, to: number): Counting<ReadonlyMap<number, Figures>> {
+    const days = this.daysIn(from, to);
+    if (days.length === 0) return new Map();
+    const [first, end] = [days[0]![1].firstRow, days.at(-1)![1].lastRow + 1];
+    const name = `${first} ${to}`;
+    const period = this.#periods.get(name) ?? { next: first, sums: new Map<number, Figures>() };
+    this.#periods.delete(name);
+    this.#periods.set(name, period);
+    if (this.#periods.size > PERIODS_MAX) this.#periods.delete(this.#periods.keys().next().value!);
+    yield* this.#inSteps(end - first, () => end - period.next, () => {
+      this.#read(period.next, (_row, { account }, figures) => addUnder(period.sums, account, figures));
+      period.next++;
+    });
+    return period.sums;
+  }
+
+  /** A large settlement takes some seconds to write its rows, and the figures wait for it. */
+  #lastWritten(): number {
+    const [pending] = this.state.settlements.list;
+    return pending === undefined ? this.state.ledger.count : firstRowOf(pending, pending.done + 1) - 1;
+  }
+
+  *#inSteps(rows: number, left: () => number, readNext: () => void): Counting<void> {
+    const { files } = this.state;
+    while (left() > 0) {
+      yield 1 - left() / rows;
+      const { reads } = files;
+      for (let done = 0; done < ROWS_PER_STEP && files.reads === reads && left() > 0; done++) readNext();
+    }
+  }
+
+  /** Visits a row that has figures. A row about a bet that an operator has deleted has none. */
+  #read(row: number, visit: (row: number, posting: Posting, figures: Figures) => void): void {
+    try {
+      const posting = this.state.ledger.postingOf(row);
+      const figures = posting && figuresOf(this.state, row, posting);
+      if (figures !== undefined) visit(row, posting!, figures);
+    } catch (error) {
+      if (!(error instanceof ArchiveError && error.code === "ARCHIVE_FORGOTTEN")) throw error;
+    }
+  }
+
+  readonly #count = (row: number, posting: Posting, figures: Figures): void => {
+    // This can throw for a missing file, so it comes before any sum changes.
+    const source = sourceOf(this.state, posting);
+    const { account, at } = posting;
+    const date = this.dayOf(at);
+    this.#lowDay = Math.min(this.#lowDay, date);
+
+    if (!this.days.has(date))
+      this.days.set(date, { total: noFigures(), bySource: new Map(), customers: 0, firstRow: row, lastRow: row });
+    const day = this.days.get(date)!;
+    day.firstRow = Math.min(day.firstRow, row);
+    day.lastRow = Math.max(day.lastRow, row);
+    addFigures(day.total, figures);
+    if (source !== undefined) addUnder(day.bySource, source, figures);
+
+    if (!this.lifetimes.has(account))
+      this.lifetimes.set(account, { netDeposits: 0, result: 0, lastBetAt: 0, firstBetDay: 0, lastBetDay: 0 });
+    const life = this.lifetimes.get(account)!;
+    life.netDeposits += figures.deposits - figures.withdrawals;
+    life.result += figures.result;
+    if (figures.bets === 0) return;
+    // The stretch grows only at its ends, so no bet comes between a customer's first and last.
+    if (date !== life.firstBetDay && date !== life.lastBetDay) day.customers++;
+    life.firstBetDay = Math.min(life.firstBetDay || date, date);
+    life.lastBetDay = Math.max(life.lastBetDay, date);
+    life.lastBetAt = Math.max(life.lastBetAt, at);
+  };
+}

@@ -1,0 +1,40 @@
+// The daybook reads open stakes back from old rows. This law watches them as they change, and compares.
+
+import { deepEqual } from "node:assert/strict";
+import type { Book } from "../../../src/index.ts";
+import { Daybook } from "../../../src/queries/daybook/daybook.ts";
+import { CUSTOMERS, MINUTE, type Stage, type Watcher } from "./stage.ts";
+
+/** A life is short, so its days are too. */
+const dayOf = (at: number): number => Math.floor(at / MINUTE);
+
+export function reportsAddUp(stage: Stage): Watcher {
+  const results = new Map<number, number>();
+  const add = (at: number, amount: number) => results.set(dayOf(at), (results.get(dayOf(at)) ?? 0) + amount);
+  const following = new WeakMap<Book, Daybook>();
+  let wasOpen = 0;
+  return {
+    afterEntry({ entry }) {
+      const { book } = stage;
+      const open = CUSTOMERS.reduce((sum, user) => sum + (book.account(user)?.openStake ?? 0), 0);
+      add(entry.at, wasOpen - open);
+      wasOpen = open;
+      if (!following.has(book)) following.set(book, new Daybook(book, dayOf));
+      Array.from(following.get(book)!.cover(dayOf(entry.at)));
+    },
+    atEnd() {
+      const { book } = stage;
+      for (const user of CUSTOMERS)
+        for (let page = book.transactions(user); ; page = book.transactions(user, { cursor: page.nextCursor })) {
+          for (const { at, amount, betId, multipleId } of page.items)
+            if ((betId ?? multipleId) !== undefined) add(at, 0 - amount);
+          if (page.nextCursor === null) break;
+        }
+      const fresh = new Daybook(book, dayOf);
+      const followed = following.get(book) ?? fresh;
+      for (const daybook of [fresh, followed]) Array.from(daybook.cover(0));
+      deepEqual(followed.days, fresh.days, "the days that were counted as they came");
+      for (const [day, result] of results) deepEqual([day, fresh.days.get(day)?.total.result ?? 0], [day, result]);
+    },
+  };
+}

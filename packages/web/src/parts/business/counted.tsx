@@ -1,0 +1,50 @@
+// Figures that a node may have to add up first. Each request does a part of that work, and says how far it has come.
+import "../../styles/business.css";
+import type { Answer } from "@quorumbook/client";
+import { useEffect } from "preact/hooks";
+import { after } from "../../client.ts";
+import { business as words } from "../../strings/business.ts";
+import { type Reading, useAnswer } from "../controls/use-answer.ts";
+
+interface Counted {
+  readonly progress: number;
+}
+
+/**
+ * Asks until the progress is 1. An answer for another `key` is never returned.
+ *
+ * @param everyMs then asks again so often
+ */
+export function useCounted<Value extends Counted>(
+  key: string,
+  read: () => Promise<Answer<Value>>,
+  everyMs?: number,
+): Reading<Value> {
+  const { value: last, problem, reload } = useAnswer(async () => {
+    const answer = await read();
+    return answer.ok ? { ...answer, value: { key, counted: answer.value } } : answer;
+  }, [key]);
+  const value = last?.key === key ? last.counted : undefined;
+  useEffect(() => {
+    const waitMs = value && (value.progress < 1 ? 0 : everyMs);
+    return waitMs === undefined ? undefined : after(waitMs, reload);
+  }, [value]);
+  return { value, problem };
+}
+
+export async function whenCounted<Value extends Counted>(read: () => Promise<Answer<Value>>): Promise<Answer<Value>> {
+  for (;;) {
+    const answer = await read();
+    if (!answer.ok || answer.value.progress === 1) return answer;
+  }
+}
+
+export function Progress({ of }: { of: Counted | undefined }) {
+  if (of === undefined || of.progress === 1) return null;
+  return (
+    <label class="counting quiet">
+      {words.counting(Math.floor(100 * of.progress))}
+      <progress value={of.progress} />
+    </label>
+  );
+}

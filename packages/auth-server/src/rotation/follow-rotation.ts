@@ -9,7 +9,7 @@ import type { KeyRing } from "../tokens/key-ring.ts";
 import { SharedKeys } from "../tokens/shared-keys.ts";
 import { ROTATION_LEAD } from "../tokens/signing-keys.ts";
 import { unixMillis, wallClock } from "../units.ts";
-import { staffIn } from "./staff.ts";
+import { staffIn } from "../storage/user-row.ts";
 
 interface Accounts {
   readonly database: SqlDatabase;

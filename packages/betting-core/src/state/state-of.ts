@@ -1,4 +1,4 @@
-// Lets the invariant checker see inside a book without making its state public.
+// Lets the invariant checker and the daybook see inside a book without making its state public.
 
 import type { Book } from "../book.ts";
 import type { BookState } from "./book-state.ts";

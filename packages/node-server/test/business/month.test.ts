@@ -19,6 +19,7 @@ const book = () => node.node.services.machine.book;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorumbook-month-"));
   node = await startMemoryNode({
+    listedUsers: { staff: ["admin"] },
     beginsAt: BEGINS_AT,
     rules: { payments: "cashier", timeZone: TIME_ZONE },
     archive: { folder, policy: { rows: 32 }, pace: { idleMs: 5, slowMs: 20, freeBytesMin: 0 } },

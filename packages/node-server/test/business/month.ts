@@ -54,6 +54,7 @@ export class Month {
   }
 
   async play(afterRound: () => Promise<unknown>): Promise<void> {
+    await this.#node.catchUp();
     await this.send("fundMultiples", { amount: 20_000_000, reason: "Opening" });
     for (const user of CUSTOMERS) {
       await this.send("openAccount", { actor: user });
@@ -123,7 +124,7 @@ export class Month {
   async send(type: Command["type"], fields: object): Promise<void> {
     this.#node.advance(STEP_MS + STEP_MS / 2 - (this.#node.log.now() % STEP_MS));
     const command = { type, actor: "admin", ...fields } as Command;
-    const { outcome } = await this.#node.node.services.gateway.submit(command, new Deadline());
+    const { outcome } = await this.#node.node.services.gateway.submit(command, new Deadline(120_000));
     expect(outcome.status, `${type}: ${JSON.stringify(outcome)}`).toBe("accepted");
     await this.#node.catchUp();
     for (const ticket of this.#tickets.filter(({ open }) => open > 0)) {

@@ -8,7 +8,7 @@ const ADMIN = { as: "admin" };
 let node: TestNode;
 
 beforeAll(async () => {
-  node = await startMemoryNode({ listedUsers: { staff: ["tom"], disabled: ["bob"] } });
+  node = await startMemoryNode({ listedUsers: { staff: ["admin", "sue", "tom"], disabled: ["bob"] } });
   const day = new MatchDay(node);
   const { result } = await day.open({ startsAt: day.time(100 * HOUR) });
   for (const user of ["ann", "bob", "cy", "dee", "eve", "fay", "tom"]) await day.bet(user, result);
@@ -24,7 +24,7 @@ beforeAll(async () => {
     const { status, text } = await day.admin(method, `/api/admin/${path}`, { ...body, reason });
     expect(status, text).toBeLessThan(300);
   }
-  await node.call("PUT", "/api/limits", { as: "dee", body: { excludedUntil: day.time(48 * HOUR) } });
+  await node.call("PUT", "/api/limits", { as: "dee", body: { deposit: {}, stake: {}, loss: {}, excludedUntil: day.time(48 * HOUR) } });
 });
 afterAll(() => node.close());
 

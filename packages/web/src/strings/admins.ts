@@ -18,6 +18,7 @@ export const admins = {
     payments: "Payments",
     inbox: "Inbox",
     reports: "Reports",
+    today: "Today",
     invitations: "Invitations",
     site: "Site",
     keys: "Keys",

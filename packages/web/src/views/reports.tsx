@@ -2,6 +2,8 @@ import { useState } from "preact/hooks";
 import { commands } from "../client.ts";
 import { editableMoney, formatMoney, parseMoney } from "../text/money.ts";
 import { formatTime } from "../text/time.ts";
+import { may } from "../may.ts";
+import { BettingReport } from "../parts/business/betting-report.tsx";
 import { Segmented } from "../parts/controls/segmented.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
 import { CustomerLink, customerPath } from "../parts/staff/links.tsx";
@@ -13,10 +15,11 @@ const DAY_MS = 86_400_000;
 const LARGE_WIN = 100_000;
 const { columns } = words;
 
-/** The lists that a licence asks an operator to keep. */
+/** Turnover and result, and the lists that a licence asks an operator to keep. */
 export function ReportsPage() {
   return (
     <Screen title={words.title}>
+      {may("GET /api/admin/reports/betting") && <BettingReport />}
       <Breaks />
       <LargeWins />
     </Screen>

@@ -20,6 +20,7 @@ import { OrganiserPage } from "./organiser.tsx";
 import { ReportsPage } from "./reports.tsx";
 import { SitePage } from "./site.tsx";
 import { TeamsPage } from "./teams.tsx";
+import { TodayPage } from "./today.tsx";
 import { WinnersPage } from "./winners.tsx";
 
 export interface DeskScreen {
@@ -58,4 +59,5 @@ export const SCREENS: readonly DeskScreen[] = [
   { name: "audit", needs: "GET /api/admin/audit", page: () => <AuditPage /> },
   { name: "access", needs: "GET /api/auth/audit", page: (id) => <AccessLogPage userId={id?.toString()} /> },
   { name: "approve", needs: "PUT /api/admin/rules", page: () => <ApprovePage /> },
+  { name: "today", needs: "GET /api/admin/today", page: () => <TodayPage /> },
 ];

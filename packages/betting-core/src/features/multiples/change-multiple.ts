@@ -72,7 +72,9 @@ export function changeMultiple(
   const gain = payout - before.payout;
   const opens = openCostOf(due) - openCostOf(before);
   const repriced = repricedBy(before, due);
-  const isAdjustment = before.endedAt !== null || repriced.some(({ isNew }) => !isNew);
+  // Staff may undo a partial cash-out that has stopped counting. That ends no stake, so it is no payout.
+  const isIdle = opens === 0 && before.cashOuts.length > 0;
+  const isAdjustment = before.endedAt !== null || isIdle || repriced.some(({ isNew }) => !isNew);
   const cause: BalanceCause = isAdjustment ? "adjustment" : status === "void" ? "refund" : "settlement";
   const lastRow = state.post(account, ledgerCauseOf(cause, opens), id, gain, opens);
   const hasEnded = before.endedAt !== null || status !== "open";

@@ -60,7 +60,7 @@ export class Daybook {
 
   /** @param dayOf gives a time's day in the book's time zone, counted from 1970-01-01 */
   constructor(book: Book, dayOf: (at: number) => number) {
-    this.state = stateOf(book);
+    this.state = stateOf.get(book)!;
     this.dayOf = dayOf;
     this.#low = this.#high = this.#lastWritten();
   }

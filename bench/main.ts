@@ -46,6 +46,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   positions: async (options) => (await import("./positions.ts")).benchPositions(options),
   raft: async ({ rounds, only }) => (await import("./raft.ts")).benchRaft(rounds, only),
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
+  reports: async (options) => (await import("./reports.ts")).benchReports(options),
   risk: async () => (await import("./risk.ts")).benchRisk(),
   screen: async ({ rounds }) => (await import("./screen.ts")).benchScreen(rounds),
   snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),

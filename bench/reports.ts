@@ -3,9 +3,21 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
-import { type Book, BOOK_VERSION, type Command, createBook, logIndex, minorUnits, unixMillis } from "@quorumbook/betting-core";
+import {
+  type Book,
+  BOOK_VERSION,
+  type Command,
+  createBook,
+  logIndex,
+  minorUnits,
+  unixMillis,
+} from "@quorumbook/betting-core";
 import { ArchiveFolder } from "../packages/node-server/src/archive/archive-folder.ts";
-import { customersAnswer, reportAnswer, todayAnswer } from "../packages/node-server/src/features/business/answers.ts";
+import {
+  customersAnswer,
+  reportAnswer,
+  todayAnswer,
+} from "../packages/node-server/src/features/business/answers.ts";
 import { threadUs } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 
@@ -21,8 +33,10 @@ export async function benchReports({ years = 1, betsADay = 10_000 }): Promise<Ro
   const files = new ArchiveFolder(await mkdtemp(join(tmpdir(), "quorumbook-reports-")));
   try {
     const book = await filledBook(files, Math.ceil(365 * years), betsADay);
-    const customers = (query: object) => () => customersAnswer(book, book.at, query, { staff: [], blocked: [] });
-    const report = (query: object) => () => reportAnswer(book, book.at, { from: "2027-01-01", sort: "turnover", limit: 2_000, ...query });
+    const customers = (query: object) => () =>
+      customersAnswer(book, book.at, query, { staff: [], blocked: [] });
+    const report = (query: object) => () =>
+      reportAnswer(book, book.at, { from: "2027-01-01", sort: "turnover", limit: 2_000, ...query });
     const reads = {
       today: () => todayAnswer(book, book.at),
       customers: customers({}),
@@ -41,7 +55,11 @@ export async function benchReports({ years = 1, betsADay = 10_000 }): Promise<Ro
       all.push(...first, ...again);
       rows.push(
         rowOf(`reports.${name}.first_ms`, "ms", [first.reduce((sum, { ms }) => sum + ms, 0)]),
-        rowOf(`reports.${name}.again_ms`, "ms", again.map(({ ms }) => ms)),
+        rowOf(
+          `reports.${name}.again_ms`,
+          "ms",
+          again.map(({ ms }) => ms),
+        ),
       );
     }
     return [
@@ -78,26 +96,52 @@ async function costOf(read: () => Promise<{ progress: number }>): Promise<Cost> 
 /** One bet in ten is a double, and one in a hundred is cashed out. The last day's bets stay open. */
 async function filledBook(files: ArchiveFolder, days: number, betsADay: number): Promise<Book> {
   const rules = { timeZone: "Europe/London", welcome: { amount: minorUnits(200_000), stakeFirst: false } };
-  const book = createBook({ openingBankroll: minorUnits(1e12), version: BOOK_VERSION, rules }, { archive: files });
+  const book = createBook(
+    { openingBankroll: minorUnits(1e12), version: BOOK_VERSION, rules },
+    { archive: files },
+  );
   let [now, seed] = [BEGINS_AT, 1];
   const below = (limit: number): number => (seed = (seed * 48_271) % 2_147_483_647) % limit;
   const send = (command: object): void => {
-    const { outcome } = book.applyAll([command as Command], { index: logIndex(book.index + 1), at: unixMillis((now += 50)) })[0]!;
-    if (outcome.status !== "accepted") throw new Error(`the book refused: ${JSON.stringify([command, outcome])}`);
+    const { outcome } = book.applyAll([command as Command], {
+      index: logIndex(book.index + 1),
+      at: unixMillis((now += 50)),
+    })[0]!;
+    if (outcome.status !== "accepted")
+      throw new Error(`the book refused: ${JSON.stringify([command, outcome])}`);
   };
   send({ type: "fundMultiples", actor: "admin", amount: 1e10, reason: "Bench" });
-  for (let customer = 0; customer < CUSTOMERS; customer++) send({ type: "openAccount", actor: `${customer}` });
+  for (let customer = 0; customer < CUSTOMERS; customer++)
+    send({ type: "openAccount", actor: `${customer}` });
   for (let day = 0; day < days; day++) {
     now = Math.max(now, BEGINS_AT + day * DAY_MS);
     const startsAt = now + DAY_MS / 2;
     const matches = Array.from({ length: MATCHES_A_DAY }, (_, place) => day * MATCHES_A_DAY + place);
     for (const match of matches) {
-      const names = { competition: `League ${match % COMPETITIONS}`, participants: [`Home ${match % 400}`, `Away ${match % 380}`] };
-      send({ type: "putFixture", actor: "admin", ref: `match-${match}`, ...names, startsAt, markets: MARKETS });
+      const names = {
+        competition: `League ${match % COMPETITIONS}`,
+        participants: [`Home ${match % 400}`, `Away ${match % 380}`],
+      };
+      send({
+        type: "putFixture",
+        actor: "admin",
+        ref: `match-${match}`,
+        ...names,
+        startsAt,
+        markets: MARKETS,
+      });
     }
-    const pickIn = (place: number) => ({ gameId: 2 * matches[place % MATCHES_A_DAY]! + 1 + below(2), outcome: `opt${1 + below(2)}` });
+    const pickIn = (place: number) => ({
+      gameId: 2 * matches[place % MATCHES_A_DAY]! + 1 + below(2),
+      outcome: `opt${1 + below(2)}`,
+    });
     for (let bet = 0; bet < betsADay; bet++) {
-      const [actor, stake, place, accept] = [`${below(CUSTOMERS)}`, 100 + below(900), below(MATCHES_A_DAY), "any"];
+      const [actor, stake, place, accept] = [
+        `${below(CUSTOMERS)}`,
+        100 + below(900),
+        below(MATCHES_A_DAY),
+        "any",
+      ];
       const { gameId, outcome } = pickIn(place);
       if (bet % 10 === 0) {
         const legs = [place, place + 1].map((each) => ({ picks: [pickIn(each)], odds: 20_000 }));
@@ -109,7 +153,12 @@ async function filledBook(files: ArchiveFolder, days: number, betsADay: number):
     if (day === days - 1) break;
     now = startsAt;
     for (const match of matches)
-      send({ type: "recordFacts", actor: "admin", fixtureId: match + 1, facts: { state: "final", score: [below(4), below(3)] } });
+      send({
+        type: "recordFacts",
+        actor: "admin",
+        fixtureId: match + 1,
+        facts: { state: "final", score: [below(4), below(3)] },
+      });
     while (book.tickDue(unixMillis(now))) send({ type: "expire", actor: "system" });
     for (let draft; (draft = book.archive.next()) !== undefined; ) {
       const hash = await files.write(draft.number, Readable.from([...draft.blocks()].filter(Boolean)));

@@ -44,6 +44,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/unit/snapshot-codec.test.ts",
   "packages/betting-core/test/unit/sweeps.test.ts",
   "packages/betting-core/test/winners/sharp-customers.test.ts",
+  "packages/node-server/test/business/month.test.ts",
   "packages/node-server/test/security/lone-admin/lone-admin.test.ts",
   "packages/node-server/test/sharp-customer/sharp-customer.test.ts",
   "packages/raft-store/test/aside/aside.test.ts",

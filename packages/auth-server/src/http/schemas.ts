@@ -118,7 +118,9 @@ export const UsersQuery = Type.Object(
     username: Type.Optional(Type.String({ minLength: 1, maxLength: 32 })),
     q: Type.Optional(Type.String({ maxLength: 200, description: "A part of the name" })),
     email: Type.Optional(Type.String({ maxLength: 254, description: "A confirmed address" })),
-    staff: Type.Optional(Type.Enum(["true", "false"], { description: "true: only those who are not bettors" })),
+    staff: Type.Optional(
+      Type.Enum(["true", "false"], { description: "true: only those who are not bettors" }),
+    ),
     ids: Type.Optional(
       Type.String({
         pattern: "^[0-9]{1,15}(,[0-9]{1,15}){0,49}$",

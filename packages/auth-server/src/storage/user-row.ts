@@ -33,4 +33,3 @@ export function checkedId(value: number | bigint | undefined): UserId {
 export function staffIn(db: Kysely<Schema>): SelectQueryBuilder<Schema, "users", object> {
   return db.selectFrom("users").where((is) => is("role", "!=", "bettor").or("staff_role", "is not", null));
 }
-

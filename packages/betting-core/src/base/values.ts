@@ -99,7 +99,7 @@ export interface Rules {
   readonly saleCutBp?: number;
   /** Who must confirm a result or a real start before a feed records it. The default is `oneSource`. */
   readonly confirmResults?: "oneSource" | "twoSources" | "person";
-  /** The zone in which the weeks of a club's table begin, such as `Europe/Rome`. The default is UTC; from version 4 on. */
+  /** The zone of the reports' days and a club's weeks, such as `Europe/Rome`. The default is UTC; from version 4 on. */
   readonly timeZone?: string;
   /** In a book of play money, members see each other's later picks once a match has begun; from version 4 on. */
   readonly showPicks?: boolean;

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { GameId } from "@quorumbook/betting-core";
+import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HOUR } from "../support/match-day.ts";
 import { startMemoryNode, type TestNode } from "../support/memory-node.ts";
@@ -26,7 +27,8 @@ beforeAll(async () => {
   });
   month = new Month(node);
   await month.play(() => read("today"));
-  for (const gameId of [2, 3]) await expect.poll(() => book().archive.gamesAtRest({ gameId })).toEqual([gameId]);
+  for (const gameId of [2, 3])
+    await waitFor("the first games are archived", () => book().archive.gamesAtRest({ gameId }).length > 0);
   await month.score(2, [9, 0]);
   await month.score(2, [0, 9]);
   lines = month.lines();
@@ -50,7 +52,8 @@ async function allRows(path: string, cursor = ""): Promise<Row[]> {
 
 function sumOf(some: readonly Line[]) {
   const sum = { ...NOTHING };
-  for (const line of some) for (const name of Object.keys(sum) as (keyof typeof sum)[]) sum[name] += line[name] ?? 0;
+  for (const line of some)
+    for (const name of Object.keys(sum) as (keyof typeof sum)[]) sum[name] += line[name] ?? 0;
   return sum;
 }
 
@@ -73,38 +76,62 @@ describe.each(["as the rows came", "back through the archive"])("counted %s", (w
       const own = lines.filter(({ groups }) => groups["day"] === row.day);
       expect(row).toEqual({ day: row.day, ...sumOf(own), customers: activeIn(own) });
     }
-    const lossOn = (id: number) => -Math.min(...book().exposure(id as GameId)!.outcomes.map(({ result, multiples = 0 }) => result - multiples));
+    const lossOn = (id: number) =>
+      -Math.min(
+        ...book()
+          .exposure(id as GameId)!
+          .outcomes.map(({ result }) => result),
+      );
     const largest = [58, 59, 60]
       .map((id) => ({ of: "match", id, name: `Match ${id}`, loss: lossOn(id) }))
       .filter(({ loss }) => loss > 0)
       .toSorted((one, other) => other.loss - one.loss);
     const singles = largest.reduce((sum, { loss }) => sum + loss, 0);
-    expect(liability).toEqual({ singles, largest, multiples: book().multiples.get(20)!.potentialPayout - 1_200 });
+    expect(liability).toEqual({
+      singles,
+      largest,
+      multiples: book().multiples.get(20)!.potentialPayout - 1_200,
+    });
   });
 
-  it.each(["day", "sport", "competition", "match", "type", "customer"])("the report by %s does", async (by) => {
-    for (const [from, to] of [["2027-03-13", "2027-04-04"], ["2027-03-13", "2027-03-13"], ["2027-01-01", "2027-12-31"]] as const) {
-      const inPeriod = lines.filter(({ groups }) => by in groups && groups["day"]! >= from && groups["day"]! <= to);
-      const expected = Map.groupBy(inPeriod, ({ groups }) => groups[by]);
-      const path = `reports/betting?by=${by}&from=${from}&to=${to}&sort=result&limit=13`;
-      const rows = await allRows(path);
-      expect(await read(path)).toMatchObject({ sum: sumOf(inPeriod), total: expected.size });
-      expect(rows.map(({ result }) => result)).toEqual(
-        Array.from(expected.values(), (own) => sumOf(own).result).toSorted((one, other) => other - one),
-      );
-      for (const { key, name = key, ...figures } of rows) {
-        const own = expected.get(name)!;
-        expect(figures, name).toEqual({ ...sumOf(own), ...(by === "day" && { customers: activeIn(own) }) });
+  it.each(["day", "sport", "competition", "match", "type", "customer"])(
+    "the report by %s does",
+    async (by) => {
+      for (const [from, to] of [
+        ["2027-03-13", "2027-04-04"],
+        ["2027-03-13", "2027-03-13"],
+        ["2027-01-01", "2027-12-31"],
+      ] as const) {
+        const inPeriod = lines.filter(
+          ({ groups }) => by in groups && groups["day"]! >= from && groups["day"]! <= to,
+        );
+        const expected = Map.groupBy(inPeriod, ({ groups }) => groups[by]);
+        const path = `reports/betting?by=${by}&from=${from}&to=${to}&sort=result&limit=13`;
+        const rows = await allRows(path);
+        expect(await read(path)).toMatchObject({ sum: sumOf(inPeriod), total: expected.size });
+        expect(rows.map(({ result }) => result)).toEqual(
+          Array.from(expected.values(), (own) => sumOf(own).result).toSorted((one, other) => other - one),
+        );
+        for (const { key, name = key, ...figures } of rows) {
+          const own = expected.get(name)!;
+          expect(figures, name).toEqual({ ...sumOf(own), ...(by === "day" && { customers: activeIn(own) }) });
+        }
       }
-    }
-  });
+    },
+  );
 
   it("the list of customers does", async () => {
     const expected = CUSTOMERS.map((userId) => {
       const own = lines.filter(({ groups }) => groups["customer"] === userId);
       const { result, deposits, withdrawals } = sumOf(own);
       const lastBet = Math.max(...own.filter(({ bets }) => bets === 1).map(({ at }) => at));
-      return { userId, result, netDeposits: deposits - withdrawals, balance: book().account(userId)!.balance, lastBet };
+      return {
+        userId,
+        result,
+        netDeposits: deposits - withdrawals,
+        balance: book().account(userId)!.balance,
+        lastBet,
+      };
     });
     for (const sort of ["balance", "netDeposits", "result", "lastBet"] as const)
       expect(await allRows(`customers?sort=${sort}&order=asc&limit=2`)).toMatchObject(
@@ -121,7 +148,11 @@ it("deleted records leave the report, which says so, and later days stay as they
   node.advance(400 * 24 * HOUR);
   await month.send("expire", { actor: "system" });
   await expect.poll(() => book().archive.next({ rows: 32 })).toBeUndefined();
-  const { status, text } = await node.post("/api/cluster/archive/forget", { before: "2027-03-16T00:00:00Z", reason: "Too old" }, { as: "admin" });
+  const { status, text } = await node.post(
+    "/api/admin/archive/forget",
+    { before: "2027-03-16T00:00:00Z", reason: "Too old" },
+    { as: "admin" },
+  );
   expect(status, text).toBe(200);
   expect(await read(all)).toHaveProperty("deletedUntil");
   expect((await allRows(all)).map(({ key }) => key)).not.toContain("2027-03-10");

@@ -74,18 +74,40 @@ export class Month {
     for (const [place, id] of ids.entries()) {
       const markets = [{ type: "1x2", pricing: { odds: [21_000, 34_000, 33_000] } }];
       const [league, name] = [LEAGUES[place], `Match ${id}`];
-      await this.send("putFixture", { ...league, ref: `m${id}`, name, participants: [`Home ${id}`, `Away ${id}`], startsAt, markets });
+      await this.send("putFixture", {
+        ...league,
+        ref: `m${id}`,
+        name,
+        participants: [`Home ${id}`, `Away ${id}`],
+        startsAt,
+        markets,
+      });
       for (let bet = 0; bet < 3; bet++) {
         const [actor, stake] = [this.#customer(), 500 + this.#below(2_000)];
         await this.send("placeBet", { actor, ...this.#pick(id), stake, ...ANY });
-        singles.push(this.#note({ betId: this.#book.totals().bets }, actor, stake, { ...league, match: name, type: "single" }));
+        singles.push(
+          this.#note({ betId: this.#book.totals().bets }, actor, stake, {
+            ...league,
+            match: name,
+            type: "single",
+          }),
+        );
       }
     }
     const [actor, isSystem] = [this.#customer(), round % 2 === 1];
     const legs = ids.map((id) => ({ picks: [this.#pick(id)], odds: 20_000 }));
-    await this.send("placeMultiple", { actor, legs, stake: 400, accept: "any", ...(isSystem && { folds: [2] }) });
+    await this.send("placeMultiple", {
+      actor,
+      legs,
+      stake: 400,
+      accept: "any",
+      ...(isSystem && { folds: [2] }),
+    });
     const type = isSystem ? "system" : "accumulator";
-    const multiple = this.#note({ multipleId: ++this.#multiples }, actor, isSystem ? 1_200 : 400, { ...MULTIPLES, type });
+    const multiple = this.#note({ multipleId: ++this.#multiples }, actor, isSystem ? 1_200 : 400, {
+      ...MULTIPLES,
+      type,
+    });
     if (!isSystem) await this.#cashOut("cashOutMultiple", multiple, 150);
     await this.#correctBets(singles, round);
     await this.#pay(round);
@@ -113,11 +135,21 @@ export class Month {
   async #pay(round: number): Promise<void> {
     const kind = ["deposit", "withdrawal", "chargeback"][round % 3];
     const amount = 1_000 + this.#below(5_000);
-    await this.send("enterPayment", { userId: this.#customer(), kind, amount, reference: `payment-${round}`, reason: "By bank" });
+    await this.send("enterPayment", {
+      userId: this.#customer(),
+      kind,
+      amount,
+      reference: `payment-${round}`,
+      reason: "By bank",
+    });
   }
 
   score(fixtureId: number, score: number[]): Promise<void> {
-    return this.send("recordFacts", { fixtureId, facts: { state: "final", score }, reason: "The official score" });
+    return this.send("recordFacts", {
+      fixtureId,
+      facts: { state: "final", score },
+      reason: "The official score",
+    });
   }
 
   /** Each command has ten minutes of its own, so its time names its ledger rows. */
@@ -129,7 +161,8 @@ export class Month {
     await this.#node.catchUp();
     for (const ticket of this.#tickets.filter(({ open }) => open > 0)) {
       const { betId, multipleId } = ticket.id;
-      const view = multipleId === undefined ? this.#book.bet(betId as BetId) : this.#book.multiples.get(multipleId);
+      const view =
+        multipleId === undefined ? this.#book.bet(betId as BetId) : this.#book.multiples.get(multipleId);
       if (view!.status !== "open") this.#end(ticket, ticket.open);
     }
   }
@@ -137,16 +170,24 @@ export class Month {
   lines(): Line[] {
     return CUSTOMERS.flatMap((customer) => {
       const rows: TransactionView[] = [];
-      for (let page = this.#book.transactions(customer); ; page = this.#book.transactions(customer, { cursor: page.nextCursor })) {
+      for (
+        let page = this.#book.transactions(customer);
+        ;
+        page = this.#book.transactions(customer, { cursor: page.nextCursor })
+      ) {
         rows.push(...page.items);
         if (page.nextCursor === null) break;
       }
-      const lines = this.#tickets.filter(({ actor }) => actor === customer).flatMap((ticket) => linesOf(ticket, rows));
+      const lines = this.#tickets
+        .filter(({ actor }) => actor === customer)
+        .flatMap((ticket) => linesOf(ticket, rows));
       for (const { cause, amount, at } of rows) {
         if (cause === "deposit") lines.push({ at, groups: {}, deposits: amount });
         if (cause === "withdrawal") lines.push({ at, groups: {}, withdrawals: -amount });
       }
-      return lines.map((line) => Object.assign(line, { groups: { ...line.groups, customer, day: dates.format(line.at) } }));
+      return lines.map((line) =>
+        Object.assign(line, { groups: { ...line.groups, customer, day: dates.format(line.at) } }),
+      );
     });
   }
 
@@ -155,7 +196,13 @@ export class Month {
     if (ticket.open > 0) this.#end(ticket, stake);
   }
 
-  #note(id: Ticket["id"], actor: string, open: number, groups: Line["groups"], isReplacement = false): Ticket {
+  #note(
+    id: Ticket["id"],
+    actor: string,
+    open: number,
+    groups: Line["groups"],
+    isReplacement = false,
+  ): Ticket {
     this.#tickets.push({ id, actor, open, groups, isReplacement, ended: new Map() });
     return this.#tickets.at(-1)!;
   }
@@ -190,6 +237,11 @@ function linesOf({ id, groups, ended, isReplacement }: Ticket, all: readonly Tra
   return [
     ...(isReplacement ? [] : [{ at: placed.at, groups, bets: 1, turnover: -placed.amount }]),
     ...rows.map(({ at, amount }) => ({ at, groups, result: -amount })),
-    ...Array.from(ended, ([at, stake]) => ({ at, groups, result: stake, settled: paidAt(at) === stake ? 0 : stake })),
+    ...Array.from(ended, ([at, stake]) => ({
+      at,
+      groups,
+      result: stake,
+      settled: paidAt(at) === stake ? 0 : stake,
+    })),
   ];
 }

@@ -24,7 +24,10 @@ beforeAll(async () => {
     const { status, text } = await day.admin(method, `/api/admin/${path}`, { ...body, reason });
     expect(status, text).toBeLessThan(300);
   }
-  await node.call("PUT", "/api/limits", { as: "dee", body: { deposit: {}, stake: {}, loss: {}, excludedUntil: day.time(48 * HOUR) } });
+  await node.call("PUT", "/api/limits", {
+    as: "dee",
+    body: { deposit: {}, stake: {}, loss: {}, excludedUntil: day.time(48 * HOUR) },
+  });
 });
 afterAll(() => node.close());
 
@@ -37,8 +40,11 @@ it.each([
   ["noBetForDays=2&state=blocked", "bob blocked"],
   ["noBetForDays=3", ""],
 ])("the customers with ?%s are [%s], and never staff", async (query, expected) => {
-  const { items, total } = (await node.get(`/api/admin/customers?${query}`, { as: "sue", role: "support" })).body;
-  const rows = (items as { userId: string; state: string }[]).map(({ userId, state }) => `${userId} ${state}`);
+  const { items, total } = (await node.get(`/api/admin/customers?${query}`, { as: "sue", role: "support" }))
+    .body;
+  const rows = (items as { userId: string; state: string }[]).map(
+    ({ userId, state }) => `${userId} ${state}`,
+  );
   expect([rows.join(", "), total]).toEqual([expected, rows.length]);
 });
 

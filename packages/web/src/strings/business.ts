@@ -60,16 +60,32 @@ export const business = {
 
   report: "Turnover and result",
   groupBy: "Group by",
-  groupings: { day: "Day", sport: "Sport", competition: "Competition", match: "Match", type: "Bet type", customer: "Customer" },
+  groupings: {
+    day: "Day",
+    sport: "Sport",
+    competition: "Competition",
+    match: "Match",
+    type: "Bet type",
+    customer: "Customer",
+  },
   groups,
   period: "Period",
-  periods: { today: "Today", week: "Last 7 days", recent: "Last 30 days", month: "This month", lastMonth: "Last month", year: "This year" },
+  periods: {
+    today: "Today",
+    week: "Last 7 days",
+    recent: "Last 30 days",
+    month: "This month",
+    lastMonth: "Last month",
+    year: "This year",
+  },
   otherPeriod: "Custom",
   from: "First day",
   to: "Last day",
   noRows: "No bet was placed or settled in this period.",
-  someRows: (shown: string, total: string) => `These are the first ${shown} of ${total} rows. The CSV file has them all.`,
-  deleted: (until: string) => `The records until ${formatTime(until)} were deleted, so they are missing here.`,
+  someRows: (shown: string, total: string) =>
+    `These are the first ${shown} of ${total} rows. The CSV file has them all.`,
+  deleted: (until: string) =>
+    `The records until ${formatTime(until)} were deleted, so they are missing here.`,
   howTitle: "How this report counts",
   how: (timeZone: string) => [
     `Days begin at midnight in the time zone ${timeZone}. Archived days are included.`,

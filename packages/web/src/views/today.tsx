@@ -20,10 +20,17 @@ const LIABILITIES_ID = "liabilities";
 
 /** How the business is doing, on one screen. */
 export function TodayPage() {
-  const { value, problem } = useCounted("", () => commands.call("GET /api/admin/today", { query: {} }), READ_EVERY_MS);
+  const { value, problem } = useCounted(
+    "",
+    () => commands.call("GET /api/admin/today", { query: {} }),
+    READ_EVERY_MS,
+  );
   const today = value?.days.at(-1);
   return (
-    <Screen title={words.today} tools={today && <p class="quiet">{`${dayName(today.day, "long")} · ${value?.timeZone}`}</p>}>
+    <Screen
+      title={words.today}
+      tools={today && <p class="quiet">{`${dayName(today.day, "long")} · ${value?.timeZone}`}</p>}
+    >
       {value ? <Trouble of={problem} /> : <Pending problem={problem} />}
       <Progress of={value} />
       {value && today && <Tiles {...value} />}
@@ -35,7 +42,10 @@ export function TodayPage() {
       )}
       {value && today && (
         <Panel title={words.recent} tools={<a href={reportPath({ by: "day" })}>{words.allDays}</a>}>
-          <ResultChart isTimeline bars={value.days.map((day) => ({ ...day, name: dayName(day.day, "short") }))} />
+          <ResultChart
+            isTimeline
+            bars={value.days.map((day) => ({ ...day, name: dayName(day.day, "short") }))}
+          />
         </Panel>
       )}
     </Screen>
@@ -45,25 +55,38 @@ export function TodayPage() {
 function Tiles({ days, liability }: Today) {
   const [yesterday, today] = [days.at(-2)!, days.at(-1)!];
   const { day, turnover, bets, result, settled, deposits, withdrawals, customers } = today;
-  const rows = (by: ReportChoice["by"], sort: ReportChoice["sort"]) => reportPath({ by, from: day, to: day, sort });
+  const rows = (by: ReportChoice["by"], sort: ReportChoice["sort"]) =>
+    reportPath({ by, from: day, to: day, sort });
   const { figures, notes } = words;
   return (
     <div class="today-tiles" data-testid="today">
       <Tile href={rows("match", "turnover")} name={figures.turnover} note={notes.bets(bets)}>
         {formatMoney(turnover)}
       </Tile>
-      <Tile href={rows("match", "result")} name={figures.result} note={settled > 0 ? notes.hold(holdOf(today), settled) : notes.noneSettled}>
+      <Tile
+        href={rows("match", "result")}
+        name={figures.result}
+        note={settled > 0 ? notes.hold(holdOf(today), settled) : notes.noneSettled}
+      >
         <Signed amount={result} />
       </Tile>
       <Tile href={`#${LIABILITIES_ID}`} name={words.liability} note={notes.liability}>
         {formatMoney(liability.singles + liability.multiples)}
       </Tile>
       {hasPayments("day") && (
-        <Tile href={rows("customer", "netDeposits")} name={figures.netDeposits} note={notes.payments(deposits, withdrawals)}>
+        <Tile
+          href={rows("customer", "netDeposits")}
+          name={figures.netDeposits}
+          note={notes.payments(deposits, withdrawals)}
+        >
           {formatMoney(deposits - withdrawals)}
         </Tile>
       )}
-      <Tile href={rows("customer", "bets")} name={figures.customers} note={notes.yesterday(yesterday.customers)}>
+      <Tile
+        href={rows("customer", "bets")}
+        name={figures.customers}
+        note={notes.yesterday(yesterday.customers)}
+      >
         {formatCount(customers)}
       </Tile>
     </div>
@@ -80,8 +103,16 @@ function Tile(props: { href: string; name: string; note: string; children: Compo
 
 function Liabilities({ singles, multiples, largest }: Today["liability"]) {
   const rows = [
-    ...largest.map(({ of, id, name, loss }) => ({ href: `/admin/${of === "match" ? "matches" : "games"}/${id}`, name, loss })),
-    { href: "/admin", name: words.otherMarkets, loss: largest.reduce((rest, { loss }) => rest - loss, singles) },
+    ...largest.map(({ of, id, name, loss }) => ({
+      href: `/admin/${of === "match" ? "matches" : "games"}/${id}`,
+      name,
+      loss,
+    })),
+    {
+      href: "/admin",
+      name: words.otherMarkets,
+      loss: largest.reduce((rest, { loss }) => rest - loss, singles),
+    },
     { href: "/admin/multiples", name: words.allMultiples, loss: multiples },
   ].filter(({ loss }) => loss > 0);
   return (

@@ -110,7 +110,9 @@ async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {
   expect(latest.body.items).toContainEqual(body);
   const user = `/api/admin/users/${body.userId}`;
   for (const path of ["customers?sort=result&limit=2", "today", "reports/betting?by=type"])
-    await expect.poll(async () => (await admin.get(`/api/admin/${path}`)).body).toMatchObject({ progress: 1 });
+    await expect
+      .poll(async () => (await admin.get(`/api/admin/${path}`)).body)
+      .toMatchObject({ progress: 1 });
   const winner = `/api/admin/winners/${body.userId}`;
   expect((await admin.get("/api/admin/winners?by=profit")).body).toMatchObject({ shortened: false });
   expect((await admin.put(`${winner}/terms`, { stakeMax: 5_000, reason })).body).toEqual({ changed: true });

@@ -41,7 +41,10 @@ export function* bettingReport(
     if (sort === "age") return 0;
     return sort === "netDeposits" ? figures.deposits - figures.withdrawals : figures[sort];
   };
-  const page = yield* sortedPage(sums.keys(), wanted, valueOf, (id) => ({ ...headingOf(id), ...sums.get(id)! }));
+  const page = yield* sortedPage(sums.keys(), wanted, valueOf, (id) => ({
+    ...headingOf(id),
+    ...sums.get(id)!,
+  }));
   return { ...page, sum };
 }
 

@@ -39,7 +39,10 @@ interface CustomerRow {
 const NO_FIGURES = { netDeposits: 0, result: 0, lastBetAt: 0 };
 
 /** The last three fields of a row are right once the daybook covers all days. */
-export function customerList({ state, lifetimes }: Daybook, wanted: CustomersWanted): Counting<SortedPage<CustomerRow>> {
+export function customerList(
+  { state, lifetimes }: Daybook,
+  wanted: CustomersWanted,
+): Counting<SortedPage<CustomerRow>> {
   const { accounts } = state;
   const { sort, betSince = 0, noBetSince = Number.POSITIVE_INFINITY } = wanted;
   const staff = new Set(wanted.staff.map((id) => accounts.find(id)));
@@ -69,7 +72,10 @@ export function customerList({ state, lifetimes }: Daybook, wanted: CustomersWan
   });
 }
 
-function restrictionsOf(state: BookState, wanted: CustomersWanted): Record<Restriction, (account: number) => boolean> {
+function restrictionsOf(
+  state: BookState,
+  wanted: CustomersWanted,
+): Record<Restriction, (account: number) => boolean> {
   const blocked = new Set(wanted.blocked.map((id) => state.accounts.find(id)));
   const usualShare = state.rules?.shareBp ?? BASIS_POINTS;
   return {

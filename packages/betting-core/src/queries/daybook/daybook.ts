@@ -69,7 +69,9 @@ export class Daybook {
   *cover(from: number): Counting<void> {
     const { archive } = this.state;
     const last = this.#lastWritten();
-    const older = archive.segments.findLast(({ at, number }) => number <= archive.forgotten || this.dayOf(at) < from);
+    const older = archive.segments.findLast(
+      ({ at, number }) => number <= archive.forgotten || this.dayOf(at) < from,
+    );
     const floor = older?.ledger ?? 0;
     const lacksOlder = (): boolean => this.#low > floor && this.#lowDay >= from;
     const left = (): number => Math.max(0, last - this.#high) + (lacksOlder() ? this.#low - floor : 0);
@@ -96,10 +98,14 @@ export class Daybook {
     this.#periods.delete(name);
     this.#periods.set(name, period);
     if (this.#periods.size > PERIODS_MAX) this.#periods.delete(this.#periods.keys().next().value!);
-    yield* this.#inSteps(end - first, () => end - period.next, () => {
-      this.#read(period.next, (_row, { account }, figures) => addUnder(period.sums, account, figures));
-      period.next++;
-    });
+    yield* this.#inSteps(
+      end - first,
+      () => end - period.next,
+      () => {
+        this.#read(period.next, (_row, { account }, figures) => addUnder(period.sums, account, figures));
+        period.next++;
+      },
+    );
     return period.sums;
   }
 
@@ -137,7 +143,13 @@ export class Daybook {
     this.#lowDay = Math.min(this.#lowDay, date);
 
     if (!this.days.has(date))
-      this.days.set(date, { total: noFigures(), bySource: new Map(), customers: 0, firstRow: row, lastRow: row });
+      this.days.set(date, {
+        total: noFigures(),
+        bySource: new Map(),
+        customers: 0,
+        firstRow: row,
+        lastRow: row,
+      });
     const day = this.days.get(date)!;
     day.firstRow = Math.min(day.firstRow, row);
     day.lastRow = Math.max(day.lastRow, row);

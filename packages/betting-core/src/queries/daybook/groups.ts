@@ -20,7 +20,10 @@ export interface Group {
 }
 
 /** A single's source is its fixture or `NO_MATCH`, and a multiple's is its type, counted from −1 down. A payment has none. */
-export function sourceOf({ games, multiples }: BookState, { cause, game, reference }: Posting): number | undefined {
+export function sourceOf(
+  { games, multiples }: BookState,
+  { cause, game, reference }: Posting,
+): number | undefined {
   if (game !== 0) return matchOf(games.get(game)!);
   if (multipleCauseOf(cause) === undefined) return undefined;
   return -1 - MULTIPLE_TYPES.indexOf(typeOf(multiples.read(reference)!));

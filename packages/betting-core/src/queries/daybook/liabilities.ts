@@ -13,7 +13,10 @@ interface Liability {
   readonly loss: number;
 }
 
-export function* largestLiabilities({ state: { games, fixtures } }: Daybook, limit: number): Counting<Liability[]> {
+export function* largestLiabilities(
+  { state: { games, fixtures } }: Daybook,
+  limit: number,
+): Counting<Liability[]> {
   // A game without a fixture stands under its negative id.
   const rows = new Map<number, Liability>();
   for (let id = games.heldBefore(games.count + 1), seen = 1; id > 0; id = games.heldBefore(id), seen++) {
@@ -22,7 +25,12 @@ export function* largestLiabilities({ state: { games, fixtures } }: Daybook, lim
       const fixture = fixtures.of(game);
       const key = fixture?.id ?? -id;
       const loss = game.worstCase + (rows.get(key)?.loss ?? 0);
-      rows.set(key, { of: fixture ? "match" : "game", id: Math.abs(key), name: fixture?.name ?? game.text.question, loss });
+      rows.set(key, {
+        of: fixture ? "match" : "game",
+        id: Math.abs(key),
+        name: fixture?.name ?? game.text.question,
+        loss,
+      });
     }
     if (seen % GAMES_PER_STEP === 0) yield 1;
   }

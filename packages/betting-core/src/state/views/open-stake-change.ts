@@ -21,7 +21,10 @@ export function openStakeChangeOf(state: BookState, row: number, posting: Postin
   // A move has one row, and a second one if it comes back to a result. Any other row is that of a settlement.
   const last = departures
     .historyOf(id)
-    .findLast((record) => record.index === index && record.decision === undefined && (record.posted?.row ?? row) <= row);
+    .findLast(
+      (record) =>
+        record.index === index && record.decision === undefined && (record.posted?.row ?? row) <= row,
+    );
   const move = last && moveIn(last, bets.stake.get(id));
   const stake = move === undefined ? standingStakeOf(state, id, index) : stakeOfMove(move);
   return closes ? 0 - stake : stake;

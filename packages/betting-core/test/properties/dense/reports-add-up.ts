@@ -25,7 +25,11 @@ export function reportsAddUp(stage: Stage): Watcher {
     atEnd() {
       const { book } = stage;
       for (const user of CUSTOMERS)
-        for (let page = book.transactions(user); ; page = book.transactions(user, { cursor: page.nextCursor })) {
+        for (
+          let page = book.transactions(user);
+          ;
+          page = book.transactions(user, { cursor: page.nextCursor })
+        ) {
           for (const { at, amount, betId, multipleId } of page.items)
             if ((betId ?? multipleId) !== undefined) add(at, 0 - amount);
           if (page.nextCursor === null) break;
@@ -34,7 +38,8 @@ export function reportsAddUp(stage: Stage): Watcher {
       const followed = following.get(book) ?? fresh;
       for (const daybook of [fresh, followed]) Array.from(daybook.cover(0));
       deepEqual(followed.days, fresh.days, "the days that were counted as they came");
-      for (const [day, result] of results) deepEqual([day, fresh.days.get(day)?.total.result ?? 0], [day, result]);
+      for (const [day, result] of results)
+        deepEqual([day, fresh.days.get(day)?.total.result ?? 0], [day, result]);
     },
   };
 }

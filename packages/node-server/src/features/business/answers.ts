@@ -1,6 +1,12 @@
 // Makes the answers of the routes in `contract.ts` from the book's daybook.
 import type { Book, UserId } from "@quorumbook/betting-core";
-import { bettingReport, customerList, largestLiabilities, noFigures, type Place } from "@quorumbook/betting-core/internal";
+import {
+  bettingReport,
+  customerList,
+  largestLiabilities,
+  noFigures,
+  type Place,
+} from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import type { AnswerOf, RequestOf } from "../../contract/route.ts";
 import { timeToWire } from "../../contract/times.ts";
@@ -29,12 +35,18 @@ export async function todayAnswer(book: Book, now: number): Promise<AnswerOf<Tod
   return { progress, timeZone, days, liability: { singles: book.totals().exposure, multiples, largest } };
 }
 
-export async function reportAnswer(book: Book, now: number, query: RequestOf<Report>["query"]): Promise<AnswerOf<Report>> {
+export async function reportAnswer(
+  book: Book,
+  now: number,
+  query: RequestOf<Report>["query"],
+): Promise<AnswerOf<Report>> {
   const { daybook, timeZone } = daybookOf(book);
   const { by = "day", sort = "age" } = query;
   const { to = daybook.dayOf(now), from = Math.max(0, to - RECENT_DAYS + 1) } = spanOf(query);
   if (from > to) throw invalidField("/from", `must not be after today, which is ${dayToWire(to)}`);
-  const { progress, answer } = await count(bettingReport(daybook, { by, from, to, sort, ...pageWanted(query) }));
+  const { progress, answer } = await count(
+    bettingReport(daybook, { by, from, to, sort, ...pageWanted(query) }),
+  );
   const deleted = book.archive.segments[book.archive.forgotten - 1];
   const head = {
     progress,
@@ -57,7 +69,9 @@ export async function customersAnswer(
 ): Promise<AnswerOf<Customers>> {
   const { daybook } = daybookOf(book);
   const { sort = "opened", state } = query;
-  const [betSince, noBetSince] = [query.betWithinDays, query.noBetForDays].map((days) => days && now - days * DAY_MS);
+  const [betSince, noBetSince] = [query.betWithinDays, query.noBetForDays].map(
+    (days) => days && now - days * DAY_MS,
+  );
   const { progress } = await count(daybook.cover(0));
   const needsFigures = (sort !== "opened" && sort !== "balance") || (betSince ?? noBetSince) !== undefined;
   if (progress < 1 && needsFigures) return { progress, ...NO_ROWS };

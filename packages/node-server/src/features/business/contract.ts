@@ -2,7 +2,17 @@
 import { Type } from "typebox";
 import { Consistency, paging } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { Balance, closed, Count, Id, OPEN_LIST, orNull, pageOf, Time, UserId } from "../../contract/scalars.ts";
+import {
+  Balance,
+  closed,
+  Count,
+  Id,
+  OPEN_LIST,
+  orNull,
+  pageOf,
+  Time,
+  UserId,
+} from "../../contract/scalars.ts";
 
 export const RECENT_DAYS = 30;
 
@@ -13,20 +23,26 @@ const CustomerState = Type.Enum(["active", "unverified", "onBreak", "blocked", "
 const progress = Type.Number({
   minimum: 0,
   maximum: 1,
-  description: "While this is below 1, the node is still adding up the ledger. Repeat the request to continue",
+  description:
+    "While this is below 1, the node is still adding up the ledger. Repeat the request to continue",
 });
 const total = Type.With(Count, { description: "How many rows all pages have" });
 const sorted = {
   order: Type.Optional(Type.Enum(["desc", "asc"], { default: "desc" })),
   cursor: Type.Optional(
-    Type.String({ pattern: "^-?[0-9]{1,16}_-?[0-9]{1,10}$", description: "the nextCursor of the previous page" }),
+    Type.String({
+      pattern: "^-?[0-9]{1,16}_-?[0-9]{1,10}$",
+      description: "the nextCursor of the previous page",
+    }),
   ),
   consistency: Consistency,
 };
 const figures = {
   bets: Count,
   turnover: Type.With(Count, { description: "The stakes of the bets that were placed" }),
-  settled: Type.With(Balance, { description: "The stakes that were settled or cashed out, and not just returned" }),
+  settled: Type.With(Balance, {
+    description: "The stakes that were settled or cashed out, and not just returned",
+  }),
   result: Type.With(Balance, { description: "What the house has won on those, with corrections" }),
   deposits: Type.With(Balance, { description: "Deposits less chargebacks" }),
   withdrawals: Type.With(Balance, { description: "Requested withdrawals less failed ones" }),
@@ -38,7 +54,8 @@ export const BUSINESS_ROUTES = {
   "GET /api/admin/today": {
     ...admins,
     summary: "The figures of the last 30 days, and what open bets can cost the house",
-    description: "Days follow the rule `timeZone`, and today comes last. There are none until `progress` is 1.",
+    description:
+      "Days follow the rule `timeZone`, and today comes last. There are none until `progress` is 1.",
     query: closed({ consistency: Consistency }),
     answer: closed({
       progress,
@@ -47,7 +64,9 @@ export const BUSINESS_ROUTES = {
       liability: closed({
         singles: Type.With(Count, { description: "The loss if every market ends at its worst" }),
         multiples: Count,
-        largest: Type.Array(closed({ of: Type.Enum(["match", "game"]), id: Id, name: Type.String(), loss: Count })),
+        largest: Type.Array(
+          closed({ of: Type.Enum(["match", "game"]), id: Id, name: Type.String(), loss: Count }),
+        ),
       }),
     }),
   },
@@ -59,10 +78,14 @@ export const BUSINESS_ROUTES = {
       "Only days and customers have payments. There are no rows until `progress` is 1. To read all pages while " +
       "customers bet, sort by `age`, which moves no row.",
     query: closed({
-      by: Type.Optional(Type.Enum(["day", "sport", "competition", "match", "type", "customer"], { default: "day" })),
+      by: Type.Optional(
+        Type.Enum(["day", "sport", "competition", "match", "type", "customer"], { default: "day" }),
+      ),
       from: Type.Optional(Day),
       to: Type.Optional(Day),
-      sort: Type.Optional(Type.Enum(["age", "bets", "turnover", "settled", "result", "netDeposits"], { default: "age" })),
+      sort: Type.Optional(
+        Type.Enum(["age", "bets", "turnover", "settled", "result", "netDeposits"], { default: "age" }),
+      ),
       limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 2_000, default: 50 })),
       ...sorted,
     }),
@@ -72,7 +95,9 @@ export const BUSINESS_ROUTES = {
       from: Day,
       to: Day,
       deletedUntil: Type.Optional(
-        Type.With(Time, { description: "The period lacks the records up to this time, which an operator has deleted" }),
+        Type.With(Time, {
+          description: "The period lacks the records up to this time, which an operator has deleted",
+        }),
       ),
       sum: orNull(closed(figures)),
       total,
@@ -94,7 +119,9 @@ export const BUSINESS_ROUTES = {
       "Staff are left out. `result` is what the house has won. Until `progress` is 1, the last three fields of a row " +
       "are null, and a list that is sorted or filtered by them is empty.",
     query: closed({
-      sort: Type.Optional(Type.Enum(["opened", "balance", "netDeposits", "result", "lastBet"], { default: "opened" })),
+      sort: Type.Optional(
+        Type.Enum(["opened", "balance", "netDeposits", "result", "lastBet"], { default: "opened" }),
+      ),
       state: Type.Optional(CustomerState),
       betWithinDays: Days,
       noBetForDays: Days,

@@ -10,7 +10,9 @@ const REQUEST_MS = 80;
 const STEPS_MIN = 16;
 
 /** The answer is absent while the progress is below 1. */
-export async function count<Answer>(counting: Counting<Answer>): Promise<{ progress: number; answer?: Answer }> {
+export async function count<Answer>(
+  counting: Counting<Answer>,
+): Promise<{ progress: number; answer?: Answer }> {
   let [workedMs, sliceBegan] = [0, performance.now()];
   for (let steps = 0; ; steps++) {
     const step = counting.next();

@@ -14,11 +14,13 @@ export function businessRoutes(app: App, services: Services): void {
   const inTurn = oneAtATime("reports");
   serve(app, services, BUSINESS_ROUTES, {
     "GET /api/admin/today": () => inTurn(() => todayAnswer(machine.book, logTime(services))),
-    "GET /api/admin/reports/betting": ({ query }) => inTurn(() => reportAnswer(machine.book, logTime(services), query)),
+    "GET /api/admin/reports/betting": ({ query }) =>
+      inTurn(() => reportAnswer(machine.book, logTime(services), query)),
     async "GET /api/admin/customers"({ query }) {
       const lists = [listedUsers(postToAuth, "staff"), listedUsers(postToAuth, "disabled")] as const;
       const [staff, blocked] = await Promise.all(lists).catch((cause: unknown) => {
-        const detail = "auth-server has not said who is staff and who is blocked. Try again in a few seconds.";
+        const detail =
+          "auth-server has not said who is staff and who is blocked. Try again in a few seconds.";
         throw new ProblemError({ code: "overloaded", detail, retryAfter: 2 }, { cause });
       });
       return await inTurn(() => customersAnswer(machine.book, logTime(services), query, { staff, blocked }));

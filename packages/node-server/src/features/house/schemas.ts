@@ -48,7 +48,7 @@ export const openingRuleFields = {
     Type.String({
       minLength: 1,
       maxLength: 64,
-      description: "Where the table's weeks begin, such as Europe/Rome",
+      description: "Where the days of reports and the table's weeks begin, such as Europe/Rome",
     }),
   ),
   showPicks: Type.Optional(

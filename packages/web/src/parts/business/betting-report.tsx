@@ -22,7 +22,9 @@ const ROWS_AT_FIRST = 31;
 const BARS_MAX = 10;
 
 function read(choice: ReportChoice, cursor: string | null = null) {
-  return commands.call("GET /api/admin/reports/betting", { query: { ...choice, limit: ROWS_MAX, ...(cursor && { cursor }) } });
+  return commands.call("GET /api/admin/reports/betting", {
+    query: { ...choice, limit: ROWS_MAX, ...(cursor && { cursor }) },
+  });
 }
 
 export function BettingReport() {
@@ -66,7 +68,10 @@ function Rows({ report, choice }: { report: Report; choice: ReportChoice }) {
   const { by } = choice;
   if (sum === null) return null;
   if (total === 0) return <p class="empty">{words.noRows}</p>;
-  const bars = by === "day" ? timelineOf(report) : items.slice(0, BARS_MAX).map((row) => ({ ...row, name: nameOf(by, row) }));
+  const bars =
+    by === "day"
+      ? timelineOf(report)
+      : items.slice(0, BARS_MAX).map((row) => ({ ...row, name: nameOf(by, row) }));
   return (
     <>
       <Figures
@@ -80,7 +85,12 @@ function Rows({ report, choice }: { report: Report; choice: ReportChoice }) {
         ]}
       />
       <ResultChart bars={bars} isTimeline={by === "day"} />
-      <Table testId="report-rows" columns={shownColumns(by)} rows={items.slice(0, shown)} keyOf={({ key }) => key} />
+      <Table
+        testId="report-rows"
+        columns={shownColumns(by)}
+        rows={items.slice(0, shown)}
+        keyOf={({ key }) => key}
+      />
       {shown < total && <p class="quiet">{words.someRows(formatCount(shown), formatCount(total))}</p>}
       {shown < items.length && (
         <button type="button" class="button wide" onClick={() => setShown(Math.min(items.length, 2 * shown))}>

@@ -20,7 +20,11 @@ export function useCounted<Value extends Counted>(
   read: () => Promise<Answer<Value>>,
   everyMs?: number,
 ): Reading<Value> {
-  const { value: last, problem, reload } = useAnswer(async () => {
+  const {
+    value: last,
+    problem,
+    reload,
+  } = useAnswer(async () => {
     const answer = await read();
     return answer.ok ? { ...answer, value: { key, counted: answer.value } } : answer;
   }, [key]);
@@ -32,7 +36,9 @@ export function useCounted<Value extends Counted>(
   return { value, problem };
 }
 
-export async function whenCounted<Value extends Counted>(read: () => Promise<Answer<Value>>): Promise<Answer<Value>> {
+export async function whenCounted<Value extends Counted>(
+  read: () => Promise<Answer<Value>>,
+): Promise<Answer<Value>> {
   for (;;) {
     const answer = await read();
     if (!answer.ok || answer.value.progress === 1) return answer;

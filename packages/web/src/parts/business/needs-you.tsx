@@ -1,6 +1,6 @@
 import { business as words } from "../../strings/business.ts";
 import { formatCount } from "../../text/number.ts";
-import { countsOf } from "../inbox/inbox-count.tsx";
+import { countsOf } from "../inbox/counts-of.ts";
 import { inbox, inboxProblem } from "../inbox/use-inbox.ts";
 import { Panel } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";

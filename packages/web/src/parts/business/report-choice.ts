@@ -18,7 +18,8 @@ export function reportPath(choice: Partial<ReportChoice>): string {
 /** The server judges the dates, and says what is wrong with them. */
 export function choiceIn(search: string, usual: Period): ReportChoice {
   const query = new URLSearchParams(search);
-  const by = (Object.keys(business.groupings) as Grouping[]).find((each) => each === query.get("by")) ?? "day";
+  const by =
+    (Object.keys(business.groupings) as Grouping[]).find((each) => each === query.get("by")) ?? "day";
   return {
     by,
     from: query.get("from") ?? usual.from,

@@ -34,7 +34,11 @@ function Heading({ by, row }: { by: Grouping; row: Row }) {
   const name = nameOf(by, row);
   if (by === "customer") return <CustomerLink userId={key} />;
   if (by === "day") return <a href={reportPath({ by: "match", from: key, to: key })}>{name}</a>;
-  return by === "match" && row.name !== undefined ? <a href={`/admin/matches/${key}`}>{name}</a> : <>{name}</>;
+  return by === "match" && row.name !== undefined ? (
+    <a href={`/admin/matches/${key}`}>{name}</a>
+  ) : (
+    <>{name}</>
+  );
 }
 
 export function shownColumns(by: Grouping): Column<Row>[] {
@@ -45,7 +49,10 @@ export function shownColumns(by: Grouping): Column<Row>[] {
     { name: figures.settled, cell: ({ settled }) => formatMoney(settled) },
     { name: figures.result, cell: ({ result }) => <Signed amount={result} /> },
     { name: figures.hold, cell: holdOf },
-    hasPayments(by) && { name: figures.netDeposits, cell: (row) => formatMoney(row.deposits - row.withdrawals) },
+    hasPayments(by) && {
+      name: figures.netDeposits,
+      cell: (row) => formatMoney(row.deposits - row.withdrawals),
+    },
   ];
   return [
     { name: words.groupings[by], kind: "title", cell: (row) => <Heading by={by} row={row} /> },
@@ -55,7 +62,12 @@ export function shownColumns(by: Grouping): Column<Row>[] {
 
 /** A customer stands in the file by their id, so that it has no personal data. */
 export function savedColumns(by: Grouping): Record<string, (row: Row) => Cell> {
-  const money = ["turnover", "settled", "result", ...(hasPayments(by) ? (["deposits", "withdrawals"] as const) : [])] as const;
+  const money = [
+    "turnover",
+    "settled",
+    "result",
+    ...(hasPayments(by) ? (["deposits", "withdrawals"] as const) : []),
+  ] as const;
   return {
     [by]: (row) => (by === "day" ? { day: row.key } : by === "customer" ? row.key : nameOf(by, row)),
     ...(by === "day" && { customers: (row: Row) => row.customers }),

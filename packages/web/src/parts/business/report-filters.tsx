@@ -8,7 +8,8 @@ export function ReportFilters({ choice, today }: { choice: ReportChoice; today: 
   const { from, to } = choice;
   const periods: Record<string, Period> = usualPeriods(today);
   const usual = Object.entries(periods).find(([, period]) => period.from === from && period.to === to)?.[0];
-  const choose = (period?: Partial<Period>): void => router.go(reportPath({ ...choice, ...period }), { replace: true });
+  const choose = (period?: Partial<Period>): void =>
+    router.go(reportPath({ ...choice, ...period }), { replace: true });
   return (
     <div class="report-choice">
       <Segmented
@@ -18,7 +19,11 @@ export function ReportFilters({ choice, today }: { choice: ReportChoice; today: 
         onChange={(by) => router.go(reportPath({ by, from, to }))}
       />
       <div class="report-period">
-        <select aria-label={words.period} value={usual ?? ""} onChange={(event) => choose(periods[event.currentTarget.value])}>
+        <select
+          aria-label={words.period}
+          value={usual ?? ""}
+          onChange={(event) => choose(periods[event.currentTarget.value])}
+        >
           {Object.entries(words.periods).map(([name, text]) => (
             <option key={name} value={name}>
               {text}

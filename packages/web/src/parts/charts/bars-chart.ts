@@ -99,7 +99,12 @@ export function drawBars(target: HTMLElement, options: BarsOptions): BarsChart {
   };
 }
 
-function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly string[], { isTimeline, onPoint }: BarsOptions): uPlot.Options {
+function optionsOf(
+  target: HTMLElement,
+  shape: Shape,
+  names: () => readonly string[],
+  { isTimeline, onPoint }: BarsOptions,
+): uPlot.Options {
   const { isHorizontal, isNarrow } = shape;
   const style = getComputedStyle(target);
   const ink = style.getPropertyValue("--muted");
@@ -151,7 +156,8 @@ function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly stri
         grid: { show: false },
         ticks: { show: false },
         size: isHorizontal ? (isNarrow ? ROW.namesNarrow : ROW.names) : 36,
-        splits: () => names().flatMap((_, at, { length }) => ((length - 1 - at) % barsPerName() === 0 ? [at + 1] : [])),
+        splits: () =>
+          names().flatMap((_, at, { length }) => ((length - 1 - at) % barsPerName() === 0 ? [at + 1] : [])),
         values: (_chart, ticks) => ticks.map((at) => shorten(names()[at - 1] ?? "", most)),
       },
       {

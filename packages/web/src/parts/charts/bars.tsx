@@ -8,8 +8,7 @@ export function Bars(props: BarsData & BarsOptions) {
   const chart = useRef<BarsChart | null>(null);
   const newest = useRef(props);
   newest.current = props;
-  const show = (): void =>
-    chart.current?.show(newest.current);
+  const show = (): void => chart.current?.show(newest.current);
   useEffect(() => {
     let isUnmounted = false;
     const draw = async (): Promise<void> => {

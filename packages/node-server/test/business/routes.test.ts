@@ -70,6 +70,6 @@ function* hundredSteps(progressAt: (step: number) => number) {
 it("a long count answers with its progress, but work that cannot be resumed is finished", async () => {
   vi.useFakeTimers({ toFake: ["performance"] });
   onTestFinished(() => void vi.useRealTimers());
-  expect(await count(hundredSteps((step) => step / 100))).toEqual({ progress: 0.39 });
+  expect(await count(hundredSteps((step) => step / 100))).toEqual({ progress: 0.29 });
   expect(await count(hundredSteps(() => 1))).toEqual({ progress: 1, answer: "done" });
 });

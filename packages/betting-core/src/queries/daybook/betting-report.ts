@@ -1,7 +1,7 @@
 // Turnover and result of a period, in groups.
 
 import type { Counting, Daybook } from "./daybook.ts";
-import { addFigures, addUnder, type Figures, noFigures } from "./figures.ts";
+import { addFigures, addUnder, type Figures, netDepositsOf, noFigures } from "./figures.ts";
 import { type BetGrouping, type Group, groupOf } from "./groups.ts";
 import { type PageWanted, type SortedPage, sortedPage } from "./sorted-page.ts";
 
@@ -20,7 +20,7 @@ interface ReportWanted extends PageWanted {
 type Heading = Group & { readonly customers?: number };
 
 interface Grouped {
-  readonly sums: ReadonlyMap<number, Figures>;
+  readonly sums: { keys(): Iterable<number>; get(id: number): Figures | undefined };
   readonly headingOf: (id: number) => Heading;
 }
 
@@ -39,7 +39,7 @@ export function* bettingReport(
     const figures = sums.get(id)!;
     addFigures(sum, figures);
     if (sort === "age") return 0;
-    return sort === "netDeposits" ? figures.deposits - figures.withdrawals : figures[sort];
+    return sort === "netDeposits" ? netDepositsOf(figures) : figures[sort];
   };
   const page = yield* sortedPage(sums.keys(), wanted, valueOf, (id) => ({
     ...headingOf(id),

@@ -7,6 +7,7 @@ import { welcomeOf } from "../../features/accounts/open-account.ts";
 import { termsOfPerson } from "../../features/customers/terms.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { Counting, Daybook } from "./daybook.ts";
+import { netDepositsOf } from "./figures.ts";
 import { type PageWanted, type SortedPage, sortedPage } from "./sorted-page.ts";
 
 /** A customer is shown with the first of these that holds, and is `active` if none does. */
@@ -36,8 +37,6 @@ interface CustomerRow {
   readonly lastBetAt: number;
 }
 
-const NO_FIGURES = { netDeposits: 0, result: 0, lastBetAt: 0 };
-
 /** The last three fields of a row are right once the daybook covers all days. */
 export function customerList(
   { state, lifetimes }: Daybook,
@@ -51,25 +50,27 @@ export function customerList(
   const hasState = (account: number): boolean =>
     wanted.state === undefined ||
     (wanted.state === "active" ? stateOf(account) === "active" : holds[wanted.state](account));
-  const valueOf = (account: number): number | undefined => {
-    const life = lifetimes.get(account) ?? NO_FIGURES;
-    if (staff.has(account) || life.lastBetAt < betSince || life.lastBetAt >= noBetSince || !hasState(account))
-      return undefined;
-    if (sort === "opened") return 0;
-    return sort === "balance" ? accounts.balance.get(account) : life[sort === "lastBet" ? "lastBetAt" : sort];
+  const values: Record<CustomersWanted["sort"], (account: number) => number> = {
+    opened: () => 0,
+    balance: (account) => accounts.balance.get(account),
+    netDeposits: (account) => netDepositsOf(lifetimes.get(account)),
+    result: (account) => lifetimes.get(account).result,
+    lastBet: (account) => lifetimes.lastBetAt(account),
   };
-  return sortedPage(downFrom(accounts.count), wanted, valueOf, (account) => {
-    const { netDeposits, result, lastBetAt } = lifetimes.get(account) ?? NO_FIGURES;
-    return {
-      userId: accounts.nameOf(account),
-      state: stateOf(account),
-      balance: state.balanceOf(account),
-      openedAt: welcomeOf(state, account).at,
-      netDeposits,
-      result,
-      lastBetAt,
-    };
-  });
+  const valueOf = (account: number): number | undefined => {
+    const lastBet = lifetimes.lastBetAt(account);
+    const isListed = lastBet >= betSince && lastBet < noBetSince && !staff.has(account) && hasState(account);
+    return isListed ? values[sort](account) : undefined;
+  };
+  return sortedPage(idsUpTo(accounts.count, wanted.order), wanted, valueOf, (account) => ({
+    userId: accounts.nameOf(account),
+    state: stateOf(account),
+    balance: state.balanceOf(account),
+    openedAt: welcomeOf(state, account).at,
+    netDeposits: values.netDeposits(account),
+    result: values.result(account),
+    lastBetAt: values.lastBet(account),
+  }));
 }
 
 function restrictionsOf(
@@ -90,6 +91,7 @@ function restrictionsOf(
   };
 }
 
-function* downFrom(count: number): Generator<number> {
-  for (let id = count; id > 0; id--) yield id;
+/** A page is found fastest if its rows come first. */
+function* idsUpTo(count: number, order: PageWanted["order"]): Generator<number> {
+  for (let place = 0; place < count; place++) yield order === "asc" ? place + 1 : count - place;
 }

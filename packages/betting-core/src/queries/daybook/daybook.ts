@@ -6,6 +6,7 @@ import type { Posting } from "../../state/archive/segment-layout.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { firstRowOf } from "../../state/settlements/settlement.ts";
 import { stateOf } from "../../state/state-of.ts";
+import { AccountSums } from "./account-sums.ts";
 import { addFigures, addUnder, type Figures, figuresOf, noFigures } from "./figures.ts";
 import { sourceOf } from "./groups.ts";
 
@@ -29,15 +30,6 @@ interface Day {
   lastRow: number;
 }
 
-interface Lifetime {
-  netDeposits: number;
-  result: number;
-  /** These three are 0 until the customer's first bet. */
-  lastBetAt: number;
-  firstBetDay: number;
-  lastBetDay: number;
-}
-
 /**
  * A written row never changes, and a correction is a new row. So the sums need each row only once: they cover one
  * stretch of the ledger, which grows forward with the book, and back as far as somebody asks. They are no part of the
@@ -48,7 +40,7 @@ export class Daybook {
   readonly dayOf: (at: number) => number;
   readonly days: Map<number, Day> = new Map();
   /** By account. They are complete once all days are covered. */
-  readonly lifetimes: Map<number, Lifetime> = new Map();
+  readonly lifetimes: AccountSums = new AccountSums();
 
   /** The rows with `#low` < row ≤ `#high` are counted. */
   #low: number;
@@ -56,7 +48,7 @@ export class Daybook {
   /** The day of the oldest row that was read. All later days are complete. */
   #lowDay = Number.POSITIVE_INFINITY;
   /** The period that was asked for last comes last. */
-  readonly #periods = new Map<string, { next: number; readonly sums: Map<number, Figures> }>();
+  readonly #periods = new Map<string, { next: number; readonly sums: AccountSums }>();
 
   /** @param dayOf gives a time's day in the book's time zone, counted from 1970-01-01 */
   constructor(book: Book, dayOf: (at: number) => number) {
@@ -89,12 +81,12 @@ export class Daybook {
   }
 
   /** Sums covered days by account. It reads their rows again, because a sum for each day and customer would fill the memory. */
-  *byAccount(from: number, to: number): Counting<ReadonlyMap<number, Figures>> {
+  *byAccount(from: number, to: number): Counting<AccountSums> {
     const days = this.daysIn(from, to);
-    if (days.length === 0) return new Map();
+    if (days.length === 0) return new AccountSums();
     const [first, end] = [days[0]![1].firstRow, days.at(-1)![1].lastRow + 1];
     const name = `${first} ${to}`;
-    const period = this.#periods.get(name) ?? { next: first, sums: new Map<number, Figures>() };
+    const period = this.#periods.get(name) ?? { next: first, sums: new AccountSums() };
     this.#periods.delete(name);
     this.#periods.set(name, period);
     if (this.#periods.size > PERIODS_MAX) this.#periods.delete(this.#periods.keys().next().value!);
@@ -102,7 +94,7 @@ export class Daybook {
       end - first,
       () => end - period.next,
       () => {
-        this.#read(period.next, (_row, { account }, figures) => addUnder(period.sums, account, figures));
+        this.#read(period.next, (_row, { account, at }, figures) => period.sums.add(account, at, figures));
         period.next++;
       },
     );
@@ -156,16 +148,11 @@ export class Daybook {
     addFigures(day.total, figures);
     if (source !== undefined) addUnder(day.bySource, source, figures);
 
-    if (!this.lifetimes.has(account))
-      this.lifetimes.set(account, { netDeposits: 0, result: 0, lastBetAt: 0, firstBetDay: 0, lastBetDay: 0 });
-    const life = this.lifetimes.get(account)!;
-    life.netDeposits += figures.deposits - figures.withdrawals;
-    life.result += figures.result;
-    if (figures.bets === 0) return;
-    // The stretch grows only at its ends, so no bet comes between a customer's first and last.
-    if (date !== life.firstBetDay && date !== life.lastBetDay) day.customers++;
-    life.firstBetDay = Math.min(life.firstBetDay || date, date);
-    life.lastBetDay = Math.max(life.lastBetDay, date);
-    life.lastBetAt = Math.max(life.lastBetAt, at);
+    // The stretch grows only at its ends, so a new bet is next to the customer's first or last one.
+    const { lifetimes } = this;
+    const last = lifetimes.lastBetAt(account);
+    const nearest = at >= last ? last : lifetimes.firstBetAt(account);
+    if (figures.bets > 0 && this.dayOf(nearest) !== date) day.customers++;
+    lifetimes.add(account, at, figures);
   };
 }

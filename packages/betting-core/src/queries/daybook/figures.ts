@@ -23,6 +23,10 @@ export function noFigures(): Figures {
   return { bets: 0, turnover: 0, settled: 0, result: 0, deposits: 0, withdrawals: 0 };
 }
 
+export function netDepositsOf({ deposits, withdrawals }: Figures): number {
+  return deposits - withdrawals;
+}
+
 export function addFigures(sum: Figures, more: Figures): void {
   sum.bets += more.bets;
   sum.turnover += more.turnover;
@@ -47,7 +51,7 @@ export function figuresOf(state: BookState, row: number, posting: Posting): Figu
   else if (game === 0 && multipleCauseOf(cause) === undefined) return undefined;
   else if (cause === CAUSE.stake || cause === CAUSE.multipleStake) {
     // A bet that staff place again at corrected odds is no new business.
-    if (cause === CAUSE.stake && state.departures.replaced(reference) !== undefined) return undefined;
+    if (cause === CAUSE.stake && state.departures.indexOfGame(game).byReplacement.has(reference)) return undefined;
     figures.bets = 1;
     figures.turnover -= amount;
   } else {

@@ -168,6 +168,11 @@ export class DeparturesTable {
     for (const record of this.#all) this.digest.add(this.#hash(record));
   }
 
+  /** For a caller who knows a bet's game. In the archive, this saves reading the bet. */
+  indexOfGame(game: number): DepartureIndex {
+    return this.#archived.ofGame(game)?.index ?? this.#index;
+  }
+
   #indexOf(bet: number): DepartureIndex {
     return this.#archived.ofBet(bet)?.index ?? this.#index;
   }

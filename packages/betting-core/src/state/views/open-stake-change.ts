@@ -3,13 +3,12 @@
 import { CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import type { Posting } from "../archive/segment-layout.ts";
 import type { BookState } from "../book-state.ts";
-import { standingStakeOf } from "../payouts/standing.ts";
-import { moveIn, stakeOfMove } from "../tables/bet-history.ts";
+import { moveIn, stakeOfMove, standingIn } from "../tables/bet-history.ts";
 
 /** What a written row has added to its account's open stake. It is negative for a row that ends a bet. */
 export function openStakeChangeOf(state: BookState, row: number, posting: Posting): number {
   const { bets, departures, multiples } = state;
-  const { cause, reference: id, index, amount } = posting;
+  const { cause, game, reference: id, index, amount } = posting;
   if (cause === CAUSE.stake || cause === CAUSE.multipleStake) return 0 - amount;
   const ofMultiple = multipleCauseOf(cause);
   if (ofMultiple !== undefined) {
@@ -18,14 +17,15 @@ export function openStakeChangeOf(state: BookState, row: number, posting: Postin
   }
   const closes = cause === CAUSE.payout || cause === CAUSE.refund || cause === CAUSE.settled;
   if (!closes && cause !== CAUSE.saleUndone) return 0;
+  const history = departures.indexOfGame(game).histories.get(id) ?? [];
+  const whole = bets.stake.get(id);
   // A move has one row, and a second one if it comes back to a result. Any other row is that of a settlement.
-  const last = departures
-    .historyOf(id)
+  const last = history
     .findLast(
       (record) =>
         record.index === index && record.decision === undefined && (record.posted?.row ?? row) <= row,
     );
-  const move = last && moveIn(last, bets.stake.get(id));
-  const stake = move === undefined ? standingStakeOf(state, id, index) : stakeOfMove(move);
+  const move = last && moveIn(last, whole);
+  const stake = move === undefined ? standingIn(history, whole, index) : stakeOfMove(move);
   return closes ? 0 - stake : stake;
 }

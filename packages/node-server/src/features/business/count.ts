@@ -5,7 +5,7 @@ import type { Counting } from "@quorumbook/betting-core/internal";
 /** Bets wait for this long at a time. */
 const SLICE_MS = 4;
 /** A request that has counted for this long answers with its progress. */
-const REQUEST_MS = 80;
+const REQUEST_MS = 60;
 /** It takes at least this many steps, so a small book answers at once, however busy its machine is. */
 const STEPS_MIN = 16;
 

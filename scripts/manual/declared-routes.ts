@@ -36,8 +36,9 @@ const BOOK_SUBJECTS = {
   "A club":
     /\/(?:table|seasons|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,
   "A game for points": /^\/api\/(?:round$|points\/.*)|\/(?:pick|joker)$/,
-  Customers: /\/users|\/search|\/winners/,
-  "The house": /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|reports|admin\/results)/,
+  Customers: /\/users|\/search|\/winners|\/customers/,
+  "The house":
+    /\/(?:book|bankroll|audit|statement|rules|inbox|gains|guards|freezes|today|reports|admin\/results)/,
   "The cluster and its archive": /\/cluster|\/archive/,
 };
 

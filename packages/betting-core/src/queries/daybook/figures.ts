@@ -51,7 +51,8 @@ export function figuresOf(state: BookState, row: number, posting: Posting): Figu
   else if (game === 0 && multipleCauseOf(cause) === undefined) return undefined;
   else if (cause === CAUSE.stake || cause === CAUSE.multipleStake) {
     // A bet that staff place again at corrected odds is no new business.
-    if (cause === CAUSE.stake && state.departures.indexOfGame(game).byReplacement.has(reference)) return undefined;
+    if (cause === CAUSE.stake && state.departures.indexOfGame(game).byReplacement.has(reference))
+      return undefined;
     figures.bets = 1;
     figures.turnover -= amount;
   } else {

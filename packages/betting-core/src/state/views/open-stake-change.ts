@@ -20,11 +20,9 @@ export function openStakeChangeOf(state: BookState, row: number, posting: Postin
   const history = departures.indexOfGame(game).histories.get(id) ?? [];
   const whole = bets.stake.get(id);
   // A move has one row, and a second one if it comes back to a result. Any other row is that of a settlement.
-  const last = history
-    .findLast(
-      (record) =>
-        record.index === index && record.decision === undefined && (record.posted?.row ?? row) <= row,
-    );
+  const last = history.findLast(
+    (record) => record.index === index && record.decision === undefined && (record.posted?.row ?? row) <= row,
+  );
   const move = last && moveIn(last, whole);
   const stake = move === undefined ? standingIn(history, whole, index) : stakeOfMove(move);
   return closes ? 0 - stake : stake;

@@ -8,7 +8,6 @@ export const customers = {
   whichOne: "This can mean several things. Ask the caller for their name, and choose one.",
   kinds: { bet: "Single ", multiple: "Multiple M", payment: "Payment " },
   moreHits: "There may be more. Type more of the name.",
-  pickOne: "Choose a customer to see bets, statement and limits.",
   since: (time: string) => `Since ${time}`,
   noAccount: "The book has no account for this user. It opens one at the user's first visit.",
   withdrawable: "Can withdraw",

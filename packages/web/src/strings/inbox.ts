@@ -7,15 +7,20 @@ export const inbox = {
   empty: "Nothing waits for you.",
   more: (count: number) => `${counted(count, "more entry", "more entries")} will follow.`,
   columns: {
-    kind: "What",
+    kind: "Entry",
     subject: "Customer",
     amount: "Amount",
     note: "Details",
-    since: "Since",
+    since: "Age",
     actions: "Actions",
   },
   kinds: { freeze: "Freeze", request: "Approval", late: "Late bets", gains: "Gains", feed: "Feed" },
   total: (count: number) => counted(count, "entry", "entries"),
+  age: (minutes: number) => {
+    if (minutes < 60) return `${minutes} min`;
+    const hours = Math.floor(minutes / 60);
+    return hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} days`;
+  },
   ticked: (count: number) => `${count} selected`,
   tickAll: "Select all payments",
   keys: [

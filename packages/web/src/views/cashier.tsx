@@ -11,6 +11,7 @@ import { PaymentList } from "../parts/payments/payment-list.tsx";
 import { PaymentRules } from "../parts/payments/payment-rules.tsx";
 import { CareRules } from "../parts/persons/care-rules.tsx";
 import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
+import { userName } from "../parts/staff/links.tsx";
 import { May } from "../parts/staff/may.tsx";
 import { Figures, Panel, Screen } from "../parts/staff/panel.tsx";
 import { useThrottled } from "../parts/controls/use-throttled.ts";
@@ -93,6 +94,16 @@ export function CashierPage() {
         <CareRules />
         <ClubRules />
       </May>
+    </Screen>
+  );
+}
+
+export function CustomerPaymentsPage({ userId }: { userId: string }) {
+  return (
+    <Screen title={userName(userId)}>
+      <Panel title={words.all}>
+        <PaymentList testId="all-payments" filter={{ userId }} debts={undefined} />
+      </Panel>
     </Screen>
   );
 }

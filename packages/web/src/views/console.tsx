@@ -75,11 +75,12 @@ function Content({ name, id, item }: Record<"name" | "id" | "item", string | und
   if (name === "cluster") return <ClusterPage />;
   const screen = SCREENS.find((each) => each.name === name);
   if (name !== undefined && screen === undefined) return <NotFoundPage />;
-  if (screen === undefined || !may(screen.needs))
+  const isFile = name === "customers" && id !== undefined;
+  if (screen === undefined || !may(isFile ? "GET /api/admin/users/:id/bets" : screen.needs))
     return <p class="quiet">{rights.value?.wasAsked ? strings.forbidden : strings.loading}</p>;
   // Amounts need the book's currency.
   if (refreshes.value === 0) return <p class="quiet">{strings.loading}</p>;
-  if (name === "customers" && id !== undefined) return <CustomerPage key={id} userId={id} item={item} />;
+  if (isFile) return <CustomerPage key={id} userId={id} item={item} />;
   if (id !== undefined && numberOf(id) === undefined) return <NotFoundPage />;
   return <Fragment key={id}>{screen.page(numberOf(id))}</Fragment>;
 }

@@ -1,6 +1,7 @@
 import { isOrganiser } from "../may.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { CustomerFile } from "../parts/customers/customer-file.tsx";
+import { CustomerList } from "../parts/customers/customer-list.tsx";
 import { userName } from "../parts/staff/links.tsx";
 import { Screen } from "../parts/staff/panel.tsx";
 import { organiser } from "../strings/organiser.ts";
@@ -11,7 +12,7 @@ const title = (): string => (isOrganiser() ? organiser.tabs.customers : strings.
 export function CustomersPage() {
   return (
     <Screen title={title()}>
-      <p class="empty">{strings.customers.pickOne}</p>
+      <CustomerList />
     </Screen>
   );
 }

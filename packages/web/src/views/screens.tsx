@@ -6,7 +6,7 @@ import { AdminGamePage } from "./admin-game.tsx";
 import { AdminGamesPage } from "./admin-games.tsx";
 import { ApprovePage } from "./approve.tsx";
 import { AuditPage } from "./audit.tsx";
-import { CashierPage } from "./cashier.tsx";
+import { CashierPage, CustomerPaymentsPage } from "./cashier.tsx";
 import { ClusterPage } from "./cluster.tsx";
 import { CustomersPage } from "./customers.tsx";
 import { DeskPage } from "./desk.tsx";
@@ -19,6 +19,7 @@ import { MultiplesFundPage } from "./multiples-fund.tsx";
 import { OrganiserPage } from "./organiser.tsx";
 import { ReportsPage } from "./reports.tsx";
 import { SitePage } from "./site.tsx";
+import { StaffPage } from "./staff.tsx";
 import { TeamsPage } from "./teams.tsx";
 import { TodayPage } from "./today.tsx";
 import { WinnersPage } from "./winners.tsx";
@@ -39,7 +40,8 @@ export const SCREENS: readonly DeskScreen[] = [
     page: (id) => (id ? <DeskMatchPage fixtureId={id} /> : <DeskPage />),
   },
   { name: "inbox", needs: "GET /api/admin/inbox", page: () => <InboxPage /> },
-  { name: "customers", needs: "GET /api/admin/users/:id/bets", page: () => <CustomersPage /> },
+  { name: "customers", needs: "GET /api/admin/customers", page: () => <CustomersPage /> },
+  { name: "staff", needs: "PATCH /api/auth/users/:id", page: () => <StaffPage /> },
   { name: "cluster", needs: "GET /api/cluster/figures", page: () => <ClusterPage /> },
   { name: "club", needs: "GET /api/auth/news/club", page: () => <OrganiserPage /> },
   {
@@ -51,7 +53,11 @@ export const SCREENS: readonly DeskScreen[] = [
   { name: "winners", needs: "GET /api/admin/winners", page: (id) => <WinnersPage userId={id?.toString()} /> },
   { name: "multiples", needs: "POST /api/admin/multiples/fund", page: () => <MultiplesFundPage /> },
   { name: "house", needs: "GET /api/admin/statement", page: () => <HousePage /> },
-  { name: "payments", needs: "POST /api/admin/payments", page: () => <CashierPage /> },
+  {
+    name: "payments",
+    needs: "POST /api/admin/payments",
+    page: (id) => (id ? <CustomerPaymentsPage userId={String(id)} /> : <CashierPage />),
+  },
   { name: "reports", needs: "GET /api/admin/reports/large-wins", page: () => <ReportsPage /> },
   { name: "invitations", needs: "GET /api/auth/invitations", page: () => <InvitationsPage /> },
   { name: "site", needs: "PUT /api/auth/site", page: () => <SitePage /> },

@@ -253,12 +253,29 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await ann.keyboard.press("Escape");
   });
 
-  await step("the search opens a customer's file by keyboard", async () => {
-    await ann.keyboard.press("Control+k");
-    await ann.keyboard.insertText("payer");
-    await ann.getByTestId("hits").getByText("payer-c").waitFor();
-    const second = await ann.getByTestId("hits").locator("strong").nth(1).innerText();
-    for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await ann.keyboard.press(key);
-    await ann.getByRole("heading", { name: second }).waitFor();
+  await step("the list of customers sorts and filters, and the staff have their own", async () => {
+    const names = (list: string) =>
+      expect.poll(() => ann.getByTestId(list).getByRole("rowheader").allTextContents());
+    await ann.goto("/admin/customers?sort=nonsense&betWithinDays=-1");
+    await names("customers").toEqual(["payer-d", "payer-c", "payer-b", "payer-a", "tom"]);
+    await ann.getByRole("button", { name: "Joined" }).click();
+    await names("customers").toEqual(["tom", "payer-a", "payer-b", "payer-c", "payer-d"]);
+    expect(await inAllLooks(ann)).toEqual([]);
+    await press(ann, "In debt");
+    await ann.getByText("Nobody is in this list.").waitFor();
+    await ann.getByRole("link", { name: "Staff" }).click();
+    await names("staff").toEqual(["carl", "bob", suite.system.admin.username]);
+  });
+
+  await step("the search opens a customer's payments by keyboard", async () => {
+    await carl.keyboard.press("Control+k");
+    await carl.keyboard.insertText("payer");
+    await carl.getByTestId("hits").getByText("payer-c").waitFor();
+    const second = await carl.getByTestId("hits").locator("strong").nth(1).innerText();
+    for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await carl.keyboard.press(key);
+    await carl.getByRole("heading", { name: second }).waitFor();
+    await expect
+      .poll(() => carl.getByTestId("all-payments").getByRole("link").allTextContents())
+      .toEqual(Array(5).fill(second));
   });
 });

@@ -43,8 +43,8 @@ test("the nodes' figures and the chart of commits update without a request", asy
       await expect.poll(() => card.textContent()).toContain(word);
     }
   }
-  // The stream brought all changes.
-  expect(asked.filter((path) => !path.endsWith("/refresh"))).toEqual([]);
+  // The stream brought all changes. Only the session and the console around the page have asked for anything.
+  expect(asked.filter((path) => !/\/(refresh|inbox|restore)$/.test(path))).toEqual([]);
   await admin.getByRole("button", { name: "Take snapshot" }).click();
   await expect
     .poll(async () => {

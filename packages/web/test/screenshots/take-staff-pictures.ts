@@ -7,6 +7,8 @@ import { type System, startSystem } from "../browser/support/system.ts";
 
 export type Take = (page: Page, name: string) => Promise<void>;
 
+const CROWD =
+  "owen marek nina.k lucy_w kamal88 jo.smith priya dmitri aoife sam_t chen rosa felix imani".split(" ");
 const WIDTH = 1280;
 const SETTINGS = {
   QUORUMBOOK_SECOND_PERSON: "settle",
@@ -37,6 +39,15 @@ export async function takeStaffPictures(browser: Browser, take: Take): Promise<v
     await page.getByTestId("customer-bet-1").locator("summary").click();
     await page.getByTestId("bet-times").waitFor();
     await take(page, "customer-file");
+
+    await addCrowd(system, ann);
+    await show(page, "/admin/inbox", 800);
+    await page.getByTestId("inbox").getByRole("link", { name: "owen" }).waitFor();
+    await page.keyboard.type("jjxjxjx");
+    await take(page, "inbox-payments");
+
+    await show(page, "/admin/today", 800);
+    await take(page, "today");
   } finally {
     await system.stop();
   }
@@ -47,17 +58,44 @@ async function show(page: Page, path: string, height: number): Promise<void> {
   await page.goto(path, { waitUntil: "networkidle" });
 }
 
+async function join(system: System, ann: Call, username: string, amount = 10_000) {
+  await ann("POST", "/api/auth/register", { username, password: PASSWORD });
+  const call = callAs(system.origin, { username, password: PASSWORD });
+  const { userId } = await call<{ userId: string }>("GET", "/api/balance");
+  await ann("POST", "/api/admin/payments", {
+    userId,
+    kind: "deposit",
+    amount,
+    reference: `bank-${username}`,
+  });
+  return { call, userId };
+}
+
+/** Each of these customers has a settled bet, an open one, and a payment that waits. */
+async function addCrowd(system: System, ann: Call): Promise<void> {
+  const begun = { startsAt: inHours(-2), inPlay: true, delayMs: 0, closesAt: inHours(1) };
+  const matches = await importMatches(ann, [matchOf("Calder", "Dunmore", begun), matchOf("Irby", "Jarrow")]);
+  for (const [place, name] of CROWD.entries()) {
+    const { call } = await join(system, ann, name, 20_000);
+    const amount = 1_000 + ((place * 5) % 9) * 500;
+    for (const { gameIds } of matches)
+      await call("POST", "/api/bets", {
+        gameId: gameIds[0],
+        outcome: `opt${[1, 2, 1, 3][place % 4]}`,
+        stake: amount,
+        odds: 1.5,
+        accept: "any",
+      });
+    await call("POST", place % 3 === 0 ? "/api/withdrawals" : "/api/deposits", { amount: 2 * amount });
+  }
+  const bob = callAs(system.origin, { ...system.admin, username: "bob" });
+  const facts = { state: "final", score: [2, 0], halfTime: [1, 0] };
+  await ann("POST", `/api/fixtures/${matches[0].fixtureId}/facts`, { facts }, bob);
+}
+
 /** Leaves a half-won bet, two payments that wait, and a result that waits. @returns the id of that bet's customer */
 async function fill(system: System, ann: Call): Promise<string> {
-  const join = async (username: string) => {
-    await ann("POST", "/api/auth/register", { username, password: PASSWORD });
-    const call = callAs(system.origin, { username, password: PASSWORD });
-    const { userId } = await call<{ userId: string }>("GET", "/api/balance");
-    const deposit = { userId, kind: "deposit", amount: 10_000, reference: `bank-${username}` };
-    await ann("POST", "/api/admin/payments", deposit);
-    return { call, userId };
-  };
-  const [tom, una] = [await join("tom"), await join("una")];
+  const [tom, una] = [await join(system, ann, "tom"), await join(system, ann, "una")];
   const begun = { startsAt: inHours(-2), inPlay: true, delayMs: 0, closesAt: inHours(1) };
   const [played, waiting] = await importMatches(ann, [
     matchOf("East", "West", begun),

@@ -34,13 +34,12 @@ const PLACES = {
   reports: ["business", "M4 4v16h16M9 16v-4m4.5 4V7M18 16v-6"],
   house: ["business", "m3 9 9-5 9 5zm3 3v5m6-5v5m6-5v5M3 20h18"],
   site: ["business", "M3 5h18v14H3zm0 4h18M9 9v10"],
-  pages: ["business", ICONS.slip[0]],
   staff: ["system", "M3 8h18v11H3zm6 0V5h6v3M3 13h18"],
   keys: ["system", "M4 16a4 4 0 1 0 8 0 4 4 0 1 0-8 0m7-3 9-9m-4 4 3 3"],
   audit: ["system", ICONS.bets[0]],
   access: ["system", ICONS.eye[0]],
   cluster: ["system", ICONS.server[0]],
-} satisfies Record<ScreenName, [Group, string]> & Record<string, [Group, string]>;
+} satisfies Record<ScreenName, [Group, string]>;
 
 const TEXTS = new Map<string, string>(Object.entries(strings.screens));
 

@@ -6,7 +6,7 @@ import { consoleWords } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
-import { customerPath } from "../staff/links.tsx";
+import { customerPath, paymentsPath } from "../staff/links.tsx";
 import type { MenuItem } from "./menu-items.ts";
 
 export const OF_A_KIND_MAX = 8;
@@ -23,13 +23,15 @@ export interface Hit {
   readonly isExact: boolean;
 }
 
+const mayReadUsers = (): boolean => may("GET /api/auth/users");
 const mayReadFiles = (): boolean => may("GET /api/admin/users/:id/bets");
 const mayReadMatches = (): boolean => may("GET /api/admin/fixtures");
 
 /** What this user can search for. */
 export function searchable(): string[] {
   return [
-    ...(mayReadFiles() ? ["customer", "bet", "payment"] : []),
+    ...(mayReadUsers() ? ["customer"] : []),
+    ...(mayReadFiles() ? ["bet", "payment"] : []),
     ...(mayReadMatches() ? ["match"] : []),
     "screen",
   ];
@@ -38,7 +40,8 @@ export function searchable(): string[] {
 /** Whatever the text means exactly comes first. */
 export async function search(text: string, screens: readonly MenuItem[]): Promise<Answer<Hit[]>> {
   const answers = await Promise.all([
-    ...(mayReadFiles() ? [findNumbered(text), ...findUsers(text)] : []),
+    ...(mayReadFiles() ? [findNumbered(text)] : []),
+    ...(mayReadUsers() ? findUsers(text) : []),
     ...(mayReadMatches() ? findMatches(text) : []),
   ]);
   const found = new Map(findScreens(text, screens).map((hit) => [hit.path, hit]));
@@ -81,7 +84,7 @@ function findNumbered(q: string) {
 function findUsers(text: string) {
   const users = (query: object, isExact = true) =>
     hitsOf(commands.call("GET /api/auth/users", { query }), (user: UserRow) => ({
-      path: customerPath(user.id),
+      path: mayReadFiles() ? customerPath(user.id) : paymentsPath(user.id),
       name: user.username,
       note: user.disabled ? words.blocked : words.since(formatTime(user.createdAt)),
       isExact,

@@ -6,6 +6,8 @@ export interface Column<Row> {
   readonly cell: (row: Row) => ComponentChildren;
   /** A `title` names its row. On a phone it takes a whole line, as `wide` and `actions` do. */
   readonly kind?: "title" | "number" | "wide" | "actions";
+  /** Makes the column's head a button. It has an order while the rows are sorted by it. */
+  readonly sorting?: { readonly order: "ascending" | "descending" | undefined; readonly onPress: () => void };
 }
 
 export interface TableProps<Row> {
@@ -28,9 +30,15 @@ export function Table<Row>({
     <table class={isNarrow ? "plain records compact" : "plain records stacked"} data-testid={testId}>
       <thead>
         <tr>
-          {columns.map(({ name, kind }) => (
-            <th key={name} scope="col" class={kind}>
-              {kind === "actions" ? <span class="visually-hidden">{name}</span> : name}
+          {columns.map(({ name, kind, sorting }) => (
+            <th key={name} scope="col" class={kind} aria-sort={sorting?.order}>
+              {sorting ? (
+                <button type="button" onClick={sorting.onPress}>
+                  {name}
+                </button>
+              ) : (
+                <span class={kind === "actions" ? "visually-hidden" : undefined}>{name}</span>
+              )}
             </th>
           ))}
         </tr>

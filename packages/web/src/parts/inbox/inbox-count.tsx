@@ -1,14 +1,8 @@
-import { session } from "../../client.ts";
+import { countsOf } from "./counts-of.ts";
 import { inbox } from "./use-inbox.ts";
 
-/** How much waits for this user. Their own requests wait for somebody else, unless they have failed. */
+/** How much waits for this user. */
 export function InboxCount() {
-  const waiting = inbox.value;
-  if (!waiting) return null;
-  const { approvals, gains = [], ...others } = waiting;
-  const due = approvals.filter(
-    ({ by, byKey, state }) => by !== session.user.value?.id || byKey || state !== "open",
-  );
-  const count = Object.values(others).reduce((sum, { length }) => sum + length, due.length + gains.length);
+  const count = inbox.value ? countsOf(inbox.value).reduce((sum, [, ofKind]) => sum + ofKind, 0) : 0;
   return count > 0 ? <span class="count">{count}</span> : null;
 }

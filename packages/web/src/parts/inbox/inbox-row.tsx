@@ -1,3 +1,4 @@
+import { serverClock } from "../../client.ts";
 import { inbox as words } from "../../strings/inbox.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
@@ -27,7 +28,7 @@ export function InboxRow(props: {
           <td class="inbox-subject">{subject}</td>
           <td class="inbox-amount number">{amount !== undefined && formatMoney(amount)}</td>
           <td class="inbox-note">{note}</td>
-          <td class="inbox-since">{since !== undefined && formatTime(since)}</td>
+          <td class="inbox-since">{since !== undefined && <Age since={since} />}</td>
           <td class="inbox-actions">
             {actions ?? (
               <span class="button-row">
@@ -42,5 +43,14 @@ export function InboxRow(props: {
         </>
       )}
     </tr>
+  );
+}
+
+function Age({ since }: { since: string }) {
+  const minutes = Math.max(0, Math.floor((serverClock.now.value - Date.parse(since)) / 60_000));
+  return (
+    <time dateTime={since} title={formatTime(since)}>
+      {words.age(minutes)}
+    </time>
   );
 }

@@ -20,6 +20,7 @@ export function userName(userId: string): string {
 export function CustomerLink(props: { userId: string; betId?: number | undefined; text?: string }) {
   const { userId, betId, text = userName(userId) } = props;
   if (may("GET /api/admin/users/:id/bets")) return <a href={customerPath(userId, betId)}>{text}</a>;
+  if (may("POST /api/admin/payments")) return <a href={paymentsPath(userId)}>{text}</a>;
   return <LinkIf call="GET /api/admin/winners/:id" href={winnerPath(userId)} text={text} />;
 }
 
@@ -35,6 +36,11 @@ export function customerPath(userId: string, betId?: number): string {
 /** The customer's betting without personal data, which a trader gets instead of the file. */
 export function winnerPath(userId: string): string {
   return `/admin/winners/${encodeURIComponent(userId)}`;
+}
+
+/** The customer's payments, which a cashier gets instead of the file. */
+export function paymentsPath(userId: string): string {
+  return `/admin/payments/${encodeURIComponent(userId)}`;
 }
 
 export function GameLink({ id }: { id: number }) {

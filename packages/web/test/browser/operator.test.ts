@@ -1,7 +1,8 @@
 // What an operator does on the cluster page, against the real system: members, leadership, figures.
+import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
-import { bet, register } from "./support/browser.ts";
+import { BLANK, bet, register } from "./support/browser.ts";
 import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -133,4 +134,18 @@ test("a bettor sees the cluster, and neither buttons nor figures", async () => {
   expect(await anna.getByTestId("as-of").textContent()).toMatch(/as of \d\d:\d\d:\d\d/);
   const overflow = await anna.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   expect(overflow).toBeLessThanOrEqual(0);
+});
+
+test("only staff load the console, even at its address", async () => {
+  const loadsConsole = async (page: Page, text: string) => {
+    const asked: string[] = [];
+    page.on("request", (request) => asked.push(request.url()));
+    await page.goto("/admin/inbox");
+    await page.getByText(text).waitFor();
+    return asked.some((url) => url.includes("/assets/console-"));
+  };
+  const anna = await suite.open(BLANK);
+  await register(anna);
+  expect(await loadsConsole(anna, "may not open this page")).toBe(false);
+  expect(await loadsConsole(suite.admin, "Nothing waits for you.")).toBe(true);
 });

@@ -1,7 +1,9 @@
 // The pictures of the guides for staff, taken of a small book with a cashier and two admins.
+import { setTimeout as wait } from "node:timers/promises";
+import { Clock } from "@quorumbook/test-support";
 import type { Browser, Page } from "playwright-core";
 import { BLANK, openPage, PASSWORD, signIn } from "../browser/support/browser.ts";
-import { importMatches, inHours, matchOf, noonZone } from "../browser/support/matches.ts";
+import { HOUR_MS, importMatches, inHours, matchOf, noonZone } from "../browser/support/matches.ts";
 import { type Call, callAs } from "../browser/support/rest.ts";
 import { type System, startSystem } from "../browser/support/system.ts";
 
@@ -9,6 +11,10 @@ export type Take = (page: Page, name: string) => Promise<void>;
 
 const CROWD =
   "owen marek nina.k lucy_w kamal88 jo.smith priya dmitri aoife sam_t chen rosa felix imani".split(" ");
+const DAYS_BEFORE = 29;
+const DAY_MS = 24 * HOUR_MS;
+/** The servers follow their false clock within this time. */
+const CLOCK_LAG_MS = 400;
 const WIDTH = 1280;
 const SETTINGS = {
   QUORUMBOOK_SECOND_PERSON: "settle",
@@ -17,16 +23,25 @@ const SETTINGS = {
 };
 
 export async function takeStaffPictures(browser: Browser, take: Take): Promise<void> {
-  const system = await startSystem({ nodes: 1, settings: async () => SETTINGS });
+  let clock!: Clock;
+  const system = await startSystem({
+    nodes: 1,
+    settings: async (_, folder) => {
+      clock = new Clock(folder);
+      clock.set(-DAYS_BEFORE * DAY_MS);
+      return { ...SETTINGS, NODE_OPTIONS: clock.flag };
+    },
+  });
   try {
     const { password } = system.admin;
     for (const name of ["ann", "bob"]) await system.createAdmin(name);
     const ann = callAs(system.origin, { username: "ann", password });
+    await playMonth(system, ann, clock);
     const customer = await fill(system, ann);
     const { page } = await openPage(browser, system, BLANK, { timezoneId: noonZone() });
     await signIn(page, "bob", password);
 
-    await show(page, "/admin/inbox", 376);
+    await show(page, "/admin/inbox", 392);
     await page.getByRole("button", { name: "Approve and carry out" }).waitFor();
     await page.getByText(/^Pays /).waitFor();
     await take(page, "inbox");
@@ -36,7 +51,7 @@ export async function takeStaffPictures(browser: Browser, take: Take): Promise<v
     await take(page, "cashier");
 
     await show(page, `/admin/customers/${customer}`, 800);
-    await page.getByTestId("customer-bet-1").locator("summary").click();
+    await page.getByTestId("customer-story").getByText("Under 2.25").click();
     await page.getByTestId("bet-times").waitFor();
     await take(page, "customer-file");
 
@@ -69,6 +84,44 @@ async function join(system: System, ann: Call, username: string, amount = 10_000
     reference: `bank-${username}`,
   });
   return { call, userId };
+}
+
+/** A regular bets on a match a day, until the servers' clock has reached the present. */
+async function playMonth(system: System, ann: Call, clock: Clock): Promise<void> {
+  const { call } = await join(system, ann, "vera", 300_000);
+  const bob = callAs(system.origin, { ...system.admin, username: "bob" });
+  for (let day = -DAYS_BEFORE; day < 0; day++) {
+    const times = { startsAt: inHours(24 * day - 2), closesAt: inHours(24 * day + 1) };
+    const [match] = await importMatches(ann, [
+      matchOf("Kelby", "Lydd", { ...times, inPlay: true, delayMs: 0 }),
+    ]);
+    const unit = (-day % 7 < 2 ? 900 : 500) + day * 8 + ((-day * 37) % 11) * 15;
+    for (let round = 0; round < 4; round++)
+      for (const [outcome, share] of Object.entries({ opt1: 8, opt2: 4, opt3: 5 }))
+        await call("POST", "/api/bets", {
+          gameId: match.gameIds[0],
+          outcome,
+          stake: unit * share,
+          odds: 1.5,
+          accept: "any",
+        });
+    const score = [
+      [1, 0],
+      [1, 1],
+      [2, 0],
+      [0, 1],
+      [0, 0],
+    ][-day % 5];
+    await ann(
+      "POST",
+      `/api/fixtures/${match.fixtureId}/facts`,
+      { facts: { state: "final", score, halfTime: [0, 0] } },
+      bob,
+    );
+    clock.set((day + 1) * DAY_MS);
+    await wait(CLOCK_LAG_MS);
+    await ann("POST", "/api/cluster/clock", { now: inHours(24 * (day + 1)) }, bob);
+  }
 }
 
 /** Each of these customers has a settled bet, an open one, and a payment that waits. */

@@ -115,7 +115,7 @@ function visit(page: Page, path: string): Promise<void> {
 /** Runs in the page. A screen that says it is loading may wait for the socket or compile its script, which no request shows. */
 async function isDrawn(): Promise<boolean> {
   await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 15)));
-  return ![...document.querySelectorAll("main p")].some(
+  return ![...document.querySelectorAll("main p, #app > p")].some(
     (line) => line.textContent === "Loading …" && line.checkVisibility(),
   );
 }

@@ -3,7 +3,8 @@ import type { Job } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import { systemAlarm } from "./check/watch-system.ts";
 import type { Services } from "./http/services.ts";
-import { sendNews } from "./news/send-news.ts";
+import { decisionMailer } from "./news/decision-mailer.ts";
+import { type Pass, sendNews } from "./news/send-news.ts";
 import { TRIM_EVERY_MS, trimJournal } from "./storage/journal/batches.ts";
 import type { SqlDatabase } from "./storage/schema.ts";
 
@@ -15,6 +16,7 @@ export function jobsOf(
   log: FastifyBaseLogger,
 ): Job[] {
   const alarm = systemAlarm(services, newsEveryMs, log);
+  const mailDecisions = decisionMailer();
   return [
     {
       name: "alarm",
@@ -28,7 +30,11 @@ export function jobsOf(
       purpose: "send the news",
       subject: "accounts",
       everyMs: newsEveryMs,
-      run: (signal) => sendNews({ services, signal, warn: (facts, text) => log.warn(facts, text) }),
+      async run(signal) {
+        const pass: Pass = { services, signal, warn: (facts, text) => log.warn(facts, text) };
+        await sendNews(pass);
+        await mailDecisions(pass);
+      },
     },
     {
       name: "links",

@@ -64,5 +64,13 @@ export interface Bulletin {
     readonly today: string;
     readonly dueAt: string;
   }[];
+  /** What was decided on verifications and withdrawals, if `decisionsAfter` asks for it. */
+  readonly decisions?: readonly {
+    readonly id: number;
+    readonly at: string;
+    readonly userId: string;
+    readonly kind: "verified" | "notVerified" | "withdrawalPaid" | "withdrawalFailed";
+    readonly amount?: number;
+  }[];
   readonly members: readonly BulletinMember[];
 }

@@ -1,5 +1,5 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
-import { computed, effect, untracked } from "@preact/signals";
+import { computed, effect, signal, untracked } from "@preact/signals";
 import type { BetPlaced, Limits, PersonalMessage } from "@quorumbook/client";
 import {
   account,
@@ -28,6 +28,9 @@ import {
 import { editableMoney } from "./text/money.ts";
 import type { Decision } from "./stores/orders.ts";
 import { resumeMultiples } from "./sync-multiples.ts";
+
+/** Whether the balance, the newest bets and the limits of the signed-in user have all arrived. */
+export const isOwnRead = signal(false);
 
 /** Starts over whenever another user signs in, or the user signs out. */
 export function followUser(onUser: (userId: string | null) => void): void {
@@ -68,6 +71,7 @@ function signedIn(userId: string): () => void {
   resumeMultiples(userId);
   return () => {
     stopReading();
+    isOwnRead.value = false;
     for (const store of [
       account,
       bets,
@@ -100,7 +104,9 @@ export async function readOwn(): Promise<boolean> {
   if (newest.ok) bets.putAll(newest.value.items, newest.index);
   // An older node has no multiples, so a failure here is no reason to read again.
   if (combined.ok) multiples.putAll(combined.value.items, combined.index);
-  return balance.ok && newest.ok && hasLimits;
+  const isRead = balance.ok && newest.ok && hasLimits;
+  if (isRead) isOwnRead.value = true;
+  return isRead;
 }
 
 let limitsAsOf = 0;

@@ -9,12 +9,12 @@ import { type Receiver, type Topic, toReceiver } from "./receivers.ts";
 
 /** Longer than a season, so that a postponed round finds its claims. */
 const KEPT_MS = 400 * 86_400_000;
-const RETRY_MS = 300_000;
+export const RETRY_MS = 300_000;
 const PAGE_ROWS = 50;
 
 /** Something that receivers are told once, such as the end of one round. */
 export interface Occasion {
-  readonly topic: Topic;
+  readonly topic: Topic | "decision";
   readonly id: string;
   /** Those who asked for news after this time are not told. */
   readonly askedBy?: number;

@@ -132,13 +132,21 @@ function listOf({ language }: Voice, names: readonly string[], count = names.len
   return new Intl.ListFormat(locale).format([...names.slice(0, NAMES_MAX), ...more]);
 }
 
-function scoreOf({ language, currency: { code, exponent } }: Voice, { result, points }: BulletinRow): string {
-  if (points !== undefined)
-    return `${points.toLocaleString(WORDS[language].locale)} ${WORDS[language].points(points)}`;
+function scoreOf(voice: Voice, { result, points }: BulletinRow): string {
+  if (points === undefined) return moneyOf(voice, result, "exceptZero");
+  const words = WORDS[voice.language];
+  return `${points.toLocaleString(words.locale)} ${words.points(points)}`;
+}
+
+export function moneyOf(
+  { language, currency: { code, exponent } }: Pick<Voice, "language" | "currency">,
+  amount: number,
+  signDisplay: "auto" | "exceptZero" = "auto",
+): string {
   return new Intl.NumberFormat(WORDS[language].locale, {
     ...(code !== NO_CURRENCY && { style: "currency", currency: code }),
     minimumFractionDigits: exponent,
     maximumFractionDigits: exponent,
-    signDisplay: "exceptZero",
-  }).format(result / 10 ** exponent);
+    signDisplay,
+  }).format(amount / 10 ** exponent);
 }

@@ -34,6 +34,7 @@ export interface Recovery {
   addressOf(userId: UserId): Promise<string | null>;
   /** The language of the user's mails. */
   languageOf(userId: UserId): Promise<Language>;
+  hasCustomerAddress(): Promise<boolean>;
   addressesOfAdmins(): Promise<readonly string[]>;
   /** The accounts that have confirmed the address and are not disabled. */
   ownersOf(address: string): Promise<readonly User[]>;
@@ -84,6 +85,12 @@ export function sqlRecovery(database: SqlDatabase, pageOrigin = ""): Recovery {
       guarded(database, async () => {
         const own = database.queries.selectFrom("mail_languages").where("user_id", "=", Number(userId));
         return knownLanguage((await own.select("language").executeTakeFirst())?.language) ?? "en";
+      }),
+
+    hasCustomerAddress: () =>
+      guarded(database, async () => {
+        const customers = users.where("email", "is not", null).where("role", "=", "bettor");
+        return (await customers.limit(sql.lit(1)).execute()).length > 0;
       }),
 
     addressesOfAdmins: () =>

@@ -6,8 +6,9 @@ import type { AddressInfo } from "node:net";
 import type { Bulletin, BulletinMember } from "@quorumbook/server-kit";
 import { jwtVerify } from "jose";
 import { waitFor } from "@quorumbook/test-support";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { BookUnread } from "../../src/news/book-reader.ts";
+import { decisionMailer } from "../../src/news/decision-mailer.ts";
 import { sendNews } from "../../src/news/send-news.ts";
 import { PASSWORD, refusalOf, refused, type Session, START, testServer } from "../fixtures.ts";
 import { mailServer } from "../mail-server.ts";
@@ -53,7 +54,9 @@ async function club() {
     status: 200,
   };
   const entry = createServer((request, answer) => {
-    const ids = new URL(request.url ?? "", "http://127.0.0.1").searchParams.get("ids")?.split(",") ?? [];
+    const query = new URL(request.url ?? "", "http://127.0.0.1").searchParams;
+    const decisions = book.bulletin.decisions?.filter(({ id }) => id > Number(query.get("decisionsAfter")));
+    const ids = query.get("ids")?.split(",") ?? [];
     const members = ids.map((userId) => ({
       userId,
       isOnBreak: false,
@@ -61,7 +64,7 @@ async function club() {
       ...(book.members.get(userId)?.hasBet !== true && { lacking: LACKING }),
       ...book.members.get(userId),
     }));
-    answer.writeHead(book.status).end(JSON.stringify({ ...book.bulletin, members }));
+    answer.writeHead(book.status).end(JSON.stringify({ ...book.bulletin, members, decisions }));
   });
   await once(entry.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => entry.close().closeAllConnections());
@@ -359,4 +362,51 @@ it("an address at a host that no setting names is refused, and no answer repeats
     language: "en",
     problem: "its host is not allowed",
   });
+});
+
+it("a decision is mailed once by any number of servers, also after an outage or a restore", async () => {
+  const { smtp, server, put, say } = await club();
+  const [ann, bob] = [await server.join("ann"), await server.join("bob")];
+  await put(ann, "/email", { email: "ann@example.org", currentPassword: PASSWORD });
+  const token = (await smtp.nextLink()).hash.slice("#token=".length);
+  await server.post("/api/auth/email/confirm", { token, language: "it" });
+  const { services } = server;
+  const pass = { services, signal: new AbortController().signal, warn: () => undefined };
+  const [one, other] = [decisionMailer(), decisionMailer()];
+  const verified = { at: at(0), userId: ann.id, kind: "verified" } as const;
+  say({
+    decisions: [
+      { ...verified, id: 1, userId: bob.id },
+      { ...verified, id: 2 },
+    ],
+  });
+  await Promise.all([one(pass), other(pass)]);
+
+  say({
+    decisions: [
+      { ...verified, id: 2 },
+      { ...verified, id: 3, kind: "withdrawalPaid", amount: 2_050 },
+    ],
+  });
+  vi.spyOn(services.outbox!, "sendOnce").mockResolvedValueOnce({ type: "later", reason: "away" });
+  await one(pass);
+  expect(smtp.mails).toHaveLength(2);
+  server.clock.advance(300_000);
+  await one(pass);
+
+  say({
+    restoredAs: "another",
+    decisions: [
+      { ...verified, id: 1 },
+      { ...verified, id: 2, at: at(1), kind: "notVerified" },
+    ],
+  });
+  await one(pass);
+  await one(pass);
+  expect(smtp.mails.slice(1).map(({ subject }) => subject)).toEqual([
+    "Kickers: Il tuo conto è verificato",
+    "Kickers: Il tuo prelievo è stato pagato",
+    "Kickers: Non abbiamo potuto verificare il tuo conto",
+  ]);
+  expect(smtp.mails[2]?.text).toMatch(/Conto: ann\nImporto: 20,50\s€.*https:\/\/bets.example\/account/s);
 });

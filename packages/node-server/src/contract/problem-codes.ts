@@ -73,7 +73,8 @@ export const PROBLEMS = {
     status: 403,
     title: "The customer is not verified",
     cause: "The book serves only verified customers.",
-    advice: "Ask the operator.",
+    advice:
+      "Show the customer `verificationText` of `GET /api/auth/site`. They are in the admins' inbox until one decides.",
   },
   not_found: {
     status: 404,

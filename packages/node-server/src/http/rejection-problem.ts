@@ -259,7 +259,8 @@ function problemOf(rejection: Rejection): Refusal {
     case "not_verified":
       return {
         code,
-        detail: "The operator must verify who you are before you can deposit, bet or withdraw.",
+        detail:
+          "The operator must verify who you are before you can deposit, bet or withdraw. Your account page says how.",
       };
     case "too_many_waiting":
       return { code, detail: "20 of your bets and sales wait already. Try again when they are decided." };

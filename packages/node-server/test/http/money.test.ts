@@ -225,3 +225,45 @@ it("a trader moves the limit of a match, but not below a margin", async () => {
     marginMax: 60_000,
   });
 });
+
+it("a new customer waits in the inbox until an admin decides, and the bulletin has each decision once", async () => {
+  const listedUsers = { staff: ["admin"], disabled: ["eve"] };
+  const { node, day } = await open({ payments: "cashier" }, { listedUsers });
+  const waiting = async () =>
+    ((await day.admin("GET", "/api/admin/inbox")).body as { unverified?: unknown }).unverified;
+  const decisions = async (after: number) =>
+    (
+      (await day.admin("GET", `/api/admin/bulletin?decisionsAfter=${after}`)).body as {
+        decisions: { id: number }[];
+      }
+    ).decisions;
+  const setTerms = (user: string, terms: object) =>
+    day.admin("PUT", `/api/admin/users/${user}/terms`, { ...terms, reason });
+  for (const as of ["ann", "admin", "eve", "bob"]) await node.get("/api/balance", { as });
+  expect(await waiting()).toBeUndefined();
+  await day.admin("PUT", "/api/admin/rules", { verifiedOnly: true, reason });
+  await setTerms("ann", { stakeMax: 900 });
+  expect(await waiting()).toMatchObject([{ userId: "bob" }, { userId: "ann" }]);
+  await setTerms("ann", { verified: true });
+  await setTerms("ann", { stakeMax: 800 });
+  await setTerms("bob", { verified: false });
+  expect(await waiting()).toBeUndefined();
+
+  await day.admin("POST", "/api/admin/payments", {
+    userId: "ann",
+    kind: "deposit",
+    amount: 900,
+    reference: "in",
+  });
+  for (const amount of [200, 300, 400]) await node.post("/api/withdrawals", { amount }, ann());
+  await day.admin("POST", "/api/admin/payments/2/confirm", { reference: "out" });
+  await day.admin("POST", "/api/admin/payments/3/fail", { reason });
+  const all = await decisions(0);
+  expect(all).toMatchObject([
+    { userId: "ann", kind: "verified" },
+    { userId: "bob", kind: "notVerified" },
+    { userId: "ann", kind: "withdrawalPaid", amount: 200 },
+    { userId: "ann", kind: "withdrawalFailed", amount: 300 },
+  ]);
+  expect(await decisions(all[2]!.id)).toEqual(all.slice(3));
+});

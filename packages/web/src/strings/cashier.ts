@@ -126,6 +126,14 @@ export const cashier = {
   isVerified: "Verified",
   notVerified: "Not verified",
   verify: "Mark as verified",
+  waiting: {
+    note: "Waits to be verified",
+    verify: "Verify",
+    verifyHint: "Give what you have checked as the reason. The customer can then deposit, bet and withdraw.",
+    decline: "Decline",
+    declineHint:
+      "The customer is asked to contact you, and does not see the reason. You can still verify them in their file.",
+  },
   unverify: "Mark as not verified",
   rules: {
     title: "Payments and club",

@@ -494,7 +494,7 @@ export const de: typeof strings = {
     bet_closed: "Diese Wette ist nicht mehr offen.",
     not_combinable: "Diese Tipps lassen sich nicht kombinieren.",
     too_many_waiting: "Zu viele Ihrer Wetten warten. Versuchen Sie es in einigen Sekunden erneut.",
-    not_verified: "Der Anbieter muss Ihr Konto erst bestätigen. Fragen Sie den Kundendienst.",
+    not_verified: "Wir müssen Ihr Konto erst verifizieren. Wie das geht, steht auf Ihrer Kontoseite.",
   },
   refusals: {
     wait: (seconds) => `Zu viele Versuche. Warten Sie ${seconds} s.`,

@@ -492,7 +492,7 @@ export const es: typeof strings = {
     bet_closed: "Esta apuesta ya no está abierta.",
     not_combinable: "Estas selecciones no se pueden combinar.",
     too_many_waiting: "Tienes demasiadas apuestas en espera. Inténtalo en unos segundos.",
-    not_verified: "La casa debe verificar antes tu cuenta. Contacta con soporte.",
+    not_verified: "Primero debemos verificar tu cuenta. La página de tu cuenta explica cómo.",
   },
   refusals: {
     wait: (seconds) => `Demasiados intentos. Espera ${seconds} s.`,

@@ -493,7 +493,7 @@ export const it: typeof strings = {
     bet_closed: "Questa scommessa non è più aperta.",
     not_combinable: "Queste selezioni non sono combinabili.",
     too_many_waiting: "Troppe tue giocate sono in attesa. Riprova tra qualche secondo.",
-    not_verified: "Il banco deve prima verificare il tuo conto. Chiedi all'assistenza.",
+    not_verified: "Prima dobbiamo verificare il tuo conto. La pagina del conto spiega come.",
   },
   refusals: {
     wait: (seconds) => `Troppi tentativi. Attendi ${seconds} s.`,

@@ -38,7 +38,7 @@ export const problems = {
     bet_closed: "This bet is not open any more.",
     not_combinable: "These picks cannot be combined.",
     too_many_waiting: "Too many of your bets are waiting. Try again in a few seconds.",
-    not_verified: "The house must verify your account first. Ask support.",
+    not_verified: "We must verify your account first. Your account page says how.",
   },
   refusals: {
     wait: (seconds: number) =>

@@ -11,6 +11,7 @@ import { Statement } from "../parts/account/statement.tsx";
 import { useReading } from "../parts/controls/use-reading.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { Allowance } from "../parts/club/allowance.tsx";
+import { ExclusionSteps } from "../parts/journeys/exclusion-steps.tsx";
 import { NewsLink } from "../parts/news/news-link.tsx";
 import { hasMoney } from "../parts/payments/has-money.ts";
 import { MoveMoney } from "../parts/payments/move-money.tsx";
@@ -42,6 +43,7 @@ function Account() {
     setUnread((before) => new Set([...before].filter((one) => one !== part)));
   return (
     <>
+      <ExclusionSteps />
       {isCustomer && (
         <div class="panel">
           <Figures />

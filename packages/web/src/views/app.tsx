@@ -15,6 +15,7 @@ import { NoticeList } from "../parts/frame/notice-list.tsx";
 import { isNarrow, isWide } from "../parts/frame/screen-width.ts";
 import { useLanding } from "../parts/frame/use-landing.ts";
 import { Welcome } from "../parts/frame/welcome.tsx";
+import { hasFirstSteps } from "../parts/journeys/newcomer.ts";
 import { mayBet } from "../parts/payments/has-money.ts";
 import { SlipPanel } from "../parts/slip/slip-panel.tsx";
 import { showSlip } from "../parts/slip/slip-view.ts";
@@ -39,6 +40,7 @@ const ReviewReminder = lazyPage(
   async () => (await import("../parts/care/review-reminder.tsx")).ReviewReminder,
   true,
 );
+const FirstSteps = lazyPage(async () => (await import("../parts/journeys/first-steps.tsx")).FirstSteps, true);
 const LoginPage = lazyPage(async () => (await import("./login.tsx")).LoginPage);
 const DoorsPage = lazyPage(async () => (await import("./doors.tsx")).DoorsPage);
 const DrawPage = lazyPage(async () => (await import("./draw.tsx")).DrawPage);
@@ -97,6 +99,7 @@ export function App() {
           {session.lacksSecondFactor.value && <LacksPasskey />}
           {isForOrganiser() ? <OrganiserNote /> : isForMember() && <MissingResults />}
           {limits.value?.prompt === "review" && <ReviewReminder />}
+          {hasFirstSteps.value && (withSlip || route.page === "account") && <FirstSteps />}
           <Page route={route} />
         </main>
         {withSlip && (isListReady.value || route.page !== "games") && <Rail />}

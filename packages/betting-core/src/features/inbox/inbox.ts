@@ -7,7 +7,9 @@ import { marketsReachedBy, spansOfIncidents } from "../../state/tables/deciding-
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import { positionsOf, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";
+import { decisionsOf, type DecisionView } from "./decisions.ts";
 import { isOutdated } from "./stamp.ts";
+import { unverifiedOf, type UnverifiedView } from "./unverified.ts";
 
 const POSITIONS_COUNTED_MAX = 1_000;
 
@@ -43,10 +45,19 @@ export interface Inbox {
   approvals(at: UnixMillis): ApprovalView[];
   /** For up to `most` matches, the first goal or card of the last day whose late bets nobody has voided or passed. */
   lateBets(at: UnixMillis, most: number): LateBetsView[];
+  /** Up to `most` customers who wait under the rule `verifiedOnly`, newest first. The book knows no roles, so name staff in `except`. */
+  unverified(most: number, except?: ReadonlySet<string>): UnverifiedView[];
+  /** The next 100 decisions after the one with that id, oldest first. It leaves out those before `since`, and archived ones. */
+  decisions(since: number, afterId: number): DecisionView[];
 }
 
 export function inboxOf(state: BookState): Inbox {
-  return { approvals: (at) => approvalsOf(state, at), lateBets: (at, most) => lateBetsOf(state, at, most) };
+  return {
+    approvals: (at) => approvalsOf(state, at),
+    lateBets: (at, most) => lateBetsOf(state, at, most),
+    unverified: (most, except) => unverifiedOf(state, most, except),
+    decisions: (since, afterId) => decisionsOf(state, since, afterId),
+  };
 }
 
 function approvalsOf(state: BookState, at: number): ApprovalView[] {

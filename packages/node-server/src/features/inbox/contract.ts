@@ -49,6 +49,11 @@ const InboxAnswer = closed({
       count: Count,
     }),
   ),
+  unverified: Type.Optional(
+    Type.Array(closed({ userId: UserId, openedAt: Time }), {
+      description: "Under `verifiedOnly`, the newest 50 customers whom nobody has verified or declined",
+    }),
+  ),
   gains: Type.Optional(
     Type.Array(CustomerGains, {
       description: "Unapproved gains, once one waits or they have taken half of their limit",

@@ -8,6 +8,7 @@ import { isAllowed } from "../../security/roles.ts";
 import type { Effect } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
 import { hashesOf } from "../approvals/effects.ts";
+import { CUSTOMER_ROUTES } from "../customers/contract.ts";
 import { feedAnswer } from "../feeds/routes.ts";
 import { FIXTURE_ROUTES } from "../fixtures/contract.ts";
 import { GAINS_ROUTES } from "../gains/contract.ts";
@@ -27,7 +28,11 @@ const ORPHANED = {
     "This request has ended, because its author was blocked, got a new role or password, or ended all logins.",
 } as const;
 
-export function inboxFor(services: Services, identity: Identity): InboxAnswer {
+export function inboxFor(
+  services: Services,
+  identity: Identity,
+  notCustomers: ReadonlySet<string>,
+): InboxAnswer {
   const { book } = services.machine;
   const now = logTime(services);
   const may = (guard: Guard): boolean => isAllowed(identity.role, guard, true);
@@ -43,6 +48,11 @@ export function inboxFor(services: Services, identity: Identity): InboxAnswer {
     ? book.inbox.lateBets(now, LISTED_MAX)
     : [];
   const gains = may(GAINS_ROUTES["POST /api/admin/gains/approve"]) ? gainsToSee(book) : [];
+  const unverified = may(CUSTOMER_ROUTES["PUT /api/admin/users/:id/terms"])
+    ? book.inbox
+        .unverified(LISTED_MAX, notCustomers)
+        .map(({ userId, openedAt }) => ({ userId, openedAt: timeToWire(openedAt) }))
+    : [];
   const freezes = freezeAnswers(book).filter(({ id }) => !asked.has(`/api/admin/freezes/${id}/unfreeze`));
   return {
     ...(freezes.length > 0 && identity.role === "admin" && { freezes }),
@@ -65,6 +75,7 @@ export function inboxFor(services: Services, identity: Identity): InboxAnswer {
       .filter(({ fixtureId }) => !asked.has(`/api/fixtures/${fixtureId}/void-bets`))
       .map((late) => ({ ...late, from: timeToWire(late.from), until: timeToWire(late.until) })),
     ...(gains.length > 0 && { gains }),
+    ...(unverified.length > 0 && { unverified }),
   };
 }
 

@@ -8,11 +8,14 @@ import type { Identity } from "../../security/identity.ts";
 import type { Services } from "../../services.ts";
 import { INBOX_ROUTES } from "./contract.ts";
 import { inboxFor } from "./inbox-answer.ts";
+import { notCustomers } from "./not-customers.ts";
 
 export function inboxRoutes(app: App, services: Services): void {
   const { gateway, machine } = services;
+  const others = notCustomers(services);
   serve(app, services, INBOX_ROUTES, {
-    "GET /api/admin/inbox": (_, { reply }) => inboxFor(services, reply.request.identity as Identity),
+    "GET /api/admin/inbox": async (_, { reply }) =>
+      inboxFor(services, reply.request.identity as Identity, await others()),
     async "DELETE /api/admin/inbox/:id"({ params: { id } }, { actor, deadline, reply, submit }) {
       const { role } = reply.request.identity as Identity;
       if (role !== "admin") {

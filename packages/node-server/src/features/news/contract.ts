@@ -24,13 +24,19 @@ export const NEWS_ROUTES = {
   "GET /api/admin/bulletin": {
     summary: "The rounds that start soon or have just ended, and the overdue results",
     description:
-      "auth-server reads it to send the news. A trader may not ask for `members` by `round` and `ids`.",
+      "auth-server reads it to send the news. A trader may not ask for `members` by `round` and `ids`, nor for `decisions`.",
     query: closed({
       round: Type.Optional(Name),
       ids: Type.Optional(
         Type.String({
           pattern: "^(?:[0-9]{1,15}(,[0-9]{1,15}){0,199})?$",
           description: "up to 200 users, with commas between them; `members` has their part in `round`",
+        }),
+      ),
+      decisionsAfter: Type.Optional(
+        Type.String({
+          pattern: "^[0-9]{1,15}$",
+          description: "0, or the `id` of the last decision that was read",
         }),
       ),
       consistency: Consistency,
@@ -47,6 +53,20 @@ export const NEWS_ROUTES = {
         Type.Array(closed({ id: Type.String(), date: Type.String(), today: Type.String(), dueAt: Time }), {
           description: "The days of which members are reminded now. `round` also takes the `id` of one",
         }),
+      ),
+      decisions: Type.Optional(
+        Type.Array(
+          closed({
+            id: Count,
+            at: Time,
+            userId: UserId,
+            kind: Type.Enum(["verified", "notVerified", "withdrawalPaid", "withdrawalFailed"]),
+            amount: Type.Optional(Count),
+          }),
+          {
+            description: "With `decisionsAfter`: the next 100 of the last day that a customer has waited for",
+          },
+        ),
       ),
       members: Type.Array(
         closed({

@@ -1,6 +1,7 @@
 // The handler of the route in `contract.ts`.
 import { userId } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
+import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
@@ -8,11 +9,16 @@ import type { Services } from "../../services.ts";
 import { bulletinOf } from "./bulletin.ts";
 import { NEWS_ROUTES } from "./contract.ts";
 
+const DECISION_IS_NEWS_MS = 86_400_000;
+
 export function newsRoutes(app: App, services: Services): void {
   serve(app, services, NEWS_ROUTES, {
-    "GET /api/admin/bulletin"({ query: { round, ids = "" } }, { reply }) {
-      if (ids !== "" && reply.request.identity?.role === "trader")
-        throw new ProblemError({ code: "forbidden", detail: "A trader may not read who is on a break." });
+    "GET /api/admin/bulletin"({ query: { round, ids = "", decisionsAfter } }, { reply }) {
+      if ((ids !== "" || decisionsAfter !== undefined) && reply.request.identity?.role === "trader")
+        throw new ProblemError({
+          code: "forbidden",
+          detail: "A trader may not read the news of single customers.",
+        });
       // Until then a restored book looks like the one that was lost.
       if (!services.isNamed())
         throw new ProblemError({
@@ -26,7 +32,11 @@ export function newsRoutes(app: App, services: Services): void {
           detail: "This book was replaced, or it is a trial. It has no news.",
         });
       const userIds = ids.split(",").filter(Boolean).map(userId);
-      return bulletinOf(services.machine.book, logTime(services), { round, userIds });
+      const [{ book }, now] = [services.machine, logTime(services)];
+      const bulletin = bulletinOf(book, now, { round, userIds });
+      if (decisionsAfter === undefined) return bulletin;
+      const decisions = book.inbox.decisions(now - DECISION_IS_NEWS_MS, Number(decisionsAfter));
+      return { ...bulletin, decisions: decisions.map((each) => ({ ...each, at: timeToWire(each.at) })) };
     },
   });
 }

@@ -3,6 +3,7 @@ import { breakUntil, commands, rules, serverClock } from "../../client.ts";
 import { requestedLimits } from "../../input/limits-wanted.ts";
 import { formatTime } from "../../text/time.ts";
 import { care } from "../../strings/care.ts";
+import { journeys } from "../../strings/journeys.ts";
 import { problemText, strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
 import { ReturnForm } from "../care/waiting-choices.tsx";
@@ -22,7 +23,10 @@ const PERIODS = [
   { days: 1_827, count: 5, unit: "year" },
 ];
 
+const KINDS = ["timeOut", "selfExclusion"] as const;
+
 interface Break {
+  readonly kind: (typeof KINDS)[number];
   readonly name: string;
   readonly until: string;
   readonly waitsForReturn: boolean;
@@ -34,35 +38,45 @@ export function BreakForm() {
   const ask = (wanted: Break | null): void => {
     asked.value = wanted;
   };
-  const breaks = PERIODS.map(({ days, count, unit }) => ({
-    name: count.toLocaleString(document.documentElement.lang, { style: "unit", unit, unitDisplay: "long" }),
-    until: new Date(serverClock.now.value + days * DAY_MS).toISOString(),
-    waitsForReturn: days >= LONG_DAYS && rules.value?.confirmLoosening === true,
-  }));
+  const breaks = PERIODS.map(
+    ({ days, count, unit }): Break => ({
+      kind: days >= LONG_DAYS ? "selfExclusion" : "timeOut",
+      name: count.toLocaleString(document.documentElement.lang, { style: "unit", unit, unitDisplay: "long" }),
+      until: new Date(serverClock.now.value + days * DAY_MS).toISOString(),
+      waitsForReturn: days >= LONG_DAYS && rules.value?.confirmLoosening === true,
+    }),
+  );
   return (
     <section class="panel page">
       <h2>{strings.pause.title}</h2>
       {breakUntil.value === null ? <p class="quiet">{breakEffect()}</p> : <BreakBanner />}
       {breakUntil.value !== null && Date.parse(breakUntil.value) <= serverClock.now.value && <ReturnForm />}
-      <p class="button-row">
-        {breaks.map((one) => (
-          <button
-            key={one.name}
-            type="button"
-            class="button"
-            disabled={one.until < (breakUntil.value ?? "")}
-            onClick={() => ask(one)}
-          >
-            {one.name}
-          </button>
-        ))}
-      </p>
+      {KINDS.map((kind) => (
+        <div key={kind} class="stack">
+          <h3>{journeys.exclusion[kind]}</h3>
+          <p class="button-row">
+            {breaks
+              .filter((one) => one.kind === kind)
+              .map((one) => (
+                <button
+                  key={one.name}
+                  type="button"
+                  class="button"
+                  disabled={one.until < (breakUntil.value ?? "")}
+                  onClick={() => ask(one)}
+                >
+                  {one.name}
+                </button>
+              ))}
+          </p>
+        </div>
+      ))}
       {asked.value && <Confirmation {...asked.value} onClose={() => ask(null)} />}
     </section>
   );
 }
 
-function Confirmation({ name, until, waitsForReturn, onClose }: Break & { onClose: () => void }) {
+function Confirmation({ kind, name, until, waitsForReturn, onClose }: Break & { onClose: () => void }) {
   const words = strings.pause;
   const trouble = useSignal("");
   const isBusy = useSignal(false);
@@ -72,11 +86,14 @@ function Confirmation({ name, until, waitsForReturn, onClose }: Break & { onClos
     const answer = await startBreak(until);
     await readLimits();
     isBusy.value = false;
-    if (answer.ok) onClose();
-    else trouble.value = problemText(answer.problem);
+    trouble.value = answer.ok ? "" : problemText(answer.problem);
+    if (!answer.ok) return;
+    onClose();
+    // The top of the page says what happens now.
+    requestAnimationFrame(() => scrollTo(0, 0));
   };
   return (
-    <Dialog title={`${words.title}: ${name}`} onClose={onClose}>
+    <Dialog title={`${journeys.exclusion[kind]}: ${name}`} onClose={onClose}>
       <form class="form" onSubmit={(event) => void confirm(event)}>
         <p>
           <strong>{words.ends(formatTime(until))}</strong> {waitsForReturn && care.longBreak} {breakEffect()}

@@ -9,6 +9,7 @@ import { problemText, strings } from "../../strings.ts";
 import { money } from "../../strings/money.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
+import { WithdrawalSteps } from "../journeys/withdrawal-steps.tsx";
 
 const PAGE_SIZE = 10;
 const words = money.payments;
@@ -30,6 +31,7 @@ export function OwnPayments() {
     <section class="card panel">
       <h2>{words.title}</h2>
       {payText && <p class="note">{payText}</p>}
+      <WithdrawalSteps payments={page.items} />
       <Table
         testId="payments"
         rows={page.items}

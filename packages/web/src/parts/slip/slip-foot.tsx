@@ -1,13 +1,15 @@
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
-import { preferences, session, slip } from "../../client.ts";
+import { breakUntil, preferences, rules, session, slip } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
 import { currency, editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
+import { journeys } from "../../strings/journeys.ts";
 import { badAmountText, strings } from "../../strings.ts";
 import { Allowance } from "../club/allowance.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSteady } from "../controls/use-steady.ts";
+import { isUnverified } from "../journeys/newcomer.ts";
 import { Icon } from "../look/icon.tsx";
 import type { Plan, PriceMove } from "./plan.ts";
 
@@ -37,6 +39,7 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
   const obstacle = isStopped ? undefined : plan.obstacle;
   const most = limit ? words.upTo(eachText(limit.most, lines), words.setBy[limit.setBy]) : "–";
   const { text, isReady } = readinessOf(plan);
+  const detour = detourOf(plan);
   return (
     <div class="slip-foot">
       {children}
@@ -79,6 +82,10 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
           <a class="button primary wide" href="/login">
             {words.signIn}
           </a>
+        ) : detour !== undefined ? (
+          <a class="button primary wide" href="/account">
+            {detour}
+          </a>
         ) : (
           <button type="submit" class="button primary wide" aria-disabled={!isReady}>
             {text}
@@ -87,6 +94,14 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
       </div>
     </div>
   );
+}
+
+/** What the customer must do on their account page before they can place any bet. */
+function detourOf({ limit, stakeMin }: Plan): string | undefined {
+  if (breakUntil.value !== null) return undefined;
+  if (isUnverified.value) return journeys.start.getVerified;
+  const isEmpty = limit?.setBy === "balance" && limit.most < Math.max(1, stakeMin);
+  return isEmpty && rules.value?.payments === "cashier" ? journeys.start.addMoney : undefined;
 }
 
 function Sums({ plan }: { plan: Plan }) {

@@ -85,7 +85,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
   const carl = await customer("carl", "carl@example.test");
   await signIn(phone.page, "carl", PASSWORD);
   await phone.page.goto("/account");
-  await phone.page.getByText("Take a break").waitFor();
+  await phone.page.getByRole("heading", { name: "Time-out or self-exclusion" }).waitFor();
   await phone.page.getByLabel("Amount").fill("30");
   await press(phone.page, "Deposit");
   await phone.page.getByLabel("Deposit limit", { exact: true }).fill("50");
@@ -142,11 +142,11 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await desk.page.locator("dialog [name=reference]").fill("AB 123-456");
   await press(desk.page, "Save");
   await desk.page.getByTestId("customer-person").getByText("Set", { exact: true }).waitFor();
-  await press(desk.page, "Set a break");
+  await press(desk.page, "Set an exclusion");
   await desk.page.locator("dialog [name=until]").fill(`${new Date().getFullYear() + 2}-01-01T12:00`);
   await desk.page.locator("dialog [name=reason]").fill("He rang");
-  await press(desk.page, "Set a break");
-  await desk.page.getByText("Break set by staff").waitFor();
+  await press(desk.page, "Set an exclusion");
+  await desk.page.getByText("Exclusion set by staff").waitFor();
   await phone.page.goto("/");
   await phone.page.getByTestId("break").waitFor();
 
@@ -164,7 +164,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await press(desk.page, "Part this account");
   await desk.page.locator("dialog [name=reason]").fill("His brother");
   await press(desk.page, "Part this account");
-  await desk.page.getByText("No break holds.").waitFor();
+  await desk.page.getByText("No exclusion holds.").waitFor();
   await byMail.deposit();
   await expect(byPapers.deposit()).rejects.toThrow('"excluded"');
   expect([...phone.faults, ...desk.faults]).toEqual([]);

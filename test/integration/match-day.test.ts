@@ -227,7 +227,7 @@ it("sets and lifts a break, and links two customers by a reference", async () =>
     await run(`customer reference ${name} AB-123456`);
   }
   await run("customer break twin-1 --until 2099-01-01 --reason Rang");
-  expect(await run("customer person twin-2")).toMatch(/break \(staff\) +until 2099-01-01/);
+  expect(await run("customer person twin-2")).toMatch(/exclusion \(staff\) +until 2099-01-01/);
   expect(await run("customer lift-break twin-1 --reason Mistake")).not.toContain("until");
 });
 

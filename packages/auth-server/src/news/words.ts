@@ -20,7 +20,7 @@ const en = {
   member: (id: string) => `Member ${id}`,
   inRound: (rank: number, result: string) => `Your place in the round: ${rank} (${result})`,
   inSeason: (rank: number, result: string) => `Your place in the season: ${rank} (${result})`,
-  table: "The season's table:",
+  table: "The season's leaderboard:",
   overdue: (count: number) => (count === 1 ? "A result is overdue." : `${count} results are overdue.`),
   connected: "This chat gets the news of each round.",
   stop: "To end these mails, open this link:",

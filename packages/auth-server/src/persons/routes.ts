@@ -16,7 +16,7 @@ const REFERENCE_LENGTH_MIN = 5;
 const NO_SUCH_USER: Refusal = { code: "not_found", detail: "There is no such user." };
 const REFERENCE_STAYS: Refusal = {
   code: "forbidden",
-  detail: "This customer is on a break, so their reference cannot be removed until it ends.",
+  detail: "This customer is excluded, so their reference cannot be removed until the exclusion ends.",
 };
 
 export function personRoutes(app: App, services: Services): void {

@@ -68,7 +68,7 @@ export function usersRoutes(app: App, services: Services): void {
         throw new ProblemError({ code: "not_found", detail: "There is no such user." });
       logAudit(request, { action: "user_erased", userId, actor });
       const unsure =
-        "The user is erased, but the hashes that recognise them stay until the book says whether the user is on a break.";
+        "The user is erased, but the hashes that recognise them stay until the book says whether the user is excluded.";
       const keptUntil = await services.linker.review(userId).catch(bookIsAway(unsure));
       if (keptUntil !== undefined) reply.header("break-kept-until", new Date(keptUntil).toISOString());
     },

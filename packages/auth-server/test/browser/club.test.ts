@@ -138,7 +138,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await ann.getByTestId("balance").getByText("95.00").waitFor();
   await post("/api/games/1/close", {}, accessToken);
   await post("/api/games/1/settle", { winner: "opt2" }, accessToken);
-  await ann.getByRole("link", { name: "Table", exact: true }).click();
+  await ann.getByRole("link", { name: "Leaderboard", exact: true }).click();
   await expect.poll(() => ann.locator(".league .own").innerText()).toMatch(/^1\s.*ann.*-€5\.00$/s);
 
   await ann.goto("/account");

@@ -2,7 +2,7 @@
 import * as kit from "@quorumbook/server-kit";
 
 const LOOK_FOR_NODES = "Look for missing or slow nodes in `quorumbook status`.";
-const TELL_THE_HOUSE = "If there are many, tell the house that its money or a margin is used up.";
+const TELL_THE_HOUSE = "If there are many, tell the house that its money or a reserve is used up.";
 const SEE_THE_ARCHIVE = "If it lasts, see [the archive](docs/operate/archive.md#members-and-damage).";
 const SEE_CLAIMS = "The withdrawal waits: see [claims](docs/guides/payments.md#claims).";
 const COMPARE_THE_PAYMENT =
@@ -59,7 +59,7 @@ export const PROBLEMS = {
   excluded: {
     status: 403,
     title: "The account is excluded from betting",
-    cause: "A [break](docs/rules/breaks.md#breaks) holds for the user.",
+    cause: "A [time-out or self-exclusion](docs/rules/breaks.md#breaks) holds for the user.",
     advice:
       "Wait until `excludedUntil`, and [confirm the return](docs/rules/breaks.md#what-waits-for-the-customer) if the book asks for it. Withdrawals still work.",
   },
@@ -293,9 +293,9 @@ export const PROBLEMS = {
   },
   margin_exceeded: {
     status: 409,
-    title: "The game could cost more than its margin",
+    title: "The game could cost more than its reserve",
     cause:
-      "The returned stakes cover other bets: the game could cost `excess` more than its margin (under `cpmm` and `lmsr`, than its virtual stake, if that is less). Or the fund of multiples would have `excess` less than it reserves.",
+      "The returned stakes cover other bets: the game could cost `excess` more than its reserve (under `cpmm` and `lmsr`, than its virtual stake, if that is less). Or the fund of accumulators would have `excess` less than it reserves.",
     advice: "Void the game, add to the fund, or repeat with `force` if the house agrees.",
   },
   drawn_game: {
@@ -414,7 +414,7 @@ export const PROBLEMS = {
     status: 422,
     title: "The legs cannot be combined",
     cause:
-      "The `leg` cannot be part of this [multiple](docs/rules/multiples.md#refusals). `detail` says why.",
+      "The `leg` cannot be part of this [accumulator](docs/rules/multiples.md#refusals). `detail` says why.",
     advice: "Leave it out, or bet on it alone.",
   },
   no_fit: {
@@ -427,7 +427,7 @@ export const PROBLEMS = {
     status: 422,
     title: "There is no price for the bet",
     cause:
-      "The bet [has no price](docs/rules/pricing.md#cash-out), or nothing would be left of it. In play, a sale without `wait` can get it too. For `void-sale`: it is not sold.",
+      "The bet [has no price](docs/rules/pricing.md#cash-out), or nothing would be left of it. In play, a cash-out without `wait` can get it too. For `void-sale`: it is not cashed out.",
     advice: "Wait for other odds.",
   },
   part_not_offered: {
@@ -447,7 +447,7 @@ export const PROBLEMS = {
     status: 422,
     title: "The stake is above the cap",
     cause:
-      "The house would risk more than its margin or the fund of multiples covers, or the customer's terms allow less.",
+      "The house would risk more than its reserve or the fund of accumulators covers, or the customer's terms allow less.",
     advice: "Stake `cap` or less.",
     operator: TELL_THE_HOUSE,
   },
@@ -466,15 +466,15 @@ export const PROBLEMS = {
   too_many_waiting: {
     status: 422,
     title: "Too many bets wait",
-    cause: "The account already has 20 bets and sales that wait.",
+    cause: "The account already has 20 bets and cash-outs that wait.",
     advice: "Send it with a new key when they are decided.",
   },
   house_underfunded: {
     status: 422,
-    title: "The bankroll does not cover the margin",
+    title: "The bankroll does not cover the reserve",
     cause:
-      "The house's money, less debts, does not cover the margin of the new games, or the amount for the fund of multiples.",
-    advice: "Add house money, or lower the margin.",
+      "The house's money, less debts, does not cover the reserve of the new games, or the amount for the fund of accumulators.",
+    advice: "Add house money, or lower the reserve.",
     operator: TELL_THE_HOUSE,
   },
   rate_limited: {

@@ -53,7 +53,7 @@ function problemOf(rejection: Rejection): Refusal {
       const excludedUntil = timeToWire(rejection.excludedUntil);
       const detail =
         rejection.waitsForReturn === true
-          ? `The break ran until ${excludedUntil}, and holds until the customer confirms their return.`
+          ? `The exclusion ran until ${excludedUntil}, and holds until the customer confirms their return.`
           : `The account is excluded until ${excludedUntil}.`;
       return { code, detail, facts: { excludedUntil } };
     }
@@ -170,7 +170,7 @@ function problemOf(rejection: Rejection): Refusal {
     case "house_underfunded":
       return {
         code,
-        detail: `The house has ${rejection.house}; the margin is ${rejection.margin}.`,
+        detail: `The house has ${rejection.house}; the reserve is ${rejection.margin}.`,
         facts: { house: rejection.house, margin: rejection.margin },
       };
     case "bet_not_found":
@@ -178,7 +178,7 @@ function problemOf(rejection: Rejection): Refusal {
     case "margin_exceeded":
       return {
         code,
-        detail: `The game could then cost ${rejection.excess} more than its margin. Send force to accept that.`,
+        detail: `The game could then cost ${rejection.excess} more than its reserve. Send force to accept that.`,
         facts: { excess: rejection.excess },
       };
     case "outcome_withdrawn":
@@ -263,7 +263,7 @@ function problemOf(rejection: Rejection): Refusal {
           "The operator must verify who you are before you can deposit, bet or withdraw. Your account page says how.",
       };
     case "too_many_waiting":
-      return { code, detail: "20 of your bets and sales wait already. Try again when they are decided." };
+      return { code, detail: "20 of your bets and cash-outs wait already. Try again when they are decided." };
     case "no_cash_out":
       return { code, detail: "This bet cannot be cashed out at the moment." };
     case "part_not_offered":

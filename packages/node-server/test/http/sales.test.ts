@@ -59,11 +59,11 @@ it("two admins void a sale, and hear so if there is none", async () => {
   });
   for (const [path, name] of [
     ["bets/1", "Bet 1"],
-    ["multiples/2", "Multiple 2"],
+    ["multiples/2", "Accumulator 2"],
   ]) {
     const answer = await together(`/api/admin/${path}/void-sale`, { reason: "Again" });
     expectProblem(answer, 422, "no_cash_out");
-    expect(answer.body["detail"]).toBe(`${name} is not sold, so it has no sale to void.`);
+    expect(answer.body["detail"]).toBe(`${name} is not cashed out, so it has no cash-out to void.`);
   }
   expectProblem(await together("/api/admin/bets/9/void-sale", { reason }), 404, "bet_not_found");
 });

@@ -93,12 +93,12 @@ export const RECOMMENDED: readonly Habit[] = [
   {
     kinds: ["operator"],
     rules: { linkAccounts: true },
-    does: "Breaks and limits hold for all accounts that share an address, an outside login or a reference.",
+    does: "Exclusions and limits hold for all accounts that share an address, an outside login or a reference.",
   },
   {
     kinds: ["operator"],
     rules: { confirmLoosening: true, promptLimits: true, showNotices: true },
-    does: "The page offers a first limit, asks before a limit rises or a long break ends, and shows the betting rules.",
+    does: "The page offers a first limit, asks before a limit rises or a self-exclusion ends, and shows the betting rules.",
   },
   {
     kinds: ["operator"],

@@ -68,7 +68,7 @@ it("verify-receipt shows what the receipt proves, and not what its file claims",
     ].join("\n"),
   );
   expect(await verify(book.multiples.receipt(1, size, note))).toMatch(
-    /Multiple 1: 100 a line at 1.9, 1.9[^]*: West .*\n.*: South /,
+    /Accumulator 1: 100 a line at 1.9, 1.9[^]*: West .*\n.*: South /,
   );
   expect(await verify({ ...receipt, names: undefined })).toMatch(/game 1: opt1\nThis receipt has no names/);
   expect(JSON.parse(await verify(`\uFEFF${JSON.stringify(receipt)}`, "--json")).picks[0].label).toBe("East");

@@ -7,13 +7,13 @@ export const admins = {
   screens: {
     matches: "Matches",
     club: "Club",
-    games: "Other games",
+    games: "Other markets",
     teams: "Teams",
     winners: "Winners",
     customers: "Customers",
     staff: "Staff",
     cluster: "Cluster",
-    multiples: "Multiples",
+    multiples: "Accumulators",
     house: "House",
     payments: "Payments",
     inbox: "Inbox",
@@ -39,7 +39,7 @@ export const admins = {
   names: {
     account: (id: string) => `Account ${id}`,
     bet: (id: number) => `Bet ${id}`,
-    game: (id: number) => `Game ${id}`,
+    game: (id: number) => `Market ${id}`,
     match: (id: number) => `Match ${id}`,
   },
   betStatus: {
@@ -59,7 +59,7 @@ export const admins = {
     change: "Change",
     customer: "Customer",
     entry: "Entry",
-    game: "Game",
+    game: "Market",
     house: "House",
     implied: "Chance",
     liability: "Pays if it wins",
@@ -80,7 +80,7 @@ export const admins = {
     worst: "Worst case",
   },
   admin: {
-    create: "New game",
+    create: "New market",
     question: "Question",
     category: "Category",
     outcomes: "Outcomes",
@@ -103,14 +103,14 @@ export const admins = {
     badPrior: (outcomes: number) => `Give ${outcomes} chances that add up to 100.`,
     badFigure: () => `Enter amounts like ${editableMoney(1250)}, and percentages with at most two decimals.`,
     sureWin: (marginMax: string, example: string | null) =>
-      `With these terms bettors can win for sure: the margin is safe up to ${marginMax}.${
+      `With these terms bettors can win for sure: a liability limit is safe up to ${marginMax}.${
         example === null ? "" : ` For example ${example}.`
       }`,
     sureWinLeg: (staked: string, outcome: string, times: number) =>
       times === 1 ? `${staked} on ${outcome}` : `${staked} on ${outcome} in ${times} bets`,
     sureWinProfit: (legs: string, profit: string) => `${legs} win ${profit} whatever happens`,
     virtualStake: "Virtual stake per outcome",
-    margin: "Margin: the most the house may lose",
+    margin: "Liability limit: the most the house may lose",
     commission: "Commission %",
     drawn: "Drawn result",
     drawnHint:
@@ -119,9 +119,9 @@ export const admins = {
     revealBy: "Seeds must be shown by",
     badDraw: "Give two to four commitments of 64 hexadecimal digits, and the deadline for the seeds.",
     createSubmit: "Open for betting",
-    created: (id: number) => `Game ${id} is open.`,
-    search: "Find a game",
-    none: "No games.",
+    created: (id: number) => `Market ${id} is open.`,
+    search: "Find a market",
+    none: "No markets.",
     suspend: "Suspend",
     resume: "Resume",
     close: "Close betting",
@@ -129,7 +129,7 @@ export const admins = {
     reschedule: "Change the times",
     reopen: "Reopen",
     timesHint: "Betting closes at the start unless you enter another time. Without both times it stays open.",
-    force: "Do it anyway. The house may then lose more than the margin.",
+    force: "Do it anyway. The house may then lose more than the reserve.",
     voidOrCorrect: "Void or correct",
     voidBet: "Void this bet",
     voidBetTitle: (id: number) => `Void or correct bet ${id}`,
@@ -141,26 +141,26 @@ export const admins = {
     betReplaced: (id: number, newId: number) => `Bet ${newId} replaces bet ${id}.`,
     voidBets: "Void late bets",
     voidBetsHint:
-      "This voids every bet, leg and sale of this time, such as after a goal. It cannot be undone.",
+      "This voids every bet, leg and cash-out of this time, such as after a goal. It cannot be undone.",
     publicReason: "What the customers read",
     publicReasonHint: "This is optional. It is shown with their bets.",
     wouldVoid: (count: number, refunded: string) =>
       count === 0 ? "No bet would be void." : `This voids ${counted(count, "bet")}, and returns ${refunded}.`,
     othersVoided: ({ legs, waiting, sales }: { legs?: number; waiting?: number; sales?: number }) =>
       [
-        legs && `Legs of multiples voided: ${legs}.`,
+        legs && `Legs of accumulators voided: ${legs}.`,
         waiting && `Waiting requests refused: ${waiting}.`,
-        sales && `Sales undone: ${sales}.`,
+        sales && `Cash-outs undone: ${sales}.`,
       ]
         .filter(Boolean)
         .join(" "),
-    positions: { single: "", leg: "Leg", waiting: "Waiting", sale: "Sale" },
-    multiple: (id: number) => `Multiple ${id}`,
+    positions: { single: "", leg: "Leg", waiting: "Waiting", sale: "Cash-out" },
+    multiple: (id: number) => `Accumulator ${id}`,
     soldFor: (price: string) => `for ${price}`,
     multiplesEffect: (changed: number, open: number, paid: string) =>
-      `Multiples: ${changed} decided, ${open} still open. Pays ${paid}. House:`,
+      `Accumulators: ${changed} decided, ${open} still open. Pays ${paid}. House:`,
     multiplesTakenBack: (amount: string) => `It takes back ${amount}.`,
-    legsResult: "Multiples, at worst",
+    legsResult: "Accumulators, at worst",
     wouldDeduct: (percent: number) => `Earlier bets on the others lose ${percent}% of their winnings.`,
     andMore: (count: number) => `and ${count} more`,
     toModel: "Give back to the model",
@@ -186,13 +186,13 @@ export const admins = {
     confirmTitle: (action: string, question: string) => `${action}: ${question}`,
     done: (action: string) => `${action}: done.`,
     overround: "Overround",
-    margins: "Margin",
+    margins: "Reserve",
     totalStaked: "Total staked",
-    warnings: { arbitrage: "The terms of this game let bettors win for sure (arbitrage)." } as Record<
+    warnings: { arbitrage: "The terms of this market let bettors win for sure (arbitrage)." } as Record<
       string,
       string
     >,
-    resultChart: "House result by outcome. The dashed line is the margin.",
+    resultChart: "House result by outcome. The dashed line is the reserve.",
     result: "Result",
     results: { winner: "One winner", winners: "Dead heat", push: "Nothing decided", grades: "Grades" },
     placed: "Winners",
@@ -213,18 +213,18 @@ export const admins = {
     kinds: {
       bet: "Somebody bets",
       voidBet: "One bet is void",
-      margin: "Another margin",
+      margin: "Another reserve",
       commission: "Another commission",
-      voidGame: "The game is void",
+      voidGame: "The market is void",
     },
-    amounts: { bet: "Stake", voidBet: "Stake", margin: "Margin", commission: "Commission %" },
+    amounts: { bet: "Stake", voidBet: "Stake", margin: "Reserve", commission: "Commission %" },
     outcome: "On",
     odds: "Taken at odds of",
     notTaken: "The book would not take this bet now.",
     noSuchBet: "The bets on this outcome add up to less than that.",
     payout: (payout: string) => `It would pay ${payout}.`,
-    worst: (worst: string, margin: string) => `The worst case would be ${worst} of the margin ${margin}.`,
-    over: "That is more than the margin allows.",
+    worst: (worst: string, margin: string) => `The worst case would be ${worst} of the reserve ${margin}.`,
+    over: "That is more than the reserve allows.",
     resultNow: "Result now",
     resultThen: "Result then",
     oddsThen: "Odds then",

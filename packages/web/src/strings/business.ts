@@ -4,8 +4,8 @@ import { formatMoney } from "../text/money.ts";
 import { formatCount } from "../text/number.ts";
 import { formatTime } from "../text/time.ts";
 
-const ALL_MULTIPLES = "Accumulators and other multiples";
-const OWN_ROW = "Multiples can span several matches, so they have a row of their own.";
+const ALL_MULTIPLES = "Accumulators and other accumulators";
+const OWN_ROW = "Accumulators can span several matches, so they have a row of their own.";
 
 const groups: Readonly<Record<string, string>> = {
   ...sportNames("en"),

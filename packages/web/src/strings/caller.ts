@@ -67,7 +67,7 @@ export const caller = {
     single: (amount: string) => `You can stake up to ${amount} on this now.`,
     combined: (amount: string) => `You can combine these picks, and stake up to ${amount} on them now.`,
     stopped: "This market takes no bets now.",
-    onBreak: "You cannot bet during your break.",
+    onBreak: "You cannot bet during your time-out or self-exclusion.",
     setBy: {
       price: "We take no more than that from anybody at the moment.",
       terms: "That is the most that we take from your account.",

@@ -23,7 +23,7 @@ export const cashier = {
     chargebacks: "Charged back",
   },
   payBack: {
-    excluded: "Pay back: it arrived during a break",
+    excluded: "Pay back: it arrived during an exclusion",
     limit_reached: "Pay back: it arrived above a limit",
     not_verified: "Pay back: the customer is not verified",
   },
@@ -57,7 +57,7 @@ export const cashier = {
     goOn: "Withdrawals go on.",
     inDoubt: (count: number) =>
       `Withdrawals that the provider may have: ${count}. A cashier that claims asks it. Otherwise ask it yourself, and release each that it lacks.`,
-    suspended: (count: number) => `Matches and games that the restore suspended: ${count}.`,
+    suspended: (count: number) => `Matches and markets that the restore suspended: ${count}.`,
     compare: "Compare with a statement",
     compareAction: (rows: number) =>
       rows === 0 ? "Confirm" : `Enter ${rows} ${rows === 1 ? "row" : "rows"}`,
@@ -112,7 +112,7 @@ export const cashier = {
       verdicts: { entered: "Entered", confirmed: "Confirmed", failed: "Failed", sent: "With the provider" },
     },
     dropped: (shown: number, all: number) =>
-      `The restore dropped these${shown < all ? ` (${shown} of ${all})` : ""}. Enter again what was right. Set each break again in the file of its customer. Only the customer can set a limit again: until then, give them a largest stake of 0.`,
+      `The restore dropped these${shown < all ? ` (${shown} of ${all})` : ""}. Enter again what was right. Set each exclusion again in the file of its customer. Only the customer can set a limit again: until then, give them a largest stake of 0.`,
     droppedKinds: { exclusion: "Exclusion", limits: "Limits", result: "Result" },
     subject: "Of",
     detail: "What",
@@ -150,7 +150,7 @@ export const cashier = {
     reviewGains: "Unusual gains wait for an admin",
     holdSaleGains: "Gains of cash-outs are withdrawn only after the result, or after 24 hours",
     payoutsByClaim: "A cashier's program gets withdrawals only by claiming them",
-    table: "Members see a table with names and results",
+    table: "Members see a leaderboard with names and results",
     allowance: "Allowance",
     allowanceHint: "With play money, members can fill their balance up to this. Leave it empty for none.",
     everyDays: "Days between two allowances",

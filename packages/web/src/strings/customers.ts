@@ -3,10 +3,10 @@ import type { Role, Transaction, TransactionCause } from "@quorumbook/client";
 
 export const customers = {
   title: "Customers",
-  searchHint: "A number can be that of a single, a multiple (M12), a receipt or a payment.",
+  searchHint: "A number can be that of a single, an accumulator (M12), a receipt or a payment.",
   noHit: (query: string) => `Nothing matches “${query}”.`,
   whichOne: "This can mean several things. Ask the caller for their name, and choose one.",
-  kinds: { bet: "Single ", multiple: "Multiple M", payment: "Payment " },
+  kinds: { bet: "Single ", multiple: "Accumulator M", payment: "Payment " },
   moreHits: "There may be more. Type more of the name.",
   since: (time: string) => `Since ${time}`,
   noAccount: "The book has no account for this user. It opens one at the user's first visit.",
@@ -56,9 +56,9 @@ export const customers = {
   note: "Note",
   noteHint: "Staff see it, and the customer does not. Nobody can change it later.",
   noteBy: (name: string) => `Note by ${name}`,
-  voidMultiple: (id: number) => `Void multiple ${id}`,
+  voidMultiple: (id: number) => `Void accumulator ${id}`,
   voidMultipleHint: (cost: string) => `The customer gets the cost of ${cost} back, in place of any payout.`,
-  multipleVoided: (id: number) => `Multiple ${id} is void.`,
+  multipleVoided: (id: number) => `Accumulator ${id} is void.`,
   voidSale: "Void the cash-out",
   voidSaleHint: (price: string) =>
     `The customer pays the price of ${price} back, and the bet stands again. If it has a result by now, that pays it.`,
@@ -77,7 +77,7 @@ export const customers = {
     [
       cause,
       betId && `bet ${betId}`,
-      multipleId && `multiple M${multipleId}`,
+      multipleId && `accumulator M${multipleId}`,
       paymentId && `payment ${paymentId}`,
     ]
       .filter(Boolean)
@@ -98,8 +98,8 @@ export const customers = {
   limitIfConfirmed: (limit: string, time: string) => `${limit}, once the customer confirms it after ${time}`,
   left: (limit: string) => `${limit}, left now`,
   noLimit: "No limit",
-  breakUntil: "Break until",
-  noBreak: "No break",
+  breakUntil: "Excluded until",
+  noBreak: "No exclusion",
   terms: "Terms of the house",
   changeTerms: "Change terms",
   stakeMax: "Largest stake",

@@ -35,7 +35,7 @@ export const de: typeof strings = {
     notificationsBlocked:
       "Der Browser blockiert Benachrichtigungen. Erlauben Sie sie in seinen Einstellungen.",
     install: "Mit „Zum Home-Bildschirm“ im Menü des Browsers installieren Sie die Seite als App.",
-    account: "Konto, Limits und Pausen",
+    account: "Konto, Limits und Selbstsperre",
     status: "Serverstatus",
     oddsFormats: { decimal: "Dezimal", fractional: "Bruch", american: "Amerikanisch" },
     notificationsHint:
@@ -416,16 +416,17 @@ export const de: typeof strings = {
     change: "Limits ändern",
   },
   pause: {
-    title: "Spielpause",
-    goesOn: "Ihre Pause läuft weiter, bis Sie sie auf Ihrer Kontoseite beenden.",
-    until: (at) => `Sie pausieren bis ${at}.`,
-    ends: (at) => `Die Pause endet am ${at}.`,
-    effectOnPlay: "In einer Pause können Sie nicht wetten. Offene Wetten gelten weiter.",
+    title: "Spielpause oder Selbstsperre",
+    goesOn: "Ihre Sperre läuft weiter, bis Sie sie auf Ihrer Kontoseite beenden.",
+    until: (at) => `Sie sind bis ${at} für Wetten gesperrt.`,
+    ends: (at) => `Die Sperre endet am ${at}.`,
+    effectOnPlay:
+      "Während einer Spielpause oder Selbstsperre können Sie nicht wetten. Offene Wetten gelten weiter.",
     effect:
-      "In einer Pause können Sie weder wetten noch einzahlen. Offene Wetten gelten weiter, und Sie können Geld abheben.",
+      "Während einer Spielpause oder Selbstsperre können Sie weder wetten noch einzahlen. Offene Wetten gelten weiter, und Sie können Geld abheben.",
     help: "Mit jemandem sprechen",
     understood: "Ich weiß, dass ich sie nicht vorzeitig beenden kann",
-    start: "Pause beginnen",
+    start: "Wetten sperren",
   },
   login: {
     title: "Anmelden",
@@ -480,7 +481,7 @@ export const de: typeof strings = {
     username_taken: "Dieser Benutzername ist vergeben.",
     wrong_password: "Das aktuelle Passwort ist falsch.",
     forbidden: "Ihr Konto darf das nicht.",
-    excluded: "Sie machen eine Spielpause.",
+    excluded: "Sie sind für Wetten gesperrt.",
     betting_closed: "Die Wettannahme wurde ausgesetzt oder beendet.",
     odds_changed: "Die Quote hat sich geändert.",
     outcome_not_offered: "Dieser Tipp wird gerade nicht angeboten.",
@@ -524,7 +525,7 @@ export const de: typeof strings = {
     adults: (name) => `${name} ist für Erwachsene.`,
     advice: "Wenn Wetten keinen Spaß mehr macht, setzen Sie ein Limit oder pausieren Sie.",
     help: "Hilfe finden",
-    limits: "Limits und Pausen",
+    limits: "Limits und Selbstsperre",
     playMoney: (name) => `${name} ist für Erwachsene und nutzt Spielgeld.`,
     terms: "Regeln",
     bettingRules: "Wettregeln",

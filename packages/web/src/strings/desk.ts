@@ -37,7 +37,7 @@ export const desk = {
   stakesBack: "Stakes go back",
   nobody: "Nobody",
   worst: "Worst score",
-  ofMargin: (percent: number) => `${percent}% of the margin`,
+  ofMargin: (percent: number) => `${percent}% of the limit`,
   ofLimit: (percent: number) => `${percent}% of the limit`,
   ofOldPrices: (percent: number) => `${percent}% for old prices`,
   betting: "Betting",
@@ -76,7 +76,7 @@ export const desk = {
   stillSuspended: (match: string, count: number) =>
     `${match}: ${counted(count, "market")} still suspended. Open the match to resume single markets.`,
   suspendAll: "Suspend all",
-  suspendAllHint: "This stops betting on every match and game, on all days. Bettors see the reason.",
+  suspendAllHint: "This stops betting on every match and market, on all days. Bettors see the reason.",
   suspendAllReason: "Back shortly",
   suspendedAll: (count: number) => `${count} suspended.`,
   resumeAll: (count: number) => `Resume the ${count} that you stopped`,

@@ -7,7 +7,7 @@ export const frame = {
   nav: {
     round: "Round",
     betting: "Bets",
-    table: "Table",
+    table: "Leaderboard",
     label: "Main",
     matches: "Matches",
     desk: "Desk",
@@ -38,7 +38,7 @@ export const frame = {
     notifications: "Notify me when a bet is settled",
     notificationsBlocked: "The browser blocks notifications. Allow them in its settings for this site.",
     install: "To install this page as an app, choose “Add to Home Screen” in the browser's menu.",
-    account: "Account, limits and breaks",
+    account: "Account, limits and self-exclusion",
     status: "Server status",
     notificationsHint:
       "This works while the page is open on a computer. A phone stops a page that is not in front.",

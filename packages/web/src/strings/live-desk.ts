@@ -44,7 +44,7 @@ export const liveDesk = {
     card: ", red card",
     fell: "Fell",
     reported: "Reported",
-    late: "Bets, legs and sales between",
+    late: "Bets, legs and cash-outs between",
     unknown: "–",
     count: (count: number) => (count === 0 ? "None" : `${count} late`),
   },

@@ -15,7 +15,7 @@ export const organiser = {
     title: "Who sees the club",
     off: {
       state:
-        "Anybody with the address sees the matches, prices and results. Only members see the table and the picks.",
+        "Anybody with the address sees the matches, prices and results. Only members see the leaderboard and the picks.",
       change: "Make the club private",
     },
     on: {
@@ -80,7 +80,7 @@ export const organiser = {
   },
   chat: {
     title: "The club's chat",
-    hint: "The chat gets the start of each round, its winner and the table. Everybody in it reads the members' names.",
+    hint: "The chat gets the start of each round, its winner and the leaderboard. Everybody in it reads the members' names.",
     url: "Webhook of Discord, Slack or Telegram",
     urlHint: "For Telegram: https://api.telegram.org/botTOKEN/sendMessage?chat_id=CHAT",
     language: "Language of the messages",

@@ -15,7 +15,7 @@ export const owner = {
     helpUrl: "Link to help (https)",
     ageMin: "Minimum age",
     acceptHint: "New users must confirm the terms and the age.",
-    showNames: "Members see each other's names in the table",
+    showNames: "Members see each other's names on the leaderboard",
   },
   invitations: {
     title: "Invitations",

@@ -3,8 +3,8 @@ import { formatTime } from "../text/time.ts";
 
 export const reports = {
   title: "Reports",
-  breaks: "Breaks that hold now",
-  noBreaks: "Nobody is on a break.",
+  breaks: "Exclusions that hold now",
+  noBreaks: "Nobody is excluded.",
   setBy: { own: "The customer", staff: "Staff", register: "A register" },
   untilReturn: (time: string) => `${formatTime(time)}, and until the customer asks to return`,
   largeWins: "Large wins",
@@ -12,7 +12,7 @@ export const reports = {
   kind: "Kind of bet",
   kinds: [
     { value: "bets", text: "Singles" },
-    { value: "multiples", text: "Multiples" },
+    { value: "multiples", text: "Accumulators" },
   ],
   period: "Placed within",
   periods: [

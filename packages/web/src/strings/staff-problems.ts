@@ -15,14 +15,14 @@ const SENTENCES = new Map(
     bet_not_found: "There is no bet of this number.",
     already_settled: "Another result is recorded already. A correction needs a reason.",
     second_person_required: "Not done yet: a second admin must approve this.",
-    house_underfunded: "The house cannot cover this margin. Lower it, or add money on the page “House”.",
+    house_underfunded: "The house cannot cover this reserve. Lower it, or add money on the page “House”.",
   }),
 );
 
 export function problemText(problem: Problem): string {
   const { code, detail, facts } = problem;
   if (code === "margin_exceeded") {
-    return `After this, the house could lose more on the game than its margin: ${formatMoney(factNumber(problem, "excess") ?? 0)} more.`;
+    return `After this, the house could lose more on the market than its reserve: ${formatMoney(factNumber(problem, "excess") ?? 0)} more.`;
   }
   // The server's sentence says which right is missing.
   const own = code === "forbidden" ? undefined : SENTENCES.get(code);

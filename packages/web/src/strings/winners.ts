@@ -53,7 +53,7 @@ export const winners = {
   noPicks: "The customer has not bet in this period.",
   pick: "Pick",
   single: (id: number) => `Bet ${id}`,
-  leg: (id: number) => `Leg of multiple ${id}`,
+  leg: (id: number) => `Leg of accumulator ${id}`,
   stake: "Stake",
   odds: "Odds",
   closingOdds: "Closing odds",

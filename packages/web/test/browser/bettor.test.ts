@@ -99,19 +99,19 @@ describe("a bettor", () => {
     const gameId = await newGame();
     await anna.goto("/account");
     await anna.getByRole("button", { name: "7 days" }).click();
-    await anna.getByRole("button", { name: "Start the break" }).click();
+    await anna.getByRole("button", { name: "Stop my betting" }).click();
     expect(await inAllLooks(anna)).toEqual([]);
     expect(await asAnna("GET", "/api/limits")).not.toHaveProperty("excludedUntil");
     await anna.getByLabel("I understand").check();
-    await anna.getByRole("button", { name: "Start the break" }).click();
+    await anna.getByRole("button", { name: "Stop my betting" }).click();
     await anna.getByRole("link", { name: "Matches" }).click();
-    await anna.getByTestId("games").getByText("You are on a break until").waitFor();
+    await anna.getByTestId("games").getByText("You are excluded from betting until").waitFor();
     expect(await anna.getByTestId(`outcome-${gameId}-opt1`).isDisabled()).toBe(true);
     const limits = await asAnna<{ excludedUntil: string; deposit: object }>("GET", "/api/limits");
     expect((Date.parse(limits.excludedUntil) - Date.now()) / 86_400_000).toBeCloseTo(7, 1);
     expect(limits.deposit).toEqual({ day: 500 });
     expect(await inAllLooks(anna)).toEqual([]);
-    expect(await unjudged(anna, "You are on a break until")).toEqual([]);
+    expect(await unjudged(anna, "You are excluded from betting until")).toEqual([]);
   });
 
   test("changes one limit without undoing changes from another page", async () => {

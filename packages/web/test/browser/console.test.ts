@@ -127,7 +127,7 @@ test("a bet that covers another is voided only once the admin says that the marg
   await admin.getByRole("button", { name: `Void: Bet ${id}`, exact: true }).click();
   await dialog.getByLabel("Reason").fill("placed after the start");
   await confirm.click();
-  await dialog.getByText(/the house could lose more on the game than its margin/).waitFor();
+  await dialog.getByText(/the house could lose more on the market than its reserve/).waitFor();
   const force = dialog.getByLabel(/Do it anyway/);
   expect(await confirm.isDisabled()).toBe(true);
   // Nothing has happened yet, and clearing the tick disables the button again.
@@ -329,9 +329,9 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   await whatIf.getByText("The worst case would be 0.00").waitFor();
 
   await whatIf.getByLabel("Change").selectOption("margin");
-  await whatIf.getByRole("textbox", { name: "Margin" }).fill("1");
+  await whatIf.getByRole("textbox", { name: "Reserve" }).fill("1");
   await whatIf
-    .getByText(/more than the margin allows|of the margin 1\.00/)
+    .getByText(/more than the reserve allows|of the reserve 1\.00/)
     .first()
     .waitFor();
   await whatIf.getByLabel("Change").selectOption("commission");
@@ -370,7 +370,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await dialog.getByLabel("Reason").fill("lame this morning");
   const confirm = dialog.getByRole("button", { name: "Withdraw this outcome" });
   await confirm.click();
-  await dialog.getByText(/the house could lose more on the game than its margin/).waitFor();
+  await dialog.getByText(/the house could lose more on the market than its reserve/).waitFor();
   expect(await confirm.isDisabled()).toBe(true);
   await dialog.getByLabel(/Do it anyway/).check();
   await confirm.click();

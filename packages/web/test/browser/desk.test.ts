@@ -453,8 +453,8 @@ test("new rules apply to the next customer", async () => {
   await page.getByTestId("rules").getByText("25.00").waitFor();
   expect(await balanceOf((await newUser("newcomer")).call)).toBe(2_500);
   await expectAccessible();
-  await page.getByRole("link", { name: "Other games" }).click();
-  await page.getByText("New game").click();
+  await page.getByRole("link", { name: "Other markets" }).click();
+  await page.getByText("New market").click();
   await page.getByTestId("admin-games").waitFor();
   await expectAccessible();
 });

@@ -134,7 +134,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
       await ann.getByText("This can mean several things.").waitFor();
       await expect
         .poll(() => ann.getByTestId("hits").locator("strong").allTextContents())
-        .toEqual(["Single 1 · tom", "Multiple M1 · tom"]);
+        .toEqual(["Single 1 · tom", "Accumulator M1 · tom"]);
       expect(new URL(ann.url()).pathname).toBe("/admin/customers");
       await field.fill("M1");
       await field.press("Enter");
@@ -144,11 +144,11 @@ test("a feed's results are settled by two admins, and support finds what they pa
       await ann.getByRole("textbox", { name: "Note" }).fill("He asked about his <b>double</b>.");
       await press(ann, "Save");
       await ann.getByTestId("customer-story").getByText("He asked about his <b>double</b>.").waitFor();
-      await ann.getByTestId("customer-statement").getByText("Payout, multiple M1").waitFor();
+      await ann.getByTestId("customer-statement").getByText("Payout, accumulator M1").waitFor();
       expect(await inAllLooks(ann)).toEqual([]);
 
       await ann.getByRole("link", { name: "Reports" }).click();
-      await ann.getByText("Nobody is on a break.").waitFor();
+      await ann.getByText("Nobody is excluded.").waitFor();
       await ann.getByLabel("Least gain").fill("5,20");
       await ann.getByLabel("Least gain").blur();
       await expect

@@ -48,7 +48,7 @@ test("a book of play money becomes a club, and then takes payments through a cas
     await admin.goto("/admin/payments");
     await press(admin, "Change payments and club");
     await admin.getByLabel("Who moves money").selectOption("none");
-    await admin.getByLabel("Members see a table").check();
+    await admin.getByLabel("Members see a leaderboard").check();
     expect(await inAllLooks(admin)).toEqual([]);
     await send(admin, "Save", { allowance: "100", reason });
     await textOf(admin, "payment-rules").toContain("Up to 100.00, once in 7 days");
@@ -179,7 +179,9 @@ test("a book of play money becomes a club, and then takes payments through a cas
     for (const part of ["bet-times", "verified", "customer-access"])
       await support.getByTestId(part).waitFor();
     const actions = () => support.getByRole("main").locator(".button").allTextContents();
-    await expect.poll(actions).toEqual(["Add a note", "Set a break", "Export as CSV", "Make a reset link"]);
+    await expect
+      .poll(actions)
+      .toEqual(["Add a note", "Set an exclusion", "Export as CSV", "Make a reset link"]);
 
     await textOf(support, "customer-statement").toMatch(/Chargeback.*Withdrawal returned.*Allowance/);
 
@@ -251,7 +253,7 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
 
   await press(ann, "6 months");
   await ann.getByRole("dialog", { name: "Self-exclusion: 6 months" }).getByRole("checkbox").check();
-  await send(ann, "Start the break", {});
+  await send(ann, "Stop my betting", {});
   await textOf(ann, "exclusion-steps").toMatch(
     /still have 25\.00.*open bets of 5\.00.*stays closed even after/,
   );

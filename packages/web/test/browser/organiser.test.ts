@@ -65,7 +65,7 @@ test("an organiser runs a club from a phone", { timeout: 600_000 }, async () => 
       await ann.getByLabel("User name").fill("ann");
       await expect
         .poll(() => ann.locator("body").innerText())
-        .toMatch(/^(?!.*(Ashby|Calder|Table)).*Friday Kickers/s);
+        .toMatch(/^(?!.*(Ashby|Calder|Leaderboard)).*Friday Kickers/s);
       await look("stranger", ann);
       await ann.getByLabel("Password", { exact: true }).fill(PASSWORD);
       await ann.keyboard.press("Enter");

@@ -165,7 +165,7 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
     expect(file.suggestedFilename()).toBe("Round 11.png");
     expect(readFileSync(await file.path()).readUInt32BE(16), "the picture's width").toBe(1_080);
     if (PICTURES !== undefined) await file.saveAs(`${PICTURES}/club-shared.png`);
-    await ann.getByTestId("season").getByRole("link", { name: "Table" }).tap();
+    await ann.getByTestId("season").getByRole("link", { name: "Leaderboard" }).tap();
     await textOf("table").toMatch(/Points1AnnYou.*18.6 pts/);
     await picture("points");
     await ann.getByTestId("table").getByRole("link", { name: "Ann" }).tap();

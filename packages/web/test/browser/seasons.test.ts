@@ -92,7 +92,7 @@ test("a club plays a season, and begins the next", { timeout: 900_000 }, async (
     await look("bets");
     await ann.getByRole("button", { name: "Results" }).click();
     await ann.getByRole("button", { name: "To the matches" }).click();
-    await ann.getByRole("link", { name: "Table", exact: true }).click();
+    await ann.getByRole("link", { name: "Leaderboard", exact: true }).click();
     await ann.getByText(/^This round starts in/).waitFor();
     await look("before");
     await bet("juergen", 0, 3, 1_000);

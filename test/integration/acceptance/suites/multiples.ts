@@ -115,7 +115,9 @@ export function multiplesSuite(world: () => World): void {
       expect(await run("fund")).toMatch(/reserved.*dearest result.*could win/s);
       const [, sold] = /^(\d+) /m.exec(await run(`list --customer id:${bettorId} --status cashedOut`)) ?? [];
       expect(await run(`void-sale ${sold} --reason Wrong --public-reason Sorry`)).toMatch(/ open .*Sorry/s);
-      expect(await run(`void-sale ${sold} --reason Again`)).toContain(`Multiple ${sold} is not sold`);
+      expect(await run(`void-sale ${sold} --reason Again`)).toContain(
+        `Accumulator ${sold} is not cashed out`,
+      );
       expect(await run(`void ${id} --reason Wrong --public-reason Sorry`)).toMatch(/ void .*Sorry/s);
       expect(await run("fund --take 1.00 --reason Less")).toContain("free");
       await run("fund --take 999999999 --reason All");

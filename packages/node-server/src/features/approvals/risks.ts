@@ -56,7 +56,7 @@ export const RISKS: RisksByRoute = {
     ...("linkAccounts" in body &&
       !body.linkAccounts &&
       book.rules().linkAccounts === true &&
-      underEveryWord("A break would stop reaching a person's new accounts.")),
+      underEveryWord("An exclusion would stop reaching a person's new accounts.")),
   }),
   "PUT /api/admin/guards": ({ body }, { book }) => underEveryWord(weakeningOf(book.guards(), body)),
   "PUT /api/admin/users/:id/terms"({ params, body }, { book }) {
@@ -72,14 +72,14 @@ export const RISKS: RisksByRoute = {
     const isOwn = book.gains.mayHaveCaused(actor, userIds as UserId[], upTo);
     return { bankroll: isOwn && "Whoever asks may have had a hand in the prices behind these gains." };
   },
-  "POST /api/admin/users/:id/lift-break": () => underEveryWord("A break would end early."),
+  "POST /api/admin/users/:id/lift-break": () => underEveryWord("An exclusion would end early."),
   "POST /api/admin/freezes/:id/unfreeze"({ params }, { book }) {
     // The inbox shows this request in place of the freeze, so it must say which one it is.
     const { text = "" } = freezeAnswers(book).find(({ id }) => id === params.id) ?? {};
     return underEveryWord(`Frozen bets and money would move again. ${text}`.trim());
   },
   "POST /api/admin/users/:id/unlink": () =>
-    underEveryWord("The breaks and limits of one account would stop holding for the other."),
+    underEveryWord("The exclusions and limits of one account would stop holding for the other."),
   // A claim moves no money, so only one by the role `cashier` waits for an admin.
   "POST /api/admin/payments/:id/claim": () => ({}),
   "POST /api/games": ({ body }, { book }) => ({

@@ -34,7 +34,10 @@ export function inParts({ machine }: Services): { readonly inParts?: true } {
 export function aboutNoSale(name: string): (error: unknown) => never {
   return (error) => {
     if (!(error instanceof ProblemError) || error.refusal.code !== "no_cash_out") throw error;
-    throw new ProblemError({ ...error.refusal, detail: `${name} is not sold, so it has no sale to void.` });
+    throw new ProblemError({
+      ...error.refusal,
+      detail: `${name} is not cashed out, so it has no cash-out to void.`,
+    });
   };
 }
 

@@ -148,7 +148,7 @@ function ofClocks({ machines, now, bookAt }: Observed): Maybe[] {
       return problemOf(
         "clock",
         `${nodeId} has jumped`,
-        `The clock of ${nodeId} has ${describeJump(jumpMs)}, to ${minuteOf(wallMs)}. The node refuses bets and sales.`,
+        `The clock of ${nodeId} has ${describeJump(jumpMs)}, to ${minuteOf(wallMs)}. The node refuses bets and cash-outs.`,
         "If that time is wrong, correct the clock. If it is right, run quorumbook confirm-clock.",
       );
     const offMs = jumpMs + offsetMs;
@@ -221,8 +221,8 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
       problemOf(
         "backup",
         "not yet safe",
-        `Changes to accounts, limits or breaks of the last ${spanOf(unsafeMs)} are in force, but not yet safe: a restore would undo them.`,
-        "Write down each ended key, erasure, password, role and break until the backup has caught up.",
+        `Changes to accounts, limits or exclusions of the last ${spanOf(unsafeMs)} are in force, but not yet safe: a restore would undo them.`,
+        "Write down each ended key, erasure, password, role and exclusion until the backup has caught up.",
       ),
     (failing || old.length > 0) &&
       problemOf(

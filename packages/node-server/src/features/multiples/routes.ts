@@ -41,7 +41,7 @@ function sharedSteps({ machine, rates }: Services) {
     if (multiple !== undefined && (owner === undefined || multiple.userId === owner)) return multiple;
     throw new ProblemError({
       code: "bet_not_found",
-      detail: `There is no multiple ${id}${owner === undefined ? "" : " of yours"}.`,
+      detail: `There is no accumulator ${id}${owner === undefined ? "" : " of yours"}.`,
     });
   };
 
@@ -163,7 +163,7 @@ export function multipleRoutes(app: App, services: Services): void {
     async "POST /api/admin/multiples/:id/void-sale"({ params: { id }, body }, { submit }) {
       refuseArchived(id);
       await submit("voidMultipleSale", { multipleId: id, ...body })
-        .catch(aboutNoSale(`Multiple ${id}`))
+        .catch(aboutNoSale(`Accumulator ${id}`))
         .catch(aboutTheFund);
       return { multiple: customerMultipleAnswer(find(id)) };
     },
@@ -194,11 +194,11 @@ function aboutTheFund(error: unknown): never {
   if (!(error instanceof ProblemError)) throw error;
   const { code, facts = {} } = error.refusal;
   const details: Partial<Record<ProblemCode, string>> = {
-    margin_exceeded: `The fund would then have ${String(facts["excess"])} less than it reserves for open multiples.`,
+    margin_exceeded: `The fund would then have ${String(facts["excess"])} less than it reserves for open accumulators.`,
     house_underfunded: `The house has only ${String(facts["house"])} free. Add to the bankroll first.`,
     ...(facts["cap"] === 0 && {
       stake_above_cap:
-        "No stake is taken on this multiple now: the house's fund for multiples, or a limit, leaves no room.",
+        "No stake is taken on this accumulator now: the house's fund for accumulators, or a limit, leaves no room.",
     }),
   };
   throw new ProblemError({ ...error.refusal, detail: details[code] ?? error.refusal.detail });

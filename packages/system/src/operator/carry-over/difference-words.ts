@@ -68,7 +68,7 @@ export function lackingLines(
 
 export function restrictionWords(one: Restriction, money: Money): string {
   const who = `id:${one.userId}`;
-  if (one.kind === "break") return `${who}: set a break until ${timeOf(one.until)}`;
+  if (one.kind === "break") return `${who}: set an exclusion until ${timeOf(one.until)}`;
   if (one.kind === "link") return `${who}: link with id:${one.otherId}, as one person`;
   const { stakeMax, shareBp, verified } = one.terms;
   const terms = [

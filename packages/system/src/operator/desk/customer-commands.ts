@@ -30,7 +30,7 @@ const BEFORE = ["--before <time>", "only older ones, such as 2027-08-14", readTi
 export function customerCommands(program: Command, onDesk: OnDesk): void {
   const customer = program
     .command("customer")
-    .description("look up a customer, set terms or a break, write off a debt");
+    .description("look up a customer, set terms or an exclusion, write off a debt");
   const command = (name: string, description: string): Command =>
     customer.command(name).description(description).argument("<name>", "the user name, or an id as id:17");
   onDesk(customer.command("find").description("search by name").argument("<text>", "part of the name"), find);
@@ -76,12 +76,12 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
   onDesk(bet.command("show").description("show a bet").argument("<bet>", "its number", readCount), showBet);
   onDesk(
     withApproval(bet.command("void"))
-      .description("void a bet, also a sold one, or replace it with one at other odds")
+      .description("void a bet, also one that was cashed out, or replace it with one at other odds")
       .argument("<bet>", "its number", readCount)
       .option("--odds <odds>", "take the stake again at these odds", readOdds)
       .requiredOption("--reason <text>", "kept in the audit log")
       .option(...PUBLIC_REASON)
-      .option("--force", "even if the house can then lose more than the margin"),
+      .option("--force", "even if the house can then lose more than the reserve"),
     voidBet,
   );
   onDesk(
@@ -90,7 +90,7 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
       .argument("<bet>", "its number", readCount)
       .requiredOption("--reason <text>", "kept in the audit log")
       .option(...PUBLIC_REASON)
-      .option("--force", "even if the house can then lose more than the margin"),
+      .option("--force", "even if the house can then lose more than the reserve"),
     voidSale,
   );
 }
@@ -124,7 +124,7 @@ async function show({ desk, output }: Context, name: string): Promise<void> {
     ]),
     ["open stakes", desk.money(customer.openStake)],
     ...(["deposit", "stake", "loss"] as const).map((kind) => [`${kind} limit`, windows(limits[kind])]),
-    ["break until", limits.excludedUntil ?? "none"],
+    ["exclusion until", limits.excludedUntil ?? "none"],
     ...termsRows(desk, customer.terms),
   ];
   output.answer(customer, table(rows));
@@ -166,7 +166,7 @@ async function listTransactions(
     cause,
     desk.money(amount),
     desk.money(balance),
-    multipleId === undefined ? String(betId ?? "") : `multiple ${multipleId}`,
+    multipleId === undefined ? String(betId ?? "") : `accumulator ${multipleId}`,
   ]);
   output.answer({ items }, table([["time", "cause", "amount", "balance", "bet"], ...rows]));
 }
@@ -242,7 +242,7 @@ async function erase({ desk, output }: Context, name: string, options: PreviewOp
   );
   const kept =
     keptUntil &&
-    ` The customer is on a break, so keyed hashes that recognise them are kept until ${keptUntil}.`;
+    ` The customer is excluded, so keyed hashes that recognise them are kept until ${keptUntil}.`;
   output.answer({ id, erased: true, ...(keptUntil && { keptUntil }) }, `User ${id} is erased.${kept ?? ""}`);
 }
 

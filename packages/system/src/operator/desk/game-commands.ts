@@ -16,7 +16,7 @@ const STATUS_CHANGES = [
 ] as const;
 const REASON = ["--reason <text>", "kept in the audit log"] as const;
 const SHOWN_REASON = ["--reason <text>", "shown to bettors and kept in the audit log"] as const;
-const FORCE = ["--force", "even if the house can then lose more than the margin"] as const;
+const FORCE = ["--force", "even if the house can then lose more than the reserve"] as const;
 
 export function gameCommands(program: Command, onDesk: OnDesk): void {
   const game = program.command("game").description("price, stop, settle and correct one game or market");
@@ -106,7 +106,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     setLimit,
   );
   onDesk(
-    withApproval(command("void-bets", "void the bets, legs and sales since a moment, such as a goal"))
+    withApproval(command("void-bets", "void the bets, legs and cash-outs since a moment, such as a goal"))
       .requiredOption("--from <time>", "the moment", readTime)
       .option("--until <time>", "bets from this time on stand", readTime)
       .option("--match", "also in all other markets of the game's match")

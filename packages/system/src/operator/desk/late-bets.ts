@@ -32,7 +32,7 @@ interface Options extends PreviewOptions {
 export function lateBetsCommand(program: Command, onDesk: OnDesk): void {
   const command = program
     .command("late-bets")
-    .description("show and void the bets, legs and sales between a goal or a red card and its report")
+    .description("show and void the bets, legs and cash-outs between a goal or a red card and its report")
     .argument("<ref>", "the fixture");
   onDesk(
     withApproval(withPreview(command))
@@ -77,7 +77,7 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
   const { voided, legs = 0, sales = 0, refunded } = done;
   output.answer(
     done,
-    `Voided: ${voided} bets, ${legs} legs, ${sales} sales. Refunded: ${desk.money(refunded)}.`,
+    `Voided: ${voided} bets, ${legs} legs, ${sales} cash-outs. Refunded: ${desk.money(refunded)}.`,
   );
 }
 
@@ -116,6 +116,6 @@ function formatPositions(desk: Desk, { positions = [], refunded, excess }: Voide
   const needsForce = excess
     ? ` The house could then lose ${desk.money(excess)} beyond its limit, which needs --force.`
     : "";
-  const listed = table([["kind", "number", "taken", "customer", "game", "stake", "sold for"], ...rows]);
+  const listed = table([["kind", "number", "taken", "customer", "game", "stake", "cashed out for"], ...rows]);
   return printable([...listed.split("\n"), `To refund: ${desk.money(refunded)}.${needsForce}`]);
 }

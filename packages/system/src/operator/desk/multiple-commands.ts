@@ -12,23 +12,25 @@ import { readAmount } from "./typed-values.ts";
 type Shown = Multiple & { readonly userId: string };
 
 export function multipleCommands(program: Command, onDesk: OnDesk): void {
-  const multiple = program.command("multiple").description("look up or void a multiple, and move their fund");
+  const multiple = program
+    .command("multiple")
+    .description("look up or void an accumulator, and move their fund");
   const about = (name: string, description: string): Command =>
     multiple.command(name).description(description).argument("<multiple>", "its number", readCount);
   onDesk(
     multiple
       .command("list")
-      .description("list multiples, newest first")
+      .description("list accumulators, newest first")
       .option("--customer <name>", "the user name, or an id as id:17")
       .option("--game <game>", "only those with a pick in this game", readCount)
       .option("--status <status>", "open, won, lost, void or cashedOut")
       .option("--limit <count>", "how many", readCount, 50),
     list,
   );
-  onDesk(about("show", "show a multiple with its legs"), show);
+  onDesk(about("show", "show an accumulator with its legs"), show);
   const voids = [
     ["void", "give the cost back, and take back any payout"],
-    ["void-sale", "take the price of a cash-out back, so that the multiple stands again"],
+    ["void-sale", "take the price of a cash-out back, so that the accumulator stands again"],
   ] as const;
   for (const [name, description] of voids) {
     onDesk(
@@ -63,7 +65,7 @@ async function list(
       commands.call("GET /api/admin/multiples", { query: { ...filter, ...(cursor !== null && { cursor }) } }),
     limit,
   );
-  output.answer({ items }, items.length === 0 ? "No multiples found." : listWords(desk, items));
+  output.answer({ items }, items.length === 0 ? "No accumulators found." : listWords(desk, items));
 }
 
 async function show({ desk, output }: Context, id: number): Promise<void> {
@@ -132,13 +134,14 @@ async function fund(
 }
 
 function fundWords(desk: Desk, { multiples }: Book): string {
-  if (multiples === undefined) return "Multiples need version 3 of the book. Run: quorumbook raise-version 3";
+  if (multiples === undefined)
+    return "Accumulators need version 3 of the book. Run: quorumbook raise-version 3";
   return table([
     ...(["fund", "reserved", "free", "staked", "paid"] as const).map((name) => [
       name,
       desk.money(multiples[name]),
     ]),
-    ["open multiples", String(multiples.open)],
+    ["open accumulators", String(multiples.open)],
     ["games to pay", String(multiples.pending)],
   ]);
 }

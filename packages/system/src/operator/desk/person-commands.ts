@@ -18,15 +18,15 @@ export function personCommands(
   command: (name: string, description: string) => Command,
   onDesk: OnDesk,
 ): void {
-  onDesk(command("person", "show the other accounts, and the breaks of all of them"), show);
+  onDesk(command("person", "show the other accounts, and the exclusions of all of them"), show);
   onDesk(
-    command("break", "set or lengthen a break from gambling")
+    command("break", "set or lengthen an exclusion from gambling")
       .requiredOption("--until <time>", "its end, such as 2027-08-14", readTime)
       .requiredOption(...REASON),
     setBreak,
   );
   onDesk(
-    withApproval(command("lift-break", "lift a break that was set by mistake"))
+    withApproval(command("lift-break", "lift an exclusion that was set by mistake"))
       .addOption(new Option("--by <source>", "who set it").choices(["staff", "register"]).default("staff"))
       .requiredOption(...REASON),
     liftBreak,
@@ -44,7 +44,7 @@ function answer({ output }: Context, person: Person): void {
   const rows = [
     ["other accounts", person.accounts.map((id) => `id:${id}`).join(", ") || "none"],
     ...person.breaks.map(({ userId, by, until, waitsForReturn }) => [
-      `break (${by})`,
+      `exclusion (${by})`,
       `until ${until}${waitsForReturn ? " and the customer's confirmation" : ""}, set on id:${userId}`,
     ]),
   ];
@@ -83,7 +83,7 @@ async function liftBreak(
   )?.until;
   if (until === undefined)
     throw new CommandError(
-      `this account has no break by ${by}, and nobody can lift a customer's own. Try "quorumbook customer person"`,
+      `this account has no exclusion by ${by}, and nobody can lift a customer's own. Try "quorumbook customer person"`,
     );
   const request = { params: { id }, body: { by, until, reason } };
   answer(

@@ -189,7 +189,7 @@ function restoreLines(desk: Desk, { restore, hold }: Restore): string[] {
     );
   if (dropped.some(({ kind }) => kind !== "result"))
     lines.push(
-      "Set each break again with quorumbook customer break. Only the customer can set a limit again. Until then, stop their bets with: quorumbook customer terms NAME --stake-max 0 --reason TEXT",
+      "Set each exclusion again with quorumbook customer break. Only the customer can set a limit again. Until then, stop their bets with: quorumbook customer terms NAME --stake-max 0 --reason TEXT",
     );
   if (suspended > 0)
     lines.push(

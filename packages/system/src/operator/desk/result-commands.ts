@@ -52,7 +52,7 @@ async function results({ desk, output }: Context, span: Span): Promise<void> {
     desk.money(result),
   ];
   const rows = answer.items.flatMap(({ day, matches, games, multiples }) =>
-    [...matches, { name: "Other games", ...games }, { name: "Multiples", ...multiples }]
+    [...matches, { name: "Other games", ...games }, { name: "Accumulators", ...multiples }]
       .filter(({ bets }) => bets > 0)
       .map((each) => [day, each.name].concat(cells(each))),
   );

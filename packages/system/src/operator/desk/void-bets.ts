@@ -34,9 +34,9 @@ export async function voidBets(
 
 function others({ legs, waiting, sales }: VoidedBets): string {
   return [
-    legs && ` Legs of multiples: ${legs}.`,
+    legs && ` Legs of accumulators: ${legs}.`,
     waiting && ` Waiting requests: ${waiting}.`,
-    sales && ` Sales: ${sales}.`,
+    sales && ` Cash-outs: ${sales}.`,
   ]
     .filter(Boolean)
     .join("");

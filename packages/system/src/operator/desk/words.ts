@@ -76,7 +76,7 @@ export function formatWithdrawal(
   const emptied = markets.filter(({ change }) => change === "voided").length;
   return [
     `Bets voided: ${voided}. Refunded: ${desk.money(refunded)}. Deduction: ${deduction} %.`,
-    legs !== undefined && `Legs of multiples voided: ${legs}.`,
+    legs !== undefined && `Legs of accumulators voided: ${legs}.`,
     emptied > 0 && `Markets that are left with too few runners, and voided: ${emptied}.`,
     excess > 0 &&
       `The house could then lose ${desk.money(excess)} more than its limit, so this needs --force.`,

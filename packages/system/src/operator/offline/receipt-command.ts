@@ -30,7 +30,7 @@ type Valid = Extract<ReceiptVerdict<"bet" | "multiple">, { valid: true }>;
 export function receiptCommand(program: Command, shell: Shell): void {
   shell
     .local(program.command("verify-receipt"))
-    .description("check the receipt of a bet or a multiple, and show what it proves")
+    .description("check the receipt of a bet or an accumulator, and show what it proves")
     .argument(
       "<file>",
       "the file that the page has saved, or the answer of a receipt's route",
@@ -93,5 +93,5 @@ function termsOf(verdict: Valid): string {
   }
   const { id, stake, legs, potentialPayout } = verdict.multiple;
   const odds = legs.map((leg) => leg.odds / ODDS_SCALE).join(", ");
-  return `Multiple ${id}: ${stake} a line at ${odds}, to pay up to ${potentialPayout}.`;
+  return `Accumulator ${id}: ${stake} a line at ${odds}, to pay up to ${potentialPayout}.`;
 }

@@ -20,7 +20,7 @@ export const de: typeof en = {
   confirmLimits: "Höhere Limits bestätigen",
   keepLimits: "Meine Limits behalten",
   longBreak: "Danach läuft sie weiter, bis Sie sie selbst beenden.",
-  endBreak: "Meine Pause beenden",
+  endBreak: "Meine Selbstsperre beenden",
   wantsToReturn: "Ich habe es mir überlegt und möchte wieder wetten",
   lag: "Live-Übertragungen und die Spielstände auf dieser Seite sind verzögert. Andere wissen vielleicht mehr als Sie.",
   rules: {
@@ -53,8 +53,8 @@ export const de: typeof en = {
       "War ein Ergebnis falsch, rechnen wir neu ab und buchen irrtümliche Zahlungen zurück. Wir können eine verspätete Wette stornieren, eine Wette zu falscher Quote durch eine zur richtigen ersetzen und einen Cash-out zu falschem Preis rückgängig machen. Ihr Kontoauszug zeigt jede Korrektur.",
     ],
     breaks: [
-      "Limits und Pausen",
-      "Unter Konto können Sie Einzahlungen, Einsätze und Verluste begrenzen oder pausieren. Eine Pause können Sie nicht vorzeitig beenden. Offene Wetten bleiben in der Pause gültig.",
+      "Limits und Selbstsperre",
+      "Unter Konto können Sie Einzahlungen, Einsätze und Verluste begrenzen, pausieren oder sich selbst sperren. Spielpause und Selbstsperre können Sie nicht vorzeitig beenden. Offene Wetten bleiben gültig.",
     ],
   },
   multiples: (most) => [

@@ -18,7 +18,7 @@ export const en = {
   confirmLimits: "Confirm higher limits",
   keepLimits: "Keep my limits",
   longBreak: "After that date it goes on until you end it yourself.",
-  endBreak: "End my break",
+  endBreak: "End my self-exclusion",
   wantsToReturn: "I have thought about it, and I want to bet again",
   lag: "Live broadcasts and the scores on this page are delayed. Other people may know more than you do.",
   rules: {
@@ -51,13 +51,13 @@ export const en = {
       "If a result was wrong, we settle again, and take back what was paid by mistake. We may void a bet that came too late, replace one at wrong odds by one at the right odds, and undo a cash-out at a wrong price. Your statement shows each correction.",
     ],
     breaks: [
-      "Limits and breaks",
-      "You can limit your deposits, stakes and losses, or take a break, under Account. You cannot end a break early. Open bets stand during a break.",
+      "Limits and self-exclusion",
+      "You can limit your deposits, stakes and losses, take a time-out or exclude yourself, under Account. You cannot end a time-out or a self-exclusion early, and open bets stand during both.",
     ],
   },
   multiples: (most: string) => [
-    "Multiples",
-    `A void leg counts as odds of 1. Picks that depend on each other cannot be separate legs. Your open multiples together can pay at most ${most}.`,
+    "Accumulators",
+    `A void leg counts as odds of 1. Picks that depend on each other cannot be separate legs. Your open accumulators together can pay at most ${most}.`,
   ],
   cashOut: (cut: string) => [
     "Cash-out",

@@ -20,7 +20,7 @@ export const es: typeof en = {
   confirmLimits: "Confirmar límites más altos",
   keepLimits: "Mantener mis límites",
   longBreak: "Después de esa fecha continúa hasta que tú la termines.",
-  endBreak: "Terminar mi pausa",
+  endBreak: "Terminar mi autoexclusión",
   wantsToReturn: "Lo he pensado y quiero volver a apostar",
   lag: "Las retransmisiones en directo y los marcadores de esta página llevan retraso. Otras personas pueden saber más que tú.",
   rules: {
@@ -53,8 +53,8 @@ export const es: typeof en = {
       "Si un resultado era erróneo, liquidamos de nuevo y recuperamos lo pagado por error. Podemos anular una apuesta tardía, sustituir una con cuota errónea por otra con la cuota correcta y deshacer un cierre a un precio erróneo. Tu extracto muestra cada corrección.",
     ],
     breaks: [
-      "Límites y pausas",
-      "En Cuenta puedes limitar tus depósitos, apuestas y pérdidas, o hacer una pausa. No puedes terminar una pausa antes de tiempo. Las apuestas abiertas siguen valiendo durante la pausa.",
+      "Límites y autoexclusión",
+      "En Cuenta puedes limitar tus depósitos, apuestas y pérdidas, hacer una pausa o autoexcluirte. No puedes terminar una pausa ni una autoexclusión antes de tiempo. Las apuestas abiertas siguen valiendo.",
     ],
   },
   multiples: (most) => [

@@ -19,7 +19,7 @@ export const it: typeof en = {
   confirmLimits: "Conferma i limiti più alti",
   keepLimits: "Mantieni i miei limiti",
   longBreak: "Dopo quella data continua finché non la termini tu.",
-  endBreak: "Termina la mia pausa",
+  endBreak: "Termina la mia autoesclusione",
   wantsToReturn: "Ci ho pensato e voglio tornare a scommettere",
   lag: "Le dirette e i punteggi di questa pagina sono in ritardo. Altri potrebbero saperne più di te.",
   rules: {
@@ -52,8 +52,8 @@ export const it: typeof en = {
       "Se un risultato era errato, refertiamo di nuovo e riprendiamo quanto pagato per errore. Possiamo annullare una scommessa tardiva, sostituirne una a quota errata con una alla quota giusta e revocare un cash-out a un prezzo errato. Il tuo estratto conto mostra ogni correzione.",
     ],
     breaks: [
-      "Limiti e pause",
-      "In Conto puoi limitare depositi, puntate e perdite, oppure fare una pausa. Non puoi terminare una pausa in anticipo. Le scommesse aperte restano valide durante la pausa.",
+      "Limiti e autoesclusione",
+      "In Conto puoi limitare depositi, puntate e perdite, fare una pausa o autoescluderti. Non puoi terminare una pausa o un'autoesclusione in anticipo. Le scommesse aperte restano valide.",
     ],
   },
   multiples: (most) => [

@@ -43,7 +43,7 @@ export const de: typeof en = {
       "Die Tipps aller erscheinen hier, sobald das Spiel begonnen hat und keine Wetten mehr möglich sind.",
     none: "Zu diesem Spiel wird kein Tipp gezeigt.",
     inMultiple: "in einer Kombi",
-    grades: { won: "Gewonnen", lost: "Verloren", void: "Storniert", cashedOut: "Verkauft" },
+    grades: { won: "Gewonnen", lost: "Verloren", void: "Storniert", cashedOut: "Cash-out" },
     joining: "Sobald ein Spiel begonnen hat, sehen andere Mitglieder Ihren Tipp und Ihren Einsatz.",
   },
   visit: {

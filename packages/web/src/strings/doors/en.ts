@@ -6,7 +6,7 @@ export const en = {
   playOnly: "Play money only.",
   noPayments: "You cannot pay in, and nothing is paid out.",
   toStart: (amount: string) => `${amount} to start.`,
-  namesShown: "Other members see your name and your result in the table.",
+  namesShown: "Other members see your name and your result on the leaderboard.",
   shownName: "Shown name (optional)",
   shownNameHint: "Other members see it in place of your user name, such as “Jürgen”.",
   saveName: "Save the name",

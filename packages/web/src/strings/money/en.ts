@@ -19,7 +19,7 @@ export const en = {
     next: (time: string) => `You can do that again from ${time}.`,
   },
   table: {
-    title: "Table",
+    title: "Leaderboard",
     period: "Period",
     periods: { week: "This week", month: "This month", all: "All time" },
     columns: { rank: "Rank", member: "Member", bets: "Bets", staked: "Staked", result: "Result" },

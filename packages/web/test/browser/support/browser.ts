@@ -125,7 +125,7 @@ export async function createGame(
   category: "real" | "virtual" = "real",
 ): Promise<number> {
   await admin.goto("/admin/games");
-  await admin.getByText("New game").click();
+  await admin.getByText("New market").click();
   await admin.getByLabel("Question").fill(question);
   await admin.locator("select[name=category]").selectOption(category);
   for (const [position, label] of outcomes.entries()) {
@@ -134,11 +134,11 @@ export async function createGame(
   }
   await admin.getByText("Pricing").click();
   await admin.getByLabel("Virtual stake per outcome").fill("500");
-  await admin.getByLabel("Margin: the most the house may lose").fill("500");
+  await admin.getByLabel("Liability limit: the most the house may lose").fill("500");
   await admin.getByLabel("Commission %").fill("6");
   await admin.getByRole("button", { name: "Open for betting" }).click();
-  const notice = await admin.getByText(/Game \d+ is open\./).textContent();
-  return Number(/Game (\d+)/.exec(notice ?? "")?.[1]);
+  const notice = await admin.getByText(/Market \d+ is open\./).textContent();
+  return Number(/Market (\d+)/.exec(notice ?? "")?.[1]);
 }
 
 /** Picks an outcome, types a stake and sends the bet; does not wait for what becomes of it. */

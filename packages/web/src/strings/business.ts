@@ -4,7 +4,7 @@ import { formatMoney } from "../text/money.ts";
 import { formatCount } from "../text/number.ts";
 import { formatTime } from "../text/time.ts";
 
-const ALL_MULTIPLES = "Accumulators and other accumulators";
+const ALL_MULTIPLES = "Accumulators";
 const OWN_ROW = "Accumulators can span several matches, so they have a row of their own.";
 
 const groups: Readonly<Record<string, string>> = {
@@ -50,6 +50,7 @@ export const business = {
     proposals: "Proposals from feeds",
     matches: "Matches that a feed cannot settle",
     payments: "Deposits and withdrawals",
+    unverified: "Customers to verify",
   },
   liabilities: "Largest liabilities",
   noLiability: "The house cannot lose on the open bets.",

@@ -126,7 +126,7 @@ export const cashier = {
   isVerified: "Verified",
   notVerified: "Not verified",
   verify: "Mark as verified",
-  waiting: {
+  unverified: {
     note: "Waits to be verified",
     verify: "Verify",
     verifyHint: "Give what you have checked as the reason. The customer can then deposit, bet and withdraw.",

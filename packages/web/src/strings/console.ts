@@ -4,7 +4,7 @@ export const consoleWords = {
   close: "Close",
   groups: { trading: "Trading", people: "People", business: "Business", system: "System" },
   site: "View the site",
-  backToClub: "Back to the market",
+  backToClub: "Back to the game",
   signOut: "Sign out",
   search: {
     label: "Find anything",

@@ -7,6 +7,7 @@ import { LateBets } from "../parts/inbox/late-bets.tsx";
 import { isPlainDecision, paymentEntry, useDecisionEntries } from "../parts/inbox/payment-entries.tsx";
 import { RequestEntry, useFiguresRevision } from "../parts/inbox/request-entry.tsx";
 import { UnapprovedGains } from "../parts/inbox/unapproved-gains.tsx";
+import { unverifiedEntry } from "../parts/inbox/unverified-entry.tsx";
 import { type Inbox, inbox, inboxProblem, readInbox } from "../parts/inbox/use-inbox.ts";
 import { FeedProposal } from "../parts/live-desk/feed-proposal.tsx";
 import { Screen } from "../parts/staff/panel.tsx";
@@ -36,7 +37,12 @@ function Waiting({ waiting }: { waiting: Inbox }) {
   const large = largeEntries({ ...waiting, approvals }, revision);
   const shown = large.flatMap((entries) => entries.slice(0, LARGE_OF_A_KIND_MAX));
   const more = large.flat().length - shown.length;
-  const entries = [...shown, ...decisions.entries, ...waiting.payments.map(paymentEntry)];
+  const entries = [
+    ...shown,
+    ...decisions.entries,
+    ...waiting.payments.map(paymentEntry),
+    ...(waiting.unverified ?? []).map(unverifiedEntry),
+  ];
   return (
     <>
       <Trouble of={inboxProblem.value} />

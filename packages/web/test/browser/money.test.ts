@@ -211,7 +211,9 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
   await call("PUT", "/api/auth/site", { verificationText: "Show us your <b>passport</b>." });
   const gameId = await suite.newGame(["Yes", "No"]);
   ann = await suite.open(BLANK, PHONE);
-  const name = await register(ann);
+  const name = "newcomer";
+  await newUser(name);
+  await signIn(ann, name, PASSWORD);
   const nextStep = (journey: string) =>
     expect.poll(() => ann.getByTestId(journey).locator("[aria-current]").textContent());
   const confirmPayment = async (reference: string) => {
@@ -221,7 +223,6 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
 
   await Promise.all([ann.goto("/"), admin.goto("/admin/inbox")]);
   await textOf(ann, "first-steps").toContain("Show us your <b>passport</b>.");
-  await ann.screenshot({ path: "/tmp/c70-secrets/1.png" });
   expect(await inAllLooks(ann)).toEqual([]);
   await ann.getByTestId(`outcome-${gameId}-opt1`).click();
   await ann.getByRole("link", { name: "Get verified to bet" }).click();
@@ -232,14 +233,12 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
   await entry.getByRole("button", { name: "Verify" }).click();
   await send(admin, "Verify", { reason });
   await entry.waitFor({ state: "detached" });
-  await admin.screenshot({ path: "/tmp/c70-secrets/2.png" });
 
   await press(ann, "Choose a limit");
   await send(ann, "Set the limit and deposit", { limit: "100" });
   await nextStep("first-steps").toContain("Deposit");
   await ask("Deposit", "30");
   await textOf(ann, "first-steps").toContain("We are waiting for your 30.00.");
-  await ann.screenshot({ path: "/tmp/c70-secrets/3.png" });
   await confirmPayment("first-in");
   await nextStep("first-steps").toContain("First bet");
   await suite.callAs(name)("POST", "/api/bets", {
@@ -257,14 +256,11 @@ test("a new customer always sees the next step, up to the first bet, a withdrawa
   await textOf(ann, "exclusion-steps").toMatch(
     /still have 25\.00.*open bets of 5\.00.*stays closed even after/,
   );
-  await ann.screenshot({ path: "/tmp/c70-secrets/4.png" });
   await ask("Withdraw", "25");
   await nextStep("withdrawal-steps").toContain("Our check");
   await nextStep("exclusion-steps").toContain("Last results");
   await confirmPayment("first-out");
   await textOf(ann, "withdrawal-steps").toContain("We have sent the money.");
-  await ann.setViewportSize({ width: 1280, height: 900 }); //screenshot
-  await ann.screenshot({ path: "/tmp/c70-secrets/5.png", fullPage: true });
 });
 
 test("after a recovery the desk compares the book with a statement, and an admin releases what the provider lacks", async () => {

@@ -16,9 +16,11 @@ export interface DecisionView {
   readonly amount?: number;
 }
 
-export function decisionsOf({ audit }: BookState, since: number, afterId: number): DecisionView[] {
+export function decisionsOf({ archive, audit }: BookState, since: number, afterId: number): DecisionView[] {
+  // No file is read that is too old to matter, or deleted.
+  const old = archive.segments.findLast(({ at, number }) => at < since || number <= archive.forgotten);
   let first = audit.count + 1;
-  while (first - 1 > Math.max(audit.floor, afterId) && audit.get(first - 1).at >= since) first--;
+  while (first - 1 > Math.max(old?.audit ?? 0, afterId) && audit.get(first - 1).at >= since) first--;
   const found: DecisionView[] = [];
   for (let id = first; id <= audit.count && found.length < DECISIONS_MAX; id++) {
     const row = audit.get(id);

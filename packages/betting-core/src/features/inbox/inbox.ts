@@ -47,7 +47,7 @@ export interface Inbox {
   lateBets(at: UnixMillis, most: number): LateBetsView[];
   /** Up to `most` customers who wait under the rule `verifiedOnly`, newest first. The book knows no roles, so name staff in `except`. */
   unverified(most: number, except?: ReadonlySet<string>): UnverifiedView[];
-  /** The next 100 decisions after the one with that id, oldest first. It leaves out those before `since`, and archived ones. */
+  /** The next 100 decisions after the one with that id, oldest first. It leaves out those before `since`. */
   decisions(since: number, afterId: number): DecisionView[];
 }
 

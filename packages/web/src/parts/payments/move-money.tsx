@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Payment } from "@quorumbook/client";
-import { limits, moveMoney, notices, paymentChanges } from "../../client.ts";
+import { breakUntil, limits, moveMoney, notices, paymentChanges } from "../../client.ts";
 import { formatMoney, parseMoney } from "../../text/money.ts";
 import { money } from "../../strings/money.ts";
 import { badAmountText, problemText, strings } from "../../strings.ts";
@@ -14,6 +14,7 @@ export function MoveMoney() {
   const trouble = useSignal("");
   const busy = useSignal(false);
   const isOffering = useSignal(false);
+  const isExcluded = breakUntil.value !== null;
 
   const move = async (direction: "deposit" | "withdraw"): Promise<void> => {
     const amount = parseMoney(text.value);
@@ -44,7 +45,7 @@ export function MoveMoney() {
         noValidate
         onSubmit={(event) => {
           event.preventDefault();
-          void move("deposit");
+          if (!isExcluded) void move("deposit");
         }}
       >
         <label>
@@ -64,9 +65,11 @@ export function MoveMoney() {
         </label>
         <span class="button-row">
           {" "}
-          <BusyButton type="submit" class="button primary" isBusy={busy.value}>
-            {strings.account.deposit}
-          </BusyButton>
+          {!isExcluded && (
+            <BusyButton type="submit" class="button primary" isBusy={busy.value}>
+              {strings.account.deposit}
+            </BusyButton>
+          )}
           <BusyButton type="button" class="button" isBusy={busy.value} onClick={() => void move("withdraw")}>
             {strings.account.withdraw}
           </BusyButton>

@@ -51,7 +51,7 @@ import { membersRoute } from "./tokens/members-route.ts";
 import { compileSerializer } from "./http/lazy-serializer.ts";
 import type { BookGuard } from "./backup/book-guard.ts";
 
-/** Except for a logo, the largest body that anybody has a reason to send is a name and two passwords. */
+/** Except for the site, the largest body that anybody has a reason to send is a name and two passwords. */
 const BODY_BYTES_MAX = 16_384;
 /** Clients that take longer to send a request are disconnected. */
 const REQUEST_TIMEOUT_MS = 15_000;
@@ -104,7 +104,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   await app.register(cookie);
   app.setNotFoundHandler((request, reply) =>
     webRoot !== undefined && isNavigation(request)
-      ? sendFirstPage(reply, webRoot, services.site)
+      ? sendFirstPage(reply, webRoot, services)
       : notFound(reply),
   );
   guard?.addTo(app);
@@ -114,7 +114,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   if (database !== undefined) backupRoutes(app, config, database, guard);
   membersRoute(app, keyRing);
   await app.register(async (api) => addApi(api as Server, config, services, guard), { prefix: PREFIX });
-  if (webRoot !== undefined) await serveWebApp(app, webRoot, services.site);
+  if (webRoot !== undefined) await serveWebApp(app, webRoot, services);
   app.addHook("onClose", async () => services.outbox?.close());
   await app.ready();
   return app;

@@ -14,12 +14,12 @@ import "./styles/match-day.css";
 import "./styles/touch.css";
 import "./styles/high-contrast.css";
 import { render } from "preact";
-import { rules, wait } from "./client.ts";
+import { preferences, rules, wait } from "./client.ts";
 import { followDemonstration } from "./demonstration.ts";
 import { loadLanguage } from "./language.ts";
 import { followRights } from "./may.ts";
 import { surviveTranslation } from "./parts/frame/translated-page.ts";
-import { followSite } from "./site.ts";
+import { draft, followSite, site } from "./site.ts";
 import { start } from "./sync.ts";
 import { App } from "./views/app.tsx";
 
@@ -35,10 +35,10 @@ void draw(root);
 async function draw(root: Element): Promise<void> {
   // The header waits a moment for what it shows, or its links would move when that arrives.
   const hasRules = new Promise((resolve) => rules.subscribe((read) => read && resolve(read)));
-  await Promise.all([
-    loadLanguage(),
-    Promise.race([Promise.all([followSite(), hasRules]), wait(FIRST_DRAW_MS)]),
-  ]);
+  const patience = wait(FIRST_DRAW_MS);
+  await Promise.race([followSite(), patience]);
+  preferences.suggest("language", site.peek().language, !!draft.peek());
+  await Promise.all([loadLanguage(), Promise.race([hasRules, patience])]);
   render(<App />, root);
   surviveTranslation(root, () => render(<App key="translated" />, root));
 }

@@ -1,5 +1,5 @@
 // Paths to pages, on the browser's history. A link is an ordinary <a href>; clicks on it are taken over here.
-import { type ReadonlySignal, computed, signal } from "@preact/signals";
+import { type ReadonlySignal, batch, computed, signal } from "@preact/signals";
 
 export type Route =
   | { readonly page: "games" }
@@ -12,6 +12,7 @@ export type Route =
   | { readonly page: "bets" }
   | { readonly page: "settings" }
   | { readonly page: "rules" }
+  | { readonly page: "own"; readonly slug: string }
   | { readonly page: "account" }
   | { readonly page: "table" }
   | { readonly page: "honours" }
@@ -29,7 +30,9 @@ const PLAIN_PAGES = ["bets", "settings", "rules", "account", "table", "honours",
 export function parsePath(address: string, isRoundFirst = false): Route {
   const path = address.replace(/\/+$/, "");
   if (path === "" && isRoundFirst) return { page: "round" };
-  if (path === "" || path === "/matches") return { page: "games" };
+  if (/^(\/(matches|live|results|search|slip|sports\/[a-z-]+))?$/.test(path)) return { page: "games" };
+  const [, slug] = /^\/pages\/([a-z0-9-]{1,64})$/.exec(path) ?? [];
+  if (slug !== undefined) return { page: "own", slug };
   if (path === "/join") return { page: "login" };
   if (/^\/(reset|login\/(forgot|confirm|elsewhere|terminal|notice))$/.test(path)) return { page: "doors" };
   if (path === "/draw") return { page: "draw", gameId: null };
@@ -61,15 +64,17 @@ export class Router {
   readonly query: ReadonlySignal<string> = this.#query;
   readonly #isSheetOpen = signal(history.state === SHEET);
   readonly isSheetOpen: ReadonlySignal<boolean> = this.#isSheetOpen;
-  /** The page before this one. */
+  /** The address of the page before this one. */
   previousPath = "/";
+  /** The address of the list that the reader has left last. */
+  lastList = "/";
 
   constructor(isRoundFirst: ReadonlySignal<boolean>) {
     this.route = computed(() => parsePath(this.#path.value, isRoundFirst.value));
     addEventListener("popstate", () => {
       // Closing the sheet must not scroll the list back to where it was when the sheet opened.
       const top = scrollY;
-      if (this.#path.peek() === location.pathname && location.hash === "")
+      if (this.#address() === location.pathname + location.search && location.hash === "")
         requestAnimationFrame(() => scrollTo(0, top));
       this.#show();
     });
@@ -98,12 +103,21 @@ export class Router {
   /** Moves the focus to the new page, so that screen readers announce it. */
   #show(): void {
     this.#isSheetOpen.value = history.state === SHEET;
-    this.#query.value = location.search;
-    if (this.#path.peek() === location.pathname) return;
+    const [path, address, { page }] = [this.#path.peek(), this.#address(), this.route.peek()];
+    batch(() => {
+      this.#query.value = location.search;
+      this.#path.value = location.pathname;
+    });
+    // A filter leads from one list to another, and keeps the focus.
+    if (path === location.pathname || (page === "games" && this.route.peek().page === page)) return;
     // A sign-in returns to the page before the ways in.
-    if (!["login", "doors"].includes(this.route.peek().page)) this.previousPath = this.#path.peek();
-    this.#path.value = location.pathname;
+    if (!["login", "doors"].includes(page)) this.previousPath = address;
+    if (["games", "round"].includes(page)) this.lastList = address;
     document.getElementById(CONTENT_ID)?.focus({ preventScroll: true });
+  }
+
+  #address(): string {
+    return this.#path.peek() + this.#query.peek();
   }
 
   /** Plain clicks on links of this origin stay in the page; everything else is the browser's. */

@@ -1,17 +1,24 @@
 // The owner's name, logo and colour. The browser keeps them, so that the next visit is drawn in them at once.
-import { computed, signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import type { Site } from "@quorumbook/client";
-import { browserStorage, http, rules } from "./client.ts";
+import { browserStorage, http, keepReading, preferences, rules } from "./client.ts";
 import { isSimulated } from "./demonstration.ts";
-import { ownerColours } from "./colours/owner-colours.ts";
+import { ownerStyle } from "./colours/owner-colours.ts";
 
 const stored = browserStorage.list<Site>("quorumbook.site");
+
+export const STANDARD_COLOUR = "#0b6b50";
 
 const STANDARD: Site = {
   name: "Quorumbook",
   showNames: false,
   logo: null,
   colour: null,
+  brandColour: null,
+  language: null,
+  oddsFormat: null,
+  featured: [],
+  pages: [],
   notice: null,
   payText: null,
   termsUrl: null,
@@ -22,7 +29,26 @@ const STANDARD: Site = {
   oidc: null,
 };
 
-export const site = signal<Site>({ ...STANDARD, ...stored.load()[0] });
+export interface OwnPage {
+  readonly slug: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+/** What an admin has typed and not yet saved. It never leaves their browser. */
+export type Draft = Pick<
+  Site,
+  "name" | "logo" | "brandColour" | "notice" | "language" | "oddsFormat" | "featured"
+> & { pages: OwnPage[] };
+
+export const PREVIEW_ADDRESS = "/matches?preview";
+export const storedDraft = browserStorage.list<Draft>("quorumbook.site-draft");
+/** Only a tab that was opened as the preview has a draft. */
+export const draft = signal(location.href.endsWith(PREVIEW_ADDRESS) ? storedDraft.load()[0] : undefined);
+
+const published = signal(stored.load()[0]);
+
+export const site = computed((): Site => ({ ...STANDARD, ...published.value, ...draft.value }));
 
 /** Only a cashier moves real money. Under `self`, every customer can credit themselves any amount, in any currency. */
 export const isPlayMoney = computed(
@@ -31,21 +57,26 @@ export const isPlayMoney = computed(
 
 /** Reads the site, and dresses the page in its colour from here on. */
 export async function followSite(): Promise<void> {
-  site.subscribe((now) => {
-    stored.save([now]);
-    wear(now.colour);
-  });
+  effect(() => wear(site.value.brandColour));
+  site.subscribe(({ oddsFormat }) => preferences.suggest("oddsFormat", oddsFormat, !!draft.peek()));
+  if (!(await readSite())) keepReading(readSite);
+}
+
+async function readSite(): Promise<boolean> {
   const answer = await http.get<Site>("/api/auth/site");
-  if (answer.ok) site.value = answer.value;
+  if (answer.ok) takeSite(answer.value);
+  return answer.ok;
+}
+
+export function takeSite(answer: Site): void {
+  published.value = answer;
+  stored.save([answer]);
 }
 
 function wear(colour: string | null): void {
-  const { style } = document.documentElement;
-  const tokens = ownerColours(colour ?? "#0b6b50");
-  for (const [name, value] of Object.entries(tokens))
-    style.setProperty(name, colour && `rgb(${value.join(" ")})`);
-  const band = `rgb(${tokens["--owner-band"]?.join(" ")})`;
+  for (const [name, value] of Object.entries(ownerStyle(colour ?? STANDARD_COLOUR)))
+    document.documentElement.style.setProperty(name, colour && value);
   if (colour)
     for (const meta of document.querySelectorAll("meta[name=theme-color]"))
-      meta.setAttribute("content", band);
+      meta.setAttribute("content", colour);
 }

@@ -7,6 +7,7 @@ import { firstOf, groupsOf, LATE_MATCH_MS } from "./matches/match-day.ts";
 import { startOfDay } from "./text/time.ts";
 import { firstUnknownDay, LINES_STEP, listedLines, search, today } from "./parts/day/listing.ts";
 import { isNarrow } from "./parts/frame/screen-width.ts";
+import { site } from "./site.ts";
 import { KeptPlaces } from "./stores/kept-places.ts";
 
 /** The scoreboards and the latest goals of a wide screen are chosen among this many live matches. */
@@ -58,6 +59,8 @@ async function readFirstScreen(): Promise<boolean> {
   const listed = listedLines.peek();
   const groups = firstOf(groupsOf(new KeptPlaces().arrange(listed, listed, false)), LINES_STEP);
   const live = isNarrow.peek() ? [] : listed.filter(({ stage }) => stage === "live").slice(0, LIVE_MAX);
-  const lines = new Set([...groups.flatMap((group) => group.lines), ...live].map(({ unread }) => unread));
-  return await outline.readFixtures([...lines].filter((id) => id !== undefined));
+  const lines = [...groups.flatMap((group) => group.lines), ...live].map(({ unread }) => unread);
+  return await outline.readFixtures(
+    [...new Set([...lines, ...site.peek().featured])].filter((id) => id !== undefined),
+  );
 }

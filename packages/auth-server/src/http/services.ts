@@ -31,6 +31,7 @@ import { type Recovery, sqlRecovery } from "../recovery/recovery.ts";
 import { createSecondFactors, type SecondFactors } from "../second-factor/second-factors.ts";
 import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
 import type { SessionRepository } from "../sessions/session-repository.ts";
+import { type LinkPreviews, linkPreviews } from "../site/link-preview.ts";
 import { type SiteStore, sqlSiteStore } from "../site/site.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { sqlAuditLog } from "../storage/sql-audit.ts";
@@ -64,6 +65,7 @@ export interface Services {
   readonly tickets: Tickets;
   readonly recovery: Recovery;
   readonly site: SiteStore;
+  readonly previewOf: LinkPreviews;
   readonly notes: Notes;
   readonly shownNames: ShownNames;
   /** Undefined without a mail server, or without the origin that links start with. */
@@ -162,6 +164,7 @@ export function createServices(parts: ServiceParts): Services {
     tickets: sqlTickets(database, clock),
     recovery: sqlRecovery(database, config.pageOrigin),
     site: sqlSiteStore(database, config.site),
+    previewOf: linkPreviews(bookUrl),
     notes: sqlNotes(database),
     shownNames: sqlShownNames(database),
     outbox,

@@ -2,20 +2,22 @@
 import fastifyStatic from "@fastify/static";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { brandedManifest, brandedPage } from "../site/branded-files.ts";
-import type { SiteStore } from "../site/site.ts";
 import type { Server } from "./fastify-types.ts";
+import { pageOf } from "./request-origin.ts";
+import type { Services } from "./services.ts";
 
 /** API paths. An unknown one is an error, never the app's page. */
 const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz|machinez|memberz)(?:[/?]|$)/;
 /** The path prefixes of the app's pages. */
-const PAGES = /^\/(?:matches|games|draw|bets|account|settings|login|join|reset|table|admin|cluster)(?:\/|$)/;
+const PAGES =
+  /^\/(?:matches|sports|live|results|search|slip|pages|rules|honours|members|games|draw|bets|account|settings|login|join|reset|table|admin|cluster)(?:\/|$)/;
 /** The bundler puts a hash of the content into these names, so a name never changes its content. */
 const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
 
-export async function serveWebApp(app: Server, root: string, site: SiteStore): Promise<void> {
-  app.get("/", (_request, reply) => sendFirstPage(reply, root, site));
+export async function serveWebApp(app: Server, root: string, services: Services): Promise<void> {
+  app.get("/", (_request, reply) => sendFirstPage(reply, root, services));
   app.get("/manifest.json", async (_request, reply) => {
-    const manifest = await site
+    const manifest = await services.site
       .read()
       .then((owner) => brandedManifest(root, owner))
       .catch(() => undefined);
@@ -56,11 +58,14 @@ export function isNavigation(request: FastifyRequest): boolean {
 export async function sendFirstPage(
   reply: FastifyReply,
   root: string,
-  site: SiteStore,
+  services: Services,
 ): Promise<FastifyReply> {
-  const page = await site
+  const { request } = reply;
+  const page = await services.site
     .read()
-    .then((owner) => brandedPage(root, owner))
+    .then(async (owner) =>
+      brandedPage(root, owner, pageOf(services, request), await services.previewOf(request.url, owner)),
+    )
     .catch(() => undefined);
   if (page === undefined) return await reply.sendFile("index.html");
   return await reply.header("cache-control", "no-cache").type("text/html; charset=utf-8").send(page);

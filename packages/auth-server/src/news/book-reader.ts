@@ -21,12 +21,15 @@ export function bookReader(bookUrl: string, tokens: Pick<AccessTokens, "issueOwn
 export async function askBook(
   bookUrl: string,
   path: string,
-  token: string,
+  token: string | undefined,
   { body, timeoutMs = TIMEOUT_MS }: { readonly body?: object | undefined; readonly timeoutMs?: number } = {},
 ): Promise<{ answer: unknown; bookId: string | null }> {
   try {
     const response = await fetch(bookUrl + path, {
-      headers: { authorization: `Bearer ${token}`, ...(body && { "content-type": "application/json" }) },
+      headers: {
+        ...(token && { authorization: `Bearer ${token}` }),
+        ...(body && { "content-type": "application/json" }),
+      },
       ...(body && { method: "POST", body: JSON.stringify(body) }),
       redirect: "error",
       signal: AbortSignal.timeout(timeoutMs),

@@ -1,11 +1,15 @@
-// The routes of the site's name, logo and texts.
+// The routes of the site's name, logo, texts and pages.
+import { LANGUAGES } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { Routes } from "../contract/route.ts";
 import { closed, Label, OrNull } from "../http/schemas.ts";
 import { REGISTRATION_MODES } from "../ways-in-config.ts";
+import { ODDS_FORMATS } from "./site.ts";
 
-/** A logo of 100 KB in base64, with room for the texts. */
-const BODY_BYTES_MAX = 200_000;
+/** A logo of 100 KB in base64, with room for the texts and all pages. */
+const BODY_BYTES_MAX = 1_000_000;
+const PAGES_MAX = 12;
+const FEATURED_MAX = 12;
 
 const Text = Type.String({
   pattern: "^(?:[^\\p{Cc}\\p{Cs}]|[\\t\\r\\n]){0,1000}$",
@@ -13,12 +17,26 @@ const Text = Type.String({
 });
 const Link = Type.String({ maxLength: 500 });
 const Nullable = OrNull(Type.String());
+const Colour = Type.String({
+  pattern: "^#(?:[0-9a-fA-F]{3}){1,2}$",
+  description: "a colour such as #0b6b50",
+});
+const Slug = Type.String({ pattern: "^[a-z0-9-]{1,64}$", description: "1 to 64 of a–z, 0–9 and -" });
+const PageText = Type.String({
+  pattern: "^(?:[^\\p{Cc}\\p{Cs}]|[\\t\\r\\n]){0,20000}$",
+  description: "at most 20000 printable characters",
+});
 
 const SiteAnswer = Type.Object({
   name: Type.String(),
   showNames: Type.Boolean(),
   logo: OrNull(Type.String({ description: "the path of the picture" })),
   colour: Nullable,
+  brandColour: Nullable,
+  language: OrNull(Type.String()),
+  oddsFormat: OrNull(Type.String()),
+  featured: Type.Array(Type.Integer()),
+  pages: Type.Array(Type.Object({ slug: Type.String(), title: Type.String() })),
   notice: Nullable,
   payText: Nullable,
   verificationText: Type.Optional(Nullable),
@@ -35,8 +53,20 @@ export const SiteBody = Type.Object(
     name: Type.Optional(OrNull(Label)),
     showNames: Type.Optional(Type.Boolean()),
     logo: Type.Optional(OrNull(Type.String({ description: "PNG or WebP of at most 100 KB, as a data URL" }))),
-    colour: Type.Optional(
-      OrNull(Type.String({ pattern: "^#(?:[0-9a-fA-F]{3}){1,2}$", description: "a colour such as #0b6b50" })),
+    colour: Type.Optional(OrNull(Colour)),
+    brandColour: Type.Optional(OrNull(Colour)),
+    language: Type.Optional(OrNull(Type.Enum(LANGUAGES))),
+    oddsFormat: Type.Optional(OrNull(Type.Enum(ODDS_FORMATS))),
+    featured: Type.Optional(
+      Type.Array(Type.Integer({ minimum: 1, maximum: 2 ** 31 - 1 }), {
+        maxItems: FEATURED_MAX,
+        uniqueItems: true,
+      }),
+    ),
+    pages: Type.Optional(
+      Type.Array(Type.Object({ slug: Slug, title: Label, text: Type.Optional(PageText) }, closed), {
+        maxItems: PAGES_MAX,
+      }),
     ),
     notice: Type.Optional(OrNull(Text)),
     payText: Type.Optional(OrNull(Text)),
@@ -63,8 +93,12 @@ export const SITE_ROUTES = {
     summary: "Change the site",
     description:
       "Fields that are left out stay as they are. Null removes a value. `name` appears in the title, " +
-      "header, manifest, mails and passkeys' prompts. `colour` is darkened until white text has a contrast " +
-      "of 4.5 on it. `notice` is shown on every page, and `payText` to a customer who has requested a " +
+      "header, manifest, mails and passkeys' prompts. The site has one colour, which `brandColour` or `colour` sets. " +
+      "The answer has it unchanged in `brandColour`, and in `colour` darkened until white text has a contrast " +
+      "of 4.5 on it. `language` and `oddsFormat` hold for visitors who have not chosen their own. `featured` " +
+      "has the ids of the fixtures that stand above the list. `pages` replaces the list of pages, and a page " +
+      "without `text` keeps its text. " +
+      "`notice` is shown on every page, and `payText` to a customer who has requested a " +
       "deposit. All texts are shown as plain text. `termsUrl` and `helpUrl` are https links. With " +
       "`termsUrl` or the minimum age `ageMin`, registration needs `accepted: true`. `showNames` lets " +
       "signed-in users read each other's names. `verificationText` tells an unverified customer what to do.",
@@ -78,6 +112,13 @@ export const SITE_ROUTES = {
     summary: "The owner's logo",
     query: Type.Object({ v: Type.Optional(Type.String()) }, closed),
     answer: Type.Unknown({ description: "PNG or WebP" }),
+    refusals: ["not_found"],
+    access: "anyone",
+  },
+  "GET /api/auth/site/pages/:slug": {
+    summary: "One of the owner's pages",
+    params: Type.Object({ slug: Slug }),
+    answer: Type.Object({ slug: Type.String(), title: Type.String(), text: Type.String() }),
     refusals: ["not_found"],
     access: "anyone",
   },

@@ -1,4 +1,4 @@
-// The owner's colour carries white text, and stands as text on white.
+// The shade of the owner's colour on which a client can put white text.
 
 /** WCAG 2.2, success criterion 1.4.3. */
 const CONTRAST_MIN = 4.5;
@@ -6,13 +6,17 @@ const LUMINANCE_WEIGHTS = [0.2126, 0.7152, 0.0722];
 
 /** Darkens `#rgb` or `#rrggbb` just enough for the contrast with white, and returns `#rrggbb`. */
 export function readableColour(colour: string): string {
-  const digits = colour.length === 4 ? colour.replaceAll(/\w/g, "$&$&") : colour;
-  const given = [...Buffer.from(digits.slice(1), "hex")];
+  const given = [...Buffer.from(longColour(colour).slice(1), "hex")];
   for (let percent = 100; ; percent -= 1) {
     const channels = given.map((value) => Math.round((value * percent) / 100));
     if (1.05 / (luminanceOf(channels) + 0.05) >= CONTRAST_MIN)
       return `#${Buffer.from(channels).toString("hex")}`;
   }
+}
+
+/** Writes `#RGB` or `#RRGGBB` as `#rrggbb`. */
+export function longColour(colour: string): string {
+  return (colour.length === 4 ? colour.replaceAll(/\w/g, "$&$&") : colour).toLowerCase();
 }
 
 function luminanceOf(channels: readonly number[]): number {

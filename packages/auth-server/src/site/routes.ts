@@ -1,4 +1,4 @@
-// GET and PUT /api/auth/site, and the site's logo.
+// GET and PUT /api/auth/site, and the site's logo and pages.
 import type { Static } from "typebox";
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller } from "../http/authenticate.ts";
@@ -8,12 +8,12 @@ import { serve } from "../http/serve.ts";
 import type { Services } from "../http/services.ts";
 import { SITE_ROUTES, type SiteBody } from "./contract.ts";
 import { pictureTypeOf, readLogo } from "./logo.ts";
-import { readableColour } from "./readable-colour.ts";
-import type { Site, SiteChange } from "./site.ts";
+import { longColour, readableColour } from "./readable-colour.ts";
+import type { PageChange, Site, SiteChange } from "./site.ts";
 
 export function siteRoutes(app: App, { site, accounts, registration, outbox, provider }: Services): void {
   const answer = async () => ({
-    ...(await site.read()),
+    ...withColours(await site.read()),
     registration,
     mail: outbox !== undefined,
     oidc: provider === undefined ? null : { label: provider.label },
@@ -37,25 +37,57 @@ export function siteRoutes(app: App, { site, accounts, registration, outbox, pro
       reply.removeHeader("content-disposition").type(type);
       return picture;
     },
+
+    "GET /api/auth/site/pages/:slug": async ({ params: { slug } }) => {
+      const page = (await site.read()).pages.find((known) => known.slug === slug);
+      if (!page) throw new ProblemError({ code: "not_found", detail: `The site has no page "${slug}".` });
+      return { ...page, text: await site.pageText(slug) };
+    },
   });
+}
+
+function withColours(site: Site) {
+  return { ...site, brandColour: site.colour, colour: site.colour && readableColour(site.colour) };
 }
 
 /** An answer of GET may be sent back as it is. An empty text removes the value, as a form leaves it. */
 function changeOf(body: Static<typeof SiteBody>, now: Site): SiteChange {
-  const { name, showNames, ageMin, logo, colour, notice, payText, verificationText, termsUrl, helpUrl } =
-    body;
+  const { name, showNames, ageMin, logo, notice, payText, verificationText, termsUrl, helpUrl } = body;
+  const { language, oddsFormat, featured, pages } = body;
+  const colour = changedColour(body, now);
   return {
+    ...(language !== undefined && { language }),
+    ...(oddsFormat !== undefined && { oddsFormat }),
+    ...(featured && { featured }),
+    ...(pages && { pages: readPages(pages, now) }),
     ...(name !== undefined && { name }),
     ...(showNames !== undefined && { showNames }),
     ...(ageMin !== undefined && { ageMin }),
     ...(logo !== undefined && logo !== now.logo && { logo: logo ? readLogo(logo) : null }),
-    ...(colour !== undefined && { colour: colour && readableColour(colour) }),
+    ...(colour !== undefined && { colour: colour && longColour(colour) }),
     ...(notice !== undefined && { notice: notice?.trim() || null }),
     ...(payText !== undefined && { payText: payText?.trim() || null }),
     ...(verificationText !== undefined && { verificationText: verificationText?.trim() || null }),
     ...(termsUrl !== undefined && { termsUrl: readLink("/termsUrl", termsUrl) }),
     ...(helpUrl !== undefined && { helpUrl: readLink("/helpUrl", helpUrl) }),
   };
+}
+
+/** A client that sends the darkened shade back must not replace the brand's colour with it. */
+function changedColour(body: Static<typeof SiteBody>, now: Site): string | null | undefined {
+  if (body.brandColour !== undefined && body.brandColour !== now.colour) return body.brandColour;
+  return body.colour === withColours(now).colour ? undefined : body.colour;
+}
+
+function readPages(pages: readonly PageChange[], now: Site): readonly PageChange[] {
+  for (const [position, { slug, title, text }] of pages.entries()) {
+    if (pages.findIndex((page) => page.slug === slug) < position)
+      throw invalidField(`/pages/${position}/slug`, `must be unique, but two pages have "${slug}"`);
+    if (title.trim() === "") throw invalidField(`/pages/${position}/title`, "must not be empty");
+    if (text === undefined && !now.pages.some((page) => page.slug === slug))
+      throw invalidField(`/pages/${position}/text`, "is required for a new page");
+  }
+  return pages;
 }
 
 function readLink(path: string, text: string | null): string | null {

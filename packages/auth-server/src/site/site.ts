@@ -1,4 +1,4 @@
-// How the owner presents the site: name, logo, colour, texts and links.
+// How the owner presents the site: name, logo, colour, texts, links and pages.
 import { hash } from "node:crypto";
 import type { Attribution } from "../audit/audit-log.ts";
 import { BOOK_GUARDS } from "../guards/account-guards.ts";
@@ -9,6 +9,16 @@ import { insertAudit } from "../storage/sql-audit.ts";
 import type { UserId } from "../units.ts";
 
 export const PRODUCT_NAME = "Quorumbook";
+export const ODDS_FORMATS = ["decimal", "fractional", "american"] as const;
+
+interface PageLink {
+  /** The page's address is `/pages/SLUG`. */
+  readonly slug: string;
+  readonly title: string;
+}
+
+/** Without a text, the page keeps the one that it has. */
+export type PageChange = PageLink & { readonly text?: string };
 
 export interface Site {
   readonly name: string;
@@ -16,6 +26,11 @@ export interface Site {
   /** The path of the picture. It changes with the picture, so browsers may keep it. */
   readonly logo: string | null;
   readonly colour: string | null;
+  readonly language: string | null;
+  readonly oddsFormat: (typeof ODDS_FORMATS)[number] | null;
+  /** The ids of fixtures. */
+  readonly featured: number[];
+  readonly pages: PageLink[];
   readonly notice: string | null;
   readonly payText: string | null;
   readonly verificationText: string | null;
@@ -28,20 +43,28 @@ export interface Site {
 export type SiteDefaults = Pick<Site, "name" | "showNames">;
 
 /** Null takes a field back to its default. The logo is the picture itself. */
-export type SiteChange = { readonly [Field in Exclude<keyof Site, "logo">]?: Site[Field] | null } & {
+export type SiteChange = {
+  readonly [Field in Exclude<keyof Site, "logo" | "pages">]?: Site[Field] | null;
+} & {
   readonly logo?: Buffer | null;
+  readonly pages?: readonly PageChange[];
 };
 
 /** @throws StoreError from every method */
 export interface SiteStore {
   read(): Promise<Site>;
   picture(): Promise<Buffer | undefined>;
+  pageText(slug: string): Promise<string>;
   change(change: SiteChange, by: Attribution & { readonly actor: UserId }): Promise<void>;
 }
 
 const UNSET = {
   logo: null,
   colour: null,
+  language: null,
+  oddsFormat: null,
+  featured: [],
+  pages: [],
   notice: null,
   payText: null,
   verificationText: null,
@@ -51,13 +74,18 @@ const UNSET = {
 };
 /** The row with the logo's bytes. Only the logo's own route reads it. */
 const PICTURE = "picture";
+/** The text of each page has a row whose name begins with this, so that reading the site stays cheap. */
+const PAGE_TEXT = "page:";
 
 export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): SiteStore {
   const rows = database.queries.selectFrom("site").selectAll();
   return {
     read: () =>
       guarded(database, async () => {
-        const stored = await rows.where("field", "not in", [PICTURE, LOSS_ACCEPTED, BOOK_GUARDS]).execute();
+        const stored = await rows
+          .where("field", "not in", [PICTURE, LOSS_ACCEPTED, BOOK_GUARDS])
+          .where("field", "not like", `${PAGE_TEXT}%`)
+          .execute();
         const fields = stored.map(({ field, content }) => [field, JSON.parse(content) as unknown] as const);
         return { ...UNSET, ...defaults, ...Object.fromEntries(fields) };
       }),
@@ -68,9 +96,20 @@ export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): Sit
         return row && Buffer.from(JSON.parse(row.content) as string, "base64");
       }),
 
-    change: ({ logo, ...texts }, by) =>
+    pageText: (slug) =>
+      guarded(database, async () => {
+        const row = await rows.where("field", "=", textField(slug)).executeTakeFirst();
+        return row ? (JSON.parse(row.content) as string) : "";
+      }),
+
+    change: ({ logo, pages, ...texts }, by) =>
       inTransaction(database, async (trx) => {
-        const fields = { ...texts, ...(logo !== undefined && logoFields(logo)) };
+        const stored = await trx.selectFrom("site").select("field").execute();
+        const fields = {
+          ...texts,
+          ...(logo !== undefined && logoFields(logo)),
+          ...(pages && pageFields(pages, stored)),
+        };
         for (const [field, value] of Object.entries(fields)) {
           if (value === null) await trx.deleteFrom("site").where("field", "=", field).execute();
           else
@@ -80,7 +119,7 @@ export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): Sit
               .execute();
         }
         const after = Object.keys(fields)
-          .filter((field) => field !== PICTURE)
+          .filter((field) => field !== PICTURE && !field.startsWith(PAGE_TEXT))
           .join(",");
         await insertAudit(trx, { ...by, userId: by.actor, action: "site_changed", after });
       }),
@@ -92,4 +131,20 @@ function logoFields(picture: Buffer | null) {
     logo: picture && `/api/auth/site/logo?v=${hash("sha256", picture).slice(0, 16)}`,
     [PICTURE]: picture?.toString("base64") ?? null,
   };
+}
+
+/** The list of pages, their new texts, and null for the text of each page that is gone. */
+function pageFields(pages: readonly PageChange[], stored: readonly { field: string }[]) {
+  const texts = new Map<string, string | null>();
+  for (const { field } of stored) if (field.startsWith(PAGE_TEXT)) texts.set(field, null);
+  for (const { slug, text } of pages) {
+    if (text === undefined) texts.delete(textField(slug));
+    else texts.set(textField(slug), text);
+  }
+  return { pages: pages.map(({ slug, title }) => ({ slug, title })), ...Object.fromEntries(texts) };
+}
+
+/** A slug can be longer than the name of a row. */
+function textField(slug: string): string {
+  return PAGE_TEXT + hash("sha256", slug).slice(0, 24);
 }

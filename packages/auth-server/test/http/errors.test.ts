@@ -172,6 +172,7 @@ describe("the OpenAPI document", () => {
       "get /api/auth/sessions 200 400 401",
       "get /api/auth/site 200 400",
       "get /api/auth/site/logo 200 400 404",
+      "get /api/auth/site/pages/{slug} 200 400 404",
       "get /api/auth/users 200 400 401 403",
       "get /api/auth/users/{id}/notes 200 400 401 403 404",
       "get /api/auth/users/{id}/person 200 400 401 403 404",

@@ -1,8 +1,9 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { lookOf } from "../../src/names/look-of.ts";
+import { linkPreviews } from "../../src/site/link-preview.ts";
 import { readableColour } from "../../src/site/readable-colour.ts";
 import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";
 
@@ -45,6 +46,9 @@ describe("the site", () => {
       { termsUrl: "http://terms.example" },
       { helpUrl: "javascript:void(0)" },
       { colour: "green" },
+      { language: "xx" },
+      { oddsFormat: "roman" },
+      { featured: [1, 1] },
       { name: "x".repeat(65) },
       { logo: Buffer.from("<svg/>").toString("base64") },
       { logo: Buffer.concat([png], 102_401).toString("base64") },
@@ -54,6 +58,54 @@ describe("the site", () => {
         errors: [{ path: `/${Object.keys(change)[0]}` }],
       });
     }
+  });
+
+  it("keeps the brand's colour when a client sends the darkened shade back", async () => {
+    const { put } = await owned();
+    const site = (await put({ colour: "#FF0" })).json();
+    expect(site).toMatchObject({ brandColour: "#ffff00", colour: "#7a7a00" });
+    for (const change of [site, { colour: site.colour }]) expect((await put(change)).json()).toEqual(site);
+    expect((await put({ ...site, colour: "#123456" })).json().brandColour).toBe("#123456");
+    expect((await put({ brandColour: null })).json().colour).toBeNull();
+  });
+
+  it("keeps a page's text until the page is removed, and changes nothing if a page is wrong", async () => {
+    const { server, put } = await owned();
+    const about = { slug: "a".repeat(64), title: "About" };
+    const text = "語".repeat(20_000);
+    const others = Array.from({ length: 11 }, (_, n) => ({ slug: `p${n}`, title: "More", text }));
+    await put({ pages: [{ ...about, text }, ...others] });
+    expect((await put({ pages: [about] })).json().pages).toEqual([about]);
+    for (const [page, field] of [
+      [about, "slug"],
+      [{ slug: "A/b", title: "B", text }, "slug"],
+      [{ slug: "b", title: " ", text }, "title"],
+      [{ slug: "b", title: "B" }, "text"],
+      [{ slug: "b", title: "B", text: `${text}.` }, "text"],
+    ] as const)
+      expect((await put({ pages: [{ ...about, text: "" }, page] })).json().errors).toMatchObject([
+        { path: `/pages/1/${field}` },
+      ]);
+    expect((await server.get(`${SITE}/pages/${about.slug}`)).json()).toEqual({ ...about, text });
+    expect((await server.get(`${SITE}/pages/p0`)).statusCode).toBe(404);
+    expect(await server.services.site.pageText("p0")).toBe("");
+  });
+
+  it("asks the book for a link's preview as a stranger, and at most ten times a second", async () => {
+    const asked = vi.fn(async (url: string, _request: RequestInit) =>
+      Response.json({ name: "A – B", competition: "Cup" }, { status: url.endsWith("/7") ? 200 : 401 }),
+    );
+    vi.stubGlobal("fetch", asked);
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const site = await (await testServer()).services.site.read();
+    let now = 0;
+    const previewOf = linkPreviews("http://book.invalid", () => now);
+    for (let count = 0; count < 12; count++) expect(await previewOf("/matches/8", site)).toBeUndefined();
+    expect(asked.mock.calls.map(([, { headers }]) => headers)).toEqual(
+      Array.from({ length: 10 }, () => ({})),
+    );
+    now = 1_000;
+    expect(await previewOf("/matches/7?from=chat", site)).toEqual({ title: "A – B", description: "Cup" });
   });
 
   it("darkens a colour only as far as white text needs", () => {
@@ -71,7 +123,7 @@ describe("the site", () => {
     const name = '</title> "A" $& B';
     await put({ name, colour: "#123456" });
     for (const path of ["/", "/join"])
-      expect((await server.get(path)).body).toBe('<title>&lt;/title&gt; "A" $&amp; B</title>');
+      expect((await server.get(path)).body).toBe("<title>&lt;/title&gt; &quot;A&quot; $&amp; B</title>");
     expect((await server.get("/manifest.json")).json()).toMatchObject({
       name,
       id: "/",

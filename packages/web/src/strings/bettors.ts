@@ -43,6 +43,12 @@ export const bettors = {
     yourBets: "My bets here",
   },
   slip: {
+    share: "Share these picks",
+    linkCopied: "The link is copied.",
+    sharedGone: (count: number) =>
+      count === 1
+        ? "One of the shared picks is no longer on offer."
+        : `${count} of the shared picks are no longer on offer.`,
     stake: "Stake",
     stakeMovesOdds: "Larger stakes get lower odds.",
     pool: "Pool betting: the odds are an estimate. Winners share the pool, and get at least their stake back.",

@@ -223,6 +223,12 @@ export const de: typeof strings = {
     yourBets: "Meine Wetten darauf",
   },
   slip: {
+    share: "Diese Tipps teilen",
+    linkCopied: "Der Link wurde kopiert.",
+    sharedGone: (count: number) =>
+      count === 1
+        ? "Einer der geteilten Tipps wird nicht mehr angeboten."
+        : `${count} der geteilten Tipps werden nicht mehr angeboten.`,
     title: "Schein",
     empty: "Wählen Sie eine Quote.",
     stake: "Einsatz",

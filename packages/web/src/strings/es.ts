@@ -222,6 +222,12 @@ export const es: typeof strings = {
     yourBets: "Mis apuestas aquí",
   },
   slip: {
+    share: "Compartir estas selecciones",
+    linkCopied: "Enlace copiado.",
+    sharedGone: (count: number) =>
+      count === 1
+        ? "Una de las selecciones compartidas ya no está disponible."
+        : `${count} de las selecciones compartidas ya no están disponibles.`,
     title: "Cupón",
     empty: "Pulsa una cuota para empezar.",
     stake: "Importe",

@@ -222,6 +222,12 @@ export const it: typeof strings = {
     yourBets: "Le mie giocate qui",
   },
   slip: {
+    share: "Condividi queste selezioni",
+    linkCopied: "Link copiato.",
+    sharedGone: (count: number) =>
+      count === 1
+        ? "Una delle selezioni condivise non è più disponibile."
+        : `${count} delle selezioni condivise non sono più disponibili.`,
     title: "Schedina",
     empty: "Scegli una quota per iniziare.",
     stake: "Puntata",

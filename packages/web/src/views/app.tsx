@@ -36,6 +36,7 @@ const HonoursPage = lazyPage(async () => (await import("./honours.tsx")).Honours
 const MemberPage = lazyPage(async () => (await import("./member.tsx")).MemberPage);
 const SettingsPage = lazyPage(async () => (await import("./settings.tsx")).SettingsPage);
 const BettingRulesPage = lazyPage(async () => (await import("./betting-rules.tsx")).BettingRulesPage);
+const OwnPageView = lazyPage(async () => (await import("./own-page.tsx")).OwnPageView);
 const ReviewReminder = lazyPage(
   async () => (await import("../parts/care/review-reminder.tsx")).ReviewReminder,
   true,
@@ -113,7 +114,9 @@ export function App() {
 /** A stranger to a private club is asked to sign in. The settings stay open, because a mail's link to unsubscribe leads there. */
 function shownRoute(): Route {
   const route = router.route.value;
-  return isStranger.value && !["doors", "settings", "rules"].includes(route.page) ? { page: "login" } : route;
+  return isStranger.value && !["doors", "settings", "rules", "own"].includes(route.page)
+    ? { page: "login" }
+    : route;
 }
 
 /** A club's admins read what waits for them where they arrive: on the first screen, and on the desk's. */
@@ -171,6 +174,8 @@ function Page({ route }: { route: Route }) {
       return <SettingsPage />;
     case "rules":
       return <BettingRulesPage />;
+    case "own":
+      return <OwnPageView key={route.slug} slug={route.slug} />;
     case "table":
       return (
         <SignedIn>

@@ -1,12 +1,14 @@
 import { SPORT } from "@quorumbook/betting-core/internal";
 import { computed } from "@preact/signals";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { games, offer, serverClock, session } from "../client.ts";
+import { games, offer, outline, serverClock, session } from "../client.ts";
 import { isListReady } from "../demonstration.ts";
 import { ANY_TIME, firstOf, type Group, groupsOf, inOrder, type Line } from "../matches/match-day.ts";
+import { sidesOf } from "../matches/play.ts";
 import { formatRemaining } from "../text/time.ts";
 import { may } from "../may.ts";
 import { hasRounds, isRoundFirst } from "../parts/club/has-rounds.ts";
+import { useReading } from "../parts/controls/use-reading.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { LagNotice } from "../parts/care/lag-notice.tsx";
 import { BreakBanner } from "../parts/day/break-banner.tsx";
@@ -21,6 +23,7 @@ import {
   LINES_STEP,
   linesDrawn,
   listedLines,
+  listTitle,
   search,
   searchFor,
   shownInRound,
@@ -34,10 +37,13 @@ import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { isWide } from "../parts/frame/screen-width.ts";
 import { Icon } from "../parts/look/icon.tsx";
 import { mayBet } from "../parts/payments/has-money.ts";
+import { router } from "../routing.ts";
+import { site } from "../site.ts";
 import { KeptPlaces } from "../stores/kept-places.ts";
 import { strings } from "../strings/first-load.ts";
 
 const Visit = lazyPage(async () => (await import("../parts/club/visit.tsx")).Visit, true);
+const OpenSharedSlip = lazyPage(async () => (await import("../parts/slip/shared-slip.tsx")).OpenSharedSlip);
 const EarlierResults = lazyPage(
   async () => (await import("../parts/day/earlier-results.tsx")).EarlierResults,
 );
@@ -49,10 +55,11 @@ const FEATURED = 3;
 const READ_AHEAD = "600px 0px";
 
 export function MatchDayPage() {
-  useTitle(strings.nav.matches);
+  useTitle(listTitle());
   return (
     <div class="page" data-testid="games">
       <h1 class="visually-hidden">{strings.nav.matches}</h1>
+      {router.path.value.startsWith("/slip") && <OpenSharedSlip />}
       <BreakBanner />
       <LagNotice isInPlay={hasLiveMatches.value} />
       {isListReady.value ? (
@@ -76,10 +83,12 @@ function Matches() {
     wanted.when === "over" || search.value !== "",
   );
   const isWhole = search.value === "" && Object.values(wanted).every((choice) => choice === undefined);
-  const chosen = useMemo(
-    () => (isWhole && isWide.value ? featuredOf(groupsOf(lines)) : []),
-    [places, isWide.value],
-  );
+  const promoted = usePromoted();
+  const chosen = useMemo(() => {
+    const own = promoted.filter(({ stage }) => stage === "live" || stage === "later").map(({ path }) => path);
+    const live = isWide.value ? featuredOf(groupsOf(lines)) : [];
+    return isWhole ? [...new Set([...own, ...live])].slice(0, FEATURED) : [];
+  }, [places, isWide.value, promoted.map(({ path }) => path).join()]);
   const boards = useBoards(chosen);
   const first = firstOf(groupsOf(lines), linesDrawn.value);
   const inSight = first.flatMap((group) => group.lines);
@@ -102,7 +111,7 @@ function Matches() {
     );
   const isBelowRound = ({ fixture }: Line): boolean => !shownInRound.value.includes(fixture?.id ?? 0);
   const featured = boards.flatMap(
-    (path) => lines.find((line) => line.path === path && isBelowRound(line))?.fixture ?? [],
+    (path) => [...lines, ...promoted].find((line) => line.path === path && isBelowRound(line))?.fixture ?? [],
   );
   const groups = first
     .map((group) => ({
@@ -160,6 +169,15 @@ function useReturns(): number {
     return () => document.removeEventListener("visibilitychange", count);
   }, []);
   return returns;
+}
+
+/** The lines of the matches that the owner features, however far ahead they are. */
+function usePromoted(): Line[] {
+  const { featured } = site.value;
+  useReading(() => outline.readFixtures(featured), [featured.join()]);
+  return featured.flatMap(
+    (id) => allLines.value.find(({ fixture }) => fixture?.id === id && sidesOf(fixture)) ?? [],
+  );
 }
 
 /** A scoreboard whose match has its result goes to another live match. That one keeps its line, so nothing moves. */

@@ -1,4 +1,7 @@
+import "../styles/site.css";
 import type { Answer, Site } from "@quorumbook/client";
+import { LANGUAGE_NAMES } from "@quorumbook/server-kit/text";
+import { useEffect, useState } from "preact/hooks";
 import { reloadWhenUp } from "../api/reload.ts";
 import { commands } from "../client.ts";
 import { formText } from "../input/form-text.ts";
@@ -6,21 +9,63 @@ import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { Checkbox, Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useSubmit } from "../parts/controls/use-submit.ts";
-import { Screen } from "../parts/staff/panel.tsx";
+import { BrandFields } from "../parts/site/brand-fields.tsx";
+import { FeaturedFields } from "../parts/site/featured-fields.tsx";
+import { PageFields } from "../parts/site/page-fields.tsx";
+import { Panel, Screen } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
+import { type Draft, PREVIEW_ADDRESS, storedDraft } from "../site.ts";
+import { frame } from "../strings/frame.ts";
 import { owner } from "../strings/owner.ts";
 import { strings } from "../strings/staff.ts";
 
 const words = owner.site;
-const LOGO_BYTES_MAX = 100 * 1024;
 
-/** The owner's name, logo, colour, texts and links. */
+/** The owner's brand, defaults, featured matches, pages and texts. */
 export function SitePage() {
-  const { value: site, problem } = useAnswer(() => commands.doors.site(), []);
-  // Title, manifest and colours are set when the page loads.
-  const { isBusy, trouble, onSubmit } = useSubmit(save, () => void reloadWhenUp());
-  if (!site) return <Pending problem={problem} />;
-  const long = (name: "notice" | "verificationText" | "payText" | "termsUrl" | "helpUrl") => (
+  const { value, problem } = useAnswer(readWithPages, []);
+  return value ? <SiteForm site={value} /> : <Pending problem={problem} />;
+}
+
+async function readWithPages(): Promise<Answer<Omit<Site, "pages"> & Draft>> {
+  const site = await commands.doors.site();
+  if (!site.ok) return site;
+  const pages = [];
+  for (const { slug } of site.value.pages) {
+    const page = await commands.call("GET /api/auth/site/pages/:slug", { params: { slug } });
+    if (!page.ok) return page;
+    pages.push(page.value);
+  }
+  return { ...site, value: { ...site.value, pages } };
+}
+
+function SiteForm({ site }: { site: Omit<Site, "pages"> & Draft }) {
+  // Only what was changed is sent, so that a new colour does not undo another admin's pages.
+  const [changes, setChanges] = useState<Partial<Draft>>({});
+  const draft = { ...site, ...changes };
+  const change = (fields: Partial<Draft>): void => setChanges((before) => ({ ...before, ...fields }));
+  usePreview(draft);
+  // Title, manifest and language are set when the page loads.
+  const { isBusy, trouble, onSubmit } = useSubmit(
+    (form) => save(form, changes),
+    () => void reloadWhenUp(),
+  );
+  const choice = (name: "language" | "oddsFormat", names: Record<string, string>, unset: string) => (
+    <label>
+      <span>{words[name]}</span>
+      <select
+        value={draft[name] ?? unset}
+        onChange={(event) => change({ [name]: event.currentTarget.value || null })}
+      >
+        {Object.entries(names).map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+  const long = (name: "verificationText" | "payText" | "termsUrl" | "helpUrl") => (
     <label>
       <span>{words[name]}</span>
       {name.endsWith("Url") ? (
@@ -31,47 +76,84 @@ export function SitePage() {
     </label>
   );
   return (
-    <Screen title={words.title}>
-      <form class="panel form" onSubmit={onSubmit}>
-        <Field name="name" label={words.name} initial={site.name} required />
-        <label>
-          <span>{words.logo}</span>
-          <input name="logo" type="file" accept="image/png,image/webp" />
-        </label>
-        {site.logo !== null && <Checkbox name="noLogo" label={words.removeLogo} initial={false} />}
-        <Field name="colour" label={words.colour} initial={site.colour ?? ""} hint={words.colourHint} />
-        {long("notice")}
-        {long("verificationText")}
-        {long("payText")}
-        {long("helpUrl")}
-        {long("termsUrl")}
-        <Field
-          name="ageMin"
-          label={words.ageMin}
-          initial={String(site.ageMin ?? "")}
-          hint={words.acceptHint}
-          inputMode="numeric"
-        />
-        <Checkbox name="showNames" label={words.showNames} initial={site.showNames} />
+    <Screen
+      title={words.title}
+      tools={
+        <a class="button" href={PREVIEW_ADDRESS} target="preview">
+          {words.preview}
+        </a>
+      }
+    >
+      <form class="form site-form" onSubmit={onSubmit}>
+        <div class="site-columns">
+          <div class="stack">
+            <BrandFields draft={draft} change={change} />
+            <Panel title={words.defaults}>
+              <div class="form-pair">
+                {choice("language", { "": words.browsersLanguage, ...LANGUAGE_NAMES }, "")}
+                {choice("oddsFormat", frame.settings.oddsFormats, "decimal")}
+              </div>
+            </Panel>
+            <FeaturedFields draft={draft} change={change} />
+          </div>
+          <Panel title={words.texts}>
+            <label>
+              <span>{words.notice}</span>
+              <textarea
+                rows={2}
+                maxLength={1000}
+                value={draft.notice ?? ""}
+                onInput={(event) => change({ notice: event.currentTarget.value })}
+              />
+            </label>
+            {long("verificationText")}
+            {long("payText")}
+            {long("helpUrl")}
+            {long("termsUrl")}
+            <Field
+              name="ageMin"
+              label={words.ageMin}
+              initial={String(site.ageMin ?? "")}
+              hint={words.acceptHint}
+              inputMode="numeric"
+            />
+            <Checkbox name="showNames" label={words.showNames} initial={site.showNames} />
+          </Panel>
+        </div>
+        <PageFields draft={draft} change={change} />
         <Trouble of={trouble} />
-        <BusyButton type="submit" class="button primary" isBusy={isBusy}>
-          {strings.save}
-        </BusyButton>
+        <div class="site-actions">
+          <BusyButton type="submit" class="button primary" isBusy={isBusy}>
+            {strings.save}
+          </BusyButton>
+
+          <p class="quiet" role="status">
+            {Object.keys(changes).length > 0 && words.unsaved}
+          </p>
+        </div>
       </form>
     </Screen>
   );
 }
 
-async function save(form: FormData): Promise<Answer<Site> | string> {
+/** Hands the draft to the preview's tab, for as long as the form is open. */
+function usePreview(draft: Draft): void {
+  useEffect(() => storedDraft.save([draft]), [draft]);
+  useEffect(() => {
+    const end = (): void => storedDraft.save([]);
+    addEventListener("pagehide", end);
+    return () => {
+      removeEventListener("pagehide", end);
+      end();
+    };
+  }, []);
+}
+
+async function save(form: FormData, changes: Partial<Draft>): Promise<Answer<Site>> {
   const text = (name: string) => formText(form, name).trim() || null;
-  const file = form.get("logo");
-  const bytes = file instanceof File ? new Uint8Array(await file.arrayBuffer()) : [];
-  if (bytes.length > LOGO_BYTES_MAX) return words.logoTooLarge;
   const age = text("ageMin");
   return await commands.doors.changeSite({
-    name: formText(form, "name"),
-    colour: text("colour")?.replace(/^#?/, "#") ?? null,
-    notice: text("notice"),
+    ...changes,
     verificationText: text("verificationText"),
     payText: text("payText"),
     termsUrl: text("termsUrl"),
@@ -79,7 +161,5 @@ async function save(form: FormData): Promise<Answer<Site> | string> {
     // JSON would send NaN as null, which removes the age. The server refuses 0.
     ageMin: age === null ? null : Number(age) || 0,
     showNames: form.has("showNames"),
-    ...(form.has("noLogo") && { logo: null }),
-    ...(bytes.length > 0 && { logo: btoa(Array.from(bytes, (byte) => String.fromCodePoint(byte)).join("")) }),
   });
 }

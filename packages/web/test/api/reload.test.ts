@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { reloadWhenUp } from "../../src/api/reload.ts";
+import { recover, reloadWhenUp } from "../../src/api/reload.ts";
 
 test("the page reloads only once both the page and the accounts answer", async () => {
   const statuses: Record<string, number | undefined> = {};
@@ -23,3 +23,22 @@ test("the page reloads only once both the page and the accounts answer", async (
     expect(reload).toHaveBeenCalledTimes(reloads ?? 0);
   }
 });
+
+test.each([
+  { load: "navigate", hasLeft: false, reloads: 1 },
+  { load: "navigate", hasLeft: true, reloads: 0 },
+  { load: "reload", hasLeft: false, reloads: 0 },
+])(
+  "a failed part reloads the page, but not in a loop or after the reader has left: %o",
+  async ({ load, hasLeft, reloads }) => {
+    const reload = vi.fn();
+    vi.stubGlobal("location", { reload });
+    vi.stubGlobal("fetch", async () => ({ status: 200, text: async () => "" }));
+    vi.stubGlobal("performance", { now: () => 500, getEntriesByType: () => [{ type: load }] });
+    const leaving = new AbortController();
+    const recovery = recover(leaving.signal);
+    if (hasLeft) leaving.abort();
+    await recovery.finally(() => vi.unstubAllGlobals());
+    expect(reload).toHaveBeenCalledTimes(reloads);
+  },
+);

@@ -8,18 +8,27 @@ const COLOURS = STEPS.flatMap((red) =>
   STEPS.flatMap((green) => STEPS.map((blue) => `#${red}${green}${blue}`)),
 );
 
-test("prices and the header can be read in any colour of an owner", () => {
-  const weak = COLOURS.filter((colour) => {
-    const token = (name: string) => ownerColours(colour)[`--owner${name}`] ?? [];
-    const pairs = [
-      [token(""), token("-soft")],
-      [token(""), WHITE],
-      [token("-dark"), token("-dark-soft")],
-      [token("-band"), WHITE],
-    ] as const;
-    return pairs.some(([text, ground]) => contrast(text, ground) < 4.5);
+test("any colour of an owner stays itself, and all text on it or in it can be read", () => {
+  const weak = [...COLOURS, "#767676", "#777777"].filter((colour) => {
+    const tokens: Record<string, readonly number[]> = ownerColours(colour);
+    const token = (name: string) => tokens[`--owner${name}`] ?? [];
+    expect(token("-fill")).toEqual(channels(colour));
+    const grounds = {
+      "": ["-soft", "-bg", "-raised"],
+      "-dark": ["-dark-soft"],
+      "-ink": ["-fill", "-tint"],
+      "-muted": ["-fill", "-tint"],
+    };
+    return !Object.entries(grounds).every(([text, all]) =>
+      all.every((ground) => contrast(token(text), token(ground)) >= 4.5),
+    );
   });
   expect(weak).toEqual([]);
+});
+
+test("yellow gives neutral text, and not brown", () => {
+  const text = ownerColours("#ffcc00")["--owner"];
+  expect(Math.max(...text) - Math.min(...text)).toBeLessThan(10);
 });
 
 test("a crest and a scoreboard can be read in any colours of a club", () => {

@@ -99,7 +99,9 @@ async function tourDoors(http: Http, admin: { token: string }, id: string, passw
   const { token } = (await http.post<{ token: string }>(`/api/auth/users/${id}/reset-link`, {}, admin)).body;
   expectStatus(await http.post("/api/auth/reset", { token, password }), 204);
   expectRefusal(await http.post("/api/auth/reset", { token, password }), 400, "link_invalid");
-  expectStatus(await http.put("/api/auth/site", { showNames: true }, admin), 200);
+  const pages = [{ slug: "about", title: "About us", text: "We have taken bets since 1974." }];
+  expectStatus(await http.put("/api/auth/site", { showNames: true, pages }, admin), 200);
+  expectStatus(await http.get("/api/auth/site/pages/about"), 200);
   expectStatus(await http.get("/api/auth/site"), 200);
   expectStatus(await http.put("/api/auth/me/name", { shownName: `Jürgen ${id}` }, admin), 200);
   expectStatus(await http.get("/api/auth/me/name", admin), 200);

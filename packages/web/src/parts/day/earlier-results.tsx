@@ -9,7 +9,8 @@ import { club } from "../../strings/club.ts";
 import { Unread } from "../club/club-parts.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Icon } from "../look/icon.tsx";
-import { choose, type Filter, today } from "./listing.ts";
+import type { Filter } from "../../matches/list-address.ts";
+import { choose, today } from "./listing.ts";
 import { MatchLine } from "./match-line.tsx";
 
 const MATCHES_AT_ONCE = 30;

@@ -2,20 +2,11 @@
 import { SPORT } from "@quorumbook/betting-core/internal";
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import type { Filter } from "../../matches/list-address.ts";
 import { ANY_TIME, groupBy, type Line } from "../../matches/match-day.ts";
 import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../look/icon.tsx";
-import {
-  choose,
-  dayName,
-  type Filter,
-  filter,
-  firstUnknownDay,
-  fits,
-  foundLines,
-  reach,
-  search,
-} from "./listing.ts";
+import { choose, dayName, filter, firstUnknownDay, fits, foundLines, reach, search } from "./listing.ts";
 
 /** A whole season would push the sports out of sight. */
 const DAYS_SHOWN = 4;
@@ -69,7 +60,7 @@ export function FilterRow({ isReady }: { isReady: boolean }) {
       <select
         aria-label={words.when}
         value={typeof when === "number" ? when : ""}
-        onChange={({ currentTarget }) => show({ when: Number(currentTarget.value) || undefined })}
+        onChange={({ currentTarget }) => choose({ when: Number(currentTarget.value) || undefined })}
       >
         <option value="">{words.all}</option>
         {daysOf().map((day) => (
@@ -95,7 +86,7 @@ export function FilterRow({ isReady }: { isReady: boolean }) {
       <select
         aria-label={words.competition}
         value={competition}
-        onChange={({ currentTarget }) => show({ when, competition: currentTarget.value || undefined })}
+        onChange={({ currentTarget }) => choose({ when, competition: currentTarget.value || undefined })}
       >
         <option value="">{competition === "" ? words.competition : words.all}</option>
         {competitions.map(([name]) => (
@@ -121,7 +112,7 @@ function FilterButton(props: { wanted: Filter; kind?: string | undefined; childr
       type="button"
       class={props.kind}
       aria-pressed={isChosen}
-      onClick={() => show(isChosen ? others : { ...others, ...wanted })}
+      onClick={() => choose(isChosen ? others : { ...others, ...wanted })}
     >
       {props.children}
     </button>
@@ -145,9 +136,4 @@ function daysOf(): number[] {
 
 function bySize<Key>(lines: readonly Counted[], keyOf: (line: Counted) => Key): [Key, Counted[]][] {
   return groupBy(lines, keyOf).sort(([, a], [, b]) => sizeOf(b) - sizeOf(a));
-}
-
-function show(wanted: Filter): void {
-  choose(wanted);
-  scrollTo(0, 0);
 }

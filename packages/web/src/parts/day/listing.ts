@@ -1,22 +1,22 @@
-// What the match day lists. The filters outlive the page: coming back from a match shows the same list.
+// What the match day lists. The filters and the search are read from the address.
 import { computed, signal } from "@preact/signals";
-import type { Sport } from "@quorumbook/client";
 import { fixtures, games, offer, outline, serverClock } from "../../client.ts";
 import { ANY_TIME, dayOf, type Line, linesOf } from "../../matches/match-day.ts";
 import { matchesWords } from "../../input/search.ts";
 import { formatDay, startOfDay } from "../../text/time.ts";
 import { strings } from "../../strings/first-load.ts";
+import { type Filter, listAddress, readListAddress } from "../../matches/list-address.ts";
+import { router } from "../../routing.ts";
+import { listPath } from "../club/has-rounds.ts";
 import { marketsAtStake } from "./own-stakes.ts";
 
-export interface Filter {
-  /** A day, or a stage. */
-  readonly when?: number | "live" | "over" | undefined;
-  readonly sport?: Sport | undefined;
-  readonly competition?: string | undefined;
-}
-
-export const search = signal("");
-export const filter = signal<Filter>({});
+const asked = computed(() =>
+  router.route.value.page === "games"
+    ? readListAddress(router.path.value, router.query.value)
+    : { filter: {}, search: "" },
+);
+export const search = computed(() => asked.value.search);
+export const filter = computed((): Filter => asked.value.filter);
 
 /** The list has this many lines, and gets as many more whenever its end comes near. */
 export const LINES_STEP = 40;
@@ -72,15 +72,28 @@ export function fits(
   return isThen && sport === line.sport && competition === line.competition;
 }
 
-/** A search looks at all days and competitions. */
+/** A search looks at all days and competitions. It is one step of the history, however many letters it has. */
 export function searchFor(words: string): void {
-  search.value = words;
-  choose({});
+  showList({}, words, search.peek() !== "");
 }
 
 export function choose(wanted: Filter): void {
-  filter.value = wanted;
+  showList(wanted, search.peek(), false);
+}
+
+function showList(wanted: Filter, words: string, replace: boolean): void {
+  const address = listAddress(wanted, words);
   linesDrawn.value = LINES_STEP;
+  router.go(address === "/matches" ? listPath() : address, { replace });
+}
+
+/** Names the list in the browser's tab and history. */
+export function listTitle(): string {
+  const { when, sport, competition } = filter.value;
+  const words = strings.day;
+  const time = typeof when === "number" ? dayName(when) : when && words[when === "live" ? "live" : "results"];
+  const parts = [search.value, competition ?? (sport && words.sports[sport]), time];
+  return parts.filter(Boolean).join(" · ") || strings.nav.matches;
 }
 
 export function dayName(day: number): string {

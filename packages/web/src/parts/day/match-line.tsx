@@ -72,7 +72,7 @@ export function GameLine({ gameId }: { gameId: number }) {
   );
 }
 
-/** A live match as a scoreboard, above the list. */
+/** A live or featured match as a scoreboard, above the list. */
 export function FeaturedMatch({ fixture }: { fixture: Fixture }) {
   const goal = useGoal(fixture.id);
   return (

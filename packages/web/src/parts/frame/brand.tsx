@@ -1,17 +1,31 @@
+import { useState } from "preact/hooks";
 import { isSimulated } from "../../demonstration.ts";
 import { isPlayMoney, site } from "../../site.ts";
 import { strings } from "../../strings/first-load.ts";
+
+/** A logo that is this many times as wide as high spells the name itself. */
+const WORDMARK_RATIO = 2;
 
 /** The logo and the name of the house. */
 export function Brand() {
   const { name, logo } = site.value;
   const words = strings.nav;
   const marks = [isPlayMoney.value && words.playMoney, isSimulated.value && words.simulated].filter(Boolean);
+  const [ratio, setRatio] = useState(1);
+  const isWordmark = logo !== null && ratio >= WORDMARK_RATIO;
   return (
-    <a class="brand" href="/">
-      {logo === null ? <Mark /> : <img src={logo} alt="" width="30" height="30" />}
+    <a class={isWordmark ? "brand wordmark" : "brand"} href="/">
+      {logo === null ? (
+        <Mark />
+      ) : (
+        <img
+          src={logo}
+          alt=""
+          onLoad={({ currentTarget: image }) => setRatio(image.naturalWidth / image.naturalHeight)}
+        />
+      )}
       <span>
-        <span class="cut" translate={false}>
+        <span class={isWordmark ? "visually-hidden" : "cut"} translate={false}>
           {name}
         </span>{" "}
         {marks.length > 0 && <span class="play-money">{marks.join(" · ")}</span>}
@@ -25,11 +39,11 @@ function Mark() {
   const { name } = site.value;
   return (
     <svg viewBox="0 0 32 32" aria-hidden="true">
-      <rect width="32" height="32" rx="8" fill="#fff" />
+      <rect width="32" height="32" rx="8" fill="var(--band-ink)" />
       {name === "Quorumbook" ? (
         <path
           d="M9.25 18v5M16 13v10M22.75 8.5V23"
-          stroke="#0b6b50"
+          stroke="var(--owner-fill, #0b6b50)"
           stroke-width="4.5"
           stroke-linecap="round"
         />

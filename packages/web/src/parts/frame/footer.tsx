@@ -9,7 +9,7 @@ export const helpUrl = computed(() => site.value.helpUrl ?? "https://www.gamblin
 
 export function Footer() {
   const words = strings.foot;
-  const { name, ageMin, notice, termsUrl } = site.value;
+  const { name, ageMin, notice, termsUrl, pages } = site.value;
   return (
     <footer class="foot">
       <div>
@@ -30,6 +30,11 @@ export function Footer() {
               {words.terms}
             </a>
           )}
+          {pages.map(({ slug, title }) => (
+            <a key={slug} href={`/pages/${slug}`}>
+              {title}
+            </a>
+          ))}
           <a href="/settings">{strings.settings.title}</a>
           <a href="/licenses.txt" target="_blank">
             {words.licenses}

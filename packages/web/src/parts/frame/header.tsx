@@ -2,17 +2,20 @@ import { account, isStranger, session } from "../../client.ts";
 import { isListReady } from "../../demonstration.ts";
 import { formatMoney } from "../../text/money.ts";
 import { router } from "../../routing.ts";
+import { draft } from "../../site.ts";
 import { strings } from "../../strings/first-load.ts";
-import { listPath } from "../club/has-rounds.ts";
 import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
 import { FilterRow } from "../day/filters.tsx";
 import { search, searchFor } from "../day/listing.ts";
 import { Icon } from "../look/icon.tsx";
 import { Brand } from "./brand.tsx";
 import { ConnectionNotice } from "./connection-notice.tsx";
+import { lazyPage } from "./lazy-page.tsx";
 import { Navigation } from "./navigation.tsx";
 import { isWide } from "./screen-width.ts";
 import { JoinButton } from "./welcome.tsx";
+
+const PreviewBar = lazyPage(async () => (await import("../site/preview-bar.tsx")).PreviewBar, true);
 
 export function Header() {
   const who = session.state.value.type;
@@ -27,6 +30,7 @@ export function Header() {
     );
   return (
     <header class="top">
+      {draft.value && <PreviewBar />}
       <div class="top-row">
         <Brand />
         <Navigation />
@@ -68,8 +72,6 @@ function SearchField() {
       aria-keyshortcuts="/"
       onInput={({ currentTarget: field }) => {
         searchFor(field.value);
-        if (router.route.peek().page === "games") scrollTo(0, 0);
-        else router.go(listPath());
         field.focus();
       }}
       onKeyDown={(event) => {

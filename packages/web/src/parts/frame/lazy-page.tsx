@@ -1,6 +1,6 @@
 import type { ComponentType, FunctionComponent } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { currentPage, reloadWhenUp } from "../../api/reload.ts";
+import { currentPage, recover, reloadWhenUp } from "../../api/reload.ts";
 import { strings } from "../../strings/first-load.ts";
 
 /**
@@ -39,9 +39,9 @@ export function lazyPage<Props extends object>(
     }, []);
     useEffect(() => {
       if (state !== "failed" || isQuiet) return undefined;
-      const retry = (): void => void reloadIf(() => true);
-      addEventListener("online", retry);
-      return () => removeEventListener("online", retry);
+      const leaving = new AbortController();
+      void recover(leaving.signal);
+      return () => leaving.abort();
     }, [state]);
     if (Loaded) return <Loaded {...props} />;
     if (state !== "failed") return isQuiet ? null : <p class="empty">{strings.loading}</p>;

@@ -57,7 +57,7 @@ export function TitleBoard(props: {
 function BoardTop({ back, state }: { back: string; state: ComponentChildren }) {
   return (
     <p class="board-top">
-      <a href={router.previousPath === "/matches" ? "/matches" : "/"}>
+      <a href={router.lastList}>
         <Icon name="left" />
         <span class="cut">{back}</span>
       </a>

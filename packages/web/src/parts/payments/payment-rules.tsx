@@ -2,7 +2,7 @@ import type { Rules } from "@quorumbook/client";
 import { commands, rules as knownRules } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
-import { site } from "../../site.ts";
+import { takeSite } from "../../site.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
@@ -125,6 +125,6 @@ async function switchTable(table: boolean, reason: string, key: string) {
   const shown = await commands.doors.changeSite({ showNames: table });
   if (!shown.ok) return shown;
   knownRules.value = changed.value;
-  site.value = shown.value;
+  takeSite(shown.value);
   return undefined;
 }

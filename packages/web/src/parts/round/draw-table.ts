@@ -53,7 +53,7 @@ export function drawTable({ club, title, state, rows }: Table): HTMLCanvasElemen
     const top = HEAD + place * ROW;
     const middle = top + 21;
     const { field, letters, initial } = crestOf({ name });
-    box(rank === 1 ? colour("goal") : "rgb(255 255 255 / 10%)", EDGE, top, WIDTH - 2 * EDGE, 40, 9);
+    box(rank === 1 ? colour("goal") : colour("band-tint"), EDGE, top, WIDTH - 2 * EDGE, 40, 9);
     box(field, EDGE + 38, top + 7, 26, 26, 13);
     pen.fillStyle = letters;
     write(initial, "700 12px", "center", EDGE + 51, middle, 20);

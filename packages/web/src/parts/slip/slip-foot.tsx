@@ -12,6 +12,7 @@ import { useSteady } from "../controls/use-steady.ts";
 import { isUnverified } from "../journeys/newcomer.ts";
 import { Icon } from "../look/icon.tsx";
 import type { Plan, PriceMove } from "./plan.ts";
+import { ShareSlip } from "./shared-slip.tsx";
 
 /** Stakes at one press, in hundredths of a unit. A currency without decimals has small units: there they are units. */
 const AMOUNTS = { few: [500, 1_000, 2_500, 5_000], many: [50, 100, 200, 500] };
@@ -77,20 +78,23 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
           {hint}
         </p>
       ))}
-      <div data-testid="place">
-        {session.state.value.type === "guest" && !isOpenDemo.value ? (
-          <a class="button primary wide" href="/login">
-            {words.signIn}
-          </a>
-        ) : detour !== undefined ? (
-          <a class="button primary wide" href="/account">
-            {detour}
-          </a>
-        ) : (
-          <button type="submit" class="button primary wide" aria-disabled={!isReady}>
-            {text}
-          </button>
-        )}
+      <div class="slip-send">
+        <div data-testid="place">
+          {session.state.value.type === "guest" && !isOpenDemo.value ? (
+            <a class="button primary wide" href="/login">
+              {words.signIn}
+            </a>
+          ) : detour !== undefined ? (
+            <a class="button primary wide" href="/account">
+              {detour}
+            </a>
+          ) : (
+            <button type="submit" class="button primary wide" aria-disabled={!isReady}>
+              {text}
+            </button>
+          )}
+        </div>
+        <ShareSlip />
       </div>
     </div>
   );

@@ -28,7 +28,8 @@ export function SlipPanel() {
     `${entries.map(({ state }) => state.type).join()} ${checkedPicks.value.some(({ movedTo }) => movedTo)}`,
   );
   useEffect(() => {
-    if (entries.length === 0) router.closeSheet();
+    // A shared link may have added its picks since this was drawn.
+    if (slip.entries.peek().length === 0) router.closeSheet();
   }, [entries.length]);
   usePreloadedForm();
   return (

@@ -11,13 +11,13 @@ const RULES: RunOptions = {
   resultTypes: ["violations"],
 };
 
-/** What axe finds on the page as it is, in a form that a failure shows well. */
-export async function violations(page: Page): Promise<string[]> {
+/** What axe finds on the page as it is, in a form that a failure shows well. @param only the one rule to check */
+export async function violations(page: Page, only?: string): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(AXE);
   const results = await page.evaluate(
     (rules) =>
       (globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } }).axe.run(rules),
-    RULES as object,
+    { ...RULES, ...(only && { runOnly: [only] }) } as object,
   );
   return results.violations.flatMap(({ id, nodes }) =>
     nodes.map(({ html, failureSummary }) => `${page.url()} ${id}: ${html}\n${failureSummary ?? ""}`),

@@ -23,7 +23,8 @@ export function parseListQuery(search: string) {
     sort: oneOf("sort", people.sorts) ?? "opened",
     order: given.get("order") === "asc" ? ("asc" as const) : ("desc" as const),
     ...(state && { state }),
-    ...(betWithinDays ? { betWithinDays } : noBetForDays ? { noBetForDays } : {}),
+    ...(betWithinDays && { betWithinDays }),
+    ...(!betWithinDays && noBetForDays && { noBetForDays }),
   };
 }
 

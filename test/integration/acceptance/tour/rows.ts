@@ -237,7 +237,7 @@ export const AUTH_ROUTES = [
   "GET /api/auth/site",
   "PUT /api/auth/site",
   "GET /api/auth/site/logo",
-  "GET /api/auth/site/pages/:slug",
+  "GET /api/auth/site/pages/{slug}",
   "GET /api/auth/names",
   "GET /api/auth/me/name",
   "PUT /api/auth/me/name",

@@ -13,7 +13,7 @@ import { nextUserId } from "./next-user-id.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { revokeFamilies } from "./sql-refresh-token-repository.ts";
 import type { Schema, SqlDatabase, UsersTable } from "./schema.ts";
-import { checkedId, roleColumns, toUser, staffIn } from "./user-row.ts";
+import { checkedId, roleColumns, staffIn, toUser } from "./user-row.ts";
 
 /** In each round one of the racing registrations wins, and MySQL's pool lets ten race on each server. */
 const ID_RETRIES = 30;

@@ -20,11 +20,9 @@ const LIABILITIES_ID = "liabilities";
 
 /** How the business is doing, on one screen. */
 export function TodayPage() {
-  const { value, problem } = useCounted(
-    "",
-    () => commands.call("GET /api/admin/today", { query: {} }),
-    READ_EVERY_MS,
-  );
+  const { value, problem } = useCounted("", () => commands.call("GET /api/admin/today", { query: {} }), {
+    everyMs: READ_EVERY_MS,
+  });
   const today = value?.days.at(-1);
   return (
     <Screen

@@ -1,11 +1,58 @@
-// A trader finds two customers who beat the closing price together, and limits one of them.
+// A trader finds two customers who beat the closing price together, and limits one of them. An admin reads the figures.
+import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import { inAllLooks } from "./support/axe.ts";
 import { BLANK, DESKTOP, PASSWORD, signIn } from "./support/browser.ts";
-import { importMatches, matchOf } from "./support/matches.ts";
+import { importMatches, matchOf, noonZone } from "./support/matches.ts";
 import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
+
+test("Today follows a bet to its result, and leads to a report that sorts and becomes a file", async () => {
+  const page = suite.admin;
+  await call("PUT", "/api/admin/rules", { timeZone: noonZone(), reason: "A test" });
+  await call("POST", "/api/auth/register", { username: "carla", password: PASSWORD });
+  const matches = await importMatches(call, [matchOf("Wick", "Oban"), matchOf("Rhyl", "Cork")]);
+  const tile = (name: string) => page.getByTestId("today").getByRole("link", { name });
+  await page.goto("/admin/today");
+  await tile("Turnover 0.00").waitFor();
+  for (const [place, { gameIds }] of matches.entries())
+    await suite.callAs("carla")("POST", "/api/bets", {
+      gameId: gameIds[0],
+      outcome: "opt2",
+      stake: 1_000 * (place + 1),
+      odds: 3.6,
+    });
+  await call("POST", `/api/games/${matches[0].gameIds[0]}/close`, {});
+  await call("POST", `/api/games/${matches[0].gameIds[0]}/settle`, { winner: "opt1" });
+  for (const name of ["Turnover 30.00", "Result +10.00", "Open liability 52.00", "Active customers 1"])
+    await tile(name).waitFor();
+  expect(await inAllLooks(page)).toEqual([]);
+
+  // This book is counted at once, so the test plays a node that is not done yet.
+  let isCounting = true;
+  await page.route("**/api/admin/reports/betting?*", (route) =>
+    isCounting ? route.fulfill({ json: { progress: 0.4, sum: null, items: [] } }) : route.continue(),
+  );
+  await tile("Turnover").click();
+  await page.getByText("Adding up the ledger: 40 %").waitFor();
+  isCounting = false;
+  const rows = page.getByTestId("report-rows");
+  const names = () => rows.getByRole("rowheader").allTextContents();
+  await expect.poll(names).toEqual(["Rhyl – Cork", "Wick – Oban"]);
+  await rows.getByRole("button", { name: "Result" }).click();
+  await expect.poll(names).toEqual(["Wick – Oban", "Rhyl – Cork"]);
+
+  await page.getByRole("group", { name: "Group by" }).getByRole("button", { name: "Day" }).click();
+  await rows.getByText("Active customers").waitFor();
+  const saving = page.waitForEvent("download");
+  await page.getByTestId("betting-report").getByRole("button", { name: "Export as CSV" }).click();
+  expect((await readFile(await (await saving).path(), "utf8")).trim().split("\r\n")).toEqual([
+    "day,customers,bets,turnover,settled,result,deposits,withdrawals",
+    `${await page.getByLabel("First day").inputValue()},1,2,30.00,10.00,10.00,0.00,0.00`,
+  ]);
+});
 
 test("a trader sees who wins without their names, and can tighten terms but not loosen them", async () => {
   await suite.system.createAdmin("tina", "trader");

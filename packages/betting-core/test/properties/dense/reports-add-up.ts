@@ -1,7 +1,7 @@
 // The daybook reads open stakes back from old rows. This law watches them as they change, and compares.
 
 import { deepEqual } from "node:assert/strict";
-import type { Book } from "../../../src/index.ts";
+import { ArchiveError, type Book } from "../../../src/index.ts";
 import { Daybook } from "../../../src/queries/daybook/daybook.ts";
 import { CUSTOMERS, MINUTE, type Stage, type Watcher } from "./stage.ts";
 
@@ -36,10 +36,23 @@ export function reportsAddUp(stage: Stage): Watcher {
         }
       const fresh = new Daybook(book, dayOf);
       const followed = following.get(book) ?? fresh;
-      for (const daybook of [fresh, followed]) Array.from(daybook.cover(0));
+      coverDespiteOutages(stage, fresh);
+      Array.from(followed.cover(0));
       deepEqual(followed.days, fresh.days, "the days that were counted as they came");
       for (const [day, result] of results)
         deepEqual([day, fresh.days.get(day)?.total.result ?? 0], [day, result]);
     },
   };
+}
+
+/** Files are missing when they are first asked for, as on a new member, and each read is dropped after one step. */
+function coverDespiteOutages({ files }: Stage, daybook: Daybook): void {
+  daybook.state.files.clear();
+  for (let isDone = false; !isDone; files.isReadable = isDone || !files.isReadable) {
+    try {
+      isDone = daybook.cover(0).take(2).toArray().length === 0;
+    } catch (error) {
+      if (files.isReadable || !(error instanceof ArchiveError)) throw error;
+    }
+  }
 }

@@ -11,7 +11,7 @@ import { Figures, Panel } from "../staff/panel.tsx";
 import { Pending, Trouble } from "../staff/trouble.tsx";
 import { Progress, useCounted, whenCounted } from "./counted.tsx";
 import { dayIn, dayName, daysOf, lengthOf, usualPeriods } from "./periods.ts";
-import { choiceIn, type ReportChoice, reportPath } from "./report-choice.ts";
+import { choiceIn, type ReportChoice } from "./report-choice.ts";
 import { holdOf, nameOf, type Report, savedColumns, shownColumns } from "./report-columns.tsx";
 import { ReportFilters } from "./report-filters.tsx";
 import { ResultChart } from "./result-chart.tsx";
@@ -32,7 +32,9 @@ export function BettingReport() {
   const today = dayIn(timeZone, serverClock.now.peek());
   const choice = choiceIn(router.query.value, usualPeriods(today).recent);
   const { by, from, to } = choice;
-  const { value: report, problem } = useCounted(reportPath(choice), () => read(choice));
+  const { value: report, problem } = useCounted(`${by} ${from} ${to}`, () => read(choice), {
+    inputs: [choice.sort, choice.order],
+  });
   return (
     <Panel
       title={words.report}
@@ -85,12 +87,14 @@ function Rows({ report, choice }: { report: Report; choice: ReportChoice }) {
         ]}
       />
       <ResultChart bars={bars} isTimeline={by === "day"} />
-      <Table
-        testId="report-rows"
-        columns={shownColumns(by)}
-        rows={items.slice(0, shown)}
-        keyOf={({ key }) => key}
-      />
+      <div class="people">
+        <Table
+          testId="report-rows"
+          columns={shownColumns(choice)}
+          rows={items.slice(0, shown)}
+          keyOf={({ key }) => key}
+        />
+      </div>
       {shown < total && <p class="quiet">{words.someRows(formatCount(shown), formatCount(total))}</p>}
       {shown < items.length && (
         <button type="button" class="button wide" onClick={() => setShown(Math.min(items.length, 2 * shown))}>

@@ -1,7 +1,7 @@
 // Figures that a node may have to add up first. Each request does a part of that work, and says how far it has come.
 import "../../styles/business.css";
 import type { Answer } from "@quorumbook/client";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { after } from "../../client.ts";
 import { business as words } from "../../strings/business.ts";
 import { type Reading, useAnswer } from "../controls/use-answer.ts";
@@ -10,15 +10,17 @@ interface Counted {
   readonly progress: number;
 }
 
-/**
- * Asks until the progress is 1. An answer for another `key` is never returned.
- *
- * @param everyMs then asks again so often
- */
+/** When to ask again. The last complete answer stays meanwhile, also if the next node has to count first. */
+interface Refresh {
+  readonly everyMs?: number;
+  readonly inputs?: readonly unknown[];
+}
+
+/** Asks until the progress is 1. An answer for another `key` is never returned. */
 export function useCounted<Value extends Counted>(
   key: string,
   read: () => Promise<Answer<Value>>,
-  everyMs?: number,
+  { everyMs, inputs = [] }: Refresh = {},
 ): Reading<Value> {
   const {
     value: last,
@@ -27,13 +29,15 @@ export function useCounted<Value extends Counted>(
   } = useAnswer(async () => {
     const answer = await read();
     return answer.ok ? { ...answer, value: { key, counted: answer.value } } : answer;
-  }, [key]);
+  }, [key, ...inputs]);
   const value = last?.key === key ? last.counted : undefined;
   useEffect(() => {
     const waitMs = value && (value.progress < 1 ? 0 : everyMs);
     return waitMs === undefined ? undefined : after(waitMs, reload);
   }, [value]);
-  return { value, problem };
+  const complete = useRef<typeof last>(undefined);
+  if (value?.progress === 1) complete.current = last;
+  return { value: complete.current?.key === key ? complete.current.counted : value, problem };
 }
 
 export async function whenCounted<Value extends Counted>(

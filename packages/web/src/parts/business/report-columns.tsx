@@ -2,6 +2,7 @@
 import type { RouteAnswer } from "@quorumbook/client";
 import type { Cell } from "../../audit/csv.ts";
 import { rules } from "../../client.ts";
+import { router } from "../../routing.ts";
 import { business as words } from "../../strings/business.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatCount, formatTenths } from "../../text/number.ts";
@@ -9,7 +10,7 @@ import type { Column } from "../controls/table.tsx";
 import { CustomerLink, userName } from "../staff/links.tsx";
 import { Signed } from "../staff/panel.tsx";
 import { dayName } from "./periods.ts";
-import { type Grouping, reportPath } from "./report-choice.ts";
+import { type Grouping, type ReportChoice, reportPath } from "./report-choice.ts";
 
 export type Report = RouteAnswer<"GET /api/admin/reports/betting">;
 type Row = Report["items"][number];
@@ -41,23 +42,48 @@ function Heading({ by, row }: { by: Grouping; row: Row }) {
   );
 }
 
-export function shownColumns(by: Grouping): Column<Row>[] {
-  const numbers: (Column<Row> | false)[] = [
-    by === "day" && { name: figures.customers, cell: ({ customers = 0 }) => formatCount(customers) },
-    { name: figures.bets, cell: ({ bets }) => formatCount(bets) },
-    { name: figures.turnover, cell: ({ turnover }) => formatMoney(turnover) },
-    { name: figures.settled, cell: ({ settled }) => formatMoney(settled) },
-    { name: figures.result, cell: ({ result }) => <Signed amount={result} /> },
-    { name: figures.hold, cell: holdOf },
-    hasPayments(by) && {
-      name: figures.netDeposits,
-      cell: (row) => formatMoney(row.deposits - row.withdrawals),
+export function shownColumns(choice: ReportChoice): Column<Row>[] {
+  const { by } = choice;
+  const sortable = (sort: Exclude<ReportChoice["sort"], "age">, cell: Column<Row>["cell"]): Column<Row> => ({
+    name: figures[sort],
+    kind: "number",
+    cell,
+    sorting: sortingBy(sort, choice),
+  });
+  const columns: (Column<Row> | false)[] = [
+    {
+      name: words.groupings[by],
+      kind: "title",
+      cell: (row) => <Heading by={by} row={row} />,
+      ...(by === "day" && { sorting: sortingBy("age", choice) }),
     },
+    by === "day" && {
+      name: figures.customers,
+      kind: "number",
+      cell: (row) => formatCount(row.customers ?? 0),
+    },
+    sortable("bets", ({ bets }) => formatCount(bets)),
+    sortable("turnover", ({ turnover }) => formatMoney(turnover)),
+    sortable("settled", ({ settled }) => formatMoney(settled)),
+    sortable("result", ({ result }) => <Signed amount={result} />),
+    { name: figures.hold, kind: "number", cell: holdOf },
+    hasPayments(by) && sortable("netDeposits", (row) => formatMoney(row.deposits - row.withdrawals)),
   ];
-  return [
-    { name: words.groupings[by], kind: "title", cell: (row) => <Heading by={by} row={row} /> },
-    ...numbers.flatMap((column) => (column ? [{ ...column, kind: "number" } as const] : [])),
-  ];
+  return columns.filter((column) => column !== false);
+}
+
+function sortingBy(sort: ReportChoice["sort"], choice: ReportChoice): NonNullable<Column<Row>["sorting"]> {
+  const order = choice.sort === sort ? (`${choice.order}ending` as const) : undefined;
+  return {
+    order,
+    onPress() {
+      const top = scrollY;
+      router.go(reportPath({ ...choice, sort, order: order === "descending" ? "asc" : "desc" }), {
+        replace: true,
+      });
+      scrollTo(0, top);
+    },
+  };
 }
 
 /** A customer stands in the file by their id, so that it has no personal data. */

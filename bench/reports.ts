@@ -12,12 +12,8 @@ import {
   minorUnits,
   unixMillis,
 } from "@quorumbook/betting-core";
-import { ArchiveFolder } from "../packages/node-server/src/archive/archive-folder.ts";
-import {
-  customersAnswer,
-  reportAnswer,
-  todayAnswer,
-} from "../packages/node-server/src/features/business/answers.ts";
+import { ArchiveFolder } from "@quorumbook/node-server/archive";
+import { customersAnswer, reportAnswer, todayAnswer } from "@quorumbook/node-server";
 import { threadUs } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 

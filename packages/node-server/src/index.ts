@@ -24,3 +24,4 @@ export { type Route, SCOPES } from "./contract/route.ts";
 export { ROUTE_LIST } from "./features/route-list.ts";
 export { isAllowed, ROLES } from "./security/roles.ts";
 export { isInScope } from "./security/scopes.ts";
+export { customersAnswer, reportAnswer, todayAnswer } from "./features/business/answers.ts";

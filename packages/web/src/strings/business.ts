@@ -37,7 +37,7 @@ export const business = {
     hold: (hold: string, settled: number) => `${hold} hold on ${formatMoney(settled)}`,
     noneSettled: "no stakes settled yet",
     liability: "every market at its worst",
-    payments: (paidIn: number, out: number) => `${formatMoney(paidIn)} in, ${formatMoney(out)} out`,
+    payments: (paidIn: number, out: number) => `${formatMoney(paidIn)} in, ${formatMoney(out)}\u00a0out`,
     yesterday: (count: number) => `${formatCount(count)} yesterday`,
   },
   needsYou: "Needs you",

@@ -11,7 +11,7 @@ import { strings } from "../strings/staff.ts";
 export function StaffPage() {
   return (
     <Screen title={strings.screens.staff}>
-      <div class="panel people">
+      <div class="panel data-list">
         <PagedTable<UserRow>
           testId="staff"
           read={(cursor) =>

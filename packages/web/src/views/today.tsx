@@ -39,7 +39,14 @@ export function TodayPage() {
         </div>
       )}
       {value && today && (
-        <Panel title={words.recent} tools={<a href={reportPath({ by: "day" })}>{words.allDays}</a>}>
+        <Panel
+          title={words.recent}
+          tools={
+            <a class="button small" href={reportPath({ by: "day" })}>
+              {words.allDays}
+            </a>
+          }
+        >
           <ResultChart
             isTimeline
             bars={value.days.map((day) => ({ ...day, name: dayName(day.day, "short") }))}

@@ -87,7 +87,7 @@ function Rows({ report, choice }: { report: Report; choice: ReportChoice }) {
         ]}
       />
       <ResultChart bars={bars} isTimeline={by === "day"} />
-      <div class="people">
+      <div class="data-list">
         <Table
           testId="report-rows"
           columns={shownColumns(choice)}

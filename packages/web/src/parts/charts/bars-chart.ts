@@ -99,6 +99,15 @@ export function drawBars(target: HTMLElement, options: BarsOptions): BarsChart {
   };
 }
 
+function labelOf(amount: number): string {
+  return formatMoney(Math.round(amount));
+}
+
+/** The room for the longest of these labels, with its tick. */
+function widthOf(labels: readonly string[]): number {
+  return NAME.character * (3 + Math.max(0, ...labels.map(({ length }) => length)));
+}
+
 function optionsOf(
   target: HTMLElement,
   shape: Shape,
@@ -165,9 +174,9 @@ function optionsOf(
         stroke: ink,
         grid,
         ticks: grid,
-        space: isHorizontal ? 64 : 40,
-        size: isHorizontal ? AXIS_HEIGHT : VALUE_LABEL_WIDTH,
-        values: (_chart, ticks) => ticks.map((amount) => formatMoney(Math.round(amount))),
+        space: isHorizontal ? (_chart, _axis, low, high) => widthOf([low, high].map(labelOf)) : 40,
+        size: isHorizontal ? AXIS_HEIGHT : (_chart, labels: string[] | null) => widthOf(labels ?? []),
+        values: (_chart, ticks) => ticks.map(labelOf),
       },
     ],
     legend: { show: false },

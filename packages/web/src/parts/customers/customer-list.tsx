@@ -51,7 +51,7 @@ export function CustomerList() {
     <>
       <ListFilters query={query} onChange={change} />
       <Progress of={page} />
-      <div class="panel people">
+      <div class="panel data-list">
         <Table
           testId="customers"
           rows={page?.items ?? []}

@@ -47,7 +47,8 @@ describe("a demonstration", () => {
     await operator.getByRole("button", { name: "Start the bettors" }).waitFor();
 
     // The next user of the page does not see the demonstration.
-    await operator.getByRole("link", { name: "Account" }).first().click();
+    await operator.getByRole("link", { name: suite.system.admin.username }).click();
+    await operator.getByTestId("balance").waitFor();
     await operator.getByRole("button", { name: "Sign out", exact: true }).click();
     await operator.getByRole("link", { name: "Sign in" }).first().waitFor();
     await operator.getByRole("link", { name: "Settings" }).click();

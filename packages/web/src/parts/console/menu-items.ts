@@ -1,7 +1,7 @@
 // Where each screen stands in the menu.
 import { rules } from "../../client.ts";
 import { isOrganiser } from "../../may.ts";
-import { consoleWords } from "../../strings/console.ts";
+import type { consoleWords } from "../../strings/console.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { strings } from "../../strings/staff.ts";
 import { ICONS } from "../look/icons.ts";

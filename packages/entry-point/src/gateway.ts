@@ -18,6 +18,8 @@ import { only, type Targets, Upstream } from "./upstream.ts";
 
 /** A load balancer asks here whether this machine should get traffic. */
 const PROBE = /^\/api\/ready(?:\?|$)/;
+/** A request that was already under way can bring too old an answer. The one after it cannot. */
+const WAITS_MAX = 2;
 
 /** The single entry point: `/api` and `/ws` to game nodes, everything else to auth-server. */
 export class Gateway {
@@ -95,7 +97,7 @@ export class Gateway {
     this.#demo?.agent.destroy();
   }
 
-  #handle(incoming: Incoming, body: Buffer | "too large", reply: Reply): void {
+  #handle(incoming: Incoming, body: Buffer | "too large", reply: Reply, waits = 0): void {
     const requestId = requestIdOf(incoming);
     const kept = body === "too large" ? undefined : this.#guests.answerTo(incoming, requestId);
     if (kept !== undefined) {
@@ -113,6 +115,7 @@ export class Gateway {
       reply.send(problemAnswer(route === "nowhere" ? "not_found" : "payload_too_large", requestId));
       return;
     }
+    if (!isBet && waits < WAITS_MAX && this.#waitsForCrowd(incoming, body, reply, waits)) return;
     const outgoing = { incoming, body, requestId, isBet, client: clientOf(incoming, this.#isBalancer) };
     if (route !== "node") {
       const isPage =
@@ -123,5 +126,14 @@ export class Gateway {
     const onEnded = kindOf(incoming) === "read" ? this.#guests.keeperOf(incoming) : this.#guests.onWrite;
     const isForLeader = isBet || asksForPayouts(incoming);
     new Forwarding(reply, outgoing, isForLeader ? this.#pool.leaderFirst : this.#pool, onEnded).start();
+  }
+
+  #waitsForCrowd(incoming: Incoming, body: Buffer, reply: Reply, waits: number): boolean {
+    let isGone = false;
+    const isWaiting = this.#guests.holdsBack(incoming, () => {
+      if (!isGone) this.#handle(incoming, body, reply, waits + 1);
+    });
+    if (isWaiting) reply.whenGone(() => (isGone = true));
+    return isWaiting;
   }
 }

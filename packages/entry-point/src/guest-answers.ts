@@ -1,6 +1,7 @@
 // Keeps what guests read for a moment, so that a crowd costs the nodes a few requests a second. A node marks an answer
 // that is the same for everybody with an ETag. A request with a token neither gets a kept answer nor leaves one.
 import type { IncomingMessage } from "node:http";
+import { Crowds } from "./crowds.ts";
 import type { Answer, Incoming } from "./exchange.ts";
 import { answerHeaders, linesOf } from "./headers.ts";
 
@@ -40,6 +41,7 @@ interface Kept {
 export class GuestAnswers {
   readonly #now: () => number;
   readonly #kept = new Map<string, Kept>();
+  readonly #crowds = new Crowds();
   #bytes = 0;
   #writes = 0;
   #sweptAt = 0;
@@ -73,6 +75,17 @@ export class GuestAnswers {
     return { status, lines: `${lines}x-request-id: ${requestId}\r\n`, body };
   }
 
+  /**
+   * Call it when `answerTo` has nothing.
+   *
+   * @returns whether the request waits for another guest's. Then `resume` is called when it is worth a second look.
+   */
+  holdsBack(incoming: Incoming, resume: () => void): boolean {
+    const key = keyOf(incoming);
+    const isPopular = key !== undefined && (this.#kept.get(key)?.readers ?? 0) >= CROWD;
+    return isPopular && this.#crowds.join(key, resume);
+  }
+
   /** Call it before a request goes to a node. @returns a function that keeps the node's answer, if guests may share it */
   keeperOf(incoming: Incoming): ((answer?: IncomingMessage) => void) | undefined {
     const key = keyOf(incoming);
@@ -83,7 +96,10 @@ export class GuestAnswers {
       const origin = { writes, answeredAt: this.#now() };
       const parts: Buffer[] = [];
       answer.on("data", (bytes: Buffer) => parts.push(bytes));
-      answer.once("end", () => this.#keep(key, origin, answer, Buffer.concat(parts).toString("latin1")));
+      answer.once("end", () => {
+        this.#keep(key, origin, answer, Buffer.concat(parts).toString("latin1"));
+        this.#crowds.release(key);
+      });
     };
   }
 

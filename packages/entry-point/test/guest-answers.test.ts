@@ -149,3 +149,37 @@ it("all answers together stay below 8 MiB, and old ones make room", () => {
   ask(pages[9])("x".repeat(1_000_000));
   expect(read(pages[9])).toHaveLength(1_000_000);
 });
+
+describe("guests who need a newer answer", () => {
+  const newer = asking({ "book-min-index": "8" });
+  function afterReaders(count: number) {
+    const scene = guests();
+    scene.ask()("old");
+    for (let reader = 0; reader < count; reader += 1) scene.read();
+    return scene;
+  }
+
+  it("wait for the first of their crowd, and get its answer", () => {
+    const { answers, ask, read } = afterReaders(20);
+    const seen: unknown[] = [];
+    const waits = [1, 2, 3].map(() => answers.holdsBack(newer, () => seen.push(read(newer))));
+    expect([waits, seen]).toEqual([[false, true, true], []]);
+    ask(newer)("new", { "book-index": "8" });
+    expect(seen).toEqual(["new", "new"]);
+  });
+
+  it("go on by themselves if the first gets no answer", async () => {
+    const { answers } = afterReaders(20);
+    answers.holdsBack(newer, () => undefined);
+    await new Promise<void>((resume) => expect(answers.holdsBack(newer, resume)).toBe(true));
+    expect(answers.holdsBack(newer, () => undefined)).toBe(false);
+  });
+
+  it.each([
+    ["they are few", 5, newer],
+    ["they have a token", 20, asking({ authorization: "Bearer t" })],
+  ])("do not wait if %s", (_, readers, incoming) => {
+    const { answers } = afterReaders(readers);
+    expect([1, 2].map(() => answers.holdsBack(incoming, () => undefined))).toEqual([false, false]);
+  });
+});

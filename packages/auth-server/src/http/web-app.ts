@@ -11,6 +11,7 @@ const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz|machinez|
 /** The path prefixes of the app's pages. */
 const PAGES =
   /^\/(?:matches|sports|live|results|search|slip|pages|rules|honours|members|games|draw|bets|account|settings|login|join|reset|table|admin|cluster)(?:\/|$)/;
+const ASSET = String.raw`/assets/:name(^[\w-]+\.[a-z0-9]+$)`;
 /** The bundler puts a hash of the content into these names, so a name never changes its content. */
 const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
 
@@ -27,6 +28,11 @@ export async function serveWebApp(app: Server, root: string, services: Services)
       .type("application/json; charset=utf-8")
       .send(manifest);
   });
+  // The plugin's own route lists the whole folder for each request, so that another letter case cannot get past a guard.
+  // No asset has a guard, and the folder has hundreds of files.
+  app.get<{ Params: { name: string } }>(ASSET, { schema: { hide: true } }, (request, reply) =>
+    reply.sendFile(`/assets/${request.params.name}`),
+  );
   await app.register(fastifyStatic, {
     root,
     // The build writes .br and .gz files next to the assets. Without them, the plain file is sent.

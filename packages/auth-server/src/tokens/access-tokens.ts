@@ -61,6 +61,7 @@ export function createAccessTokens(
 ): AccessTokens {
   const { issuer, audience, lifetime, clock } = options;
   let keys = initial;
+  const imported = new WeakMap<SigningKey, ReturnType<typeof importJWK>>();
   let verifier: { readonly kids: string; readonly getKey: JWTVerifyGetKey } | undefined;
 
   const jwks = (): { keys: PublicJwk[] } => ({
@@ -78,6 +79,8 @@ export function createAccessTokens(
   async function sign(subject: string, claims: JWTPayload, now: number, seconds: number): Promise<string> {
     const key = signingKeyAt(keys, clock());
     if (key === undefined) throw new Error("there is no signing key");
+    const signer = imported.get(key) ?? importJWK(key.jwk, "EdDSA");
+    imported.set(key, signer);
     return await new SignJWT(claims)
       .setProtectedHeader({ alg: "EdDSA", typ: "JWT", kid: key.kid })
       .setIssuer(issuer)
@@ -85,7 +88,7 @@ export function createAccessTokens(
       .setSubject(subject)
       .setIssuedAt(now)
       .setExpirationTime(now + seconds)
-      .sign(await importJWK(key.jwk, "EdDSA"));
+      .sign(await signer);
   }
 
   return {

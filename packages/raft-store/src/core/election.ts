@@ -11,17 +11,17 @@ import { becomeCandidate, becomeLeader, becomePreCandidate, setVote } from "./ro
 export function campaign(state: RaftState): void {
   if (!state.options.preVote) return startElection(state, false);
   becomePreCandidate(state);
-  const { lastIndex, lastTerm } = state.log;
-  for (const voter of state.voters) {
-    if (voter === state.nodeId) continue;
-    state.out.message(voter, {
-      type: "PreVote",
-      term: (state.currentTerm + 1) as Term,
-      lastLogIndex: lastIndex,
-      lastLogTerm: lastTerm,
-    });
-  }
+  for (const voter of state.voters) if (voter !== state.nodeId) poll(state, voter);
   if (hasMajority(state)) startElection(state, false);
+}
+
+function poll(state: RaftState, voter: NodeId): void {
+  state.out.message(voter, {
+    type: "PreVote",
+    term: (state.currentTerm + 1) as Term,
+    lastLogIndex: state.log.lastIndex,
+    lastLogTerm: state.log.lastTerm,
+  });
 }
 
 /**
@@ -89,13 +89,13 @@ export function protectsLeader(state: RaftState, message: PreVote | RequestVote)
 /** Thesis §9.6: replies whether we would vote for the sender. Term, vote and timer do not change. */
 export function handlePreVote(state: RaftState, from: NodeId, message: PreVote): void {
   const couldVote = message.term > state.currentTerm || mayVoteFor(state, from);
-  const granted =
-    message.term >= state.currentTerm &&
-    couldVote &&
-    state.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
+  const isBehind = !state.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
+  const granted = message.term >= state.currentTerm && couldVote && !isBehind;
   // A refusal carries our term. A server with a lower term must learn it, or it would campaign forever.
   const term = granted ? message.term : state.currentTerm;
   state.out.message(from, { type: "PreVoteReply", term, granted });
+  // The sender may have ignored our own poll, while it still protected the leader. Then neither of us would win.
+  if (isBehind && state.role === "pre-candidate" && !state.votes.has(from)) poll(state, from);
 }
 
 /** §5.2, §5.4.1: one vote per term, first come first served, and only for a log at least as up to date as ours. */
@@ -107,6 +107,16 @@ export function handleRequestVote(state: RaftState, from: NodeId, message: Reque
     state.electionElapsed = 0;
   }
   state.out.message(from, { type: "RequestVoteReply", term: state.currentTerm, granted });
+  if (state.role === "candidate" && message.term === state.currentTerm) breakTie(state, from);
+}
+
+/**
+ * Two candidates of one term may have split the vote. The one with the lower id campaigns again soon, and the other
+ * waits for its time-out, so they do not meet again. If either wins meanwhile, the change of role cancels this.
+ */
+function breakTie(state: RaftState, rival: NodeId): void {
+  if (state.options.preVote && state.nodeId < rival)
+    state.campaignAt ??= state.ticks + 2 * state.options.lostLeaderTicks;
 }
 
 export function handlePreVoteReply(state: RaftState, from: NodeId, message: PreVoteReply): void {

@@ -67,7 +67,7 @@ export class RaftState {
   electionElapsed = 0;
   heartbeatElapsed = 0;
   electionTimeout: number;
-  /** The tick of an early campaign, set when the leader's process seems to have exited. */
+  /** The tick of an early campaign, set when the leader's process seems to have exited, or a vote may be split. */
   campaignAt: number | undefined;
 
   /** The tick until which this node's vote is promised, in any term. */

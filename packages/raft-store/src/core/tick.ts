@@ -15,8 +15,8 @@ export function tick(state: RaftState): void {
   expireForwardedReads(state);
   // Campaigning means voting for itself, which the promise forbids.
   if (isPromised(state)) return;
-  const leaderGone = state.campaignAt !== undefined && state.ticks >= state.campaignAt;
-  if (state.electionElapsed < state.electionTimeout && !leaderGone) return;
+  const isDueEarly = state.campaignAt !== undefined && state.ticks >= state.campaignAt;
+  if (state.electionElapsed < state.electionTimeout && !isDueEarly) return;
   if (!state.promotable) {
     // A learner does not campaign, but a candidate whose configuration lists it as a voter may need its vote. So it
     // must stop protecting a leader that has timed out.

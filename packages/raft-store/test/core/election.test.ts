@@ -298,6 +298,38 @@ test("the second follower replaces a dead leader if the first one's log is too s
   expect(group.core("c").status()).toMatchObject({ role: "leader", term: 2 });
 });
 
+test("the only follower that can win asks again, if the other noticed the leader's end late", () => {
+  const group = new CoreGroup();
+  group.elect("a");
+  group.isolate("c");
+  group.propose("a", 1);
+  group.settle();
+  group.heal();
+  group.crash("a");
+  reportGone(group, "b", "a");
+  group.tick("b", LOST_LEADER_TICKS);
+  group.settle();
+  expect(group.core("b").status().role).toBe("pre-candidate");
+  reportGone(group, "c", "a");
+  group.tick("c", 3 * LOST_LEADER_TICKS);
+  group.settle();
+  expect(group.core("b").status()).toMatchObject({ role: "leader", term: 2 });
+});
+
+test("a split vote is repeated by one of the rivals, without an election time-out", () => {
+  const group = new CoreGroup();
+  group.elect("a");
+  group.crash("a");
+  for (const id of ["b", "c"]) {
+    reportGone(group, id, "a");
+    group.tick(id, 3 * LOST_LEADER_TICKS);
+  }
+  group.settle();
+  for (const id of ["b", "c"]) expect(group.core(id).status()).toMatchObject({ role: "candidate", term: 2 });
+  group.run(2 * LOST_LEADER_TICKS);
+  expect(group.core("b").status()).toMatchObject({ role: "leader", term: 3 });
+});
+
 test.each([
   ["b", 1],
   ["c", 1 + 2 * LOST_LEADER_TICKS],

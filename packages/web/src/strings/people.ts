@@ -9,7 +9,7 @@ export const people = {
   states: {
     active: "Active",
     unverified: "Not verified",
-    onBreak: "On a break",
+    onBreak: "Excluded",
     limited: "Limited",
     inDebt: "In debt",
     blocked: "Blocked",

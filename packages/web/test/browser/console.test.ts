@@ -70,7 +70,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
     .first()
     .click();
   const dialog = admin.getByRole("dialog");
-  for (const fact of ["Stake8.00", "OutcomeNo", "GameMatch 1", bertName]) {
+  for (const fact of ["Stake8.00", "OutcomeNo", "MarketMatch 1", bertName]) {
     await expect.poll(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
   }
   await dialog.getByLabel("Reason").fill("a typing error of ours");

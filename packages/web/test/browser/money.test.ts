@@ -272,7 +272,7 @@ test("after a recovery the desk compares the book with a statement, and an admin
   await call("POST", "/api/admin/payments", { userId, kind: "deposit", amount: 5_000, reference: "in-1" });
   await customer("POST", "/api/withdrawals", { amount: 1_100 });
   await admin.goto("/admin");
-  await admin.locator('a[href="/admin/payments"]').first().waitFor({ state: "attached" });
+  await admin.locator('a[href="/admin/inbox"]').first().waitFor({ state: "attached" });
   // The page loads itself again when it meets the recovered book.
   await suite.system.recover();
   await admin.getByTestId("restore-notice").getByRole("link").click();

@@ -253,6 +253,19 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await ann.keyboard.press("Escape");
   });
 
+  await step("nor is one that is paid while the request to fail it is on its way", async () => {
+    await tom("POST", "/api/withdrawals", { amount: 1_000 });
+    const { id } = (await payments("requested")).find(({ kind }) => kind === "withdrawal")!;
+    await ann.route(`**/payments/${id}/fail`, async (route) => {
+      await asBob("POST", `/api/admin/payments/${id}/confirm`, { reference: "out-2" }, call);
+      await route.continue();
+    });
+    await ann.getByRole("checkbox", { name: `Withdrawal ${id}` }).check();
+    const answer = ann.waitForResponse(`**/payments/${id}/fail`);
+    await ann.keyboard.type("fWrong account\n");
+    expect(await (await answer).json()).toMatchObject({ code: "payment_closed" });
+  });
+
   await step("the list of customers sorts and filters, and the staff have their own", async () => {
     const names = (list: string) =>
       expect.poll(() => ann.getByTestId(list).getByRole("rowheader").allTextContents());

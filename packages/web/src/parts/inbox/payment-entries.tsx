@@ -8,6 +8,7 @@ import { inbox as words } from "../../strings/inbox.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";
 import { useAnswer } from "../controls/use-answer.ts";
+import { failPayment } from "../payments/fail-payment.ts";
 import { PaymentActions, PaymentState, paymentSubject } from "../payments/payment-list.tsx";
 import { CustomerLink, userName } from "../staff/links.tsx";
 import type { Decide, Entry } from "./entry.ts";
@@ -24,11 +25,11 @@ export function paymentEntry(payment: Payment): Entry {
   const claimIt: Decide = (_, key) =>
     commands.call("POST /api/admin/payments/:id/claim", { params, body: {} }, key);
   const fail: Decide = async (reason, key) => {
-    // The same route takes back a paid withdrawal, and a colleague may have paid this one since it was listed.
+    // The book does not tell one person's claim from another's, and a colleague may be paying this withdrawal.
     const now = await readPayment(id);
     if (!now.ok) return now;
     if (now.value.state !== "requested" || now.value.claim) return words.batch.decidedMeanwhile;
-    return await commands.call("POST /api/admin/payments/:id/fail", { params, body: { reason } }, key);
+    return await failPayment(payment, { reason }, key);
   };
   // Somebody may be paying a claimed withdrawal, so that one is failed only by its own button.
   const unclaimed = !claim && {
@@ -81,7 +82,9 @@ function decisionEntry(request: WaitingRequest, payment: Payment): Entry {
   const { amount = payment.amount, ...fields } = request.body as { readonly amount?: number };
   const facts = [
     strings.approval.actions[DECISION.exec(request.path)?.[2] ?? ""],
-    ...Object.entries(fields).map(([name, value]) => `${name} ${fieldText(name, value)}`),
+    ...Object.entries(fields)
+      .filter(([name]) => name !== "onlyIfRequested")
+      .map(([name, value]) => `${name} ${fieldText(name, value)}`),
     by === session.user.value?.id ? words.notes.own : words.askedBy(userName(by)),
   ];
   const decline: Decide = async () => {

@@ -12,6 +12,7 @@ import { CustomerLink, userName } from "../staff/links.tsx";
 import { PagedTable } from "../staff/paged.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
+import { failPayment } from "./fail-payment.ts";
 
 const READ_EVERY_MS = 1_000;
 const { columns } = words;
@@ -147,6 +148,8 @@ export function PaymentActions({ payment }: { payment: Payment }) {
       )}
       {(state === "requested" || (kind === "withdrawal" && state === "confirmed")) && (
         <ActionButton
+          // A dialog that was opened for a waiting payment must not go on with a paid one.
+          key={state}
           text={fail}
           title={subject}
           action={fail}
@@ -154,7 +157,7 @@ export function PaymentActions({ payment }: { payment: Payment }) {
           isDangerous
           send={({ form, reason, key }) => {
             const body = { reason, ...(form.has("despiteClaim") && { despiteClaim: true }) };
-            return commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body }, key);
+            return failPayment(payment, body, key);
           }}
           onDone={onDone}
         >

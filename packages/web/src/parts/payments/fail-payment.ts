@@ -1,0 +1,18 @@
+import { SINCE } from "@quorumbook/betting-core/internal";
+import type { Payment } from "@quorumbook/client";
+import { commands, rules } from "../../client.ts";
+
+/**
+ * Fails a payment as the screen shows it. The same route takes back a paid withdrawal, and a colleague may have paid
+ * this one since it was listed.
+ */
+export function failPayment(
+  { id, kind, state }: Payment,
+  fields: { readonly reason: string; readonly despiteClaim?: boolean },
+  key: string,
+) {
+  const isUnpaid = kind === "withdrawal" && state === "requested";
+  const canInsist = (rules.peek()?.version ?? Infinity) >= SINCE.approvedEffects;
+  const body = { ...fields, ...(isUnpaid && canInsist && { onlyIfRequested: true }) };
+  return commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body }, key);
+}

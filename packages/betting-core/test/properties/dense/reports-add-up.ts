@@ -50,7 +50,9 @@ function coverDespiteOutages({ files }: Stage, daybook: Daybook): void {
   daybook.state.files.clear();
   for (let isDone = false; !isDone; files.isReadable = isDone || !files.isReadable) {
     try {
-      isDone = daybook.cover(0).take(2).toArray().length === 0;
+      const counting = daybook.cover(0);
+      isDone = counting.next().done === true;
+      counting.next();
     } catch (error) {
       if (files.isReadable || !(error instanceof ArchiveError)) throw error;
     }

@@ -226,6 +226,19 @@ it("a trader moves the limit of a match, but not below a margin", async () => {
   });
 });
 
+it("the inbox names a customer who falls into debt while their withdrawals wait", async () => {
+  const { node, day } = await open({ payments: "cashier" });
+  const inbox = async () => (await day.admin("GET", "/api/admin/inbox")).body;
+  const enter = (kind: string, amount: number) =>
+    day.admin("POST", "/api/admin/payments", { userId: "ann", kind, amount, reference: kind });
+  await node.get("/api/balance", { as: "ann" });
+  await enter("deposit", 20_000);
+  for (const amount of [8_000, 12_000]) await node.post("/api/withdrawals", { amount }, ann());
+  expect(await inbox()).not.toHaveProperty("debtors");
+  await enter("chargeback", 10_300);
+  expect(await inbox()).toMatchObject({ debtors: [{ userId: "ann", debt: 300 }] });
+});
+
 it("a new customer waits in the inbox until an admin decides, and the bulletin has each decision once", async () => {
   const listedUsers = { staff: ["admin"], disabled: ["eve"] };
   const { node, day } = await open({ payments: "cashier" }, { listedUsers });

@@ -49,6 +49,11 @@ const InboxAnswer = closed({
       count: Count,
     }),
   ),
+  debtors: Type.Optional(
+    Type.Array(closed({ userId: UserId, debt: Count }), {
+      description: "The customers who wait for a withdrawal and owe money, with the debt in minor units",
+    }),
+  ),
   unverified: Type.Optional(
     Type.Array(closed({ userId: UserId, openedAt: Time }), {
       description: "Under `verifiedOnly`, the newest 50 customers whom nobody has verified or declined",

@@ -44,6 +44,10 @@ export function inboxFor(
   const payments = may(PAYMENT_ROUTES["POST /api/admin/payments/:id/confirm"])
     ? book.payments({ state: "requested", limit: LISTED_MAX }).items
     : [];
+  const payees = new Set(payments.filter(({ kind }) => kind === "withdrawal").map(({ userId }) => userId));
+  const debtors = [...payees]
+    .map((userId) => ({ userId, debt: -(book.account(userId)?.balance ?? 0) }))
+    .filter(({ debt }) => debt > 0);
   const lateBets = may(POSITION_ROUTES["POST /api/fixtures/:id/void-bets"])
     ? book.inbox.lateBets(now, LISTED_MAX)
     : [];
@@ -74,6 +78,7 @@ export function inboxFor(
     lateBets: lateBets
       .filter(({ fixtureId }) => !asked.has(`/api/fixtures/${fixtureId}/void-bets`))
       .map((late) => ({ ...late, from: timeToWire(late.from), until: timeToWire(late.until) })),
+    ...(debtors.length > 0 && { debtors }),
     ...(gains.length > 0 && { gains }),
     ...(unverified.length > 0 && { unverified }),
   };

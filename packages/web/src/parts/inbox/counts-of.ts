@@ -1,10 +1,12 @@
 import { session } from "../../client.ts";
 import type { Inbox } from "./use-inbox.ts";
 
+type Kind = Exclude<keyof Inbox, "debtors">;
+
 /** How much of each kind waits for this user. Their own requests wait for somebody else, unless they have failed. */
-export function countsOf(waiting: Inbox): [kind: keyof Inbox, count: number][] {
+export function countsOf({ debtors: _, ...waiting }: Inbox): [kind: Kind, count: number][] {
   const approvals = waiting.approvals.filter(
     ({ by, byKey, state }) => by !== session.user.value?.id || byKey || state !== "open",
   );
-  return Object.entries({ ...waiting, approvals }).map(([kind, { length }]) => [kind as keyof Inbox, length]);
+  return Object.entries({ ...waiting, approvals }).map(([kind, { length }]) => [kind as Kind, length]);
 }

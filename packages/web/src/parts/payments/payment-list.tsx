@@ -7,6 +7,7 @@ import { may } from "../../may.ts";
 import { cashier as words } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { Checkbox, Field } from "../controls/field.tsx";
+import { inbox } from "../inbox/use-inbox.ts";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { CustomerLink, userName } from "../staff/links.tsx";
 import { PagedTable } from "../staff/paged.tsx";
@@ -77,7 +78,9 @@ export function PaymentState({ payment, debts }: { payment: Payment; debts: numb
 
 /** A chargeback or a corrected result may have taken back the money that a customer waits for. */
 function Debt({ userId, debts }: { userId: string; debts: number | undefined }) {
-  const balance = useAnswer(() => commands.customer(userId), [debts]).value?.balance ?? 0;
+  // The inbox reports a debt that arises while this row is on the screen.
+  const reported = inbox.value?.debtors?.find((debtor) => debtor.userId === userId)?.debt;
+  const balance = useAnswer(() => commands.customer(userId), [debts, reported]).value?.balance ?? 0;
   return balance < 0 ? <strong class="loss"> {words.inDebt(formatMoney(-balance))}</strong> : null;
 }
 

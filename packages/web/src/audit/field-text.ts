@@ -5,7 +5,7 @@ import { formatTimeExact } from "../text/time.ts";
 
 const MONEY =
   /^(amount|balance|house|paid|refunded|written|stake(Max|Min)?|margin(Max)?|fund|payout(Max)?|cost|takenBack|\w+ExceededBy|virtualStake|bookResult|openingBankroll|welcome\w*)$/;
-const TIME = /^(\w+At|from|until)$/;
+const TIME = /^(\w+At|from|until|excludedUntil)$/;
 
 /** Shows amounts as money, times in the reader's zone, and outcomes by their label. */
 export function fieldText(name: string, value: unknown, game?: Pick<Game, "outcomes">): string {
@@ -22,6 +22,7 @@ export function fieldText(name: string, value: unknown, game?: Pick<Game, "outco
   if (typeof value === "object" && value !== null && !Array.isArray(value)) {
     // The windows of a limit hold amounts.
     const isLimit = /^(deposit|stake|loss)$/.test(name);
+    if (isLimit && Object.keys(value).length === 0) return "no limit";
     return Object.entries(value)
       .map(([inner, one]) => `${inner} ${fieldText(isLimit ? "amount" : inner, one, game)}`)
       .join(", ");

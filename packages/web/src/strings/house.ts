@@ -42,7 +42,7 @@ export const house = {
     giftToStake: (amount: string) => `${amount}, to be staked first`,
     marginMax: "Liability limit of a market in a match",
     margin: "Reserve of a market",
-    stakeMin: "Least stake",
+    stakeMin: "Minimum stake",
     saleCut: "Cut of a cash-out in %",
     confirmResults: "A feed’s result is confirmed by",
     confirmers: {

@@ -20,7 +20,7 @@ export const reports = {
     { value: "31", text: "Month" },
     { value: "366", text: "Year" },
   ],
-  min: "Least gain",
+  min: "Minimum win",
   columns: {
     customer: "Customer",
     by: "Set by",

@@ -2,9 +2,10 @@ import "../styles/site.css";
 import { commands } from "../client.ts";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
+import { withLinks } from "../parts/site/with-links.tsx";
 import { draft, type OwnPage } from "../site.ts";
 import { problemText, strings } from "../strings.ts";
-import { blocksOf, splitAtLinks } from "../text/page-text.ts";
+import { blocksOf } from "../text/page-text.ts";
 import { NotFoundPage } from "./not-found.tsx";
 
 /** A page that the owner has written. */
@@ -36,17 +37,5 @@ function Article({ title, text }: OwnPage) {
         );
       })}
     </article>
-  );
-}
-
-function withLinks(text: string) {
-  return splitAtLinks(text).map((part, position) =>
-    position % 2 === 0 ? (
-      part
-    ) : (
-      <a key={position} href={part} rel="noreferrer">
-        {part}
-      </a>
-    ),
   );
 }

@@ -47,10 +47,16 @@ export function TodayPage() {
             </a>
           }
         >
-          <ResultChart
-            isTimeline
-            bars={value.days.map((day) => ({ ...day, name: dayName(day.day, "short") }))}
-          />
+          {value.days.every(
+            ({ turnover, settled, result }) => turnover === 0 && settled === 0 && result === 0,
+          ) ? (
+            <p class="quiet">{words.noRows}</p>
+          ) : (
+            <ResultChart
+              isTimeline
+              bars={value.days.map((day) => ({ ...day, name: dayName(day.day, "short") }))}
+            />
+          )}
         </Panel>
       )}
     </Screen>

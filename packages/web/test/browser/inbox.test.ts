@@ -149,8 +149,8 @@ test("a feed's results are settled by two admins, and support finds what they pa
 
       await ann.getByRole("link", { name: "Reports" }).click();
       await ann.getByText("Nobody is excluded.").waitFor();
-      await ann.getByLabel("Least gain").fill("5,20");
-      await ann.getByLabel("Least gain").blur();
+      await ann.getByLabel("Minimum win").fill("5,20");
+      await ann.getByLabel("Minimum win").blur();
       await expect
         .poll(() => ann.getByTestId("large-wins").getByRole("link", { name: "tom" }).count())
         .toBe(5);

@@ -1,7 +1,7 @@
 import type { RouteAnswer } from "@quorumbook/client";
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands, rules } from "../../client.ts";
 import { router } from "../../routing.ts";
 import { people as words } from "../../strings/people.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -92,10 +92,13 @@ export function CustomerList() {
 
 function columnsOf(query: ListQuery, change: (changes: Record<string, string>) => void): Column<Row>[] {
   const order = query.order === "asc" ? "ascending" : "descending";
+  const sorts = (Object.keys(FIGURES) as Sort[]).filter(
+    (sort) => sort !== "netDeposits" || rules.value?.payments !== "none",
+  );
   return [
     { name: words.name, kind: "title", cell: ({ userId }) => <CustomerLink userId={userId} /> },
     { name: words.state, cell: ({ state }) => <StateBadge state={state} /> },
-    ...(Object.keys(FIGURES) as Sort[]).map(
+    ...sorts.map(
       (sort): Column<Row> => ({
         name: words.sorts[sort],
         kind: "number",

@@ -1,3 +1,4 @@
+import { rules } from "../../client.ts";
 import { people as words } from "../../strings/people.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import type { ListQuery } from "./list-query.ts";
@@ -20,7 +21,7 @@ export function ListFilters({
     <div class="list-filters">
       <Segmented
         label={words.state}
-        choices={STATES}
+        choices={STATES.filter(({ value }) => value !== "unverified" || rules.value?.verifiedOnly === true)}
         value={query.state ?? ""}
         onChange={(state) => onChange({ state })}
       />

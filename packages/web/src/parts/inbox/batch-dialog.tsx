@@ -30,6 +30,11 @@ export function BatchDialog(props: {
   const [isBusy, setBusy] = useState(false);
   const isOpen = useRef(true);
   useLayoutEffect(() => () => void (isOpen.current = false), []);
+  const list = useRef<HTMLUListElement>(null);
+  // The field that had the focus has gone with its payment, so the first refused one takes it.
+  useLayoutEffect(() => {
+    if (!isBusy) list.current?.querySelector("input")?.focus();
+  }, [isBusy]);
   const sendAll = async (form: FormData): Promise<void> => {
     setBusy(true);
     setTroubles({});
@@ -65,7 +70,7 @@ export function BatchDialog(props: {
     <Dialog title={words.title(text, left.length, noun)} onClose={onClose}>
       <form class="form action roomy" onSubmit={onSubmit}>
         <p class="quiet">{hint}</p>
-        <ul class="batch">
+        <ul class="batch" ref={list}>
           {left.map(({ key, batch, note }) => (
             <li key={key}>
               <span>

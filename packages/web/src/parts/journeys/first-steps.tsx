@@ -7,6 +7,7 @@ import { readLimits } from "../../sync-own.ts";
 import { formatMoney } from "../../text/money.ts";
 import { FirstLimit } from "../care/first-limit.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
+import { withLinks } from "../site/with-links.tsx";
 import { Journey } from "./journey.tsx";
 import { hasBet } from "./newcomer.ts";
 import { firstSteps, nextOf } from "./steps.ts";
@@ -53,7 +54,11 @@ function Verify() {
   return (
     <>
       <p>{isDeclined ? words.declined : words.verify}</p>
-      {verificationText && <p class="note">{verificationText}</p>}
+      {verificationText && (
+        <p class="note">
+          <span>{withLinks(verificationText)}</span>
+        </p>
+      )}
       {!isDeclined && (
         <p class="quiet">
           {words.waits} {mail && words.byMail}

@@ -46,7 +46,7 @@ export function inboxFor(
     : [];
   const payees = new Set(payments.filter(({ kind }) => kind === "withdrawal").map(({ userId }) => userId));
   const debtors = [...payees]
-    .map((userId) => ({ userId, debt: -(book.account(userId)?.balance ?? 0) }))
+    .map((userId) => ({ userId, debt: 0 - (book.account(userId)?.balance ?? 0) }))
     .filter(({ debt }) => debt > 0);
   const lateBets = may(POSITION_ROUTES["POST /api/fixtures/:id/void-bets"])
     ? book.inbox.lateBets(now, LISTED_MAX)

@@ -11,7 +11,8 @@ const LOOK_EVERY_MS = 2_000;
 const LOOKS = 2;
 
 export interface Turns {
-  readonly leads: () => Promise<boolean>;
+  /** The term in which this machine's node leads now, if it does. */
+  readonly leadsIn: () => Promise<number | undefined>;
   /** Ends the key of whoever ran the feeds before, so that a machine which is cut off can write nothing more. */
   readonly takeOver: (...start: Start) => Promise<void>;
   readonly everyMs: number;
@@ -21,11 +22,13 @@ export interface Turns {
 export function atLeader(feeds: Feeds, nodeUrl: string): Feeds {
   return inTurns(feeds, {
     everyMs: LOOK_EVERY_MS,
-    async leads() {
-      const answer = await httpJson(`${nodeUrl}/statusz`, { timeoutMs: LOOK_EVERY_MS }).catch(
+    async leadsIn() {
+      const answer = await httpJson(`${nodeUrl}/api/cluster`, { timeoutMs: LOOK_EVERY_MS }).catch(
         () => undefined,
       );
-      return (answer?.json as { readonly role?: string } | undefined)?.role === "leader";
+      if (answer?.status !== 200) return undefined;
+      const { nodeId, leader, term } = answer.json as { nodeId: string; leader: string | null; term: number };
+      return leader === nodeId ? term : undefined;
     },
     async takeOver(_url, dataDir, { env }) {
       const { takeOverKeys } = await import("./end-keys.ts");
@@ -34,24 +37,26 @@ export function atLeader(feeds: Feeds, nodeUrl: string): Feeds {
   });
 }
 
-export function inTurns(feeds: Feeds, { leads, takeOver, everyMs }: Turns): Feeds {
+/** A turn lasts for one term. Between two terms, another machine may have led unnoticed, and ended this one's key. */
+export function inTurns(feeds: Feeds, { leadsIn, takeOver, everyMs }: Turns): Feeds {
   const stopping = new AbortController();
   const { signal } = stopping;
   let watching: Promise<void> | undefined;
-  let isRunning = false;
+  let runsIn: number | undefined;
   let lastFailure = "";
 
-  async function change(start: Start): Promise<void> {
+  async function change(start: Start, term: number | undefined): Promise<void> {
     const [, , , say] = start;
     try {
-      if (isRunning) {
-        await feeds.stop();
+      if (runsIn !== undefined) await feeds.stop();
+      runsIn = undefined;
+      if (term === undefined) {
         say("feeds: this node does not lead any more, so they move to the leader's machine");
       } else {
         await takeOver(...start);
         await feeds.start(...start);
       }
-      isRunning = !isRunning;
+      runsIn = term;
       lastFailure = "";
     } catch (error) {
       const { message } = error as Error;
@@ -63,10 +68,11 @@ export function inTurns(feeds: Feeds, { leads, takeOver, everyMs }: Turns): Feed
   async function watch(start: Start): Promise<void> {
     let looks = 0;
     while (await pause(everyMs, true, { signal }).catch(() => false)) {
-      looks = (await leads()) === isRunning ? 0 : looks + 1;
+      const term = await leadsIn();
+      looks = term === runsIn ? 0 : looks + 1;
       if (looks < LOOKS || signal.aborted) continue;
       looks = 0;
-      await change(start);
+      await change(start, term);
     }
   }
 

@@ -1,20 +1,20 @@
 import { expect, test, vi } from "vitest";
 import { inTurns } from "../../src/feeds/at-leader.ts";
 
-/** Runs until the node has given these answers, L for "leads". */
+/** Runs until the node has given these answers. A digit is the term in which it leads. */
 async function run(answers: string, failures = 0): Promise<string[]> {
   const events: string[] = [];
   const left = answers.split("");
   const { promise: over, resolve: end } = Promise.withResolvers<void>();
-  let isLeading = false;
+  let term: number | undefined;
   const feeds = inTurns(
     { start: async () => void events.push("start"), stop: async () => void events.push("stop") },
     {
       everyMs: 0,
-      async leads() {
+      async leadsIn() {
         if (left.length === 0) end();
-        else isLeading = left.shift() === "L";
-        return isLeading;
+        else term = Number(left.shift()) || undefined;
+        return term;
       },
       async takeOver() {
         if (failures-- > 0) throw new Error("the database is down");
@@ -33,12 +33,17 @@ async function run(answers: string, failures = 0): Promise<string[]> {
 
 test.each([
   ["a follower runs none", "---", []],
-  ["a leader ends the old key first", "LLLL", ["end the old key", "start"]],
-  ["a short lead starts none", "L-L--", []],
-  ["a short stall stops none", "LL-L-L", ["end the old key", "start"]],
+  ["a leader ends the old key first", "1111", ["end the old key", "start"]],
+  ["a short lead starts none", "1-1--", []],
+  ["a short stall stops none", "11-1-1", ["end the old key", "start"]],
   [
     "they go and return with the lead",
-    "LL--LL",
+    "11--33",
+    ["end the old key", "start", "stop", "end the old key", "start"],
+  ],
+  [
+    "they get a new key if another machine has led in between",
+    "11-3333",
     ["end the old key", "start", "stop", "end the old key", "start"],
   ],
 ])("of the feeds: %s", async (_, answers, events) => {
@@ -46,5 +51,5 @@ test.each([
 });
 
 test("feeds that cannot start are tried again, with one warning", async () => {
-  expect(await run("LLLLLL", 2)).toEqual(["warn", "end the old key", "start"]);
+  expect(await run("111111", 2)).toEqual(["warn", "end the old key", "start"]);
 });

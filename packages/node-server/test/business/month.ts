@@ -183,7 +183,7 @@ export class Month {
         .flatMap((ticket) => linesOf(ticket, rows));
       for (const { cause, amount, at } of rows) {
         if (cause === "deposit") lines.push({ at, groups: {}, deposits: amount });
-        if (cause === "withdrawal") lines.push({ at, groups: {}, withdrawals: -amount });
+        if (cause === "withdrawal") lines.push({ at, groups: {}, withdrawals: 0 - amount });
       }
       return lines.map((line) =>
         Object.assign(line, { groups: { ...line.groups, customer, day: dates.format(line.at) } }),
@@ -235,8 +235,8 @@ function linesOf({ id, groups, ended, isReplacement }: Ticket, all: readonly Tra
   const placed = rows.pop()!;
   const paidAt = (at: number) => rows.find((row) => stepOf(row.at) === at)?.amount;
   return [
-    ...(isReplacement ? [] : [{ at: placed.at, groups, bets: 1, turnover: -placed.amount }]),
-    ...rows.map(({ at, amount }) => ({ at, groups, result: -amount })),
+    ...(isReplacement ? [] : [{ at: placed.at, groups, bets: 1, turnover: 0 - placed.amount }]),
+    ...rows.map(({ at, amount }) => ({ at, groups, result: 0 - amount })),
     ...Array.from(ended, ([at, stake]) => ({
       at,
       groups,

@@ -40,9 +40,19 @@ export async function onPhone(page: Page, width = 360): Promise<string[]> {
   await page.setViewportSize({ width, height: 740 });
   const found = await violations(page);
   const sideways = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  if (sideways > 0) found.push(`${page.url()} is ${sideways} pixels wider than a phone`);
+  if (sideways > 0)
+    found.push(`${page.url()} is ${sideways} pixels wider than a phone: ${await page.evaluate(protruding)}`);
   if (before) await page.setViewportSize(before);
   return found;
+}
+
+/** Runs in the page, and shows the first elements that reach past its right edge. */
+function protruding(): string {
+  return Array.from(document.querySelectorAll("body *"))
+    .filter((element) => element.getBoundingClientRect().right > innerWidth)
+    .slice(0, 3)
+    .map(({ outerHTML }) => outerHTML.slice(0, 150))
+    .join("\n");
 }
 
 /** The page as it is now: dark on a desktop, and light on the narrowest phone. */

@@ -26,7 +26,7 @@ export function OwnLimit() {
       ) : (
         <p class="hint">{words.none}</p>
       )}
-      <p class="pair">
+      <p class="button-row">
         <a class="button small" href="/account">
           {words.change}
         </a>

@@ -46,11 +46,11 @@ export async function onPhone(page: Page, width = 360): Promise<string[]> {
   return found;
 }
 
-/** Runs in the page, and shows the first elements that reach past its right edge. */
+/** Runs in the page, and shows the innermost elements whose content reaches past its right edge. */
 function protruding(): string {
   return Array.from(document.querySelectorAll("body *"))
-    .filter((element) => element.getBoundingClientRect().right > innerWidth)
-    .slice(0, 3)
+    .filter((element) => element.getBoundingClientRect().left + element.scrollWidth > innerWidth)
+    .slice(-3)
     .map(({ outerHTML }) => outerHTML.slice(0, 150))
     .join("\n");
 }

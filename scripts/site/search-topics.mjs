@@ -1,0 +1,124 @@
+// What each page is about, in the words of a reader who has not seen it. The search ranks these above the page's text.
+// A word that means the same on every page belongs to the synonyms in search-words.mjs.
+export const TOPICS = {
+  "start/quickstart":
+    "getting started, first steps, beginner tutorial, try the demo locally on a laptop, curl",
+  "start/club":
+    "organiser, create, start or set up a prediction league or office pool for friends, add or remove a member, bonus question, outright champion, prizes, forgotten admin password, correct a wrong result, postponed match, starting balance",
+  "start/members":
+    "player help, join, make or change picks, deadline, how scoring works, joker, mobile phone app, offline, language",
+  "start/hosting": "hosting cost, free or cheap, rent a VPS, cloud, domain name, home computer, Raspberry Pi",
+  "start/operator":
+    "launch a real money bookmaker, checklist, gambling licence, legal, law, regulation, compliance, Gambling Commission, money laundering, geoblocking countries",
+  "start/first-bot":
+    "place a bet through the API, write a bot or script, client example in JavaScript or TypeScript",
+  "start/glossary": "terminology, jargon, vocabulary, definition, meaning of a word",
+  "guides/chat-game":
+    "embed as a library in an app, in memory without a server, openBookmaker, Discord or Twitch chat bot, custom question, bet on anything",
+  "guides/clients":
+    "API client in Python or another language, OpenAPI, authentication, retry a request without a duplicate bet, idempotency, pagination, WebSocket, subscribe to a stream of live odds updates, reconnect, rate limit, missed events, disconnect, timeout",
+  "guides/competitions":
+    "tournament, World Cup, Euros, Champions League, group stage, knock-out, Elo ratings",
+  "guides/console": "back office, admin panel, dashboard, inbox, keyboard shortcuts, list customers",
+  "guides/customers":
+    "customer support, service, complaint, dispute, look up or find bet history, why a bet was refused, notes",
+  "guides/feeds":
+    "get matches, scores and results automatically, sports data source, odds provider, feed quota, Premier League, Bundesliga",
+  "guides/files":
+    "import, upload or add matches manually, schedule, results, CSV, sheet columns, ICS or iCal calendar",
+  "guides/getting-in":
+    "invite link, QR code, add members, registration, forgotten or lost password reset, login, set up SMTP to send mail, OpenID, Google, change display name, nickname",
+  "guides/live-matches":
+    "live betting and trading, update the score, disallowed goal, VAR, red card, delay, courtsiding",
+  "guides/markets":
+    "create or settle a market or match, set odds, results, through the REST API, programmatically",
+  "guides/match-day":
+    "trading desk, set or change odds manually, suspend betting or a market, enter a result, settle or grade bets, correct a wrong score, mistake, undo, resettle, void a bet, palpable error, cancel",
+  "guides/news":
+    "send reminders, push, announce or post to a group chat, Discord, Slack, Telegram, WhatsApp, webhook, unsubscribe",
+  "guides/payments":
+    "deposit money, approve a withdrawal, cashier, payment provider, Stripe webhook, PayPal, credit card, bank transfer, chargeback, wallet balance, verified customer",
+  "guides/points":
+    "scoring system and rules, points for predictions, exact score, joker, tiebreaker, tied, picks hidden from others, lock, deadline, level or equal points, cheating",
+  "guides/raft-store":
+    "Raft consensus library for your own app, replicated state machine, key-value store, simulator, test that it is deterministic",
+  "guides/reports":
+    "daily or monthly financial report, revenue, profit and loss, turnover, handle, hold, statistics, analytics, export for tax or an accountant, time zone, earnings, net deposits",
+  "guides/risk":
+    "risk management, limit liability or exposure on a match, cap the house's losses, maximum stake or bet size",
+  "guides/seasons":
+    "leaderboard, ranking, weekly or round winner, end a season, reset for next year, top up play money, broke, missing result, private club, hide from the public, remove or ban a member, member leaves or quits, joins late",
+  "guides/site":
+    "customise the website, change its name, logo, colour or theme, branding, white label, dark mode, language, translation, fractional, decimal or American odds format, terms and conditions, banner, home page, promote a match",
+  "guides/sports":
+    "other supported sports, American football, NFL, basketball, NBA, baseball, MLB, ice hockey, NHL, tennis, rugby, cricket, golf, darts, horse racing, esports, overtime",
+  "guides/teams": "merge, split or rename a team, duplicate names, spelling, alias, crest",
+  "guides/two-admins": "second admin, two person approval, sign-off, insider or staff fraud",
+  "guides/winners":
+    "detect sharp, professional or winning customers, restrict or limit them, stake factor, closing line value, CLV, arbitrage, beating the odds",
+  "operate/after-a-leak": "leaked or compromised key, password, token or secret, revoke, incident",
+  "operate/archive": "old bets, data retention, how long history is kept, purge",
+  "operate/balancers": "load balancer, reverse proxy, CDN, Cloudflare, HAProxy, forwarded IP address",
+  "operate/bug-reports": "report a bug or issue to the maintainers, reproduce",
+  "operate/cluster":
+    "set up a cluster of three or multiple servers, failover, redundancy, replication, add or replace a failed server, firewall ports",
+  "operate/freezes": "frozen market or account, freeze, unfreeze",
+  "operate/guards": "guards, require a second factor or passkeys for staff",
+  "operate/install":
+    "install, download, deploy to production, prerequisites, HTTPS or TLS certificate, custom domain, systemd service, start on boot or reboot, database, MariaDB, Postgres",
+  "operate/monitoring":
+    "monitoring, observability, health check, troubleshooting, debug, slow, log files, metrics, Prometheus, Grafana dashboard, alerts, not working, disk full, no leader",
+  "operate/moving": "move or migrate to another or new server, change IP address, SQLite to MariaDB",
+  "operate/nats": "NATS, JetStream, message broker",
+  "operate/one-machine": "single server or node, standalone, power cut",
+  "operate/operating":
+    "cluster status, maintenance, add, remove or replace a node, rolling restart, create an admin, renew an expired certificate",
+  "operate/outages": "outage, server or database goes down, crash, emergency stop, kill switch",
+  "operate/recovery":
+    "backup, restore, recover lost data, point in time, S3, test or drill, disk failure, damaged files",
+  "operate/secrets": "rotate secrets, keys and credentials",
+  "operate/separate-programs": "Docker Compose, container image, Kubernetes, Helm, nginx",
+  "operate/settings": "change settings, env file",
+  "operate/sizing":
+    "sizing, hardware specs, how big a server, memory, CPU, disk space, capacity, scale, how many concurrent customers",
+  "operate/statements": "reconcile payments, reconciliation, bank statement",
+  "operate/stolen-machine": "stolen or compromised server, theft",
+  "operate/systems": "supported platforms, OS, Windows, Mac, macOS, Linux, Ubuntu, Arm",
+  "operate/upgrading":
+    "upgrade or update to the latest or a new version or release, downtime, rollback, downgrade",
+  "rules/accounts":
+    "staff roles, permissions, access, password policy and requirements, failed login, lockout, session or JWT token expiry, second factor, passkey, authentication, keys for programs, scopes, audit log, add an admin, revoke",
+  "rules/auditor": "auditor, regulator, audit trail, certification, GLI, ledger",
+  "rules/betting-rules":
+    "house rules, types of bet or market, over under totals, Asian handicap, push, dead heat, non-runner, rule 4, abandoned or postponed match, void, refund, negative balance, currency, welcome gift",
+  "rules/breaks":
+    "self-exclusion, time-out, gambling addiction, deposit, loss or spending limit, reality check, duplicate or multi accounts, personal data, privacy, erase or delete a customer, take a break, close an account",
+  "rules/clients": "API rate limit, throttling, 429, too many requests, caching, format of amounts and dates",
+  "rules/compatibility":
+    "backwards compatibility, breaking changes, API stability, versioning, semver, deprecation",
+  "rules/draws": "provably fair, random number generator, RNG, virtual games, lottery",
+  "rules/feeds": "feed is stale, stuck or wrong, sources disagree",
+  "rules/match-model": "odds model, Poisson, expected goals, probabilities",
+  "rules/multiples": "accumulator, void leg, bet builder, each-way, double, treble, Yankee, maximum payout",
+  "rules/payments": "withdrawal or deposit is stuck, or paid twice",
+  "rules/pending-money": "pending or held winnings, cannot withdraw, suspicious win",
+  "rules/positions": "exposure, bulk void, preview a settlement",
+  "rules/pricing":
+    "how odds or a cash-out are calculated, partial cash-out, pool, commission, overround, margin, dynamic odds, market maker, slippage",
+  "rules/receipts": "verify a receipt, prove a bet, proof, tampering",
+  "rules/security": "security, threat model, vulnerability, hardening, encryption, DDoS attack",
+  "rules/starts": "late bets placed after kick-off, match began early, unconfirmed start time",
+  "rules/ties": "two-legged tie, aggregate, best-of series",
+  "reference/account-routes": "authentication API, login endpoints",
+  "reference/client": "client library reference, methods, TypeScript types",
+  "reference/commands": "CLI reference, list of all commands, flags, options",
+  "reference/errors": "list of API error codes, HTTP status",
+  "reference/messages": "WebSocket messages, events, protocol",
+  "reference/routes": "REST or HTTP API reference, list of all endpoints",
+  "reference/settings": "list of all settings, environment variables, defaults, port",
+  "reference/shapes": "JSON schema, response fields",
+  "internals/architecture": "architecture, overview, how it works, internals, consistency guarantees",
+  "internals/performance":
+    "performance, benchmarks, throughput, bets per second, latency, speed, fast, load test",
+  "internals/testing": "run the tests, test suite, chaos, fault injection, fuzzing, Jepsen",
+};

@@ -2,15 +2,7 @@
 import { mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  amount,
-  BOOK_VERSION,
-  DEFAULT_PRICING,
-  odds,
-  outcomeKey,
-  SYSTEM,
-  userId,
-} from "@quorumbook/betting-core";
+import { amount, DEFAULT_PRICING, odds, outcomeKey, SYSTEM, userId } from "@quorumbook/betting-core";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { memory } from "./core/measure.ts";
 import { type Row, rowOf } from "./lib/report.ts";
@@ -26,7 +18,6 @@ export async function benchPayments(): Promise<Row[]> {
   try {
     const folder = new ArchiveFolder(path);
     const desk = new Desk(folder, Date.UTC(2027, 0, 1), {
-      version: BOOK_VERSION,
       rules: { payments: "cashier" },
     });
     for (let customer = 0; customer < CUSTOMERS; customer++)

@@ -3,6 +3,7 @@ import {
   amount,
   type Applied,
   type Book,
+  BOOK_VERSION,
   type Command,
   createBook,
   decodeLogged,
@@ -74,7 +75,7 @@ const store = await RaftStore.open<Command | NumberedBet, Applied>({
   ...(childOptions() as MemberOptions),
   clusterId: "bench",
   machine,
-  machineVersions: { min: 1, max: 2, initial: 2 },
+  machineVersions: { min: 1, max: BOOK_VERSION, initial: BOOK_VERSION },
   codec: {
     encode: (command) =>
       encodeCommand(

@@ -4,6 +4,7 @@ import {
   type AcceptedOutcome,
   type Applied,
   type Book,
+  BOOK_VERSION,
   type BookConfig,
   type Command,
   type CommandOf,
@@ -33,7 +34,7 @@ export class Desk {
     this.#folder = folder;
     this.now = now;
     this.book = createBook(
-      { openingBankroll: minorUnits(BANKROLL), rules: {}, ...config },
+      { openingBankroll: minorUnits(BANKROLL), version: BOOK_VERSION, rules: {}, ...config },
       { archive: folder },
     );
     this.accept({ type: "saltHistory", actor: SYSTEM, secret: "5a".repeat(32) });

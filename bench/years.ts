@@ -34,7 +34,7 @@ const YEAR_DAYS = 365;
 const BETS_A_DAY_MIN = 1_000;
 /** The next three are a little above what runs have needed. */
 const ARCHIVE_BYTES_PER_BET = 200;
-const SNAPSHOT_BYTES_PER_YOUNG_BET = 130;
+const SNAPSHOT_BYTES_PER_YOUNG_BET = 150;
 const SNAPSHOT_BYTES_PER_OLD_BET = 4;
 const YOUNG_DAYS = 35;
 /** One for each milestone, and two for each of four nodes. */

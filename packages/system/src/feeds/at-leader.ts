@@ -48,12 +48,13 @@ export function inTurns(feeds: Feeds, { leadsIn, takeOver, everyMs }: Turns): Fe
   async function change(start: Start, term: number | undefined): Promise<void> {
     const [, , , say] = start;
     try {
+      // This needs the database. While that is down, feeds that run must go on.
+      if (term !== undefined) await takeOver(...start);
       if (runsIn !== undefined) await feeds.stop();
       runsIn = undefined;
       if (term === undefined) {
         say("feeds: this node does not lead any more, so they move to the leader's machine");
       } else {
-        await takeOver(...start);
         await feeds.start(...start);
       }
       runsIn = term;

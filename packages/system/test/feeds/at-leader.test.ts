@@ -2,10 +2,11 @@ import { expect, test, vi } from "vitest";
 import { inTurns } from "../../src/feeds/at-leader.ts";
 
 /** Runs until the node has given these answers. A digit is the term in which it leads. */
-async function run(answers: string, failures = 0): Promise<string[]> {
+async function run(answers: string, failingTries: number[] = []): Promise<string[]> {
   const events: string[] = [];
   const left = answers.split("");
   const { promise: over, resolve: end } = Promise.withResolvers<void>();
+  let tries = 0;
   let term: number | undefined;
   const feeds = inTurns(
     { start: async () => void events.push("start"), stop: async () => void events.push("stop") },
@@ -17,7 +18,7 @@ async function run(answers: string, failures = 0): Promise<string[]> {
         return term;
       },
       async takeOver() {
-        if (failures-- > 0) throw new Error("the database is down");
+        if (failingTries.includes(++tries)) throw new Error("the database is down");
         events.push("end the old key");
       },
     },
@@ -44,12 +45,16 @@ test.each([
   [
     "they get a new key if another machine has led in between",
     "11-3333",
-    ["end the old key", "start", "stop", "end the old key", "start"],
+    ["end the old key", "start", "end the old key", "stop", "start"],
   ],
 ])("of the feeds: %s", async (_, answers, events) => {
   expect(await run(answers)).toEqual(events);
 });
 
 test("feeds that cannot start are tried again, with one warning", async () => {
-  expect(await run("111111", 2)).toEqual(["warn", "end the old key", "start"]);
+  expect(await run("111111", [1, 2])).toEqual(["warn", "end the old key", "start"]);
+});
+
+test("feeds go on if their node is elected again while the database is down", async () => {
+  expect(await run("112222", [2, 3])).toEqual(["end the old key", "start", "warn"]);
 });

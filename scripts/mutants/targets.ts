@@ -28,7 +28,7 @@ export const RULES = [
   "packages/auth-server/src/guards",
   "packages/auth-server/src/http/authenticate.ts",
   "packages/auth-server/src/recovery/reset-routes.ts",
-  "packages/auth-server/src/routes/confirmed-caller.ts",
+  "packages/auth-server/src/admission/confirmed-caller.ts",
   "packages/auth-server/src/routes/keys.ts",
   "packages/auth-server/src/routes/users.ts",
   "packages/sources/src/formats/openligadb-goals.ts",

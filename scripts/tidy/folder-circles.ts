@@ -1,7 +1,7 @@
 import { importsOf } from "./imports-of.ts";
 import { type Fault, type ProjectFile, projectFile, type Rule } from "./project-file.ts";
 
-const WITHOUT_CIRCLES = /^packages\/(?:system|entry-point)\/src\//;
+const WITHOUT_CIRCLES = /^packages\/(?:system|entry-point|node-server|auth-server)\/src\//;
 
 /** An import, seen from the deepest folder that holds both files: `from` and `to` are two of its folders or files. */
 interface Step {

@@ -174,7 +174,7 @@ export const importBoundaries: Rule = {
     canary("packages/raft-store/src/driver/a.ts", 'import { connect } from "node:net";'),
     canary("packages/raft-store/src/sim/a.ts", 'import "node:crypto";'),
     canary("packages/raft-store/src/storage/a.ts", 'import { b } from "@quorumbook/betting-core";'),
-    canary("packages/node-server/src/http/app.ts", 'import { RaftStore } from "@quorumbook/raft-store";'),
+    canary("packages/node-server/src/app/app.ts", 'import { RaftStore } from "@quorumbook/raft-store";'),
     canary("packages/node-server/src/replication/a.ts", 'import { x } from "@quorumbook/raft-store/core";'),
     canary("packages/auth-server/src/app.ts", 'import { b } from "@quorumbook/betting-core";'),
     canary("packages/server-kit/src/a.ts", 'import { x } from "@quorumbook/auth-server";'),

@@ -23,7 +23,7 @@ import {
 import { NEWS_VARIABLES, type NewsConfig, readNewsConfig } from "./news/config.ts";
 import { PASSWORD_LENGTH_MIN, passwordWeakness } from "./passwords/password-policy.ts";
 import { hasStrayPercent, strayPercent } from "./stray-percent.ts";
-import { USERNAME_PATTERN } from "./users/user.ts";
+import { USERNAME_PATTERN } from "./contract/user.ts";
 import { readWaysInConfig, WAYS_IN_VARIABLES, type WaysInConfig } from "./ways-in-config.ts";
 
 export interface AuthConfig extends WaysInConfig {

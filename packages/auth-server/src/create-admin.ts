@@ -6,9 +6,9 @@ import type { AuthConfig } from "./config.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { passwordWeakness } from "./passwords/password-policy.ts";
 import { openDatabase, sqliteFileOf } from "./storage/open-database.ts";
-import { sqlUserRepository } from "./storage/sql-user-repository.ts";
+import { sqlUserRepository } from "./users/sql-user-repository.ts";
 import { wallClock } from "./units.ts";
-import { type Role, USERNAME_PATTERN } from "./users/user.ts";
+import { type Role, USERNAME_PATTERN } from "./contract/user.ts";
 
 /** A failed command. The message is for the operator. */
 export class CommandError extends Error {

@@ -2,7 +2,7 @@
 import type { Job } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import { systemAlarm } from "./check/watch-system.ts";
-import type { Services } from "./http/services.ts";
+import type { Services } from "./services.ts";
 import { decisionMailer } from "./news/decision-mailer.ts";
 import { type Pass, sendNews } from "./news/send-news.ts";
 import { TRIM_EVERY_MS, trimJournal } from "./storage/journal/batches.ts";

@@ -9,7 +9,7 @@ import { BookGuard } from "./backup/book-guard.ts";
 import { jobsOf } from "./jobs.ts";
 import type { AuthConfig } from "./config.ts";
 import type { Server } from "./http/fastify-types.ts";
-import { createServices } from "./http/services.ts";
+import { createServices } from "./services.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { cookieSecretsAt } from "./rotation/cookie-secrets.ts";
 import { followRotation } from "./rotation/follow-rotation.ts";

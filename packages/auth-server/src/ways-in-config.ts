@@ -9,7 +9,8 @@ import {
 } from "@quorumbook/server-kit";
 import type { MailSettings } from "./mail/outbox.ts";
 import type { ProviderSettings } from "./oidc/provider.ts";
-import { PRODUCT_NAME, type SiteDefaults } from "./site/site.ts";
+import { PRODUCT_NAME } from "./product-name.ts";
+import type { SiteDefaults } from "./site/site.ts";
 import { hasStrayPercent, strayPercent } from "./stray-percent.ts";
 
 export const REGISTRATION_MODES = ["open", "invited", "closed"] as const;

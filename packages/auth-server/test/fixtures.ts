@@ -5,7 +5,7 @@ import { buildApp } from "../src/app.ts";
 import type { AuthConfig } from "../src/config.ts";
 import type { Challenge } from "../src/http/challenge.ts";
 import type { Server } from "../src/http/fastify-types.ts";
-import { createServices, type Services } from "../src/http/services.ts";
+import { createServices, type Services } from "../src/services.ts";
 import { createPasswordHasher, type HashCost } from "../src/passwords/password-hasher.ts";
 import { migrate } from "../src/storage/migrate.ts";
 import type { SqlDatabase } from "../src/storage/schema.ts";
@@ -13,7 +13,7 @@ import { openSqliteDatabase } from "../src/storage/sqlite-database.ts";
 import { generateSigningKey } from "../src/tokens/generate-signing-key.ts";
 import type { SigningKey } from "../src/tokens/signing-keys.ts";
 import { type Clock, type UserId, type UnixMillis, unixMillis } from "../src/units.ts";
-import type { Role } from "../src/users/user.ts";
+import type { Role } from "../src/contract/user.ts";
 
 /** The lowest cost of argon2, to keep tests fast. */
 export const CHEAP: HashCost = { memoryKiB: 64, passes: 1, lanes: 1 };

@@ -20,7 +20,7 @@ import {
   SHARED_VARIABLES,
   type Variables,
 } from "@quorumbook/server-kit";
-import { ARCHIVE_FOLDER } from "./archive/archive-folder.ts";
+import { ARCHIVE_FOLDER } from "./segments/archive-folder.ts";
 import type { ArchiveSettings } from "./archive/node-archive.ts";
 import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";

@@ -8,11 +8,13 @@ import { createReports } from "./assembly/create-reports.ts";
 import { openReplica } from "./assembly/open-replica.ts";
 import type { GameNodeOptions, NodeKeys } from "./assembly/options.ts";
 import { startBackgroundWork } from "./assembly/start-background-work.ts";
+import { closeEntry } from "./features/approvals/entries.ts";
+import { requireSecondPerson } from "./features/approvals/require-second-person.ts";
 import { disabledMembersJob } from "./features/club/disabled-members-job.ts";
 import { MoneyWatch } from "./features/freezes/money-watch.ts";
 import { NodeGuards } from "./features/guards/node-guards.ts";
 import type { Front } from "./front/front.ts";
-import { type App, createApp } from "./http/app.ts";
+import { type App, createApp } from "./app/app.ts";
 import { RequestLog } from "./http/request-log.ts";
 import { Machines } from "./machine/machines.ts";
 import { createMetrics } from "./metrics.ts";
@@ -137,6 +139,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     onFault: (text) => logger.error(text),
   });
   const services: Services = {
+    approvals: { requireSecondPerson, closeEntry },
     get bookId() {
       return bookId();
     },

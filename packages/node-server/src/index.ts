@@ -2,7 +2,7 @@
 export { ConfigError } from "@quorumbook/server-kit";
 export { readConfig, VARIABLES } from "./config.ts";
 export { PROBLEMS } from "./contract/problem-codes.ts";
-export { PROBLEM_FACTS } from "./contract/problem-facts.ts";
+export { PROBLEM_FACTS } from "./app/problem-facts.ts";
 export type { GameNodeOptions } from "./assembly/options.ts";
 export { type GameNode, createGameNode } from "./game-node.ts";
 export { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
@@ -19,7 +19,7 @@ export {
 export { TokenVerifier, type TokenVerifierOptions } from "./security/token-verifier.ts";
 export { type LoadedUws, loadUws, UwsUnavailableError } from "./uws/load-uws.ts";
 export type { UwsModule } from "./uws/uws-module.ts";
-export type { ServerMessage } from "./contract/server-messages.ts";
+export type { ServerMessage } from "./socket/server-messages.ts";
 export { type Route, SCOPES } from "./contract/route.ts";
 export { ROUTE_LIST } from "./features/route-list.ts";
 export { isAllowed, ROLES } from "./security/roles.ts";

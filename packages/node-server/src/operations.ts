@@ -1,5 +1,5 @@
 // What the operator's commands share with a node. It loads no server.
-export { namingEntry } from "./replication/book/naming-entry.ts";
+export { namingEntry } from "./replication/naming-entry.ts";
 export { VERSION } from "./version.ts";
 export {
   archiveName,

@@ -1,7 +1,9 @@
 // What the routes and the socket are given: the parts of a node, made once in game-node.ts.
 import type { UserId } from "@quorumbook/betting-core";
 import type { ClientAddress } from "@quorumbook/server-kit";
-import type { ArchiveAccess } from "./archive/archive-access.ts";
+import type { closeEntry } from "./features/approvals/entries.ts";
+import type { requireSecondPerson } from "./features/approvals/require-second-person.ts";
+import type { ArchiveAccess } from "./replication/book/archive-access.ts";
 import type { NodeArchive } from "./archive/node-archive.ts";
 import type { Secrets } from "./backup/secrets.ts";
 import type { SuccessionWatch } from "./backup/succession/succession-watch.ts";
@@ -45,6 +47,11 @@ export interface Services {
   readonly brakeKey: string;
   readonly machines: Machines;
   readonly secondPerson: SecondPerson;
+  /** The steps before and after a request that may need a second person. */
+  readonly approvals: {
+    readonly requireSecondPerson: typeof requireSecondPerson;
+    readonly closeEntry: typeof closeEntry;
+  };
   readonly guards: NodeGuards;
   /** Tells auth-server of the book now, instead of with the next regular report. */
   readonly reportToAccounts: () => Promise<unknown>;

@@ -2,7 +2,7 @@
 import type { PasswordHasher } from "../passwords/password-hasher.ts";
 import type { WorkQueue } from "../passwords/work-queue.ts";
 import type { Clock } from "../units.ts";
-import type { Credentials } from "../users/user.ts";
+import type { Credentials } from "../contract/user.ts";
 import type { UserRepository } from "../users/user-repository.ts";
 import type { KnownDevices } from "./known-devices.ts";
 

@@ -1,6 +1,6 @@
 // Confirms the password for actions that need more than a token.
 import type { UserId } from "../units.ts";
-import type { Credentials } from "../users/user.ts";
+import type { Credentials } from "../contract/user.ts";
 import type { Accounts } from "./accounts.ts";
 import type { AttemptLimiter } from "./attempt-limiter.ts";
 

@@ -1,5 +1,5 @@
 // Creates the first admin from the server's settings, never from a request.
-import type { User } from "../users/user.ts";
+import type { User } from "../contract/user.ts";
 import type { Accounts } from "./accounts.ts";
 
 /**

@@ -1,7 +1,7 @@
 // Checks a name and password. Every kind of failure takes the same work and gets the same answer.
-import { SiteEndedError } from "../ended/site-ended-error.ts";
+import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 import type { UserId } from "../units.ts";
-import { usernameKey } from "../users/user.ts";
+import { usernameKey } from "../contract/user.ts";
 import type { Accounts, VerifiedUser } from "./accounts.ts";
 import type { AttemptKey, AttemptLimiter } from "./attempt-limiter.ts";
 import type { FamiliarAddresses } from "./familiar-addresses.ts";

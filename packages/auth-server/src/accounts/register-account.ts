@@ -1,6 +1,6 @@
 // Registers a bettor. The request cannot choose another role.
 import type { Origin } from "../sessions/session.ts";
-import { usernameKey } from "../users/user.ts";
+import { usernameKey } from "../contract/user.ts";
 import type { Admission } from "../users/user-repository.ts";
 import type { Accounts, VerifiedUser } from "./accounts.ts";
 

@@ -3,7 +3,7 @@
 import { ConfigError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
-import { SiteStanding } from "../ended/site-standing.ts";
+import { SiteStanding } from "../storage/ended/site-standing.ts";
 import { type AccountGuards, ReportedGuards } from "../guards/account-guards.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";

@@ -5,7 +5,7 @@ import { createPasswordHasher } from "../passwords/password-hasher.ts";
 import { openDatabase } from "../storage/open-database.ts";
 import { insertAudit } from "../storage/sql-audit.ts";
 import { type UserId, wallClock } from "../units.ts";
-import { USERNAME_PATTERN, usernameKey } from "../users/user.ts";
+import { USERNAME_PATTERN, usernameKey } from "../contract/user.ts";
 
 /**
  * Gives a customer their id back, and with it their money and bets, if they registered after the copy that was restored.

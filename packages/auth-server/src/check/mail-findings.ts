@@ -1,7 +1,7 @@
 // Whether an alarm would reach an admin.
 import { setTimeout as pause } from "node:timers/promises";
 import { type Finding, noteOf, problemOf } from "@quorumbook/server-kit";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import type { Outbox } from "../mail/outbox.ts";
 import type { Clock } from "../units.ts";
 

@@ -11,8 +11,8 @@ import {
 import type { AuthConfig } from "../config.ts";
 import { StoreError } from "../errors.ts";
 import type { Server } from "../http/fastify-types.ts";
-import type { Services } from "../http/services.ts";
-import type { ProgramKey } from "../keys/program-key.ts";
+import type { Services } from "../services.ts";
+import type { ProgramKey } from "../tokens/program-key.ts";
 import { judgeAudience, mailJudge } from "./mail-findings.ts";
 import { judgePage } from "./page-certificate.ts";
 

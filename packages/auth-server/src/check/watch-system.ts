@@ -1,6 +1,6 @@
 import { type Finding, problemOf } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { BookUnread } from "../news/book-reader.ts";
 import { Alarm } from "./alarm.ts";
 

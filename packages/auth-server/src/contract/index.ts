@@ -1,6 +1,6 @@
 // The types of the interface, for clients. They are derived from the declarations. This file has no run-time code.
 import type { Static, TSchema } from "typebox";
-import type { ROUTE_LIST } from "./route-list.ts";
+import type { ROUTE_LIST } from "../route-list.ts";
 
 type Joined<List> = List extends readonly [infer First, ...infer Rest] ? First & Joined<Rest> : unknown;
 export type Declared = Joined<typeof ROUTE_LIST>;

@@ -2,8 +2,8 @@
 // and what a page offers all follow from it.
 import type { TSchema } from "typebox";
 import type { ProblemCode } from "../http/problem.ts";
-import type { Scope } from "../keys/program-key.ts";
-import type { Role } from "../users/user.ts";
+import type { Scope } from "../tokens/program-key.ts";
+import type { Role } from "./user.ts";
 
 export const PREFIX = "/api/auth";
 

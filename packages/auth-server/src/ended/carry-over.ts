@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { readRows } from "../backup/restore-accounts.ts";
 import type { AuthConfig } from "../config.ts";
 import { CommandError } from "../create-admin.ts";
@@ -16,8 +16,8 @@ import type { SqlDatabase } from "../storage/schema.ts";
 import { insertAudit } from "../storage/sql-audit.ts";
 import { sqlKeyRepository } from "../storage/sql-key-repository.ts";
 import { revokeFamilies } from "../storage/sql-refresh-token-repository.ts";
-import { sqlSecondFactorRepository } from "../storage/sql-second-factor-repository.ts";
-import { sqlUserRepository } from "../storage/sql-user-repository.ts";
+import { sqlSecondFactorRepository } from "../second-factor/sql-second-factor-repository.ts";
+import { sqlUserRepository } from "../users/sql-user-repository.ts";
 import { endTicket } from "../tickets/tickets.ts";
 import { type UserId, wallClock } from "../units.ts";
 import {
@@ -28,8 +28,8 @@ import {
   type Revocation,
   VISITS,
 } from "./compare-accounts.ts";
-import { hasEnded } from "./ended-file.ts";
-import { SiteEndedError } from "./site-ended-error.ts";
+import { hasEnded } from "../storage/ended/ended-file.ts";
+import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 
 type Store = Pick<AuthConfig, "dataDir" | "databaseUrl">;
 

@@ -1,10 +1,10 @@
 // What the accounts of an ended site have, and those of its successor lack. The audit logs tell who decided what since the
 // restore, and the rows tell what is still to do. So a second run finds nothing, and undoes no later decision.
-import type { AuditAction } from "../audit/audit-log.ts";
+import type { AuditAction } from "../storage/audit-log.ts";
 import type { Schema } from "../storage/schema.ts";
 import { ERASED } from "../storage/erase-user.ts";
 import { toUser } from "../storage/user-row.ts";
-import type { Role } from "../users/user.ts";
+import type { Role } from "../contract/user.ts";
 import type { Selectable } from "kysely";
 
 export const COMPARED = [

@@ -1,9 +1,9 @@
 // Writes audit events to the log, and stores those that no repository stores itself.
 import type { FastifyRequest } from "fastify";
-import type { AuditAction, AuditEvent } from "../audit/audit-log.ts";
+import type { AuditAction, AuditEvent } from "../storage/audit-log.ts";
 import type { UserId } from "../units.ts";
 import { originOf } from "./request-origin.ts";
-import type { Services } from "./services.ts";
+import type { Services } from "../services.ts";
 
 /** A user's refusals are stored once a minute at most. */
 const REFUSALS_EVERY_MS = 60_000;

@@ -2,15 +2,15 @@
 // about a route.
 import type { FastifyRequest } from "fastify";
 import type { Route } from "../contract/route.ts";
-import { hashKey, type Scope } from "../keys/program-key.ts";
-import { whyForbidden } from "../rights/rights.ts";
+import { hashKey, type Scope } from "../tokens/program-key.ts";
+import { whyForbidden } from "../contract/rights.ts";
 import type { Clock } from "../units.ts";
-import type { User } from "../users/user.ts";
+import type { User } from "../contract/user.ts";
 import { recordRefusal } from "./audit-events.ts";
 import type { Server } from "./fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "./problem.ts";
 import { originOf } from "./request-origin.ts";
-import type { Services } from "./services.ts";
+import type { Services } from "../services.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {

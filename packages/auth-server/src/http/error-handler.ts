@@ -1,6 +1,6 @@
 // Turns every error into problem+json. It names the client's mistakes and hides internal failures.
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
-import { SiteEndedError } from "../ended/site-ended-error.ts";
+import { SiteEndedError } from "../storage/ended/site-ended-error.ts";
 import { StoreError } from "../errors.ts";
 import { ProblemError, type Refusal, sendProblem } from "./problem.ts";
 

@@ -1,6 +1,6 @@
 // Metrics for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
-import type { KeyRepository } from "../keys/program-key.ts";
+import type { KeyRepository } from "../tokens/program-key.ts";
 import type { WorkQueue } from "../passwords/work-queue.ts";
 
 export interface Metrics {

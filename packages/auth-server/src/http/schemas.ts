@@ -2,7 +2,7 @@
 import { OPEN_LIST } from "@quorumbook/server-kit";
 import { type TSchema, Type } from "typebox";
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "../passwords/password-policy.ts";
-import { ROLES, USERNAME_PATTERN } from "../users/user.ts";
+import { ROLES, USERNAME_PATTERN } from "../contract/user.ts";
 
 export const closed = { additionalProperties: false } as const;
 

@@ -3,7 +3,7 @@ import type { FastifyReply, FastifyRequest, FastifySchema } from "fastify";
 import { Type } from "typebox";
 import type { AnswerOf, RequestOf } from "../contract/index.ts";
 import { PREFIX, type Route } from "../contract/route.ts";
-import { rolesOf } from "../rights/rights.ts";
+import { rolesOf } from "../contract/rights.ts";
 import type { App } from "./fastify-types.ts";
 import { PROBLEMS, type ProblemCode } from "./problem.ts";
 import { NoContent, NoQuery } from "./schemas.ts";

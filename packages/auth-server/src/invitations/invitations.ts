@@ -1,6 +1,6 @@
 // Invitations: codes that open a limited number of accounts. Only their hashes are stored.
 import { type Selectable, sql, type Transaction } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { hashOfCode } from "../second-factor/recovery-codes.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { InvitationsTable, Schema, SqlDatabase } from "../storage/schema.ts";

@@ -3,7 +3,7 @@ import { OPEN_LIST } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { CONFIRMATION_REFUSALS, type Routes } from "../contract/route.ts";
 import { DateTime, Id, Label, OrNull, PageQuery } from "../http/schemas.ts";
-import { SCOPES } from "./program-key.ts";
+import { SCOPES } from "../tokens/program-key.ts";
 
 export const KeyBody = Type.Object(
   {

@@ -1,7 +1,7 @@
 // Reads the book through the entry point, with a token that this server signs for itself.
 import { messageOf } from "../errors.ts";
 import type { AccessTokens } from "../tokens/access-tokens.ts";
-import type { Role } from "../users/user.ts";
+import type { Role } from "../contract/user.ts";
 
 /** Longer than the entry point's own timeout, so that its answer arrives. */
 const TIMEOUT_MS = 10_000;

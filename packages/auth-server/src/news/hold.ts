@@ -1,6 +1,6 @@
 // After a restore nobody knows what the lost system has sent, and it may still be running. So news waits for an admin.
 import type { Kysely } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { Schema, SqlDatabase } from "../storage/schema.ts";
 import { insertAudit } from "../storage/sql-audit.ts";

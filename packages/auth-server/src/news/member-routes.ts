@@ -4,7 +4,7 @@ import { callerOf } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { newToken } from "../tickets/tickets.ts";
 import type { UserId } from "../units.ts";
 import { MEMBER_NEWS_ROUTES } from "./contract.ts";

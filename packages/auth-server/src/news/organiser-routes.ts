@@ -4,7 +4,7 @@ import { byCaller } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { BookUnread } from "./book-reader.ts";
 import { chatOf } from "./chat.ts";
 import { ORGANISER_NEWS_ROUTES } from "./contract.ts";

@@ -2,7 +2,7 @@
 import { hash } from "node:crypto";
 import { knownLanguage, type Language } from "@quorumbook/server-kit";
 import { type Selectable, sql } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { NewsReceiversTable, SqlDatabase } from "../storage/schema.ts";
 import { insertAudit } from "../storage/sql-audit.ts";

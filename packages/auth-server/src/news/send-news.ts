@@ -1,6 +1,6 @@
 // One pass over the book's bulletin: it tells every receiver what they have asked for and have not been told.
 import type { Bulletin, BulletinMember } from "@quorumbook/server-kit";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { workQueue } from "../passwords/work-queue.ts";
 import { parseUserId } from "../units.ts";
 import type { Occasion, Waiting } from "./claims.ts";

@@ -3,7 +3,7 @@ import { callerOf } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { parseUserId } from "../units.ts";
 import { NOTE_ROUTES } from "./contract.ts";
 import { type Note, NOTES_MAX } from "./notes.ts";

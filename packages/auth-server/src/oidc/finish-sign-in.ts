@@ -3,14 +3,14 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import { logAudit, recordFailedLogin } from "../http/audit-events.ts";
 import { INVALID_CREDENTIALS, invalidField, ProblemError, type Refusal } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { linkNow } from "../persons/link-now.ts";
-import { notAdmitted, requireAdmission } from "../routes/admission.ts";
-import { openSession } from "../routes/open-session.ts";
-import { proveSecondFactor } from "../routes/prove-second-factor.ts";
+import { notAdmitted, requireAdmission } from "../admission/admission.ts";
+import { openSession } from "../admission/open-session.ts";
+import { proveSecondFactor } from "../admission/prove-second-factor.ts";
 import type { Proof } from "../second-factor/second-factors.ts";
 import type { UserId } from "../units.ts";
-import { NO_PASSWORD, USERNAME_PATTERN, usernameKey } from "../users/user.ts";
+import { NO_PASSWORD, USERNAME_PATTERN, usernameKey } from "../contract/user.ts";
 
 /** What the callback learned. Its ticket holds it until the sign-in is finished. */
 export interface Arrival {

@@ -1,7 +1,7 @@
 // Which account belongs to an identity at the OpenID provider. An identity is the hash of issuer and subject: a name
 // or a mail address never joins two accounts.
 import type { Kysely, Transaction } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { Schema, SqlDatabase } from "../storage/schema.ts";
 import { insertAudit } from "../storage/sql-audit.ts";

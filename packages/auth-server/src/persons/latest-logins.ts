@@ -1,6 +1,6 @@
 // What support needs when a user cannot log in. Addresses and devices stay in the audit log, which only admins read.
 import { waitOfName } from "../accounts/log-in.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import type { UserId } from "../units.ts";
 
 const ENTRIES_READ = 100;

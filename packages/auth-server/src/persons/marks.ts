@@ -2,7 +2,7 @@
 // must be able to delete them, and nothing leaves the book's log.
 import { createHmac, randomBytes } from "node:crypto";
 import { type Kysely, sql, type Transaction } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { ProblemError } from "../http/problem.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { Schema, SqlDatabase } from "../storage/schema.ts";

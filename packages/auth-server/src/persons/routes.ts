@@ -4,7 +4,7 @@ import { byCaller } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError, type Refusal } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { BookUnread } from "../news/book-reader.ts";
 import { parseUserId, type UserId } from "../units.ts";
 import { PERSON_ROUTES } from "./contract.ts";

@@ -1,7 +1,7 @@
 // A forgotten password: reset links, and the confirmed address that they may be mailed to.
 import { knownLanguage, type Language } from "@quorumbook/server-kit";
 import { sql, type Transaction } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { insertMark } from "../persons/marks.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import type { Schema, SqlDatabase } from "../storage/schema.ts";
@@ -10,7 +10,7 @@ import { revokeFamilies } from "../storage/sql-refresh-token-repository.ts";
 import { toUser } from "../storage/user-row.ts";
 import { endTicket, insertTicket, newToken, takeTicket } from "../tickets/tickets.ts";
 import type { UserId } from "../units.ts";
-import type { User } from "../users/user.ts";
+import type { User } from "../contract/user.ts";
 
 const RESET_LIFE_MS = 3_600_000;
 /** One mail has a link for each account with the address, up to this many. */

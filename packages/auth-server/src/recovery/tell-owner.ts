@@ -2,7 +2,7 @@
 import type { Language } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
 import { originOf } from "../http/request-origin.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import type { UserId } from "../units.ts";
 import { type Change, changeLetter } from "./letters.ts";
 

@@ -2,8 +2,8 @@
 import { OPEN_LIST } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { Routes } from "../contract/route.ts";
-import { SCOPES } from "../keys/program-key.ts";
-import { ROLES } from "../users/user.ts";
+import { SCOPES } from "../tokens/program-key.ts";
+import { ROLES } from "../contract/user.ts";
 
 export const RIGHTS_ROUTES = {
   "GET /api/auth/me/rights": {

@@ -1,15 +1,14 @@
 // Tells a caller what they may do, by the same check that refuses them otherwise.
-import { ROUTE_LIST } from "../contract/route-list.ts";
-import type { Route } from "../contract/route.ts";
+import type { Route, Routes } from "../contract/route.ts";
 import { callerOf } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { RIGHTS_ROUTES } from "./contract.ts";
-import { serverRoles, whyForbidden } from "./rights.ts";
+import { serverRoles, whyForbidden } from "../contract/rights.ts";
 
-export function rightsRoutes(app: App, services: Services): void {
-  const declared = ROUTE_LIST.flatMap((routes) => Object.entries<Route>(routes));
+export function rightsRoutes(app: App, services: Services, all: readonly Routes[]): void {
+  const declared = all.flatMap((routes) => Object.entries<Route>(routes));
   serve(app, RIGHTS_ROUTES, {
     "GET /api/auth/me/rights": (request) => {
       const { role } = callerOf(request).user;

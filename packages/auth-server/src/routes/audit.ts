@@ -1,10 +1,10 @@
 // GET /api/auth/audit: who did what to accounts, for admins.
-import type { AuditEntry } from "../audit/audit-log.ts";
+import type { AuditEntry } from "../storage/audit-log.ts";
 import { AUDIT_ROUTES } from "../audit/contract.ts";
 import type { App } from "../http/fastify-types.ts";
 import { readPage } from "../http/paging.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { parseUserId } from "../units.ts";
 
 export function auditRoute(app: App, { audit }: Services): void {

@@ -1,7 +1,7 @@
 // GET /api/auth/.well-known/jwks.json: what game nodes verify tokens with.
 import type { App } from "../http/fastify-types.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { JWKS_ROUTES } from "./contract.ts";
 
 /** Half the lead that a new key has before it signs, so that no cache misses it. */

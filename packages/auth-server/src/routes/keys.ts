@@ -8,11 +8,11 @@ import type { App } from "../http/fastify-types.ts";
 import { readPage } from "../http/paging.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { KEY_ROUTES, type KeyAnswer, type KeyBody } from "../keys/contract.ts";
-import { generateKey, hashKey, keyExpiry, type ProgramKey } from "../keys/program-key.ts";
+import { generateKey, hashKey, keyExpiry, type ProgramKey } from "../tokens/program-key.ts";
 import type { UnixMillis, UserId } from "../units.ts";
-import { confirmedCaller } from "./confirmed-caller.ts";
+import { confirmedCaller } from "../admission/confirmed-caller.ts";
 
 const OWN_KEYS_MAX = 10;
 

@@ -6,10 +6,10 @@ import { logAudit, recordFailedLogin } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { INVALID_CREDENTIALS, OVERLOADED, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { LOGIN_ROUTES } from "./contract.ts";
-import { proveSecondFactor } from "./prove-second-factor.ts";
-import { openSession } from "./open-session.ts";
+import { proveSecondFactor } from "../admission/prove-second-factor.ts";
+import { openSession } from "../admission/open-session.ts";
 
 export function loginRoute(app: App, services: Services): void {
   const { accounts, wrongAttempts, familiar, challenge, metrics } = services;

@@ -5,7 +5,7 @@ import type { App } from "../http/fastify-types.ts";
 import { clearRefreshCookie, readRefreshCookie } from "../http/cookies.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { LOGOUT_ROUTES } from "./contract.ts";
 
 export function logoutRoutes(app: App, services: Services): void {

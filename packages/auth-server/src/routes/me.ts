@@ -2,9 +2,9 @@
 import { callerOf } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { toMeAnswer } from "../users/user-answer.ts";
-import { NO_PASSWORD } from "../users/user.ts";
+import { NO_PASSWORD } from "../contract/user.ts";
 import { ME_ROUTES } from "./contract.ts";
 
 export function meRoutes(app: App, { accounts, recovery, identities }: Services): void {

@@ -4,8 +4,8 @@ import { Type } from "typebox";
 import { deviceName } from "../http/device-name.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
-import type { Services } from "../http/services.ts";
-import { hashKey } from "../keys/program-key.ts";
+import type { Services } from "../services.ts";
+import { hashKey } from "../tokens/program-key.ts";
 
 /** A list of this length has about 1.6 MB. */
 const DISABLED_MAX = 100_000;

@@ -4,7 +4,7 @@ import { Registry } from "prom-client";
 import { StoreError } from "../errors.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { RevocationsAnswer, RevocationsQuery } from "../http/schemas.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { listRevocations } from "../tokens/revocations.ts";
 
 /**

@@ -6,11 +6,11 @@ import type { App } from "../http/fastify-types.ts";
 import { clearRefreshCookie } from "../http/cookies.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { tellOwner } from "../recovery/tell-owner.ts";
 import { PASSWORD_ROUTES } from "./contract.ts";
-import { unconfirmed } from "./unconfirmed.ts";
-import { refuseWeakPassword } from "./refuse-weak-password.ts";
+import { unconfirmed } from "../admission/unconfirmed.ts";
+import { refuseWeakPassword } from "../admission/refuse-weak-password.ts";
 
 export function passwordRoute(app: App, services: Services): void {
   serve(app, PASSWORD_ROUTES, {

@@ -3,7 +3,7 @@ import type { App } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
 import { clearRefreshCookie, readRefreshCookie, setRefreshCookie } from "../http/cookies.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { REFRESH_ROUTES } from "./contract.ts";
 
 export function refreshRoute(

@@ -6,13 +6,13 @@ import type { App } from "../http/fastify-types.ts";
 import { OVERLOADED, ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { readShownName } from "../names/read-shown-name.ts";
-import { usernameKey } from "../users/user.ts";
-import { notAdmitted, requireAdmission } from "./admission.ts";
+import { usernameKey } from "../contract/user.ts";
+import { notAdmitted, requireAdmission } from "../admission/admission.ts";
 import { REGISTER_ROUTES } from "./contract.ts";
-import { openSession } from "./open-session.ts";
-import { refuseWeakPassword } from "./refuse-weak-password.ts";
+import { openSession } from "../admission/open-session.ts";
+import { refuseWeakPassword } from "../admission/refuse-weak-password.ts";
 
 /** @param perMinute new accounts of one address */
 export function registerRoute(app: App, services: Services, perMinute: number): void {

@@ -5,13 +5,13 @@ import type { App } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf, pageOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { tellOwner } from "../recovery/tell-owner.ts";
-import { serverRoles } from "../rights/rights.ts";
+import { serverRoles } from "../contract/rights.ts";
 import { SECOND_FACTOR_ROUTES } from "../second-factor/contract.ts";
 import type { StoredPasskey } from "../second-factor/second-factor-repository.ts";
 import { parseUserId } from "../units.ts";
-import { confirmedCaller, provedCaller } from "./confirmed-caller.ts";
+import { confirmedCaller, provedCaller } from "../admission/confirmed-caller.ts";
 
 export function secondFactorsRoutes(app: App, services: Services): void {
   const { accounts, secondFactors } = services;

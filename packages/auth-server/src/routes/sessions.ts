@@ -5,7 +5,7 @@ import type { App } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { SESSION_ROUTES, SESSIONS_MAX } from "./contract.ts";
 
 export function sessionsRoutes(app: App, services: Services): void {

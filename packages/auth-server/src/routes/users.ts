@@ -7,14 +7,14 @@ import { readPage } from "../http/paging.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { bookIsAway } from "../persons/routes.ts";
-import { serverRoles } from "../rights/rights.ts";
+import { serverRoles } from "../contract/rights.ts";
 import { addressKey } from "../recovery/recovery.ts";
 import { parseUserId, type UserId } from "../units.ts";
 import { USER_ROUTES } from "../users/contract.ts";
 import { toUserAnswer } from "../users/user-answer.ts";
-import type { Role } from "../users/user.ts";
+import type { Role } from "../contract/user.ts";
 
 export function usersRoutes(app: App, services: Services): void {
   const { users, clock } = services.accounts;

@@ -7,7 +7,7 @@ import type {
   RegistrationResponseJSON,
 } from "@simplewebauthn/server";
 import { StoreError } from "../errors.ts";
-import type { User } from "../users/user.ts";
+import type { User } from "../contract/user.ts";
 import type { Passkey, StoredPasskey } from "./second-factor-repository.ts";
 
 /** How long a device has to answer. */

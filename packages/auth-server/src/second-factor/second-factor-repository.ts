@@ -1,6 +1,6 @@
 // Port: passkeys, recovery codes and challenges. Every implementation passes
 // test/contract/second-factor-repository-contract.ts.
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 
 /** The public side of a key that a device, a phone or a security key keeps (WebAuthn). */

@@ -7,7 +7,7 @@ import type {
 } from "@simplewebauthn/server";
 import type { Origin } from "../sessions/session.ts";
 import type { Clock, UserId } from "../units.ts";
-import type { Role, User } from "../users/user.ts";
+import type { Role, User } from "../contract/user.ts";
 import {
   CHALLENGE_LIFE_MS,
   creationOptions,

@@ -1,7 +1,7 @@
 // Port: sessions. Every implementation passes test/contract/session-repository-contract.ts.
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
-import type { User } from "../users/user.ts";
+import type { User } from "../contract/user.ts";
 import type { Session } from "./session.ts";
 
 /** A session that was ended before it expired. */

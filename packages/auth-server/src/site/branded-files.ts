@@ -1,8 +1,9 @@
 // The page's title and manifest with the owner's name. Link previews and installed apps read them without a script.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { PRODUCT_NAME } from "../product-name.ts";
 import type { Preview } from "./link-preview.ts";
-import { PRODUCT_NAME, type Site } from "./site.ts";
+import type { Site } from "./site.ts";
 
 const ENTITIES: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 

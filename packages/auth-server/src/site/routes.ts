@@ -5,7 +5,7 @@ import { byCaller } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { SITE_ROUTES, type SiteBody } from "./contract.ts";
 import { pictureTypeOf, readLogo } from "./logo.ts";
 import { longColour, readableColour } from "./readable-colour.ts";

@@ -1,6 +1,6 @@
 // How the owner presents the site: name, logo, colour, texts, links and pages.
 import { hash } from "node:crypto";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { BOOK_GUARDS } from "../guards/account-guards.ts";
 import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
@@ -8,7 +8,6 @@ import type { SqlDatabase } from "../storage/schema.ts";
 import { insertAudit } from "../storage/sql-audit.ts";
 import type { UserId } from "../units.ts";
 
-export const PRODUCT_NAME = "Quorumbook";
 export const ODDS_FORMATS = ["decimal", "fractional", "american"] as const;
 
 interface PageLink {

@@ -1,5 +1,5 @@
 import type { Transaction } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "./audit-log.ts";
 import type { UserId } from "../units.ts";
 import type { Schema } from "./schema.ts";
 import { insertAudit } from "./sql-audit.ts";

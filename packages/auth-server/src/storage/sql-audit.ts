@@ -1,11 +1,6 @@
 // Who did what, in SQL; the same queries for SQLite and MySQL.
 import { sql, type Transaction } from "kysely";
-import {
-  type AuditAction,
-  type AuditEvent,
-  type AuditLog,
-  ACCESS_EVENTS_KEPT_MS,
-} from "../audit/audit-log.ts";
+import { type AuditAction, type AuditEvent, type AuditLog, ACCESS_EVENTS_KEPT_MS } from "./audit-log.ts";
 import { unixMillis } from "../units.ts";
 import { guarded, inTransaction } from "./guard.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";

@@ -1,7 +1,7 @@
 // Keys for programs in SQL; the same queries for SQLite and MySQL.
 import { type InferResult, type Kysely, sql, type Transaction } from "kysely";
-import type { Attribution } from "../audit/audit-log.ts";
-import type { KeyRepository, ProgramKey, Scope } from "../keys/program-key.ts";
+import type { Attribution } from "./audit-log.ts";
+import type { KeyRepository, ProgramKey, Scope } from "../tokens/program-key.ts";
 import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
 import { guarded, inTransaction } from "./guard.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";

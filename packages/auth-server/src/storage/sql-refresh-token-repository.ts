@@ -1,8 +1,8 @@
 // Refresh tokens in SQL; the same queries for SQLite and MySQL.
 import { sql, type Transaction } from "kysely";
-import { type RefreshTokenRepository, REPEAT_MS_MAX } from "../tokens/refresh-token-repository.ts";
+import { type RefreshTokenRepository, REPEAT_MS_MAX } from "./refresh-token-repository.ts";
 import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
-import type { Credentials } from "../users/user.ts";
+import type { Credentials } from "../contract/user.ts";
 import { inTransaction } from "./guard.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { endKeysOf } from "./sql-key-repository.ts";

@@ -1,7 +1,7 @@
 // Converts rows of the users table.
 import type { Selectable, Kysely, SelectQueryBuilder } from "kysely";
 import { parseUserId, type UserId, unixMillis } from "../units.ts";
-import { ROLES, type Role, type User } from "../users/user.ts";
+import { ROLES, type Role, type User } from "../contract/user.ts";
 import type { UsersTable, Schema } from "./schema.ts";
 
 export function toUser(row: Selectable<UsersTable>): User {

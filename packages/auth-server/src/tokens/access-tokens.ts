@@ -10,7 +10,7 @@ import {
 } from "jose";
 import { JOSEError } from "jose/errors";
 import { type Clock, parseUserId, type UserId } from "../units.ts";
-import type { User } from "../users/user.ts";
+import type { User } from "../contract/user.ts";
 import type { SessionToken } from "./refresh-tokens.ts";
 import { type PublicJwk, publicJwk, publishedKeysAt, type SigningKey, signingKeyAt } from "./signing-keys.ts";
 

@@ -3,8 +3,8 @@ import { createHash, createHmac, randomBytes, randomUUID } from "node:crypto";
 import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
 import type { Origin } from "../sessions/session.ts";
 import { type Clock, type UnixMillis, type UserId, unixMillis } from "../units.ts";
-import type { Credentials, User } from "../users/user.ts";
-import type { NewRefreshToken, RefreshTokenRepository } from "./refresh-token-repository.ts";
+import type { Credentials, User } from "../contract/user.ts";
+import type { NewRefreshToken, RefreshTokenRepository } from "../storage/refresh-token-repository.ts";
 
 /** 256 random bits cannot be guessed, so a fast hash is enough for storage. */
 const TOKEN_BYTES = 32;

@@ -1,7 +1,7 @@
 // A user in the form that answers have.
 import type { Static } from "typebox";
 import type { MeAnswer, UserAnswer } from "../http/schemas.ts";
-import type { User } from "./user.ts";
+import type { User } from "../contract/user.ts";
 
 export function toMeAnswer(user: User): Static<typeof MeAnswer> {
   const { id, username, role, createdAt } = user;

@@ -1,9 +1,9 @@
 // Port: accounts. Ids are never reused, even after a restore. Every implementation passes
 // test/contract/user-repository-contract.ts.
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
-import type { Credentials, Role, User } from "./user.ts";
+import type { Credentials, Role, User } from "../contract/user.ts";
 
 export interface NewUser {
   readonly username: string;

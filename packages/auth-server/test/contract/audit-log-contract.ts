@@ -1,6 +1,6 @@
 // The rules that every store of the audit log follows.
 import { beforeEach, expect, it } from "vitest";
-import { type AuditAction, type AuditLog, ACCESS_EVENTS_KEPT_MS } from "../../src/audit/audit-log.ts";
+import { type AuditAction, type AuditLog, ACCESS_EVENTS_KEPT_MS } from "../../src/storage/audit-log.ts";
 import { type UserId, unixMillis } from "../../src/units.ts";
 import { START } from "../fixtures.ts";
 import type { Repositories } from "./user-repository-contract.ts";

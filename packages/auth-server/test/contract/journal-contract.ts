@@ -13,9 +13,9 @@ import { migrate } from "../../src/storage/migrate.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
 import { sqlAuditLog } from "../../src/storage/sql-audit.ts";
 import { sqlKeyRepository } from "../../src/storage/sql-key-repository.ts";
-import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
 import { unixMillis } from "../../src/units.ts";
-import type { User } from "../../src/users/user.ts";
+import type { User } from "../../src/contract/user.ts";
 import { START } from "../fixtures.ts";
 
 const BY = { actor: undefined, at: START };

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { migrate } from "../../src/storage/migrate.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
 import { sqlKeyRepository } from "../../src/storage/sql-key-repository.ts";
-import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
 import { unixMillis } from "../../src/units.ts";
 import { START } from "../fixtures.ts";
 

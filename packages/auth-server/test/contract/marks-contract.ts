@@ -8,10 +8,10 @@ import { sqlRecovery } from "../../src/recovery/recovery.ts";
 import { inTransaction } from "../../src/storage/guard.ts";
 import { migrate } from "../../src/storage/migrate.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
-import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
 import { newToken, sqlTickets } from "../../src/tickets/tickets.ts";
 import type { UserId } from "../../src/units.ts";
-import type { User } from "../../src/users/user.ts";
+import type { User } from "../../src/contract/user.ts";
 import { manualClock, START } from "../fixtures.ts";
 
 const HOUR = 3_600_000;

@@ -7,7 +7,7 @@ import { journal } from "../../src/storage/migrations/016-journal.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
 import { sqlRefreshTokenRepository } from "../../src/storage/sql-refresh-token-repository.ts";
 import { sqlSessionRepository } from "../../src/storage/sql-session-repository.ts";
-import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
 import { parseUserId, unixMillis } from "../../src/units.ts";
 import { START } from "../fixtures.ts";
 

@@ -5,8 +5,8 @@ import { holdNews, sqlHold } from "../../src/news/hold.ts";
 import { type Receiver, sqlReceivers } from "../../src/news/receivers.ts";
 import { migrate } from "../../src/storage/migrate.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
-import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
-import type { User } from "../../src/users/user.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
+import type { User } from "../../src/contract/user.ts";
 import { manualClock, START } from "../fixtures.ts";
 
 const ROUND = { topic: "result", id: "1-a" } as const;

@@ -1,9 +1,9 @@
 // The rules that every store of refresh tokens follows.
 import { beforeEach, describe, expect, it } from "vitest";
-import type { AuditLog } from "../../src/audit/audit-log.ts";
-import type { RefreshTokenRepository } from "../../src/tokens/refresh-token-repository.ts";
+import type { AuditLog } from "../../src/storage/audit-log.ts";
+import type { RefreshTokenRepository } from "../../src/storage/refresh-token-repository.ts";
 import { unixMillis } from "../../src/units.ts";
-import type { Credentials, User } from "../../src/users/user.ts";
+import type { Credentials, User } from "../../src/contract/user.ts";
 import { START } from "../fixtures.ts";
 import type { UserRepository } from "../../src/users/user-repository.ts";
 import type { Repositories } from "./user-repository-contract.ts";

@@ -1,7 +1,7 @@
 // The rules that every store of sessions follows.
 import { beforeEach, expect, it } from "vitest";
 import { unixMillis } from "../../src/units.ts";
-import type { User } from "../../src/users/user.ts";
+import type { User } from "../../src/contract/user.ts";
 import { START } from "../fixtures.ts";
 import type { Repositories } from "./user-repository-contract.ts";
 

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { sqlShownNames } from "../../src/names/shown-names.ts";
 import { migrate } from "../../src/storage/migrate.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
-import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
-import type { User } from "../../src/users/user.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
+import type { User } from "../../src/contract/user.ts";
 import { START } from "../fixtures.ts";
 
 /** @param open a database without tables */

@@ -1,11 +1,11 @@
 // The rules that every store of accounts follows.
 import { beforeEach, describe, expect, it } from "vitest";
-import type { AuditLog } from "../../src/audit/audit-log.ts";
+import type { AuditLog } from "../../src/storage/audit-log.ts";
 import type { SecondFactorRepository } from "../../src/second-factor/second-factor-repository.ts";
 import type { SessionRepository } from "../../src/sessions/session-repository.ts";
-import type { RefreshTokenRepository } from "../../src/tokens/refresh-token-repository.ts";
+import type { RefreshTokenRepository } from "../../src/storage/refresh-token-repository.ts";
 import { parseUserId, type UserId, unixMillis } from "../../src/units.ts";
-import type { Role, User } from "../../src/users/user.ts";
+import type { Role, User } from "../../src/contract/user.ts";
 import type { UserRepository } from "../../src/users/user-repository.ts";
 import { START } from "../fixtures.ts";
 

@@ -1,7 +1,7 @@
 // One admin tries every write route to get a second account, or to take the other admin out.
 import { decodeJwt } from "jose";
 import { expect, it } from "vitest";
-import { ROUTE_LIST } from "../../src/contract/route-list.ts";
+import { ROUTE_LIST } from "../../src/route-list.ts";
 import type { Route } from "../../src/contract/route.ts";
 import { PASSWORD, testServer } from "../fixtures.ts";
 

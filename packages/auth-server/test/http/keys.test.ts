@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hashKey } from "../../src/keys/program-key.ts";
+import { hashKey } from "../../src/tokens/program-key.ts";
 import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";
 
 const KEYS = "/api/auth/keys";

@@ -1,8 +1,8 @@
 // What the server says that a role may do is what it lets that role do.
 import { expect, it } from "vitest";
-import { ROUTE_LIST } from "../../src/contract/route-list.ts";
+import { ROUTE_LIST } from "../../src/route-list.ts";
 import type { Route } from "../../src/contract/route.ts";
-import { ROLES } from "../../src/users/user.ts";
+import { ROLES } from "../../src/contract/user.ts";
 import { testServer } from "../fixtures.ts";
 
 const NAMES = ROUTE_LIST.flatMap((routes) => Object.entries<Route>(routes))

@@ -15,7 +15,7 @@ import {
   makeKey,
   readConfig,
 } from "../../src/index.ts";
-import { hashKey } from "../../src/keys/program-key.ts";
+import { hashKey } from "../../src/tokens/program-key.ts";
 import { openDatabase } from "../../src/storage/open-database.ts";
 
 const backupKey = await createBackupKey();

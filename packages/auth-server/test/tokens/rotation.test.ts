@@ -7,7 +7,7 @@ import { cookieSecretsAt } from "../../src/rotation/cookie-secrets.ts";
 import { followRotation } from "../../src/rotation/follow-rotation.ts";
 import { migrate } from "../../src/storage/migrate.ts";
 import { sqlRefreshTokenRepository } from "../../src/storage/sql-refresh-token-repository.ts";
-import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
 import { openSqliteDatabase } from "../../src/storage/sqlite-database.ts";
 import { openKeyRing } from "../../src/tokens/key-ring.ts";
 import { createRefreshTokens } from "../../src/tokens/refresh-tokens.ts";

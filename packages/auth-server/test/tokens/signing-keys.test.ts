@@ -9,7 +9,7 @@ import {
   signingKeyAt,
 } from "../../src/tokens/signing-keys.ts";
 import { parseUserId, unixMillis } from "../../src/units.ts";
-import type { User } from "../../src/users/user.ts";
+import type { User } from "../../src/contract/user.ts";
 import { manualClock, START } from "../fixtures.ts";
 
 const LIFE = 900_000;

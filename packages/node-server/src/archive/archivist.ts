@@ -14,7 +14,7 @@ import type { Job } from "@quorumbook/server-kit";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import type { NodeFiles } from "./node-files.ts";
 import type { PeerFiles } from "./peer-files.ts";
-import { fileNameOf, numberInName, type SegmentName } from "./segment-file.ts";
+import { fileNameOf, numberInName, type SegmentName } from "../segments/segment-file.ts";
 import { SharedCopies } from "./shared-copies.ts";
 
 /** The archivist reads the book for this long in one turn. Then requests get as much time. */

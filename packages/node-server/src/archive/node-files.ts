@@ -1,8 +1,8 @@
 // A node's copy of the archive: its folder, which files of it are sound, and blocks that it borrowed from other members.
 import { stat } from "node:fs/promises";
 import { ArchiveError, type ArchiveFiles, type Segment } from "@quorumbook/betting-core";
-import type { ArchiveFolder } from "./archive-folder.ts";
-import { fileNameOf, type SegmentName } from "./segment-file.ts";
+import type { ArchiveFolder } from "../segments/archive-folder.ts";
+import { fileNameOf, type SegmentName } from "../segments/segment-file.ts";
 
 /**
  * This many borrowed blocks are held. The book caches a block once it has read it, so each must only last until the

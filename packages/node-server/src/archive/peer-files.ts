@@ -1,9 +1,9 @@
 // Gets the archive's files from other members, and gives them this node's. It uses the connections of the log.
 import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core";
 import { LogError, type ReplicatedLog, type SharedFiles } from "../replication/log/replicated-log.ts";
-import { PIECE_BYTES } from "./archive-folder.ts";
+import { PIECE_BYTES } from "../segments/archive-folder.ts";
 import type { NodeFiles } from "./node-files.ts";
-import { fileNameOf, SegmentIndex, type SegmentName, type Stretch } from "./segment-file.ts";
+import { fileNameOf, SegmentIndex, type SegmentName, type Stretch } from "../segments/segment-file.ts";
 
 const ANSWER_WAIT_MS = 2_000;
 

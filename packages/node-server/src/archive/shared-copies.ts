@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import type { Book, Segment } from "@quorumbook/betting-core";
 import type { SharedFiles } from "../replication/log/replicated-log.ts";
 import type { NodeFiles } from "./node-files.ts";
-import { fileNameOf, numberInName } from "./segment-file.ts";
+import { fileNameOf, numberInName } from "../segments/segment-file.ts";
 
 /** Listing this many files holds up requests for some milliseconds. A larger archive is listed less often. */
 const LISTED_PER_ROUND = 5_000;

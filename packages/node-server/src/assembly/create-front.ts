@@ -3,7 +3,7 @@ import type { Front } from "../front/front.ts";
 import { createNodeFront } from "../front/node-front.ts";
 import { createSocketGate } from "../front/socket-gate.ts";
 import { createUwsFront } from "../front/uws-front.ts";
-import type { App } from "../http/app.ts";
+import type { App } from "../app/app.ts";
 import type { RequestLog } from "../http/request-log.ts";
 import type { Metrics } from "../metrics.ts";
 import type { Services } from "../services.ts";

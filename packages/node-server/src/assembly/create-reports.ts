@@ -5,7 +5,7 @@ import { CommitTimes } from "../commit-times.ts";
 import { ownReport, successionReport } from "../features/cluster/cluster-answer.ts";
 import { clusterFigures, ownFigures } from "../features/cluster/cluster-figures.ts";
 import type { PeerReporter } from "../peer-reports.ts";
-import { BOOK_VERSIONS } from "../replication/book/book-versions.ts";
+import { BOOK_VERSIONS } from "../replication/book-versions.ts";
 import type { AccountsWatch } from "../security/accounts-watch.ts";
 import type { Services } from "../services.ts";
 import { VERSION } from "../version.ts";

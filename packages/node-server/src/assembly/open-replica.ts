@@ -1,7 +1,7 @@
 // This node's copy of the book: the state machine, the log that feeds it, its archive, and the gateway for commands.
 import { Jobs } from "@quorumbook/server-kit";
-import { ArchiveAccess } from "../archive/archive-access.ts";
-import { ArchiveFolder } from "../archive/archive-folder.ts";
+import { ArchiveAccess } from "../replication/book/archive-access.ts";
+import { ArchiveFolder } from "../segments/archive-folder.ts";
 import { NodeArchive } from "../archive/node-archive.ts";
 import { NodeFiles } from "../archive/node-files.ts";
 import { answerPeer } from "../archive/peer-files.ts";

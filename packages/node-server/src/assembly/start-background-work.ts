@@ -4,7 +4,7 @@ import type { MoneyWatch } from "../features/freezes/money-watch.ts";
 import { settleJumps } from "../machine/settle-jumps.ts";
 import { startHashing } from "../receipts/hash-history.ts";
 import { watchBookTime } from "../replication/book/book-time.ts";
-import { startDuties } from "../replication/book/leader-duties.ts";
+import { startDuties } from "../features/duties/leader-duties.ts";
 import { startTimelySnapshots } from "../replication/log/timely-snapshots.ts";
 import type { Services } from "../services.ts";
 import type { Broadcaster } from "../socket/broadcaster.ts";

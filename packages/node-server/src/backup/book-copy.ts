@@ -8,7 +8,7 @@
 //   archive/NAME.age                               the archive's files, which all books share
 //
 // ID is the `Book-Id`, so no book can replace the objects of another. succession/notes.ts adds a few plain objects a book.
-import { fileNameOf, type SegmentName } from "../archive/segment-file.ts";
+import { fileNameOf, type SegmentName } from "../segments/segment-file.ts";
 import type { Place } from "./places/port.ts";
 
 /** What a restore needs besides the book and the accounts. */

@@ -1,5 +1,5 @@
 // Passes a request from uWebSockets.js to fastify's routes, and the answer back, without a socket between them.
-import type { App } from "../http/app.ts";
+import type { App } from "../app/app.ts";
 import { HEADERS_TOO_LARGE, NOT_WELL_FORMED } from "../http/client-error.ts";
 import { problemBody } from "../http/problem.ts";
 import { bodyBytesMax } from "../http/request-limits.ts";

@@ -1,6 +1,6 @@
 // REST and WebSocket on uWebSockets.js. What is not served here is handed to fastify within the process, so that a
 // node has one port and one set of routes.
-import type { App } from "../http/app.ts";
+import type { App } from "../app/app.ts";
 import { bodyBytesMax } from "../http/request-limits.ts";
 import type { RequestLog } from "../http/request-log.ts";
 import type { Services } from "../services.ts";

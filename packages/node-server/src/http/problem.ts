@@ -2,7 +2,7 @@
 import { ArchiveError } from "@quorumbook/betting-core";
 import * as kit from "@quorumbook/server-kit";
 import type { FastifyError, FastifyReply } from "fastify";
-import { archiveRefusal } from "../archive/archive-refusals.ts";
+import { archiveRefusal } from "../contract/archive-refusals.ts";
 import { PROBLEMS, ProblemError, type Refusal } from "../contract/problem-codes.ts";
 
 export function problemBody(refusal: Refusal): kit.ProblemBody {

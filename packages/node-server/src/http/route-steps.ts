@@ -2,7 +2,7 @@
 import { type Rejection, type UnixMillis, unixMillis } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { Services } from "../services.ts";
-import { rejectionProblem } from "./rejection-problem.ts";
+import { rejectionProblem } from "../contract/rejection-problem.ts";
 
 export function refused(rejection: Rejection): ProblemError {
   return new ProblemError(rejectionProblem(rejection));

@@ -5,7 +5,7 @@ import { type Book, type Command, type Page, type PageQuery, SYSTEM } from "@quo
 import type { FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { closed, Text } from "../contract/scalars.ts";
-import type { App } from "../http/app.ts";
+import type { App } from "../app/app.ts";
 import { unauthenticated } from "../security/identity.ts";
 import type { Services } from "../services.ts";
 import { BRAKE_PATH, type BrakeAccess, type Braked } from "./brake-file.ts";

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { PAGE_POLICY, SPARE_PAGE } from "@quorumbook/server-kit";
 import { ProblemError } from "../contract/problem-codes.ts";
-import type { App } from "../http/app.ts";
+import type { App } from "../app/app.ts";
 import { NOT_FOUND } from "../http/problem.ts";
 import type { Services } from "../services.ts";
 

@@ -1,10 +1,10 @@
 // Bets over one connection: the same rules and outcomes as over REST.
 import type { Applied, CommandOf } from "@quorumbook/betting-core";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
-import type { PlaceBetMessage } from "../contract/socket-messages.ts";
+import type { PlaceBetMessage } from "./socket-messages.ts";
 import { betCommand, placedBy } from "../features/bets/bet-command.ts";
 import { BET_ROUTES } from "../features/bets/contract.ts";
-import { rejectionProblem } from "../http/rejection-problem.ts";
+import { rejectionProblem } from "../contract/rejection-problem.ts";
 import { unauthenticated } from "../security/identity.ts";
 import { requireRole } from "../security/roles.ts";
 import { requireScope } from "../security/scopes.ts";

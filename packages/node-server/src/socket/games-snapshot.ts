@@ -1,6 +1,6 @@
 // The `snapshot` message. Games are read as their part is sent, so those in later parts can be newer than `index`.
 import { ArchiveError, type Book, gameId, type GameView, type Page } from "@quorumbook/betting-core";
-import type { SubscribeMessage } from "../contract/socket-messages.ts";
+import type { SubscribeMessage } from "./socket-messages.ts";
 import { gameAnswer } from "../features/games/game-answer.ts";
 import { jsonPieces, type LongAnswer, oneMessage, PAUSE } from "./long-answer.ts";
 

@@ -6,7 +6,8 @@ import {
   outcomeKey,
   type WaitingBetView,
 } from "@quorumbook/betting-core";
-import { messageText } from "../contract/server-messages.ts";
+import { messageText } from "../contract/message-text.ts";
+import { resultAnswer } from "../contract/result-answer.ts";
 import { priceToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
@@ -15,10 +16,10 @@ import type { BetGameAnswer } from "../features/bets/schemas.ts";
 import { releasedReport } from "../features/cluster/cluster-answer.ts";
 import type { ClusterAnswer, ClusterFiguresAnswer } from "../features/cluster/schemas.ts";
 import { fixtureAnswer } from "../features/fixtures/fixture-answer.ts";
-import { betGameAnswer, betGameAt, gameAnswer, resultAnswer } from "../features/games/game-answer.ts";
+import { betGameAnswer, betGameAt, gameAnswer } from "../features/games/game-answer.ts";
 import { multipleText } from "../features/multiples/messages.ts";
 import { ownPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
-import { rejectionProblem } from "../http/rejection-problem.ts";
+import { rejectionProblem } from "../contract/rejection-problem.ts";
 import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts";
 
 /** A message of the public stream. */

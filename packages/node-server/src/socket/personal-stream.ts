@@ -1,6 +1,6 @@
 // Sends one user's bets and balance on one connection, from the sign-in until the token ends.
 import type { UserId } from "@quorumbook/betting-core";
-import { messageText } from "../contract/server-messages.ts";
+import { messageText } from "../contract/message-text.ts";
 import { betDetailAnswer, waitingAnswer } from "../features/bets/bet-answer.ts";
 import { multiplesSnapshot } from "../features/multiples/messages.ts";
 import type { Identity } from "../security/identity.ts";

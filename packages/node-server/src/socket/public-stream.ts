@@ -1,6 +1,6 @@
 // Sends the games that one connection follows: first a snapshot or what the client missed, then every message.
-import { messageText } from "../contract/server-messages.ts";
-import type { ShowMessage, SubscribeMessage } from "../contract/socket-messages.ts";
+import { messageText } from "../contract/message-text.ts";
+import type { ShowMessage, SubscribeMessage } from "./socket-messages.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
 import { isForEverybody, type Shown } from "./audience.ts";
 import { gamesSnapshot, wholeGames } from "./games-snapshot.ts";

@@ -5,7 +5,7 @@ import {
   type ClientMessage,
   parseClientMessage,
   type WatchMessage,
-} from "../contract/socket-messages.ts";
+} from "./socket-messages.ts";
 import type { WorkBudget } from "../security/rate-limiter.ts";
 import type { Identity } from "../security/identity.ts";
 import { requireScope } from "../security/scopes.ts";

@@ -1,8 +1,8 @@
 // Live views: bets for admins, and figures of the cluster for operators. They are not replayed.
 import type { BetView } from "@quorumbook/betting-core";
-import { messageText } from "../contract/server-messages.ts";
+import { messageText } from "../contract/message-text.ts";
 import { ProblemError } from "../contract/problem-codes.ts";
-import type { WatchMessage } from "../contract/socket-messages.ts";
+import type { WatchMessage } from "./socket-messages.ts";
 import type { Role } from "../security/identity.ts";
 import { betsTakenText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect, it, onTestFinished } from "vitest";
-import { ArchiveFolder } from "../../src/archive/archive-folder.ts";
+import { ArchiveFolder } from "../../src/segments/archive-folder.ts";
 
 const BLOCKS = ["first", "", "the third block"].map((text) => Buffer.from(text));
 /** Version 1 of the file. Once released, it must never change. */

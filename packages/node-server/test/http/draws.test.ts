@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { type DrawClaim, verifyDraw } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { DrawAnswer } from "../../src/features/draws/schemas.ts";
-import { performDuties } from "../../src/replication/book/leader-duties.ts";
+import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 const REVEAL_BY = "2026-11-22T13:00:00Z";

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";
 import { INBOX_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";
-import { lifeOf } from "../../src/features/inbox/watched.ts";
+import { lifeOf } from "../../src/features/approvals/watched.ts";
 import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
 import { type Call, conforms, expectProblem, startMemoryNode } from "../support/memory-node.ts";
 

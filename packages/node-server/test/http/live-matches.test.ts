@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { FixtureDetailAnswer, ImportAnswer } from "../../src/features/fixtures/schemas.ts";
 import { WithdrawalPreviewAnswer } from "../../src/features/games/schemas.ts";
-import { performDuties } from "../../src/replication/book/leader-duties.ts";
+import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { MatchDay, RESULT } from "../support/match-day.ts";
 import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 

@@ -5,7 +5,7 @@ import { BettingStateMachine } from "../../src/replication/book/betting-state-ma
 import { CommandGateway } from "../../src/replication/book/command-gateway.ts";
 import { Deadline } from "../../src/replication/log/deadline.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
-import { performDuties } from "../../src/replication/book/leader-duties.ts";
+import { performDuties } from "../../src/features/duties/leader-duties.ts";
 
 const ann = userId("ann");
 let log: MemoryLog;

@@ -10,7 +10,7 @@ import {
 } from "@quorumbook/betting-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
-import { performDuties } from "../../src/replication/book/leader-duties.ts";
+import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 
 const START = Date.parse("2026-11-22T12:00:00Z");

@@ -5,7 +5,7 @@ import { minorUnits } from "@quorumbook/betting-core";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import type { Route } from "../../src/contract/route.ts";
-import { CLIENT_MESSAGES } from "../../src/contract/socket-messages.ts";
+import { CLIENT_MESSAGES } from "../../src/socket/socket-messages.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { leastValueOf } from "../support/least-value.ts";
 import { MatchDay } from "../support/match-day.ts";

@@ -2,8 +2,8 @@
 import { problemSchemas } from "@quorumbook/server-kit";
 import type { TSchema } from "typebox";
 import { PROBLEMS } from "../../src/contract/problem-codes.ts";
-import { PROBLEM_FACTS } from "../../src/contract/problem-facts.ts";
-import { SERVER_MESSAGES } from "../../src/contract/server-messages.ts";
+import { PROBLEM_FACTS } from "../../src/app/problem-facts.ts";
+import { SERVER_MESSAGES } from "../../src/socket/server-messages.ts";
 import { type Check, compileCheck } from "../../src/contract/validation.ts";
 
 const problems = Object.values(problemSchemas(PROBLEMS, PROBLEM_FACTS));

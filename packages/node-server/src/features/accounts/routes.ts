@@ -1,7 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 
 import type { Book, UserId } from "@quorumbook/betting-core";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";

@@ -8,7 +8,7 @@ import type { Call } from "../../http/serve.ts";
 import type { Effect } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
 import { previewFacts } from "../fixtures/preview-facts.ts";
-import { previewWithdrawal } from "../fixtures/preview-withdrawal.ts";
+import { previewWithdrawal } from "../games/preview-withdrawal.ts";
 import { previewResult } from "../games/preview-result.ts";
 import { previewVoids } from "../positions/preview-voids.ts";
 import { spanOf } from "../positions/span.ts";

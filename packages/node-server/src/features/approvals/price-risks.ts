@@ -1,7 +1,7 @@
 // Prices that one person may not set. The functions return the reason, or undefined for prices that are sane.
 import { marketNamed } from "@quorumbook/betting-core/internal";
 import { type Book, gameId, type GameView, ODDS_SCALE, type UnixMillis } from "@quorumbook/betting-core";
-import { isRaised } from "./limits.ts";
+import { isRaised } from "../../security/approval-limits.ts";
 
 /** Decimal odds, with null for an outcome that is not offered. */
 type Prices = readonly (number | null)[];

@@ -7,7 +7,7 @@ import { logTime } from "../../http/route-steps.ts";
 import type { Identity } from "../../security/identity.ts";
 import type { Proposal } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
-import { fileRequest, haveLoginsEnded, takeEntry } from "../inbox/entries.ts";
+import { fileRequest, haveLoginsEnded, takeEntry } from "./entries.ts";
 import { type EffectOf, EFFECTS, withEffect } from "./effects.ts";
 import { RISKS, type Risks, type Situation } from "./risks.ts";
 

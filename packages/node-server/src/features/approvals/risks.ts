@@ -18,7 +18,7 @@ import { freezeAnswers } from "../freezes/freeze-answers.ts";
 import { gameNotFound } from "../games/game-now.ts";
 import { weakeningOf } from "../guards/weakening.ts";
 import type { Declared, Declaring } from "./declared.ts";
-import { hasRaisedMarket, isRaised, limitOf } from "./limits.ts";
+import { hasRaisedMarket, isRaised, limitOf } from "../../security/approval-limits.ts";
 import { openingRisk, priceRisk } from "./price-risks.ts";
 
 /** For each word of the setting, the reason why it makes the request need two admins. */

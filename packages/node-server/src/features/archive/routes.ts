@@ -2,11 +2,11 @@
 
 import type { Segment } from "@quorumbook/betting-core";
 import { Readable } from "node:stream";
-import { fileNameOf } from "../../archive/segment-file.ts";
+import { fileNameOf } from "../../segments/segment-file.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { ARCHIVE_ROUTES } from "./contract.ts";

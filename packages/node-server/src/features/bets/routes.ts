@@ -2,7 +2,7 @@
 
 import { betId, minorUnits } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { pageAnswer } from "../../http/paging.ts";
 import { accepted } from "../../http/request-hooks.ts";
 import { logTime, refused } from "../../http/route-steps.ts";

@@ -4,7 +4,7 @@ import { type MinorUnits, minorUnits } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { Services } from "../../services.ts";
-import { defaultLimit } from "../approvals/limits.ts";
+import { defaultLimit } from "../../security/approval-limits.ts";
 
 /**
  * A sale pays without a result, so no second admin sees it. This bounds what false prices can take that way.

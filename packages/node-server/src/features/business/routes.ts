@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 import { ProblemError } from "../../contract/problem-codes.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { oneAtATime } from "../../http/one-at-a-time.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";

@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../cluster/cluster-answer.ts";

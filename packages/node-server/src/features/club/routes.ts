@@ -3,7 +3,7 @@
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

@@ -2,7 +2,7 @@
 import { userId as asUserId } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

@@ -4,7 +4,7 @@ import { SYSTEM } from "@quorumbook/betting-core";
 import type { FastifyReply } from "fastify";
 import { Readable } from "node:stream";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import { backupIncluding, newestIndex } from "../../replication/log/current-backup.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";

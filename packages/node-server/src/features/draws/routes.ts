@@ -4,7 +4,7 @@ import { gameId } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { unchanged } from "../../contract/unchanged.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { gameNotFound } from "../games/game-now.ts";

@@ -4,7 +4,7 @@ import type { Book, FeedProposal, FeedView } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
 import { unchanged } from "../../contract/unchanged.ts";
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { wireFacts } from "../fixtures/fixture-command.ts";

@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 import type { UserId } from "@quorumbook/betting-core";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { GAINS_ROUTES } from "./contract.ts";

@@ -1,6 +1,7 @@
 // A game as clients see it.
-import { DEFAULT_PRICING, type GameView, type OutcomeView, type ResultKeys } from "@quorumbook/betting-core";
+import { DEFAULT_PRICING, type GameView, type OutcomeView } from "@quorumbook/betting-core";
 import { priceToWire, QUARTERS } from "../../contract/odds.ts";
+import { resultAnswer } from "../../contract/result-answer.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { OddsAfterBet } from "../../replication/feed/event-feed.ts";
 import type { BetGameAnswer } from "../bets/schemas.ts";
@@ -42,16 +43,6 @@ function marketFields(game: GameView) {
     ...(pricesValidUntil !== undefined && { pricesValidUntil: timeToWire(pricesValidUntil) }),
     ...(pricedBy !== undefined && { pricedBy }),
     ...(pricesOutOfDate !== undefined && { pricesOutOfDate }),
-  };
-}
-
-/** Games and the message `gameSettled` show a result in this form. */
-export function resultAnswer({ winner, winners, push, grades }: ResultKeys) {
-  return {
-    ...(winner === undefined ? {} : { winner }),
-    ...(winners === undefined ? {} : { winners: [...winners] }),
-    ...(push === undefined ? {} : { push }),
-    ...(grades === undefined ? {} : { grades: [...grades] }),
   };
 }
 

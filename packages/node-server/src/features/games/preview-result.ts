@@ -5,7 +5,7 @@ import { unchanged } from "../../contract/unchanged.ts";
 import { orThrow } from "../../http/route-steps.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { inSteps } from "../positions/in-steps.ts";
+import { inSteps } from "../../http/in-steps.ts";
 import type { VerdictRequest } from "./schemas.ts";
 import { verdict } from "./verdict.ts";
 

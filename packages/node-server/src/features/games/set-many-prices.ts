@@ -1,7 +1,7 @@
 // PUT /api/prices: a feed's prices for many games. Each is its own log entry, and they share one write to disk.
 import { gameId } from "@quorumbook/betting-core";
 import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";
-import { rejectionProblem } from "../../http/rejection-problem.ts";
+import { rejectionProblem } from "../../contract/rejection-problem.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { gameNotFound } from "./game-now.ts";

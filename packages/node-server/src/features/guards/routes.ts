@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`, and the same two for a command on this machine.
 import { SYSTEM } from "@quorumbook/betting-core";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { accepted } from "../../http/request-hooks.ts";
 import { serve } from "../../http/serve.ts";
 import { GUARDS_PATH } from "../../outage/brake-file.ts";

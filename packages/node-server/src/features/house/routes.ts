@@ -2,7 +2,7 @@
 
 import { amount, type RulesView } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

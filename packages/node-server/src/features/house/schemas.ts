@@ -17,9 +17,9 @@ import {
   UserId,
 } from "../../contract/scalars.ts";
 import { defaultPricingFields } from "../games/schemas.ts";
-import { multipleRuleFields, MultiplesTotals } from "../multiples/schemas.ts";
 import { PointsGame } from "../points/schemas.ts";
 import { riskRuleFields } from "../risk/schemas.ts";
+import { multipleRuleFields, MultiplesTotals } from "./multiples-schemas.ts";
 
 export const BankrollBody = closed({ amount: Amount, reason: Text });
 

@@ -17,7 +17,7 @@ import { cashierPaymentAnswer } from "../payments/answers.ts";
 import { PAYMENT_ROUTES } from "../payments/contract.ts";
 import { POSITION_ROUTES } from "../positions/contract.ts";
 import type { InboxAnswer, WaitingRequest } from "./contract.ts";
-import { type Approved, haveLoginsEnded } from "./entries.ts";
+import { type Approved, haveLoginsEnded } from "../approvals/entries.ts";
 import { freezeAnswers } from "../freezes/freeze-answers.ts";
 
 /** Further payments and late bets follow as these are dealt with. */

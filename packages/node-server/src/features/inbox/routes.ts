@@ -1,7 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Identity } from "../../security/identity.ts";

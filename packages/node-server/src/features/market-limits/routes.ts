@@ -1,10 +1,10 @@
 // The limits of markets and matches, for traders.
 
 import { gameId, type GameId, minorUnits } from "@quorumbook/betting-core";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { isRaised } from "../approvals/limits.ts";
+import { isRaised } from "../../security/approval-limits.ts";
 import { MARKET_LIMIT_ROUTES } from "./contract.ts";
 
 export function marketLimitRoutes(app: App, services: Services): void {

@@ -14,7 +14,7 @@ import { invalidField } from "../../contract/invalid-field.ts";
 import { priceToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { RequestOf } from "../../contract/route.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

@@ -1,5 +1,5 @@
 // Multiples as clients see them.
-import type { MultipleView, Odds, SlipLeg } from "@quorumbook/betting-core";
+import type { MultipleView } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
@@ -37,18 +37,6 @@ export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAn
 
 export function customerMultipleAnswer(multiple: MultipleView): Static<typeof CustomerMultipleAnswer> {
   return { ...multipleAnswer(multiple), userId: multiple.userId };
-}
-
-/** Shows the legs of a preview or a refusal, with their current odds. */
-export function legsAnswer<Price extends Odds | null, Shown>(
-  legs: readonly SlipLeg<Price>[],
-  show: (odds: Price) => Shown,
-): { picks: { gameId: number; outcome: string }[]; odds: Shown; place?: { gameId: number; odds: Shown } }[] {
-  return legs.map(({ picks, odds, place }) => ({
-    picks: [...picks],
-    odds: show(odds),
-    ...(place && { place: { gameId: place.gameId, odds: show(place.odds) } }),
-  }));
 }
 
 export function picksText({ legs }: MultipleView): string {

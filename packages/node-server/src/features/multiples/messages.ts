@@ -1,9 +1,9 @@
 // The socket's messages about a customer's multiples.
 import type { Book, MultipleEvent, UserId } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { messageText } from "../../contract/server-messages.ts";
+import { messageText } from "../../contract/message-text.ts";
 import { timeToWire } from "../../contract/times.ts";
-import { rejectionProblem } from "../../http/rejection-problem.ts";
+import { rejectionProblem } from "../../contract/rejection-problem.ts";
 import { multipleAnswer } from "./answers.ts";
 
 /** A snapshot has this many pages of 200 open multiples. Clients read further ones over REST. */

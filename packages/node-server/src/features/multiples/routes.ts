@@ -12,10 +12,12 @@ import {
 } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { Static } from "typebox";
+import { legsAnswer } from "../../contract/legs-answer.ts";
 import { oddsToWire } from "../../contract/odds.ts";
 import { type ProblemCode, ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
+import { accountOf } from "../../http/account-of.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { logTime, orThrow, refused } from "../../http/route-steps.ts";
 import { type Handlers, serve, type WriteCall } from "../../http/serve.ts";
@@ -24,11 +26,10 @@ import { secondsToDecision } from "../bets/bet-answer.ts";
 import { placedBy } from "../bets/bet-command.ts";
 import { aboutNoSale, cashOutNow, inParts, partOf, saleBound } from "../bets/sales.ts";
 import { keepWatch } from "../gains/keep-watch.ts";
-import { accountOf } from "../customers/routes.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
-import { customerMultipleAnswer, legsAnswer, multipleAnswer } from "./answers.ts";
-import { inSteps } from "../positions/in-steps.ts";
+import { customerMultipleAnswer, multipleAnswer } from "./answers.ts";
+import { inSteps } from "../../http/in-steps.ts";
 import { MULTIPLE_ROUTES } from "./contract.ts";
 import type { SlipBody } from "./schemas.ts";
 

@@ -97,16 +97,6 @@ export const MultipleAnswer = closed(multipleFields);
 export const CustomerMultipleAnswer = closed({ ...multipleFields, userId: UserId });
 export const MultipleBookedAnswer = closed({ multiple: MultipleAnswer, balance: Balance, seq: Count });
 
-export const MultiplesTotals = closed({
-  fund: Type.With(Balance, { description: "It is part of `escrow`" }),
-  reserved: Count,
-  free: Type.With(Balance, { description: "The fund less its reserve. Below 0, new multiples are refused" }),
-  open: Count,
-  staked: Count,
-  paid: Count,
-  pending: Type.With(Count, { description: "Results are paid after their answer. At 0, all have been paid" }),
-});
-
 export const MultiplesExposureAnswer = closed({
   staked: Type.Optional(Type.With(Count, { description: "What the open multiples have cost" })),
   worst: Type.Optional(
@@ -126,9 +116,3 @@ export const MultiplesExposureAnswer = closed({
   ),
   customers: Type.Array(closed({ userId: UserId, open: Count, potentialPayout: Count })),
 });
-
-export const multipleRuleFields = {
-  payoutMax: Amount,
-  loadFactor: Type.Integer({ minimum: 1, maximum: 1_000 }),
-  builderCutBp: Type.Integer({ minimum: 0, maximum: 5_000 }),
-};

@@ -2,7 +2,7 @@
 import { userId } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

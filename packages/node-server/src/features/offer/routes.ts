@@ -2,7 +2,7 @@
 
 import { timeToWire } from "../../contract/times.ts";
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { OFFER_ROUTES } from "./contract.ts";

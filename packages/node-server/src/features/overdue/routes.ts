@@ -1,7 +1,7 @@
 // The handlers of the routes in `contract.ts`.
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { unchanged } from "../../contract/unchanged.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

@@ -1,6 +1,6 @@
 // Payments as their owners and cashiers see them.
 import type { PaymentBooked, PaymentView } from "@quorumbook/betting-core";
-import { messageText } from "../../contract/server-messages.ts";
+import { messageText } from "../../contract/message-text.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { PaymentAnswer } from "./schemas.ts";
 

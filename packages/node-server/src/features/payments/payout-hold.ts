@@ -1,7 +1,7 @@
 // The one place that decides whether a payout may start. Lists, the socket, claims and entered withdrawals all ask here.
 import type { PaymentView } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import { rejectionProblem } from "../../http/rejection-problem.ts";
+import { rejectionProblem } from "../../contract/rejection-problem.ts";
 import type { Services } from "../../services.ts";
 
 export interface PayoutHold {

@@ -3,12 +3,12 @@ import { amount, type Claimant, type PaymentView, type UserId } from "@quorumboo
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
+import { customerToChange } from "../../http/account-of.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { refused } from "../../http/route-steps.ts";
 import { type Call, serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { customerToChange } from "../customers/routes.ts";
 import { bookedAnswer, cashierPaymentAnswer, ownPaymentAnswer } from "./answers.ts";
 import { PAYMENT_ROUTES } from "./contract.ts";
 import {

@@ -4,12 +4,12 @@ import { SINCE } from "@quorumbook/betting-core/internal";
 import { AUTH_SERVER } from "@quorumbook/server-kit";
 import { timeToWire } from "../../contract/times.ts";
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
+import { customerToChange } from "../../http/account-of.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { netDepositsAnswer, ownLimitsAnswer } from "../accounts/limits-answer.ts";
-import { customerToChange } from "../customers/routes.ts";
 import { PERSON_ROUTES } from "./contract.ts";
 
 export function personRoutes(app: App, services: Services): void {

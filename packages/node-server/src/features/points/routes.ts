@@ -2,7 +2,7 @@
 import { randomInt } from "node:crypto";
 import { userId as asUserId, type Score, type PointsStanding, type UserId } from "@quorumbook/betting-core";
 import { unchanged } from "../../contract/unchanged.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { FORM_ROUNDS, seasonHead } from "../club/answers.ts";

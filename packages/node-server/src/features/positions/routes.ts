@@ -3,13 +3,13 @@
 import { gameId, type VoidBetsPreview, type VoidedCounts } from "@quorumbook/betting-core";
 import { oddsToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { wireFacts } from "../fixtures/fixture-command.ts";
 import { POSITION_ROUTES } from "./contract.ts";
-import { inSteps } from "./in-steps.ts";
+import { inSteps } from "../../http/in-steps.ts";
 import { previewVoids } from "./preview-voids.ts";
 import type { VoidedBetsAnswer } from "./schemas.ts";
 import { spanOf } from "./span.ts";

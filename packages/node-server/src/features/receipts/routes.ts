@@ -2,7 +2,7 @@
 
 import { betId } from "@quorumbook/betting-core";
 import { invalidField } from "../../contract/invalid-field.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { addressOf } from "../../http/authorize.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

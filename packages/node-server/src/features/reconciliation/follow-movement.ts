@@ -1,6 +1,6 @@
 // Brings the book into line with one movement. It needs no key: a second run finds nothing left to do.
 import type { UserId } from "@quorumbook/betting-core";
-import { rejectionProblem } from "../../http/rejection-problem.ts";
+import { rejectionProblem } from "../../contract/rejection-problem.ts";
 import type { Deadline } from "../../replication/log/deadline.ts";
 import type { Services } from "../../services.ts";
 import { type Movement, nextStep, type Statement, type Step, type Unsigned } from "./movement.ts";

@@ -3,7 +3,7 @@ import type { Book, UserId } from "@quorumbook/betting-core";
 import { referenceFault, SINCE } from "@quorumbook/betting-core/internal";
 import { InputError } from "@quorumbook/server-kit";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { IMPORT_BYTES_MAX } from "../../http/request-limits.ts";
 import { refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";

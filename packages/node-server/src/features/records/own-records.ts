@@ -5,7 +5,7 @@ import { Type } from "typebox";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { compileGuard } from "../../contract/validation.ts";
-import { rejectionProblem } from "../../http/rejection-problem.ts";
+import { rejectionProblem } from "../../contract/rejection-problem.ts";
 import type { Deadline } from "../../replication/log/deadline.ts";
 import type { Services } from "../../services.ts";
 

@@ -1,16 +1,15 @@
 // Tells a caller what they may do, by the same checks that refuse them otherwise.
-import type { Route } from "../../contract/route.ts";
-import type { App } from "../../http/app.ts";
+import type { Route, Routes } from "../../contract/route.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import { type Identity, unauthenticated } from "../../security/identity.ts";
 import { isAllowed, missingRule } from "../../security/roles.ts";
 import { isInScope } from "../../security/scopes.ts";
 import type { Services } from "../../services.ts";
-import { ROUTE_LIST } from "../route-list.ts";
 import { RIGHTS_ROUTES } from "./contract.ts";
 
-export function rightsRoutes(app: App, services: Services): void {
-  const declared = ROUTE_LIST.flatMap((routes) => Object.entries<Route>(routes));
+export function rightsRoutes(app: App, services: Services, all: readonly Routes[]): void {
+  const declared = all.flatMap((routes) => Object.entries<Route>(routes));
   const mayCall = (identity: Identity, name: string, route: Route): boolean => {
     if (route.access === "anyone") return true;
     if (

@@ -1,11 +1,11 @@
 // The handlers of the routes in `contract.ts`.
 import { gameId, type UserId } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
+import { accountOf } from "../../http/account-of.ts";
 import { logTime, orThrow } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { accountOf } from "../customers/routes.ts";
 import { RISK_ROUTES } from "./contract.ts";
 import type { CapsBody } from "./schemas.ts";
 

@@ -1,7 +1,7 @@
 // Singles, multiples and payments are counted separately, so a bare number can mean one of each. The search lists them all.
 import { ArchiveError, betId, type Book, type PaymentView } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { picksText } from "../multiples/answers.ts";

@@ -4,7 +4,7 @@ import type { BracketRound, CompetitionView, RatedTeam, TeamView } from "@quorum
 import { timeToWire } from "../../contract/times.ts";
 import { unchanged } from "../../contract/unchanged.ts";
 import { wireTime } from "../../contract/wire-time.ts";
-import type { App } from "../../http/app.ts";
+import type { App } from "../../app/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";

@@ -19,7 +19,7 @@ import {
 import { encodeCommand, SINCE } from "@quorumbook/betting-core/internal";
 import { describeFailure, type SetAside } from "@quorumbook/raft-store";
 import { VERSION } from "../../version.ts";
-import { namingEntry } from "./naming-entry.ts";
+import { namingEntry } from "../naming-entry.ts";
 
 /** A log holds commands and numbered bets. */
 export type LoggedCommand = Command | NumberedBet;

@@ -10,9 +10,9 @@ import {
   versionNeeded,
 } from "@quorumbook/betting-core";
 import { encodeCommand } from "@quorumbook/betting-core/internal";
-import { ArchiveAccess } from "../../archive/archive-access.ts";
+import { ArchiveAccess } from "./archive-access.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import { rejectionProblem } from "../../http/rejection-problem.ts";
+import { rejectionProblem } from "../../contract/rejection-problem.ts";
 import { Admission } from "../log/admission.ts";
 import { Deadline, REQUEST_WAIT_MS } from "../log/deadline.ts";
 import { LOG_REFUSALS, logRefusalOf } from "../log/log-refusals.ts";

@@ -3,7 +3,7 @@
 import { type Applied, type Command, decodeLogged } from "@quorumbook/betting-core";
 import { isSameFailure, type SetAside } from "@quorumbook/raft-store";
 import type { BettingStateMachine } from "../book/betting-state-machine.ts";
-import { BOOK_VERSIONS } from "../book/book-versions.ts";
+import { BOOK_VERSIONS } from "../book-versions.ts";
 import type { Backup, MemberChange } from "./log-administration.ts";
 import {
   type Committed,

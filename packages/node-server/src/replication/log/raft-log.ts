@@ -11,7 +11,7 @@ import {
 } from "@quorumbook/raft-store";
 import { VERSION } from "../../version.ts";
 import type { BettingStateMachine, LoggedCommand } from "../book/betting-state-machine.ts";
-import { BOOK_VERSIONS } from "../book/book-versions.ts";
+import { BOOK_VERSIONS } from "../book-versions.ts";
 import type { Backup, CommittedEntry, MemberChange } from "./log-administration.ts";
 import {
   type AnswerPeer,

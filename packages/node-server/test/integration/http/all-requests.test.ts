@@ -13,7 +13,7 @@ import { Validator } from "@seriousme/openapi-schema-validator";
 import { expect, it } from "vitest";
 import { budget } from "../../../../betting-core/test/support/budget.ts";
 import { Random } from "../../../../betting-core/test/support/random.ts";
-import { CLIENT_MESSAGES } from "../../../src/contract/socket-messages.ts";
+import { CLIENT_MESSAGES } from "../../../src/socket/socket-messages.ts";
 import { assertDescribed } from "../../support/described.ts";
 import { HOUR, MatchDay } from "../../support/match-day.ts";
 import { startMemoryNode, type TestNode } from "../../support/memory-node.ts";

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { runProgram } from "../../../../system/test/operator/support/run-program.ts";
-import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
+import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
 import { freshKey } from "../../support/memory-node.ts";
 import { insist, type NodeProcess, PRESENT_PROGRAM, TestCluster } from "../support/cluster.ts";
 import { hasNats, startNats } from "../support/nats.ts";

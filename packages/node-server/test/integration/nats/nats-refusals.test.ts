@@ -18,7 +18,7 @@ import { hasNats } from "../support/nats.ts";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
+import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
 import { HEARTBEAT_MS } from "../../../src/replication/log/nats/roster.ts";
 
 /** A signal stops a process thread by thread: on a busy machine some go on for a while. */

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { unpackRelease } from "@quorumbook/test-support/released";
 import { waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
+import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
 import { insist, type NodeProcess, PRESENT_PROGRAM, type Reply, TestCluster } from "../support/cluster.ts";
 import { releasedProgram } from "./released-program.ts";
 

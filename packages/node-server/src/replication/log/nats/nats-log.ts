@@ -25,7 +25,7 @@ import { AWAY_MS, HEARTBEAT_MS } from "./roster.ts";
 import { BookStream } from "./stream.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
 import { setTimeout as sleep } from "node:timers/promises";
-import { BOOK_VERSIONS } from "../../book/book-versions.ts";
+import { BOOK_VERSIONS } from "../../book-versions.ts";
 import { Deadline } from "../deadline.ts";
 import { type HeardSign, Presence, type Sign } from "./presence.ts";
 import { OBJECTS_FROM_VERSION, sendRestored } from "./shared-snapshots.ts";

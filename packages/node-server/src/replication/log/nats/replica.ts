@@ -6,8 +6,8 @@ import { type BatchHead, BatchDamage, decodeBatch } from "./batch-codec.ts";
 import { Roster, type RosterRow } from "./roster.ts";
 import { type SessionRow, Sessions } from "./sessions.ts";
 import { StreamUnusable } from "./stream-unusable.ts";
-import { namingEntry } from "../../book/naming-entry.ts";
-import { BOOK_VERSIONS } from "../../book/book-versions.ts";
+import { namingEntry } from "../../naming-entry.ts";
+import { BOOK_VERSIONS } from "../../book-versions.ts";
 import { type Failed, StreamVerdicts } from "./halt-watch.ts";
 import { RecentCommands } from "./recent-commands.ts";
 

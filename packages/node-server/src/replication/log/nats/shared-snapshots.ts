@@ -1,7 +1,7 @@
 // The snapshot in the object store. The stream is cut behind it, and a node whose data end before the cut starts from it.
 import { createReadStream } from "node:fs";
 import { join } from "node:path";
-import { ARCHIVE_FOLDER, ArchiveFolder } from "../../../archive/archive-folder.ts";
+import { ARCHIVE_FOLDER, ArchiveFolder } from "../../../segments/archive-folder.ts";
 import { checkSnapshot, DataDamaged, type DataFolder } from "./data-folder.ts";
 import type { BookObjects } from "./object-store.ts";
 

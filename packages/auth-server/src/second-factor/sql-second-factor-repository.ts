@@ -1,14 +1,14 @@
 // Passkeys, recovery codes and challenges in SQL; the same queries for SQLite and MySQL.
 import { hash as digest } from "node:crypto";
 import type { Transaction } from "kysely";
-import type { AuditAction, Attribution } from "../audit/audit-log.ts";
-import type { SecondFactorRepository } from "../second-factor/second-factor-repository.ts";
+import type { AuditAction, Attribution } from "../storage/audit-log.ts";
+import type { SecondFactorRepository } from "./second-factor-repository.ts";
 import { endTicket } from "../tickets/tickets.ts";
 import { type UserId, unixMillis } from "../units.ts";
-import { guarded, inTransaction } from "./guard.ts";
-import type { Schema, SqlDatabase } from "./schema.ts";
-import { insertAudit } from "./sql-audit.ts";
-import { revokeFamilies } from "./sql-refresh-token-repository.ts";
+import { guarded, inTransaction } from "../storage/guard.ts";
+import type { Schema, SqlDatabase } from "../storage/schema.ts";
+import { insertAudit } from "../storage/sql-audit.ts";
+import { revokeFamilies } from "../storage/sql-refresh-token-repository.ts";
 
 const INDEXED_LENGTH_MAX = 700;
 

@@ -4,7 +4,7 @@ import type { VerifiedUser } from "../accounts/accounts.ts";
 import { readRefreshCookie, setDeviceCookie, setRefreshCookie } from "../http/cookies.ts";
 import { INVALID_CREDENTIALS, ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 
 export async function openSession(
   { accessTokens, accounts, refreshTokens, secondFactors }: Services,

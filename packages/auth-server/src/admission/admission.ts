@@ -1,6 +1,6 @@
 // Who may open an account, by a password or from elsewhere.
 import { invalidField, ProblemError } from "../http/problem.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import type { Admission } from "../users/user-repository.ts";
 
 interface Application {

@@ -1,6 +1,6 @@
 // What clients are told when the archive cannot answer.
 import type { ArchiveError } from "@quorumbook/betting-core";
-import type { Refusal } from "../contract/problem-codes.ts";
+import type { Refusal } from "./problem-codes.ts";
 
 export const STILL_RECALLING: Refusal = {
   code: "archive_unavailable",

@@ -27,6 +27,7 @@ import { inboxRoutes } from "../features/inbox/routes.ts";
 import { marketLimitRoutes } from "../features/market-limits/routes.ts";
 import { offerRoutes } from "../features/offer/routes.ts";
 import { rightsRoutes } from "../features/rights/routes.ts";
+import { ROUTE_LIST } from "../features/route-list.ts";
 import { teamRoutes } from "../features/teams/routes.ts";
 import { feedRoutes } from "../features/feeds/routes.ts";
 import { matchModelRoutes } from "../features/match-model/routes.ts";
@@ -50,17 +51,17 @@ import { reportRoutes } from "../features/reports/routes.ts";
 import { searchRoutes } from "../features/search/routes.ts";
 import { withClockNote } from "../replication/book/book-time.ts";
 import type { Services } from "../services.ts";
-import { answerClientError } from "./client-error.ts";
+import { answerClientError } from "../http/client-error.ts";
 import { docsRoutes } from "./docs-routes.ts";
-import { NULL_BODY, parseJsonBody } from "./json-body.ts";
+import { NULL_BODY, parseJsonBody } from "../http/json-body.ts";
 import { openApi, withHeaders } from "./open-api.ts";
 import { operationRoutes } from "./operation-routes.ts";
-import { FAILED_WRITE, NOT_FOUND, refusalOf, sendProblem } from "./problem.ts";
-import { addRequestHooks } from "./request-hooks.ts";
-import { REQUEST_ID_HEADER, requestIdOf } from "./request-id.ts";
-import { BODY_BYTES_MAX, HEADER_BYTES_MAX } from "./request-limits.ts";
-import type { RequestLog } from "./request-log.ts";
-import { retryReads } from "./retry-reads.ts";
+import { FAILED_WRITE, NOT_FOUND, refusalOf, sendProblem } from "../http/problem.ts";
+import { addRequestHooks } from "../http/request-hooks.ts";
+import { REQUEST_ID_HEADER, requestIdOf } from "../http/request-id.ts";
+import { BODY_BYTES_MAX, HEADER_BYTES_MAX } from "../http/request-limits.ts";
+import type { RequestLog } from "../http/request-log.ts";
+import { retryReads } from "../http/retry-reads.ts";
 import Fastify, {
   type FastifyBaseLogger,
   type FastifyReply,
@@ -165,7 +166,7 @@ export async function createApp(
     paymentRoutes,
     reconciliationRoutes,
     resultRoutes,
-    rightsRoutes,
+    (scope: App) => rightsRoutes(scope, services, ROUTE_LIST),
     reportRoutes,
     searchRoutes,
     clubRoutes,

@@ -1,6 +1,6 @@
 // What a role may do here. It follows from the routes' declarations, and from whether actions need two admins.
-import type { Route } from "../contract/route.ts";
-import type { Role } from "../users/user.ts";
+import type { Route } from "./route.ts";
+import type { Role } from "./user.ts";
 
 interface Settings {
   /** False where some actions need two admins. */

@@ -1,8 +1,8 @@
 // Long-lived keys for feeds and bots. Only the hash of a key is stored.
 import { hash, randomBytes } from "node:crypto";
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "../storage/audit-log.ts";
 import { type UnixMillis, type UserId, unixMillis } from "../units.ts";
-import type { User } from "../users/user.ts";
+import type { User } from "../contract/user.ts";
 
 export const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks"] as const;
 export type Scope = (typeof SCOPES)[number];

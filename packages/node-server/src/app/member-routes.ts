@@ -10,7 +10,7 @@ import type { MemberChange } from "../replication/log/log-administration.ts";
 import { unauthenticated } from "../security/identity.ts";
 import type { Services } from "../services.ts";
 import type { App } from "./app.ts";
-import { bearer } from "./authorize.ts";
+import { bearer } from "../http/authorize.ts";
 
 export function memberRoutes(app: App, services: Services): void {
   const digestOf = (text: string): Buffer => hash("sha256", text, "buffer");

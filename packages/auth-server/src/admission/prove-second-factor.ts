@@ -3,7 +3,7 @@ import type { FastifyRequest } from "fastify";
 import { recordFailedLogin, recordSecondFactorAsked } from "../http/audit-events.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf, pageOf } from "../http/request-origin.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import type { Proof } from "../second-factor/second-factors.ts";
 import type { UserId } from "../units.ts";
 

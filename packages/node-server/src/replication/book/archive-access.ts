@@ -11,12 +11,12 @@ import {
   type Subject,
   subjectsOf,
 } from "@quorumbook/betting-core";
-import { ProblemError } from "../contract/problem-codes.ts";
-import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
-import { type Deadline, REQUEST_WAIT_MS } from "../replication/log/deadline.ts";
-import { LogError, type ReplicatedLog } from "../replication/log/replicated-log.ts";
-import { archiveRefusal, STILL_RECALLING, STILL_SEARCHING } from "./archive-refusals.ts";
-import type { PeerFiles } from "./peer-files.ts";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import type { BettingStateMachine } from "./betting-state-machine.ts";
+import { type Deadline, REQUEST_WAIT_MS } from "../log/deadline.ts";
+import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
+import { archiveRefusal, STILL_RECALLING, STILL_SEARCHING } from "../../contract/archive-refusals.ts";
+import type { PeerFiles } from "../../archive/peer-files.ts";
 
 /** After this time a read starts to borrow no further block. */
 const BORROW_MS_MAX = 2_000;

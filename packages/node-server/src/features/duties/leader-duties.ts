@@ -11,10 +11,10 @@ import {
   unixMillis,
 } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { roundsToOpen } from "../../features/points/open-rounds.ts";
-import { BOOK_VERSIONS } from "./book-versions.ts";
-import { gapCommand, nameBookCommand, type RestoreNote } from "./restore-note.ts";
-import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
+import { roundsToOpen } from "../points/open-rounds.ts";
+import { BOOK_VERSIONS } from "../../replication/book-versions.ts";
+import { gapCommand, nameBookCommand, type RestoreNote } from "../../replication/book/restore-note.ts";
+import { LogError, type ReplicatedLog } from "../../replication/log/replicated-log.ts";
 
 /** A game is closed or a waiting bet decided at most this late. Bets are refused from `closesAt` on in any case. */
 const TICK_MS = 200;

@@ -12,7 +12,7 @@ import type { TObject } from "typebox";
 import { PROBLEMS } from "../contract/problem-codes.ts";
 import { withoutNull } from "../contract/route.ts";
 import { schemasOfRefusalsAndMessages, schemasOfRoutes } from "./named-schemas.ts";
-import { IMPORT_PATH } from "./request-limits.ts";
+import { IMPORT_PATH } from "../http/request-limits.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 type Body = NonNullable<OpenApiOperation["requestBody"]>;

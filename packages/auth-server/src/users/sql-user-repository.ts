@@ -5,15 +5,15 @@ import { useInvitation } from "../invitations/invitations.ts";
 import { admitNames, LookTaken } from "../names/shown-names.ts";
 import { insertIdentity, ownerOfIdentity } from "../oidc/identities.ts";
 import { type UserId, unixMillis } from "../units.ts";
-import { type Credentials, type User, usernameKey } from "../users/user.ts";
-import type { NewUser, UserRepository } from "../users/user-repository.ts";
-import { ERASED, eraseUser } from "./erase-user.ts";
-import { guarded, inTransaction } from "./guard.ts";
-import { nextUserId } from "./next-user-id.ts";
-import { insertAudit } from "./sql-audit.ts";
-import { revokeFamilies } from "./sql-refresh-token-repository.ts";
-import type { Schema, SqlDatabase, UsersTable } from "./schema.ts";
-import { checkedId, roleColumns, staffIn, toUser } from "./user-row.ts";
+import { type Credentials, type User, usernameKey } from "../contract/user.ts";
+import type { NewUser, UserRepository } from "./user-repository.ts";
+import { ERASED, eraseUser } from "../storage/erase-user.ts";
+import { guarded, inTransaction } from "../storage/guard.ts";
+import { nextUserId } from "../storage/next-user-id.ts";
+import { insertAudit } from "../storage/sql-audit.ts";
+import { revokeFamilies } from "../storage/sql-refresh-token-repository.ts";
+import type { Schema, SqlDatabase, UsersTable } from "../storage/schema.ts";
+import { checkedId, roleColumns, staffIn, toUser } from "../storage/user-row.ts";
 
 /** In each round one of the racing registrations wins, and MySQL's pool lets ten race on each server. */
 const ID_RETRIES = 30;

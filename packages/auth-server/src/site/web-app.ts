@@ -1,10 +1,10 @@
 // Serves the built web app: its files, and index.html for its own routes.
 import fastifyStatic from "@fastify/static";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { brandedManifest, brandedPage } from "../site/branded-files.ts";
-import type { Server } from "./fastify-types.ts";
-import { pageOf } from "./request-origin.ts";
-import type { Services } from "./services.ts";
+import { brandedManifest, brandedPage } from "./branded-files.ts";
+import type { Server } from "../http/fastify-types.ts";
+import { pageOf } from "../http/request-origin.ts";
+import type { Services } from "../services.ts";
 
 /** API paths. An unknown one is an error, never the app's page. */
 const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz|machinez|memberz)(?:[/?]|$)/;

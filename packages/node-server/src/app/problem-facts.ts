@@ -5,7 +5,7 @@ import { Facts } from "../features/fixtures/schemas.ts";
 import { resultFields } from "../features/games/schemas.ts";
 import { legsWith } from "../features/multiples/schemas.ts";
 import { PaymentState } from "../features/payments/schemas.ts";
-import type { ProblemCode } from "./problem-codes.ts";
+import type { ProblemCode } from "../contract/problem-codes.ts";
 import {
   Balance,
   BetStatus,
@@ -18,7 +18,7 @@ import {
   Phase,
   PreviewHash,
   Time,
-} from "./scalars.ts";
+} from "../contract/scalars.ts";
 
 const outcome = Type.String({ description: "The key of the outcome, as it was sent" });
 const leg = Type.Optional(Type.Integer({ description: "Of a multiple: its first leg that fails, from 0" }));

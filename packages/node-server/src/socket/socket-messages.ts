@@ -2,8 +2,8 @@
 import type { FieldError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { betFields } from "../features/bets/schemas.ts";
-import { Amount, closed, Id, IdempotencyKey, Index, UserId } from "./scalars.ts";
-import { compileGuard } from "./validation.ts";
+import { Amount, closed, Id, IdempotencyKey, Index, UserId } from "../contract/scalars.ts";
+import { compileGuard } from "../contract/validation.ts";
 
 /** For more games, a client subscribes to "all". */
 const GAMES_MAX = 1_000;

@@ -2,7 +2,7 @@
 // So only a route that declares it waits whatever happens: see `waits` in contract/route.ts.
 import { betId, type Book, type Watched } from "@quorumbook/betting-core";
 import type { RequestOf, RouteConfig } from "../../contract/route.ts";
-import type { Declared, Declaring } from "../approvals/declared.ts";
+import type { Declared, Declaring } from "./declared.ts";
 
 /** The fields of `askApproval`. Without any, the request waits for a day. */
 interface Life {

@@ -1,11 +1,11 @@
 // The schemas that have a name in the OpenAPI document.
 import { exportedSchemas, pascalCase, problemSchemas } from "@quorumbook/server-kit";
 import { PROBLEMS } from "../contract/problem-codes.ts";
-import { PROBLEM_FACTS } from "../contract/problem-facts.ts";
+import { PROBLEM_FACTS } from "./problem-facts.ts";
 import { EmptyBody } from "../contract/requests.ts";
 import * as scalars from "../contract/scalars.ts";
-import { SERVER_MESSAGES } from "../contract/server-messages.ts";
-import { CLIENT_MESSAGES } from "../contract/socket-messages.ts";
+import { SERVER_MESSAGES } from "../socket/server-messages.ts";
+import { CLIENT_MESSAGES } from "../socket/socket-messages.ts";
 import * as accounts from "../features/accounts/schemas.ts";
 import * as archive from "../features/archive/schemas.ts";
 import * as bets from "../features/bets/schemas.ts";

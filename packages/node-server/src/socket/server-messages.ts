@@ -7,7 +7,18 @@ import { GameAnswer, OutcomeAnswer, resultFields } from "../features/games/schem
 import { BookAnswer } from "../features/house/schemas.ts";
 import { MultipleAnswer } from "../features/multiples/schemas.ts";
 import { PaymentAnswer } from "../features/payments/schemas.ts";
-import { Balance, BetStatus, closed, Count, Id, Index, orNull, OutcomeKey, Time, UserId } from "./scalars.ts";
+import {
+  Balance,
+  BetStatus,
+  closed,
+  Count,
+  Id,
+  Index,
+  orNull,
+  OutcomeKey,
+  Time,
+  UserId,
+} from "../contract/scalars.ts";
 import { Games, watchFields } from "./socket-messages.ts";
 
 const requestId = Type.String({ description: "The idempotency key of the request" });
@@ -229,7 +240,7 @@ export const SERVER_MESSAGES = [
 export type ServerMessage = Static<(typeof SERVER_MESSAGES)[number]>;
 
 /** JSON leaves out what is undefined, so an encoder may give that for an optional field. */
-type Encodable<Value> = Value extends readonly (infer Item)[]
+export type Encodable<Value> = Value extends readonly (infer Item)[]
   ? readonly Encodable<Item>[]
   : Value extends object
     ? {
@@ -238,8 +249,6 @@ type Encodable<Value> = Value extends readonly (infer Item)[]
           | (object extends Pick<Value, Field> ? undefined : never);
       }
     : Value;
-
-export const messageText: (message: Encodable<ServerMessage>) => string = JSON.stringify;
 
 function message<const Name extends string, Fields extends TProperties>(
   type: Name,

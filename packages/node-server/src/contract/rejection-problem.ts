@@ -1,11 +1,11 @@
 // The book's refusals as clients see them: the code, a sentence, and the facts to act on.
 import type { FixtureState, Rejection } from "@quorumbook/betting-core";
-import { STILL_RECALLING } from "../archive/archive-refusals.ts";
-import { oddsToWire, priceToWire } from "../contract/odds.ts";
-import type { Refusal } from "../contract/problem-codes.ts";
-import { timeToWire } from "../contract/times.ts";
-import { resultAnswer } from "../features/games/game-answer.ts";
-import { legsAnswer } from "../features/multiples/answers.ts";
+import { STILL_RECALLING } from "./archive-refusals.ts";
+import { legsAnswer } from "./legs-answer.ts";
+import { oddsToWire, priceToWire } from "./odds.ts";
+import type { Refusal } from "./problem-codes.ts";
+import { resultAnswer } from "./result-answer.ts";
+import { timeToWire } from "./times.ts";
 
 const STATE_DETAILS: Readonly<Record<FixtureState, string>> = {
   scheduled: "The fixture has not started yet.",

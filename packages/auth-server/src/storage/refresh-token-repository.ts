@@ -1,8 +1,8 @@
 // Port: refresh tokens by their hash. Every implementation passes test/contract/refresh-token-repository-contract.ts.
-import type { Attribution } from "../audit/audit-log.ts";
+import type { Attribution } from "./audit-log.ts";
 import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
-import type { Credentials, User } from "../users/user.ts";
+import type { Credentials, User } from "../contract/user.ts";
 
 /** How long a renewal may be repeated. A phone in a tunnel needs seconds, and a thief gains no token of their own. */
 export const REPEAT_MS_MAX = 30_000;

@@ -3,7 +3,7 @@ import type { FastifyRequest } from "fastify";
 import { confirmPassword } from "../accounts/confirm-password.ts";
 import { type Caller, callerOf } from "../http/authenticate.ts";
 import { ProblemError } from "../http/problem.ts";
-import type { Services } from "../http/services.ts";
+import type { Services } from "../services.ts";
 import { unconfirmed } from "./unconfirmed.ts";
 
 /** @throws ProblemError if the user has a second factor and this session did not use it */

@@ -4,7 +4,7 @@ import { renameSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { createServer } from "node:tls";
+import { createServer } from "node:https";
 import { newSystem } from "@quorumbook/test-support/system";
 import { newFolder, runToEnd, waitFor } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
@@ -37,7 +37,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   setMachine({});
   writeFileSync(join(folder, "machine.mjs"), FALSE_MACHINE);
   const authority = new Authority();
-  const page = createServer(authority.issue("localhost")).listen(0, "127.0.0.1");
+  const page = createServer(authority.issue("localhost"), (_, answer) => answer.end()).listen(0, "127.0.0.1");
   await once(page, "listening");
   const smtp = await mailServer();
   const system = await newSystem({
@@ -61,7 +61,6 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   const { username, password } = await system.createAdmin("chief");
   const accounts = new DatabaseSync(join(system.dataDir, "auth", "accounts.sqlite"), { timeout: 10_000 });
   onTestFinished(() => accounts.close());
-  accounts.exec("update users set email = 'chief@example.org' where username = 'chief'");
 
   let adminToken = "";
   const call = async (method: string, path: string, body?: object, token = adminToken) => {
@@ -93,6 +92,8 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
     expect(check.code, check.out).toBe(code);
   };
 
+  expect((await run(["check"])).out).toContain("No alarm can reach an admin, because none has a confirmed");
+  accounts.exec("update users set email = 'chief@example.org' where username = 'chief'");
   expect(await run(["check"])).toEqual({ code: 0, out: expect.stringMatching(/^All is well/) });
   const ann = new QuorumbookClient({ url: system.origin });
   await ann.register("ann", "a long phrase for a check");

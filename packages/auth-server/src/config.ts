@@ -136,7 +136,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_CADDY_HOST",
     "",
-    "the address at which `check` reads the page's certificate, instead of the public name; `start --domain` sets it",
+    "with this, auth-server leaves the check of the page's certificate to the nodes; `start --domain` sets it",
   ],
   [
     "QUORUMBOOK_HSTS",

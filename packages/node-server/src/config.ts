@@ -74,6 +74,9 @@ export interface NodeConfig {
   readonly authUrls?: readonly URL[] | undefined;
   /** The node serves this built web page while no auth-server does. */
   readonly webRoot?: string | undefined;
+  /** `check` opens this page, and calls `caddyHost` instead of its name. */
+  readonly ownPage?: URL | undefined;
+  readonly caddyHost?: string | undefined;
   readonly issuer: string;
   readonly audience: string;
   /** The house of a new book starts with this money, in minor units. */
@@ -197,6 +200,12 @@ export const VARIABLES: Variables = [
     "",
     "auth-server's `/internal/revocations`; without it and `QUORUMBOOK_AUTH_URLS`, tokens stay valid until they expire, and keys of programs are refused",
   ],
+  ["QUORUMBOOK_OWN_PAGE", "", "the address at which `check` opens this machine's page; `start` sets it"],
+  [
+    "QUORUMBOOK_CADDY_HOST",
+    "",
+    "the IP address that `check` calls instead of that page's name; `start --domain` sets it",
+  ],
   [
     "QUORUMBOOK_WEB_ROOT",
     "",
@@ -270,6 +279,8 @@ export function readConfig(env: Environment): NodeConfig {
     nats,
     ...readAuthServers(env),
     webRoot: optional(env, "QUORUMBOOK_WEB_ROOT") || undefined,
+    ownPage: readOptionalUrl(env, "QUORUMBOOK_OWN_PAGE"),
+    caddyHost: optional(env, "QUORUMBOOK_CADDY_HOST") || undefined,
     issuer: optional(env, "QUORUMBOOK_ISSUER"),
     audience: optional(env, "QUORUMBOOK_AUDIENCE"),
     bankroll: readBankroll(optional(env, "QUORUMBOOK_BANKROLL")),

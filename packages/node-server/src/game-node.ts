@@ -86,7 +86,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const peers = new PeerReporter(urls, log);
   const hasBackup = options.backup?.place !== undefined;
   const postToAuth = post ?? authLink(new URL("/internal/", options.jwksUrl));
-  const machines = new Machines({ own: options.ownMachine, log, urls, hasBackup, postToAuth, jobs });
+  const machines = new Machines({ own: options.ownMachine, log, gateway, urls, hasBackup, postToAuth, jobs });
   const readiness = new ReadinessWatch({
     log,
     opened: () => machine.opened && isNamed() && succession.hasLooked && !tokens.awaitsKeys,

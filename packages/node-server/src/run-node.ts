@@ -52,6 +52,7 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
       dataDir: config.dataDir,
       clock,
       misspelt,
+      page: config.ownPage && { url: config.ownPage, caddyHost: config.caddyHost },
       certificates: () => (tls ? [tls.cert, tls.ca] : []),
     },
     openLog: (machine, answer) =>

@@ -37,7 +37,8 @@ export function findingsRoute(
   app.post("/internal/check", { schema: { hide: true } }, async () => {
     const all = await Promise.all([
       dataDir === undefined ? [] : freeBytesIn(dataDir).then((free) => judgeDisk("auth-server", free)),
-      judgePage(pageOrigin, caddyHost, accounts.clock()),
+      // Each node judges its own machine's Caddy.
+      caddyHost === undefined ? judgePage(pageOrigin, accounts.clock()) : [],
       judgeMail?.() ?? [],
       ofDatabase(services).catch((error: unknown) => {
         if (error instanceof StoreError) return [NO_DATABASE];

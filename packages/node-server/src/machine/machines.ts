@@ -5,14 +5,18 @@ import { hostname } from "node:os";
 import { Finding, freeBytesIn, type Jobs, problemOf, type Validity } from "@quorumbook/server-kit";
 import { type Static, Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
+import type { CommandGateway } from "../replication/book/command-gateway.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import type { PostToAuth } from "../security/auth-link.ts";
 import type { Witness } from "./settle-jumps.ts";
 import type { SteadyClock } from "./steady-clock.ts";
+import { type OwnPage, tryPage } from "./try-page.ts";
+import { WriteTrial } from "./write-trial.ts";
 
 const ANSWER_MS_MAX = 800;
-/** A node waits four seconds for its auth-server. */
-const FINDINGS_MS_MAX = 4_500;
+/** A node waits so long for its page, its trial write and its auth-server. */
+const TRIAL_MS_MAX = 4_000;
+const FINDINGS_MS_MAX = TRIAL_MS_MAX + 500;
 /** The time that an operator names may be this far from the clock that is meant. */
 const NAMED_TIME_MS = 60_000;
 
@@ -48,13 +52,15 @@ export interface OwnMachine {
   readonly clock: SteadyClock | undefined;
   /** The certificates that are in use, in PEM. */
   readonly certificates: () => readonly string[];
+  readonly page?: OwnPage | undefined;
   /** What is wrong with the names of its settings. */
   readonly misspelt?: Finding[];
 }
 
 export interface MachinesOptions {
   readonly own: OwnMachine | undefined;
-  readonly log: Pick<ReplicatedLog, "ask" | "status">;
+  readonly log: Pick<ReplicatedLog, "ask" | "status" | "now">;
+  readonly gateway: Pick<CommandGateway, "rehearse">;
   readonly urls: () => ReadonlyMap<string, URL>;
   readonly hasBackup: boolean;
   readonly postToAuth: PostToAuth;
@@ -65,7 +71,7 @@ interface Question {
   readonly ask: "machine";
   /** An operator says that it is this time. */
   readonly confirmedMs?: number | undefined;
-  /** Asks for the findings of the node's jobs and auth-server instead. A node of release 0.3.0 sends its usual report. */
+  /** Asks for the findings of the node's trials, jobs and auth-server instead. A node of release 0.3.0 sends its usual report. */
   readonly about?: "findings";
 }
 
@@ -74,9 +80,11 @@ const QUESTION_START = '{"ask":"machine"';
 export class Machines {
   readonly id = machineId();
   readonly #options: MachinesOptions;
+  readonly #writeTrial: WriteTrial;
 
   constructor(options: MachinesOptions) {
     this.#options = options;
+    this.#writeTrial = new WriteTrial(options.gateway, options.own?.dataDir);
   }
 
   /** Answers another member's question. Returns undefined if it asks for something else. */
@@ -89,7 +97,7 @@ export class Machines {
     return Buffer.from(JSON.stringify(answer));
   }
 
-  /** Returns what each of these members finds in its jobs, and hears from its auth-server. Those that do not say are left out. */
+  /** Returns what each of these members finds in its trials and jobs, and hears from its auth-server. Those that do not say are left out. */
   async findingsAt(nodeIds: readonly string[]): Promise<ReadonlyMap<string, readonly Finding[]>> {
     const { log } = this.#options;
     const { nodeId: ownId } = log.status();
@@ -104,8 +112,18 @@ export class Machines {
   }
 
   async #ownFindings(): Promise<readonly Finding[]> {
-    const answer = await this.#options.postToAuth("check", {}).catch(() => undefined);
-    return [...this.#options.jobs.findings(), ...(isFindings(answer) ? answer.findings : [NO_ACCOUNTS])];
+    const { own, log, postToAuth, jobs } = this.#options;
+    const [answer, ofPage, ofWrite] = await Promise.all([
+      postToAuth("check", {}).catch(() => undefined),
+      own?.page === undefined ? [] : tryPage(own.page, log.now(), TRIAL_MS_MAX),
+      this.#writeTrial.findings(TRIAL_MS_MAX),
+    ]);
+    return [
+      ...ofPage,
+      ...ofWrite,
+      ...jobs.findings(),
+      ...(isFindings(answer) ? answer.findings : [NO_ACCOUNTS]),
+    ];
   }
 
   /** @param confirmedMs if the machine's clock has jumped to this time, the node takes it */

@@ -95,12 +95,10 @@ export class CommandGateway {
     deadline = new Deadline(),
     recallsLeft = RECALLS_MAX,
   ): Promise<Applied<Type>> {
-    this.requireLivingBook();
-    this.requireWholeBook();
+    this.#requireWritableBook();
     const waitMs = deadline.within(REQUEST_WAIT_MS);
     // With no time left, refuse safely instead of causing an unknown outcome.
-    if (!this.#machine.opened || !this.isNamed() || waitMs === 0)
-      throw new ProblemError(LOG_REFUSALS.no_leader);
+    if (waitMs === 0) throw new ProblemError(LOG_REFUSALS.no_leader);
     if (command.type !== "placeBet") {
       this.requireVersion(versionNeeded(command));
       assertReadable(command);
@@ -133,6 +131,23 @@ export class CommandGateway {
     // The answer was made later, from the archive. It takes the index of the entry that refused the command, because a
     // newer index belongs to another command.
     return answer.replayed ? answer : { ...answer, commandIndex: applied.commandIndex };
+  }
+
+  /** Goes a command's way to the leader and a majority, but appends nothing. @throws ProblemError as `submit` would */
+  async rehearse(): Promise<void> {
+    this.#requireWritableBook();
+    if (this.#log.status().halt !== undefined) throw new ProblemError(HALTED);
+    try {
+      await (this.#log.keepsUp?.(BARRIER_WAIT_MS) ?? this.#log.barrier(BARRIER_WAIT_MS));
+    } catch (error) {
+      throw logRefusalOf(error);
+    }
+  }
+
+  #requireWritableBook(): void {
+    this.requireLivingBook();
+    this.requireWholeBook();
+    if (!this.#machine.opened || !this.isNamed()) throw new ProblemError(LOG_REFUSALS.no_leader);
   }
 
   /** A later entry has failed in the same turn, and the caller will read the book to make its answer. */

@@ -15,7 +15,9 @@ A key with the scope read is enough. The exit code is 0 if all is well. These ar
 
   members      There is no leader, a node is silent or 10 s behind, or two nodes have different books.
                A node cannot apply an entry, and waits for a decision.
+               A machine does not serve the page, or would refuse a write to the book.
   disk         A node or auth-server has less than 1 GiB free. Nodes refuse bets at 64 MiB.
+               A node's disk fails a trial write, or takes more than 4 s for it.
   clock        A clock has jumped or is more than a second off, or the book's time is ahead.
   backup       It fails, is two minutes old or is not set on all nodes, or another book has replaced this one.
                A book without a continuous backup gets only a note.

@@ -4,6 +4,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { readCount, readUrl } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { formatCluster } from "./format-cluster.ts";
+import { memberAddresses } from "./member-addresses.ts";
 import { takeSnapshot } from "./take-snapshot.ts";
 import { waitUntilReady } from "./wait-until-ready.ts";
 
@@ -18,7 +19,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .action(async (_, command) => {
       const { api, output } = shell.of(command);
       const view = await api.cluster();
-      output.answer(view, formatCluster(view));
+      output.answer(view, formatCluster(view, await memberAddresses(view, shell.env)));
       // For scripts and probes: nothing can be written without a leader.
       if (view.leader === null) throw new CommandError("there is no leader");
       if (view.nodes.some(({ reachable, ended }) => reachable && ended !== undefined))

@@ -2,7 +2,7 @@ import type { Cluster } from "@quorumbook/client";
 import { table } from "../../lib/table.ts";
 
 /** The cluster as a table, and one sentence on its health. */
-export function formatCluster(view: Cluster): string {
+export function formatCluster(view: Cluster, addresses: ReadonlyMap<string, string> = new Map()): string {
   const rows = view.nodes.map((node) => [
     node.nodeId,
     node.role,
@@ -13,8 +13,10 @@ export function formatCluster(view: Cluster): string {
     node.lagMs === null ? "–" : `${node.lagMs} ms`,
     node.digest === null ? "–" : `${node.digest.value} at ${node.digest.index}`,
     node.release ?? "–",
+    ...(addresses.size > 0 ? [addresses.get(node.nodeId) ?? "–"] : []),
   ]);
   const head = ["node", "role", "reachable", "last", "commit", "applied", "lag", "digest", "release"];
+  if (addresses.size > 0) head.push("address");
   return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), ...streamLines(view), ...backupLines(view), ...accountsLines(view), ...standingLines(view), healthOf(view)].join("\n")}\n`;
 }
 

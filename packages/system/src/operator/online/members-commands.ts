@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { formatCluster } from "./format-cluster.ts";
+import { memberAddresses } from "./member-addresses.ts";
 import { removeWhenCopied } from "./remove-when-copied.ts";
 import { promoteWhenCaughtUp } from "./wait-until-caught-up.ts";
 import { CommandError } from "../../lib/command-error.ts";
@@ -20,7 +21,7 @@ export function membersCommands(program: Command, shell: Shell): void {
   shell.online(members.command("list").description("the members (as status)")).action(async (_, command) => {
     const { api, output } = shell.of(command);
     const view = await api.cluster();
-    output.answer(view, formatCluster(view));
+    output.answer(view, formatCluster(view, await memberAddresses(view, shell.env)));
   });
 
   shell

@@ -135,6 +135,7 @@ export async function runCluster(
     records.splice(records.indexOf(dead), 1, successor);
     say(`${successor} has replaced it after ${seconds(since())}`);
   }
+  await expectOneCertificate(network, admin);
   const scene = { network, crowd, admin, database, ca, isPatient, say };
   const stolen = await rotateUnderLoad(scene);
   records.splice(records.indexOf(stolen), 1);
@@ -160,6 +161,16 @@ async function expectThreeVoters(network: Network, visitor: Visitor): Promise<vo
       assert.deepEqual(cluster.nodes.map(({ role }) => role).sort(), ["follower", "follower", "leader"]);
       for (const port of [8100, 8101]) assert.equal(await nodeIdAt(host, port), cluster.nodeId);
     });
+  }
+}
+
+/** The machine that has ordered it is dead by now. */
+async function expectOneCertificate(network: Network, visitor: Visitor): Promise<void> {
+  const read = "cat data/caddy/certificates/*/*/*.crt";
+  const ordered = await network.runOn(FIRST[0], read);
+  for (const host of network.hosts) {
+    await visitor.text(host, "/");
+    assert.equal(await network.runOn(host, read), ordered);
   }
 }
 

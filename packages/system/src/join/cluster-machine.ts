@@ -1,7 +1,9 @@
 // What `quorumbook start` does besides on a machine of a cluster.
 import { setTimeout as sleep } from "node:timers/promises";
 import { join } from "node:path";
+import { Jobs } from "@quorumbook/server-kit";
 import { asksAuthority, planCaddy } from "../caddy/caddy.ts";
+import { CertificateStore } from "../caddy/certificate-store.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import { unlessDiskFails } from "../processes/log-file.ts";
 import { hasData, membersOf } from "../data-folder/members.ts";
@@ -21,8 +23,10 @@ import { memberDialler } from "./dial.ts";
 import { IssuedTokens } from "./issued-tokens.ts";
 import { openJoinPort } from "./join-port.ts";
 import { type Machine, machineFile, readKeyPair, writeMachine } from "./machine.ts";
+import { CERTIFICATE_PROTOCOL } from "./messages.ts";
 import { nextChange, remembered } from "./next-step.ts";
 import type { Certificates, OnRenewal } from "./renewal.ts";
+import { certificateJob } from "./shared-certificate.ts";
 import { sharedSettings } from "./shared-settings.ts";
 
 const LOOK_EVERY_MS = 1_000;
@@ -39,6 +43,8 @@ export class ClusterMachine {
   readonly #renewals: Parameters<OnRenewal>[0][] = [];
   /** The settings that tell the entry point of the detours. */
   readonly #spares: Record<string, string> = {};
+  /** Undefined unless the certificate of the page comes from an ACME authority. */
+  #pageStore: CertificateStore | undefined;
   /** The port of this machine's node, on loopback. */
   readonly httpPort: number;
 
@@ -190,6 +196,7 @@ export class ClusterMachine {
         values,
         accountsPort,
         detours,
+        pageCertificates: () => this.#pageStore?.list(Date.now()) ?? [],
         say,
       }),
     );
@@ -205,9 +212,25 @@ export class ClusterMachine {
           .filter(({ nodeId }) => nodeId !== this.#machine.nodeId)
           .map(({ address }) => ({ host: addressIn(address).host, port: 80 }));
       this.#closers.push(await openChallengeRelay(ports.challenges, domain.hostname, others));
+      await this.#shareCertificate(new CertificateStore(dataDir, domain.hostname), say);
     }
     void this.#follow(say);
     void this.#followSecrets(secrets);
+  }
+
+  async #shareCertificate(store: CertificateStore, say: (line: string) => void): Promise<void> {
+    this.#pageStore = store;
+    const dial = memberDialler(this.#certificates(), (listener) => void this.#renewals.push(listener));
+    const job = certificateJob({
+      store,
+      members: () => this.#machine,
+      dial: (address) => dial(address, CERTIFICATE_PROTOCOL),
+    });
+    // Caddy would order a certificate as soon as it starts. A failure must not stop the start, and the next run reports it.
+    await job.run(this.#closing.signal).catch(() => undefined);
+    const jobs = new Jobs("The machine", say);
+    jobs.start(job);
+    this.#closers.push(() => void jobs.stop());
   }
 
   close(): void {

@@ -3,6 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { createServer, type TLSSocket } from "node:tls";
+import type { StoredCertificate } from "../caddy/certificate-store.ts";
 import { HOST } from "../config/ports.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { splice } from "../lib/splice.ts";
@@ -11,6 +12,8 @@ import { type Admitter, admit } from "./admit.ts";
 import { serveDetour } from "./detour.ts";
 import {
   ACCOUNTS_PROTOCOL,
+  type Answer,
+  CERTIFICATE_PROTOCOL,
   JOIN_PROTOCOL,
   type JoinAnswer,
   type JoinRequest,
@@ -27,6 +30,8 @@ export interface JoinPortOptions extends Certificates {
   readonly onRenewal?: OnRenewal;
   /** Answers a machine that may have missed a rotation. */
   readonly values?: (request: unknown) => Promise<ValuesAnswer>;
+  /** The certificates of the page, with their keys. Only members get them. */
+  readonly pageCertificates?: () => readonly StoredCertificate[];
   readonly admitter: Admitter;
   /** auth-server's port, if this machine has the only copy of the accounts. */
   readonly accountsPort: number | undefined;
@@ -51,6 +56,7 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
     ALPNProtocols: [
       JOIN_PROTOCOL,
       VALUES_PROTOCOL,
+      CERTIFICATE_PROTOCOL,
       ...(accountsPort === undefined ? [] : [ACCOUNTS_PROTOCOL]),
       ...(options.detours?.keys() ?? []),
     ],
@@ -89,6 +95,8 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
     else if (socket.alpnProtocol === VALUES_PROTOCOL && values !== undefined) void serveLine(socket, values);
     else if (socket.alpnProtocol === ACCOUNTS_PROTOCOL && isMember && accountsPort !== undefined)
       void passToAccounts(socket, accountsPort);
+    else if (socket.alpnProtocol === CERTIFICATE_PROTOCOL && isMember)
+      void serveLine(socket, async () => options.pageCertificates?.() ?? []);
     else if (detourPort !== undefined && isMember) void serveDetour(socket, detourPort);
     else socket.destroy();
   });
@@ -114,10 +122,7 @@ async function passToAccounts(member: TLSSocket, port: number): Promise<void> {
   else refuseUnsent(member);
 }
 
-async function serveLine(
-  socket: TLSSocket,
-  decide: (request: unknown) => Promise<JoinAnswer | ValuesAnswer>,
-): Promise<void> {
+async function serveLine(socket: TLSSocket, decide: (request: unknown) => Promise<Answer>): Promise<void> {
   const timer = setTimeout(() => socket.destroy(), STRANGER_MS);
   const request = await readMessage(socket, REQUEST_LENGTH_MAX);
   clearTimeout(timer);

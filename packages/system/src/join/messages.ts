@@ -1,4 +1,5 @@
 // What a new machine and a member say to each other over TLS: one line of JSON each.
+import type { StoredCertificate } from "../caddy/certificate-store.ts";
 import type { KeyPair } from "./machine.ts";
 import type { SharedSettings } from "./shared-settings.ts";
 
@@ -6,6 +7,7 @@ import type { SharedSettings } from "./shared-settings.ts";
 export const JOIN_PROTOCOL = "quorumbook-join/1";
 export const ACCOUNTS_PROTOCOL = "quorumbook-accounts/1";
 export const VALUES_PROTOCOL = "quorumbook-values/1";
+export const CERTIFICATE_PROTOCOL = "quorumbook-certificate/1";
 
 export interface JoinRequest {
   readonly token: string;
@@ -44,6 +46,8 @@ export interface ValuesAnswer {
 
 export type JoinAnswer = { readonly grant: Grant } | { readonly refusal: string };
 
+export type Answer = JoinAnswer | ValuesAnswer | readonly StoredCertificate[];
+
 /** Returns the first line as JSON. Undefined stands for anything else, a longer line, or an early end. */
 export function readMessage(socket: NodeJS.ReadableStream, lengthMax: number): Promise<unknown> {
   return new Promise((resolve) => {
@@ -59,7 +63,7 @@ export function readMessage(socket: NodeJS.ReadableStream, lengthMax: number): P
   });
 }
 
-export function lineOf(message: JoinRequest | JoinAnswer | ValuesRequest | ValuesAnswer): string {
+export function lineOf(message: JoinRequest | ValuesRequest | Answer): string {
   return `${JSON.stringify(message)}\n`;
 }
 

@@ -12,7 +12,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { certify, createAuthority } from "../../src/join/certificates.ts";
 import { IssuedTokens } from "../../src/join/issued-tokens.ts";
 import { readKeyPair, readMachine } from "../../src/join/machine.ts";
-import { ACCOUNTS_PROTOCOL, JOIN_PROTOCOL } from "../../src/join/messages.ts";
+import { ACCOUNTS_PROTOCOL, CERTIFICATE_PROTOCOL, JOIN_PROTOCOL } from "../../src/join/messages.ts";
 import { type Token, tokenIn, tokenText } from "../../src/join/token.ts";
 import { markJoining } from "../../src/data-folder/data-folder.ts";
 import { httpJson } from "../../src/lib/http-json.ts";
@@ -155,16 +155,19 @@ describe("a machine gets nothing", () => {
     },
   );
 
-  it("from the accounts without a member's certificate", async () => {
-    const socket = connect({
-      host: "127.0.0.2",
-      port: first.port + 20,
-      ALPNProtocols: [ACCOUNTS_PROTOCOL],
-      rejectUnauthorized: false,
-    });
-    socket.write("GET /healthz HTTP/1.0\r\n\r\n");
-    expect(await text(socket).catch(() => "")).toBe("");
-  });
+  it.each([ACCOUNTS_PROTOCOL, CERTIFICATE_PROTOCOL])(
+    "from %s without a member's certificate",
+    async (protocol) => {
+      const socket = connect({
+        host: "127.0.0.2",
+        port: first.port + 20,
+        ALPNProtocols: [protocol],
+        rejectUnauthorized: false,
+      });
+      socket.write("GET /healthz HTTP/1.0\r\n\r\n");
+      expect(await text(socket).catch(() => "")).toBe("");
+    },
+  );
 });
 
 describe("machines that join", () => {
@@ -187,6 +190,9 @@ describe("machines that join", () => {
     expect((await third.run("join", token)).err).toContain("is not empty");
     await third.start();
     await expectRoles(third, "follower,follower,leader");
+    expect((await third.run("status")).out).toMatch(
+      new RegExp(`^node1 .* 127.0.0.2:${first.port + 21}$`, "m"),
+    );
     const client = await third.login();
     expect(
       (await client.placeBet({ gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" })).type,

@@ -58,7 +58,8 @@ export const TOPICS = {
     "detect sharp, professional or winning customers, restrict or limit them, stake factor, closing line value, CLV, arbitrage, beating the odds",
   "operate/after-a-leak": "leaked or compromised key, password, token or secret, revoke, incident",
   "operate/archive": "old bets, data retention, how long history is kept, purge",
-  "operate/balancers": "load balancer, reverse proxy, CDN, Cloudflare, HAProxy, forwarded IP address",
+  "operate/balancers":
+    "load balancer, reverse proxy, CDN, Cloudflare, HAProxy, Traefik, forwarded IP address",
   "operate/bug-reports": "report a bug or issue to the maintainers, reproduce",
   "operate/cluster":
     "set up a cluster of three or multiple servers, failover, redundancy, replication, add or replace a failed server, firewall ports",

@@ -2,7 +2,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "@quorumbook/raft-store/platform";
-import { ConfigError, readProxies } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { writeFileAtomically } from "../data-folder/data-folder.ts";
@@ -10,6 +9,7 @@ import { type Domain, isPrivateName } from "../config/domain.ts";
 import type { ProcessSpec } from "../processes/managed-process.ts";
 import { HOST, type Ports } from "../config/ports.ts";
 import type { Settings } from "../config/settings.ts";
+import { balancersIn } from "./balancers.ts";
 
 /** Caddy reaches the authority through these, where a network needs them. It gets none of the book's secrets. */
 const NETWORK_SETTINGS = /^(?:SSL_CERT_(?:FILE|DIR)|(?:HTTPS?|NO)_PROXY)$/i;
@@ -54,7 +54,7 @@ export function planCaddy(
   const folder = join(dataDir, "caddy");
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, "Caddyfile");
-  writeFileAtomically(file, caddyfile(domain, settings, ports, sharesName, balancersIn(env)));
+  writeFileAtomically(file, caddyfile(domain, settings, ports, sharesName, env));
   const network = Object.entries(env).flatMap(([name, value = ""]) =>
     NETWORK_SETTINGS.test(name) ? [[name, value] as const] : [],
   );
@@ -76,13 +76,10 @@ export function caddyHost({ host = HOST }: Settings): string {
   return host === "0.0.0.0" || host === "::" ? HOST : host;
 }
 
-/** The CDN or the balancers in front of Caddy. @throws CommandError (exit 78) */
-export function balancersIn(env: NodeJS.ProcessEnv): readonly string[] {
-  try {
-    return readProxies("QUORUMBOOK_GATEWAY_BALANCERS", env["QUORUMBOOK_GATEWAY_BALANCERS"]?.trim() ?? "");
-  } catch (error) {
-    throw error instanceof ConfigError ? new CommandError(error.message, exitCodes.config) : error;
-  }
+/** Without the setting, Caddy keeps its five minutes. It is the entry point that refuses a wrong value. */
+function idleLine(env: NodeJS.ProcessEnv): string {
+  const seconds = env["QUORUMBOOK_GATEWAY_IDLE_SECONDS"]?.trim() ?? "";
+  return /^\d{1,9}$/.test(seconds) ? `\t\t\tidle ${seconds}s\n` : "";
 }
 
 /** Caddy keeps X-Forwarded-For only from a balancer, and adds the real address. Its admin API stays off. */
@@ -91,8 +88,9 @@ function caddyfile(
   { host, acmeUrl }: Settings,
   ports: Ports,
   sharesName: boolean,
-  balancers: readonly string[],
+  env: NodeJS.ProcessEnv,
 ): string {
+  const balancers = balancersIn(env).networks;
   const trusted = balancers.length === 0 ? "" : `\t\ttrusted_proxies ${balancers.join(" ")}\n`;
   const bind = host === undefined ? "" : `\tbind ${host.includes(":") ? `[${host}]` : host}\n`;
   const relays = sharesName && asksAuthority(domain, acmeUrl);
@@ -104,7 +102,7 @@ function caddyfile(
 ${domain.port === 443 ? "" : "\tauto_https disable_redirects\n"}\tservers {
 \t\ttimeouts {
 \t\t\tread_header 10s
-\t\t}
+${idleLine(env)}\t\t}
 \t}
 }
 

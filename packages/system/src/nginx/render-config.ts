@@ -6,11 +6,17 @@ export const TEMPLATE = productFile("nginx.conf.template", "deploy/nginx/quorumb
 
 /** The configuration of the entry point for nginx's `http` block: the template of deploy/nginx, filled in. */
 export function entryPointConfig(settings: GatewaySettings): string {
-  const { host, port, nodes, auth, otherAuths = [], balancers } = settings;
+  const { host, port, nodes, auth, otherAuths = [], balancers, idleMs } = settings;
   const trusted = balancers.map((network) => `set_real_ip_from ${network};\n`).join("");
+  const template = readFileSync(TEMPLATE, "utf8");
+  // Those who fill in the released template themselves know no variable for this.
+  const timed =
+    idleMs === undefined
+      ? template
+      : template.replace("keepalive_timeout 65s;", `keepalive_timeout ${idleMs / 1_000}s;`);
   return (
     trusted +
-    fillIn(readFileSync(TEMPLATE, "utf8"), {
+    fillIn(timed, {
       QUORUMBOOK_LISTEN: addressText({ host, port }),
       QUORUMBOOK_NODE_SERVERS: nodes
         .map((node) => `server ${addressText(node)} max_fails=1 fail_timeout=2s;`)

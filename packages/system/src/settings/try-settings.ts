@@ -7,6 +7,7 @@ import { readConfig as readAuthConfig, tryDatabase, tryMailServer } from "@quoru
 import { readGatewaySettings } from "@quorumbook/entry-point";
 import { readConfig as readNodeConfig } from "@quorumbook/node-server/run";
 import type { Place } from "@quorumbook/node-server/operations";
+import { BALANCERS, balancersIn } from "../caddy/balancers.ts";
 import type { ProcessPlan } from "../supervisor/process-plan.ts";
 
 const ANSWER_MS = 30_000;
@@ -20,6 +21,9 @@ export async function trySettings(
   const touches = (names: RegExp): boolean => changed.some((name) => names.test(name));
   const [node] = next.nodes.map(({ env }) => readNodeConfig(env));
   readGatewaySettings(next.gateway.env);
+  // A start with a domain passes over a wrong entry, but a change must not bring one in.
+  const [fault] = changed.includes(BALANCERS) ? balancersIn(next.authCommand.env).faults : [];
+  if (fault !== undefined) throw new Error(fault);
   // A machine without the accounts may get them later, so it tries their settings too.
   const auth = readAuthConfig(next.authCommand.env);
   if (touches(/^DATABASE_URL$/)) {

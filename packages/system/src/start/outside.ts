@@ -7,6 +7,7 @@ import { CommandError } from "../lib/command-error.ts";
 import { httpJson } from "../lib/http-json.ts";
 import { qrCode } from "../lib/qr-code.ts";
 import { splice } from "../lib/splice.ts";
+import { balancersIn } from "../caddy/balancers.ts";
 import { authorityFile } from "../caddy/caddy.ts";
 import { isPrivateName } from "../config/domain.ts";
 import { HOST } from "../config/ports.ts";
@@ -46,6 +47,7 @@ export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): 
       `The certificate comes once ${domain.hostname} leads to this machine's port 80 or 443: see ${join(dataDir, "logs", "caddy.log")}`,
     );
   }
+  notes.push(...balancersIn(env).faults.map((fault) => `Warning: ${fault}. That entry is ignored.`));
   // A book without the rule is `self`. The warning also stands if the rules cannot be read.
   const rules = await httpJson(`http://${HOST}:${port}/api/rules?consistency=linearizable`, {
     timeoutMs: 10_000,

@@ -49,7 +49,9 @@ export class OwnServers implements Servers {
     const { supervisor, envWith, planOf, onChanged, restartAll, say } = this.#options;
     const env = envWith(values);
     const plan = planOf(env);
-    const isAll = servers.has("all") || !this.haveStarted;
+    // Caddy shares settings with the entry point, and reads them only when everything starts.
+    const isForCaddy = servers.has("gateway") && plan.caddy.length > 0;
+    const isAll = servers.has("all") || isForCaddy || !this.haveStarted;
     say(
       `the cluster has changed ${this.#changedIn(env).join(", ") || "a secret"}; restarting ${isAll ? "all servers" : [...servers].join(", ")}`,
     );

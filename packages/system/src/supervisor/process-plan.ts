@@ -2,7 +2,8 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { sourceFlags } from "../lib/program-files.ts";
-import { balancersIn, caddyHost, planCaddy } from "../caddy/caddy.ts";
+import { balancersIn } from "../caddy/balancers.ts";
+import { caddyHost, planCaddy } from "../caddy/caddy.ts";
 import type { AuthCommand } from "./create-admin.ts";
 import { type Marker, RECEIPT_KEY_FILE, SECRETS_FILE } from "../data-folder/data-folder.ts";
 import type { ProcessSpec } from "../processes/managed-process.ts";
@@ -75,15 +76,13 @@ export function planProcesses(
     QUORUMBOOK_ISSUER: "quorumbook",
     QUORUMBOOK_AUDIENCE: "quorumbook",
     QUORUMBOOK_RUNNING_FILE: runningFile(dataDir),
+    ...(domain !== undefined && { QUORUMBOOK_CADDY_HOST: caddyHost(settings) }),
   };
   const authEnv = {
     // The owner of this name may have other servers below it that need plain HTTP.
     ...(domain !== undefined && { QUORUMBOOK_HSTS: "host" }),
     ...shared,
-    ...(domain !== undefined && {
-      QUORUMBOOK_ORIGIN: domain.origin,
-      QUORUMBOOK_CADDY_HOST: caddyHost(settings),
-    }),
+    ...(domain !== undefined && { QUORUMBOOK_ORIGIN: domain.origin }),
     QUORUMBOOK_AUTH_PORT: String(ports.auth),
     QUORUMBOOK_AUTH_DATA: folder(dataDir, "auth"),
     QUORUMBOOK_BOOK_URL: `http://${HOST}:${ports.entry}`,
@@ -137,6 +136,7 @@ export function planProcesses(
       QUORUMBOOK_CLUSTER_SECRET: marker.clusterSecret,
       QUORUMBOOK_SECRETS_FILE: join(dataDir, SECRETS_FILE),
       QUORUMBOOK_WEB_ROOT: webRoot,
+      QUORUMBOOK_OWN_PAGE: domain?.origin ?? `http://${HOST}:${ports.entry}`,
       QUORUMBOOK_JWKS_URL: `http://${HOST}:${ports.auth}/api/auth/.well-known/jwks.json`,
       QUORUMBOOK_REVOCATIONS_URL: `http://${HOST}:${ports.auth}/internal/revocations`,
     },
@@ -164,7 +164,7 @@ export function planProcesses(
         QUORUMBOOK_HOST: entryHostOf(settings),
         // Limits then count by the address that Caddy reports, and not by its own.
         ...(domain !== undefined && {
-          QUORUMBOOK_GATEWAY_BALANCERS: [HOST, ...balancersIn(inherited)].join(","),
+          QUORUMBOOK_GATEWAY_BALANCERS: [HOST, ...balancersIn(inherited).networks].join(","),
         }),
         QUORUMBOOK_GATEWAY_DATA: folder(dataDir, "gateway"),
         QUORUMBOOK_GATEWAY_PORT: String(ports.entry),

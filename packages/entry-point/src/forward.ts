@@ -3,8 +3,8 @@ import { type IncomingMessage, request } from "node:http";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { outageAnswer, problemAnswer, unknownOutcomeAnswer } from "./answers.ts";
-import type { BetStreams } from "./bet-stream.ts";
-import type { Reply } from "./exchange.ts";
+import type { RequestStreams } from "./request-stream.ts";
+import type { Answer, Reply } from "./exchange.ts";
 import { answerHeaders, forwardedHeaders } from "./headers.ts";
 import type { Outgoing } from "./outgoing.ts";
 import {
@@ -17,12 +17,15 @@ import {
 } from "./repeat-rules.ts";
 import type { Targets, Upstream } from "./upstream.ts";
 
+/** It gets a server's answer, which is there as a whole or still arriving. */
+export type OnEnded = (answer?: Answer | IncomingMessage) => void;
+
 /** One request on its way. A silent server keeps its copy while the next one is asked; the first valid answer wins. */
 export class Forwarding {
   readonly #reply: Reply;
   readonly #outgoing: Outgoing;
   readonly #targets: Targets;
-  readonly #onEnded: ((answer?: IncomingMessage) => void) | undefined;
+  readonly #onEnded: OnEnded | undefined;
   readonly #kind: RequestKind;
   readonly #tried = new Set<Upstream>();
   /** Attempts without an answer, each with the function that cancels it. */
@@ -34,13 +37,8 @@ export class Forwarding {
   #hasEnded = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param onEnded is called once, before the client gets an answer; with that answer, if a server streams it */
-  constructor(
-    reply: Reply,
-    outgoing: Outgoing,
-    targets: Targets,
-    onEnded?: (answer?: IncomingMessage) => void,
-  ) {
+  /** @param onEnded is called once, before the client gets an answer */
+  constructor(reply: Reply, outgoing: Outgoing, targets: Targets, onEnded?: OnEnded) {
     this.#reply = reply;
     this.#outgoing = outgoing;
     this.#targets = targets;
@@ -74,18 +72,21 @@ export class Forwarding {
 
   #attempt(upstream: Upstream): void {
     this.#tried.add(upstream);
-    if (this.#outgoing.isBet && upstream.bets !== undefined) this.#sendInStream(upstream, upstream.bets);
+    const { lane } = this.#outgoing;
+    const streams = lane && upstream.streams?.[lane];
+    if (streams !== undefined) this.#sendInStream(upstream, streams);
     else this.#sendAlone(upstream);
   }
 
-  #sendInStream(upstream: Upstream, streams: BetStreams): void {
+  #sendInStream(upstream: Upstream, streams: RequestStreams): void {
     const endWait = upstream.wait((successor) => this.#onStuck(successor));
     const cancel = streams.add(this.#outgoing, {
       onAnswer: (answer) => {
         this.#open.delete(upstream);
         endWait("answered");
+        if (this.#kind === "read" && answer.status === 503 && this.#asksAnotherNode(answer.body)) return;
         if (!this.#isFinal(answer.status, answer.lines.includes("\nbook-command-index: "))) return;
-        this.#end();
+        this.#end(answer);
         this.#reply.send(answer);
       },
       onHandedBack: () => {
@@ -165,15 +166,18 @@ export class Forwarding {
       if (this.#open.size === 0) this.#tryNext();
       return;
     }
-    const upstream =
-      this.#mayAskForArchive && lacksArchive(body) ? this.#targets.pick(this.#tried) : undefined;
-    this.#mayAskForArchive = false;
-    if (upstream !== undefined) {
-      this.#attempt(upstream);
-      return;
-    }
+    if (this.#asksAnotherNode(body)) return;
     this.#end();
     this.#pass(answer, Readable.from([body]));
+  }
+
+  /** Repeats a read at another node if this refusal says that a file of the archive is missing. */
+  #asksAnotherNode(refusal: Buffer | string): boolean {
+    const upstream =
+      this.#mayAskForArchive && lacksArchive(refusal) ? this.#targets.pick(this.#tried) : undefined;
+    this.#mayAskForArchive = false;
+    if (upstream !== undefined) this.#attempt(upstream);
+    return upstream !== undefined;
   }
 
   #onResponse(answer: IncomingMessage): void {
@@ -214,7 +218,7 @@ export class Forwarding {
     else this.#reply.send(problemAnswer(this.#targets.whenNone, requestId));
   }
 
-  #end(answer?: IncomingMessage): void {
+  #end(answer?: Answer | IncomingMessage): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     clearTimeout(this.#timer);

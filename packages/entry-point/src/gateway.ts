@@ -6,13 +6,14 @@ import { Forwarding } from "./forward.ts";
 import { GuestAnswers } from "./guest-answers.ts";
 import { clientOf, forwardedHeaders, requestIdOf } from "./headers.ts";
 import { NodePool } from "./node-pool.ts";
-import { asksForPayouts, isOrdinaryBet } from "./outgoing.ts";
+import { asksForPayouts, laneOf, type Outgoing } from "./outgoing.ts";
 import { incomingOf } from "./port/node-exchange.ts";
 import { Port } from "./port/port.ts";
 import { headReader } from "./port/read-head.ts";
 import { kindOf } from "./repeat-rules.ts";
-import { routeOf } from "./route-of.ts";
+import { type Route, routeOf } from "./route-of.ts";
 import type { GatewaySettings } from "./settings.ts";
+import { OF_THE_BOOK, ofTheSite } from "./sharing.ts";
 import { passUpgrade } from "./upgrade.ts";
 import { only, type Targets, Upstream } from "./upstream.ts";
 
@@ -25,7 +26,10 @@ const WAITS_MAX = 2;
 export class Gateway {
   readonly #port: Port;
   readonly #pool: NodePool;
-  readonly #guests = new GuestAnswers();
+  readonly #keptOfBook = new GuestAnswers(OF_THE_BOOK);
+  readonly #keptOfSite = new GuestAnswers(
+    ofTheSite((incoming) => clientOf(incoming, this.#isBalancer).protocol),
+  );
   readonly #auth: AuthPool;
   readonly #isBalancer: (peer: string) => boolean;
   readonly #demo: Upstream | undefined;
@@ -99,41 +103,42 @@ export class Gateway {
 
   #handle(incoming: Incoming, body: Buffer | "too large", reply: Reply, waits = 0): void {
     const requestId = requestIdOf(incoming);
-    const kept = body === "too large" ? undefined : this.#guests.answerTo(incoming, requestId);
-    if (kept !== undefined) {
-      reply.send(kept);
-      return;
-    }
-    const isBet = body !== "too large" && isOrdinaryBet(incoming, body);
-    if (!isBet && PROBE.test(incoming.url) && kindOf(incoming) === "read") {
+    const route = routeOf(incoming.url);
+    const isRead = kindOf(incoming) === "read";
+    if (isRead && PROBE.test(incoming.url)) {
       // The accounts do not count, because bets go on without them.
       reply.send(probeAnswer(this.#pool.canServe(), requestId));
       return;
     }
-    const route = isBet ? "node" : routeOf(incoming.url);
     if (route === "nowhere" || body === "too large") {
       reply.send(problemAnswer(route === "nowhere" ? "not_found" : "payload_too_large", requestId));
       return;
     }
-    if (!isBet && waits < WAITS_MAX && this.#waitsForCrowd(incoming, body, reply, waits)) return;
-    const outgoing = { incoming, body, requestId, isBet, client: clientOf(incoming, this.#isBalancer) };
-    if (route !== "node") {
-      const isPage =
-        route === "auth" && kindOf(incoming) === "read" && !/^\/(?:api\/|[^?]*%)/.test(incoming.url);
-      new Forwarding(reply, outgoing, isPage ? this.#auth.forPage : this.#targets[route]).start();
+    const guests = route === "node" ? this.#keptOfBook : this.#keptOfSite;
+    const kept = guests.answerTo(incoming, requestId);
+    if (kept !== undefined) {
+      reply.send(kept);
       return;
     }
-    const onEnded = kindOf(incoming) === "read" ? this.#guests.keeperOf(incoming) : this.#guests.onWrite;
-    const isForLeader = isBet || asksForPayouts(incoming);
-    new Forwarding(reply, outgoing, isForLeader ? this.#pool.leaderFirst : this.#pool, onEnded).start();
+    let isGone = false;
+    const resume = (): void => {
+      if (!isGone) this.#handle(incoming, body, reply, waits + 1);
+    };
+    if (waits < WAITS_MAX && guests.holdsBack(incoming, resume)) {
+      reply.whenGone(() => (isGone = true));
+      return;
+    }
+    const lane = route === "node" ? laneOf(incoming, body) : undefined;
+    const outgoing = { incoming, body, requestId, lane, client: clientOf(incoming, this.#isBalancer) };
+    const onEnded = isRead ? guests.keeperOf(incoming) : guests.onWrite;
+    new Forwarding(reply, outgoing, this.#targetsOf(route, outgoing), onEnded).start();
   }
 
-  #waitsForCrowd(incoming: Incoming, body: Buffer, reply: Reply, waits: number): boolean {
-    let isGone = false;
-    const isWaiting = this.#guests.holdsBack(incoming, () => {
-      if (!isGone) this.#handle(incoming, body, reply, waits + 1);
-    });
-    if (isWaiting) reply.whenGone(() => (isGone = true));
-    return isWaiting;
+  #targetsOf(route: Exclude<Route, "nowhere">, { incoming, lane }: Outgoing): Targets {
+    if (route === "node")
+      return lane === "bets" || asksForPayouts(incoming) ? this.#pool.leaderFirst : this.#pool;
+    const isPage =
+      route === "auth" && kindOf(incoming) === "read" && !/^\/(?:api\/|[^?]*%)/.test(incoming.url);
+    return isPage ? this.#auth.forPage : this.#targets[route];
   }
 }

@@ -1,9 +1,10 @@
-// Keeps what guests read for a moment, so that a crowd costs the nodes a few requests a second. A node marks an answer
-// that is the same for everybody with an ETag. A request with a token neither gets a kept answer nor leaves one.
-import type { IncomingMessage } from "node:http";
+// Keeps what guests read for a moment, so that a crowd costs the servers a few requests a second.
+import type { IncomingHttpHeaders } from "node:http";
 import { Crowds } from "./crowds.ts";
 import type { Answer, Incoming } from "./exchange.ts";
-import { answerHeaders, linesOf } from "./headers.ts";
+import type { OnEnded } from "./forward.ts";
+import { answerHeaders, headersIn, linesOf } from "./headers.ts";
+import type { Sharing, Shown } from "./sharing.ts";
 
 const KEPT_MS = 500;
 /** At this age, one request goes on to a node, while the others still get the kept answer. So none waits for another. */
@@ -18,15 +19,10 @@ const ANSWER_BYTES_MAX = 1 << 20;
 const BYTES_MAX = 8 << 20;
 /** An entry counts as so many bytes more than its texts have. */
 const ENTRY_BYTES = 256;
-/** The node must see a request that has one of these. */
-const PERSONAL = ["authorization", "if-none-match"];
-const INDEX = /^(?:0|[1-9]\d{0,14})$/;
 
-interface Kept {
+interface Kept extends Shown {
   /** It has no request id. */
   readonly answer: Answer;
-  readonly index: number;
-  readonly bookId: string | undefined;
   /** So many writes had ended when it was asked for. */
   readonly writes: number;
   readonly bytes: number;
@@ -39,6 +35,7 @@ interface Kept {
 }
 
 export class GuestAnswers {
+  readonly #sharing: Sharing;
   readonly #now: () => number;
   readonly #kept = new Map<string, Kept>();
   readonly #crowds = new Crowds();
@@ -47,7 +44,8 @@ export class GuestAnswers {
   #sweptAt = 0;
 
   /** @param now milliseconds, monotonic */
-  constructor(now: () => number = () => performance.now()) {
+  constructor(sharing: Sharing, now: () => number = () => performance.now()) {
+    this.#sharing = sharing;
     this.#now = now;
   }
 
@@ -58,15 +56,16 @@ export class GuestAnswers {
 
   /** @returns undefined if the request must go to a node */
   answerTo(incoming: Incoming, requestId: string): Answer | undefined {
-    const key = keyOf(incoming);
+    const key = this.#sharing.keyOf(incoming);
     const kept = key === undefined ? undefined : this.#kept.get(key);
     if (kept === undefined) return undefined;
     const now = this.#now();
     kept.readers = kept.readers * Math.exp((kept.readAt - now) / KEPT_MS) + 1;
     kept.readAt = now;
     const age = now - kept.answeredAt;
-    if (age >= KEPT_MS || !suits(kept, incoming)) return undefined;
-    if (kept.writes !== this.#writes && kept.readers < CROWD) return undefined;
+    if (age >= KEPT_MS || !this.#sharing.suits(kept, incoming)) return undefined;
+    const mayBeOld = this.#sharing.isOnlyForCrowds || kept.writes !== this.#writes;
+    if (mayBeOld && kept.readers < CROWD) return undefined;
     if (age >= RENEWED_MS && !kept.isBeingRenewed) {
       kept.isBeingRenewed = true;
       return undefined;
@@ -81,52 +80,60 @@ export class GuestAnswers {
    * @returns whether the request waits for another guest's. Then `resume` is called when it is worth a second look.
    */
   holdsBack(incoming: Incoming, resume: () => void): boolean {
-    const key = keyOf(incoming);
+    const key = this.#sharing.keyOf(incoming);
     const isPopular = key !== undefined && (this.#kept.get(key)?.readers ?? 0) >= CROWD;
     return isPopular && this.#crowds.join(key, resume);
   }
 
   /** Call it before a request goes to a node. @returns a function that keeps the node's answer, if guests may share it */
-  keeperOf(incoming: Incoming): ((answer?: IncomingMessage) => void) | undefined {
-    const key = keyOf(incoming);
+  keeperOf(incoming: Incoming): OnEnded | undefined {
+    const key = this.#sharing.keyOf(incoming);
     if (key === undefined) return undefined;
     const writes = this.#writes;
     return (answer) => {
-      if (answer === undefined || !isShared(answer) || asksForConsistency(incoming.url)) return;
-      const origin = { writes, answeredAt: this.#now() };
+      if (answer === undefined) return;
+      const isWhole = "lines" in answer;
+      const status = isWhole ? answer.status : (answer.statusCode ?? 0);
+      const headers = isWhole ? Object.fromEntries(headersIn(answer.lines)) : answer.headers;
+      if (!this.#mayKeep(incoming, status, headers)) return;
+      const [index, bookId] = [Number(headers["book-index"] ?? 0), headers["book-id"]?.toString()];
+      const origin = { writes, index, bookId, answeredAt: this.#now() };
+      const keep = (lines: string, body: string): void => {
+        this.#keep(key, origin, { status, lines, body });
+        this.#crowds.release(key);
+      };
+      if (isWhole) return keep(answer.lines.replace(/^x-request-id: .*\r\n/m, ""), answer.body);
       const parts: Buffer[] = [];
       answer.on("data", (bytes: Buffer) => parts.push(bytes));
-      answer.once("end", () => {
-        this.#keep(key, origin, answer, Buffer.concat(parts).toString("latin1"));
-        this.#crowds.release(key);
-      });
+      answer.once("end", () => keep(linesOf(answerHeaders(answer)), Buffer.concat(parts).toString("latin1")));
     };
   }
 
-  #keep(
-    key: string,
-    origin: Pick<Kept, "writes" | "answeredAt">,
-    message: IncomingMessage,
-    body: string,
-  ): void {
+  #mayKeep(incoming: Incoming, status: number, headers: IncomingHttpHeaders): boolean {
+    const isSmall = status === 304 || Number(headers["content-length"]) <= ANSWER_BYTES_MAX;
+    return (
+      isSmall && headers["set-cookie"] === undefined && this.#sharing.isShared(incoming, status, headers)
+    );
+  }
+
+  #keep(key: string, origin: Shown & Pick<Kept, "writes" | "answeredAt">, answer: Answer): void {
     const now = this.#now();
     if (now - origin.answeredAt >= KEPT_MS) return;
     if (now - this.#sweptAt >= KEPT_MS) this.#sweep(now);
-    const index = Number(message.headers["book-index"]);
-    const bookId = message.headers["book-id"]?.toString();
+    const { index, bookId } = origin;
     const before = this.#kept.get(key);
     // The answer of a node that is behind would take back what guests have seen.
     const isCurrent = before !== undefined && now - before.answeredAt < KEPT_MS;
     if (isCurrent && before.bookId === bookId && before.index > index) return;
-    const lines = linesOf(answerHeaders(message));
-    const bytes = key.length + lines.length + body.length + ENTRY_BYTES;
+    const bytes = key.length + answer.lines.length + answer.body.length + ENTRY_BYTES;
     const total = this.#bytes - (before?.bytes ?? 0) + bytes;
     if (total > BYTES_MAX) return;
     this.#bytes = total;
     this.#kept.set(key, {
-      answer: { status: 200, lines, body },
+      // A text that was cut out of a stream's bytes would keep all of them alive.
+      answer: structuredClone(answer),
       index,
-      bookId,
+      bookId: structuredClone(bookId),
       writes: origin.writes,
       bytes,
       answeredAt: origin.answeredAt,
@@ -145,34 +152,4 @@ export class GuestAnswers {
       this.#bytes -= bytes;
     }
   }
-}
-
-function keyOf(incoming: Incoming): string | undefined {
-  if (incoming.method !== "GET" || PERSONAL.some((name) => incoming.header(name) !== undefined))
-    return undefined;
-  // `Connection` can name headers that the node does not get, and the answer would not fit its key.
-  if (!/^(?:keep-alive|close)$/i.test(incoming.header("connection") ?? "close")) return undefined;
-  return `${incoming.url} ${incoming.header("accept-encoding") ?? ""}`;
-}
-
-/** Whether the answer is of the client's book, and has all that the client has seen. */
-function suits({ index, bookId }: Kept, incoming: Incoming): boolean {
-  const seen = incoming.header("book-min-index") ?? "0";
-  return INDEX.test(seen) && Number(seen) <= index && (incoming.header("book-id") ?? bookId) === bookId;
-}
-
-function isShared({ statusCode, headers }: IncomingMessage): boolean {
-  return (
-    statusCode === 200 &&
-    headers.etag !== undefined &&
-    headers.vary === "accept-encoding" &&
-    headers["set-cookie"] === undefined &&
-    INDEX.test(String(headers["book-index"])) &&
-    Number(headers["content-length"]) <= ANSWER_BYTES_MAX
-  );
-}
-
-/** The name may be written with escapes. */
-function asksForConsistency(url: string): boolean {
-  return [...new URLSearchParams(url.slice(url.indexOf("?") + 1)).keys()].includes("consistency");
 }

@@ -61,6 +61,16 @@ export function linesOf(headers: readonly string[]): string {
   return lines;
 }
 
+/** The reverse of {@link linesOf}. */
+export function headersIn(lines: string): [name: string, value: string][] {
+  return Array.from(lines.matchAll(/([^:]+): ([^\r]*)\r\n/gy), ([, name = "", value = ""]) => [name, value]);
+}
+
+/** Whether `Connection` names headers of the request that must not be passed on. */
+export function namesHopHeaders(incoming: Incoming): boolean {
+  return !/^(?:keep-alive|close)$/i.test(incoming.header("connection") ?? "close");
+}
+
 /** No character that could forge a line in a log. */
 const REQUEST_ID = /^[A-Za-z0-9._~-]{1,64}$/;
 

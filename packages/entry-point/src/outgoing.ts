@@ -1,6 +1,6 @@
-import { BET_STREAM, STREAMED_HEADERS, STREAMED_PATH } from "@quorumbook/server-kit";
+import { REQUEST_STREAM, STREAMED_HEADERS } from "@quorumbook/server-kit";
 import type { Incoming } from "./exchange.ts";
-import type { Client } from "./headers.ts";
+import { type Client, namesHopHeaders } from "./headers.ts";
 import { kindOf } from "./repeat-rules.ts";
 
 /** A request as the gateway passes it on. */
@@ -9,21 +9,25 @@ export interface Outgoing {
   readonly body: Buffer;
   readonly requestId: string;
   readonly client: Client;
-  /** Whether it is a bet, a multiple or a sale that may take the stream. */
-  readonly isBet: boolean;
+  /** The stream that it takes to a node, if it may take one. */
+  readonly lane: Lane | undefined;
 }
 
-/** JSON writes a character of a header or a body in six at most. The rest is for path, address and request id. */
-const BET_LENGTH_MAX = Math.floor((BET_STREAM.lineLengthMax - 512) / 6);
+/** Bets, multiples and cash-outs have a stream of their own, so that their answers never queue behind long lists. */
+export type Lane = "bets" | "others";
 
-export function isOrdinaryBet(incoming: Incoming, body: Buffer): boolean {
-  if (incoming.method !== "POST" || !STREAMED_PATH.test(incoming.url) || kindOf(incoming) !== "keyed")
-    return false;
-  // `Connection` can name headers that must not be passed on.
-  if (!/^(?:keep-alive|close)$/i.test(incoming.header("connection") ?? "close")) return false;
-  let length = body.length;
+const BET_PATH = /^\/api\/(?:bets|multiples)(?:\/\d+\/cash-out)?$/;
+/** JSON writes a character in six at most. The rest of a line is for the client's address and the request's id. */
+const STREAMED_LENGTH_MAX = Math.floor((REQUEST_STREAM.lineLengthMax - 512) / 6);
+
+/** A write without a key takes no stream: if the stream's machine had died unnoticed, it could not be sent elsewhere. */
+export function laneOf(incoming: Incoming, body: Buffer): Lane | undefined {
+  const { method, url } = incoming;
+  if ((method !== "GET" && kindOf(incoming) !== "keyed") || namesHopHeaders(incoming)) return undefined;
+  let length = url.length + body.length;
   for (const name of STREAMED_HEADERS) length += incoming.header(name)?.length ?? 0;
-  return length <= BET_LENGTH_MAX;
+  if (length > STREAMED_LENGTH_MAX) return undefined;
+  return method === "POST" && BET_PATH.test(url) ? "bets" : "others";
 }
 
 /** A node reads the store of the backup before it offers a payout. The leader does so anyway, so asking it costs no request. */

@@ -34,7 +34,7 @@ export function answerTimeoutMs({ method, url }: Incoming): number {
 }
 
 /** Whether a refusal of a read says that the node lacks a file, which another node may have. */
-export function lacksArchive(body: Buffer): boolean {
+export function lacksArchive(body: Buffer | string): boolean {
   return /"code": ?"archive_unavailable"/.test(body.toString());
 }
 

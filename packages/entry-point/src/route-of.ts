@@ -3,6 +3,8 @@ export type Route = "node" | "auth" | "demo" | "nowhere";
 
 /** Routes for operators. No spelling of them may be reachable from outside. */
 const INTERNAL = /^\s*(metrics|healthz|readyz|internal)(?![a-z0-9_-])/i;
+/** Most paths have nothing to decode, and need no closer look. */
+const PLAINLY_FOR_NODE = /^\/api(?!\/auth|\/demo)(?:\/[\w-]+)+(?:\?|$)/;
 
 /**
  * Decides by the path alone. A path that two servers could read differently (dot segments, doubled or encoded slashes,
@@ -12,6 +14,7 @@ const INTERNAL = /^\s*(metrics|healthz|readyz|internal)(?![a-z0-9_-])/i;
  * @param target the request target as received, query included
  */
 export function routeOf(target: string): Route {
+  if (PLAINLY_FOR_NODE.test(target)) return "node";
   if (!target.startsWith("/")) return "nowhere";
   const end = target.search(/[?#]/);
   const raw = end === -1 ? target : target.slice(0, end);

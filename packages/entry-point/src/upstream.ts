@@ -1,6 +1,7 @@
 import { Agent } from "node:http";
 import type { Duplex } from "node:stream";
-import type { BetStreams } from "./bet-stream.ts";
+import type { Lane } from "./outgoing.ts";
+import type { RequestStreams } from "./request-stream.ts";
 import type { Address } from "./settings.ts";
 
 /** Servers close idle connections after 5 s or more. The gateway closes first, so that no request meets a closing one. */
@@ -12,8 +13,8 @@ export class Upstream {
   readonly agent = new Agent({ keepAlive: true, timeout: IDLE_MS, maxFreeSockets: 256 });
   /** Whether it has stopped answering. The server of --demo is not watched for that. */
   isSilent = false;
-  /** Set while the server says that it takes a stream of bets. */
-  bets: BetStreams | undefined;
+  /** Set while the server says that it takes streams of requests. */
+  streams: Readonly<Record<Lane, RequestStreams>> | undefined;
 
   constructor(address: Address) {
     this.address = address;

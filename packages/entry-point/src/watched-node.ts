@@ -2,8 +2,8 @@
 // waits for a commit still answers them.
 import { request } from "node:http";
 import type { Duplex } from "node:stream";
-import { BET_STREAM } from "@quorumbook/server-kit";
-import { BetStreams } from "./bet-stream.ts";
+import { REQUEST_STREAM } from "@quorumbook/server-kit";
+import { RequestStreams } from "./request-stream.ts";
 import type { Address } from "./settings.ts";
 import { type OnStuck, Upstream, type WaitEnd } from "./upstream.ts";
 import { Waiting } from "./waiting.ts";
@@ -24,9 +24,9 @@ const TICK_MS = 25;
 export class WatchedNode extends Upstream {
   health: Health = "out";
   bookId: string | undefined;
-  /** The term in which it leads; 0 if it does not, or takes no stream of bets. */
+  /** The term in which it leads; 0 if it does not, or takes no stream of requests. */
   leadsIn = 0;
-  readonly #bets = new BetStreams(this.address);
+  readonly #streams = { bets: new RequestStreams(this.address), others: new RequestStreams(this.address) };
   readonly #onProbed: () => void;
   readonly #silentAfterMs: number;
   readonly #unusedMs: number;
@@ -86,7 +86,7 @@ export class WatchedNode extends Upstream {
     const { health, bookId, leadsIn } = await probe(this.address, giveUp.signal);
     this.health = health;
     if (health !== "out") this.bookId = bookId;
-    this.bets = leadsIn === undefined ? undefined : this.#bets;
+    this.streams = leadsIn === undefined ? undefined : this.#streams;
     this.leadsIn = leadsIn ?? 0;
     this.#probedAt = performance.now();
     this.#onProbed();
@@ -104,7 +104,7 @@ export class WatchedNode extends Upstream {
 
   stop(): void {
     this.#isStopped = true;
-    this.#bets.retire();
+    for (const streams of Object.values(this.#streams)) streams.retire();
     clearTimeout(this.#nextProbe?.timer);
     this.#nextProbe = undefined;
   }
@@ -151,7 +151,7 @@ export class WatchedNode extends Upstream {
 interface Probed {
   readonly health: Health;
   readonly bookId?: string | undefined;
-  /** Undefined unless it takes a stream of bets. */
+  /** Undefined unless it takes a stream of requests. */
   readonly leadsIn?: number | undefined;
 }
 
@@ -168,7 +168,7 @@ function probe({ host, port }: Address, signal: AbortSignal): Promise<Probed> {
         resolve({
           health,
           bookId: headers["book-id"]?.toString(),
-          leadsIn: BET_STREAM.header in headers ? Number(headers[BET_STREAM.header]) || 0 : undefined,
+          leadsIn: REQUEST_STREAM.header in headers ? Number(headers[REQUEST_STREAM.header]) || 0 : undefined,
         });
       });
     });

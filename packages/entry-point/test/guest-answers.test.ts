@@ -3,6 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { describe, expect, it } from "vitest";
 import type { Incoming } from "../src/exchange.ts";
 import { GuestAnswers } from "../src/guest-answers.ts";
+import { OF_THE_BOOK, ofTheSite } from "../src/sharing.ts";
 
 type Fields = Record<string, string | undefined>;
 
@@ -10,9 +11,9 @@ function asking(headers: Fields = {}, url = "/api/games", method = "GET"): Incom
   return { method, url, rawHeaders: [], peer: "192.0.2.1", header: (name) => headers[name] };
 }
 
-function guests() {
+function guests(sharing = OF_THE_BOOK) {
   const clock = { now: 0 };
-  const answers = new GuestAnswers(() => clock.now);
+  const answers = new GuestAnswers(sharing, () => clock.now);
   /** Sends a request to a node. @returns the function with which the node answers */
   const ask =
     (incoming = asking(), keep = answers.keeperOf(incoming)) =>
@@ -182,4 +183,42 @@ describe("guests who need a newer answer", () => {
     const { answers } = afterReaders(readers);
     expect([1, 2].map(() => answers.holdsBack(incoming, () => undefined))).toEqual([false, false]);
   });
+});
+
+it("an answer from a stream is kept too, without the id of its request", () => {
+  const { answers } = guests();
+  const lines = 'etag: W/"a"\r\nvary: accept-encoding\r\nbook-index: 7\r\ncontent-length: 4\r\n';
+  answers.keeperOf(asking())?.({ status: 200, lines: `x-request-id: first\r\n${lines}`, body: "list" });
+  expect(answers.answerTo(asking({ "book-min-index": "7" }), "second")).toEqual({
+    status: 200,
+    lines: `${lines}x-request-id: second\r\n`,
+    body: "list",
+  });
+});
+
+describe("the page", () => {
+  const MARKED = { "quorumbook-shared": "1" };
+  const ofSite = () => guests(ofTheSite((incoming) => incoming.header("protocol") ?? "http"));
+
+  it.each<[Fields, number, boolean]>([
+    [MARKED, 200, true],
+    [{ ...MARKED, "content-length": undefined }, 304, true],
+    [MARKED, 503, false],
+    [{}, 200, false],
+  ])("with %j and the status %i is kept for a crowd: %s", (headers, status, isKept) => {
+    const { ask, read } = ofSite();
+    ask()("page", headers, status);
+    const seen = Array.from({ length: 20 }, () => read());
+    expect([seen[0], seen.at(-1)]).toEqual([undefined, isKept ? "page" : undefined]);
+  });
+
+  it.each(["host", "protocol", "accept-encoding", "if-none-match", "if-modified-since", "authorization"])(
+    "is not given to a request with another %s",
+    (name) => {
+      const { ask, read } = ofSite();
+      ask()("page", MARKED);
+      for (let reader = 0; reader < 20; reader += 1) read();
+      expect([read(), read(asking({ [name]: "other" }))]).toEqual(["page", undefined]);
+    },
+  );
 });

@@ -24,8 +24,14 @@ export function networksOf(networks: readonly string[]): (peer: string) => boole
     if (prefix === undefined) proxies.addAddress(address, familyOf(address));
     else proxies.addSubnet(address, Number(prefix), familyOf(address));
   }
-  // BlockList also matches an IPv4 address that is written as IPv6.
-  return (peer) => isIP(peer) !== 0 && proxies.check(peer, familyOf(peer));
+  // A check makes a native object, and behind a proxy nearly all requests have the same peer.
+  let last = { peer: "", isListed: false };
+  return (peer) => {
+    // BlockList also matches an IPv4 address that is written as IPv6.
+    if (peer !== last.peer)
+      last = { peer, isListed: isIP(peer) !== 0 && proxies.check(peer, familyOf(peer)) };
+    return last.isListed;
+  };
 }
 
 /**

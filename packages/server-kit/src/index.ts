@@ -90,17 +90,17 @@ export { bodyOf } from "./body-of.ts";
 export { checkEncrypted } from "./check-encrypted.ts";
 export {
   answerFrame,
-  BET_STREAM,
-  betIn,
-  betLine,
+  REQUEST_STREAM,
+  requestIn,
+  requestLine,
   handBackFrame,
   LAST_FRAME,
   readFrames,
   STREAMED_HEADERS,
-  STREAMED_PATH,
+  type StreamedHeader,
   type StreamedAnswer,
-  type StreamedBet,
-} from "./bet-stream.ts";
+  type StreamedRequest,
+} from "./request-stream.ts";
 export {
   FieldErrors,
   OPEN_LIST,
@@ -134,7 +134,7 @@ export {
   renewedGeneration,
 } from "./accounts-secrets.ts";
 export { memberKeyOf } from "./member-key.ts";
-export { PAGE_POLICY, SPARE_PAGE } from "./web-page.ts";
+export { PAGE_POLICY, SHARED_HEADER, SPARE_PAGE } from "./web-page.ts";
 export { OWN_FEEDS_KEY } from "./own-feeds-key.ts";
 export { type ClusterRecords, type MemberReport, recordIn, type SealedValues } from "./cluster-records.ts";
 export { visitPage } from "./visit-page.ts";

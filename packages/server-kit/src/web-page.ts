@@ -18,3 +18,6 @@ export const PAGE_POLICY: Readonly<Record<string, readonly string[]>> = {
   "frame-ancestors": ["'none'"],
   "object-src": ["'none'"],
 };
+
+/** With this header, auth-server marks an answer that is the same for all guests. The entry point keeps it for a crowd. */
+export const SHARED_HEADER = "quorumbook-shared";

@@ -1,4 +1,5 @@
 // GET and PUT /api/auth/site, and the site's logo and pages.
+import { SHARED_HEADER } from "@quorumbook/server-kit";
 import type { Static } from "typebox";
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller } from "../http/authenticate.ts";
@@ -20,7 +21,10 @@ export function siteRoutes(app: App, { site, accounts, registration, outbox, pro
   });
 
   serve(app, SITE_ROUTES, {
-    "GET /api/auth/site": answer,
+    "GET /api/auth/site": (_request, reply) => {
+      reply.header(SHARED_HEADER, "1");
+      return answer();
+    },
 
     "PUT /api/auth/site": async (request) => {
       const by = byCaller(request, accounts.clock);

@@ -1,5 +1,6 @@
 // Serves the built web app: its files, and index.html for its own routes.
 import fastifyStatic from "@fastify/static";
+import { SHARED_HEADER } from "@quorumbook/server-kit";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { brandedManifest, brandedPage } from "./branded-files.ts";
 import type { Server } from "../http/fastify-types.ts";
@@ -16,7 +17,7 @@ const ASSET = String.raw`/assets/:name(^[\w-]+\.[a-z0-9]+$)`;
 const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
 
 export async function serveWebApp(app: Server, root: string, services: Services): Promise<void> {
-  app.get("/", (_request, reply) => sendFirstPage(reply, root, services));
+  app.get("/", (_request, reply) => sendFirstPage(reply.header(SHARED_HEADER, "1"), root, services));
   app.get("/manifest.json", async (_request, reply) => {
     const manifest = await services.site
       .read()

@@ -1,6 +1,7 @@
 // A request that Node's own server has read.
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Handler, Incoming, Reply } from "../exchange.ts";
+import { headersIn } from "../headers.ts";
 import { BODY_BYTES_MAX } from "./limits.ts";
 
 const EMPTY = Buffer.alloc(0);
@@ -28,8 +29,7 @@ function replyOn(response: ServerResponse): Reply {
   return {
     whenGone: (listener) => void response.once("close", listener),
     send({ status, lines, body }) {
-      const headers = lines.split("\r\n").flatMap((line) => /^([^:]+): (.*)$/s.exec(line)?.slice(1) ?? []);
-      response.writeHead(status, headers).end(body, "latin1");
+      response.writeHead(status, headersIn(lines).flat()).end(body, "latin1");
     },
     stream(status, headers, body) {
       body.pipe(response.writeHead(status, headers));

@@ -33,7 +33,7 @@ test("a write that must not be repeated leaves a machine that never takes the co
     incoming,
     body: Buffer.alloc(0),
     requestId: "r",
-    isBet: false,
+    lane: undefined,
     client: clientOf(incoming, () => false),
   };
   const status = await new Promise((resolve) => {

@@ -1,4 +1,5 @@
 import { gzipSync } from "node:zlib";
+import { handBackFrame } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { gatewayTo, StandIn } from "../support/stand-ins.ts";
 
@@ -8,9 +9,10 @@ it("guests share an answer, while a customer gets their own and sees their bet",
   onTestFinished(() => void vi.useRealTimers());
   const node = new StandIn("node", 1);
   let asked = 0;
+  node.onBet = (seen) => (seen.key === "" ? seen.socket.write(handBackFrame(seen.number)) : seen.answer(201));
   node.onRequest = ({ headers }, response) => {
     const body = gzipSync(
-      `${++asked} for ${headers.authorization ?? "all"}, with ${node.bets.length} bets on Köln`,
+      `${++asked} for ${headers.authorization ?? "all"}, with ${node.bets.filter(({ key }) => key !== "").length} bets on Köln`,
     );
     const shared = { etag: 'W/"a"', vary: "accept-encoding", "book-index": 7, "content-encoding": "gzip" };
     response.writeHead(200, { ...shared, "content-length": body.length }).end(body);

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { createInterface } from "node:readline";
-import { answerFrame, BET_STREAM, betIn } from "@quorumbook/server-kit";
+import { answerFrame, REQUEST_STREAM, requestIn } from "@quorumbook/server-kit";
 import { onTestFinished } from "vitest";
 import { Gateway } from "../../src/gateway.ts";
 
@@ -29,12 +29,12 @@ export class StandIn {
   onBet = (bet: SeenBet): unknown => bet.answer(201);
   onRequest = (_request: IncomingMessage, response: ServerResponse): unknown =>
     response.writeHead(201).end(`${this.name} alone`);
-  onConnect = (socket: Socket): unknown => socket.write(BET_STREAM.greeting);
+  onConnect = (socket: Socket): unknown => socket.write(REQUEST_STREAM.greeting);
   readonly server = createServer((request, response) => {
     if (this.isHung) return;
     if (request.url !== "/readyz") this.onRequest(request, response);
     else if (this.unready !== undefined) response.writeHead(503).end(JSON.stringify(this.unready));
-    else response.writeHead(200, this.term === undefined ? {} : { [BET_STREAM.header]: this.term }).end();
+    else response.writeHead(200, this.term === undefined ? {} : { [REQUEST_STREAM.header]: this.term }).end();
   }).on("connect", (_request, socket: Socket) => this.#accept(socket));
 
   constructor(name: string, term: number | undefined) {
@@ -48,12 +48,13 @@ export class StandIn {
     createInterface(socket)
       .on("error", () => socket.destroy())
       .on("line", (line) => {
-        const [number, path, address, , , , key] = betIn(line)!;
+        const { number, url: path, headers: given } = requestIn(line)!;
+        const { "x-forwarded-for": address = "", "idempotency-key": key = "" } = given;
         const answer = (status: number, headers: string[] = []) =>
           void socket.write(
             answerFrame(number, status, ["x-from", this.name, ...headers], `${this.name} ${key}`),
           );
-        const bet = { number, path, address, key: key!, socket, answer };
+        const bet = { number, path, address, key, socket, answer };
         this.bets.push(bet);
         if (!this.isHung) this.onBet(bet);
       });

@@ -1,12 +1,9 @@
 // The REST server: fastify with this node's hooks, schemas and routes.
 import swagger from "@fastify/swagger";
 import type { TypeBoxTypeProvider } from "@fastify/type-provider-typebox";
-import { type FieldError, textToTyped, upgradeOptions } from "@quorumbook/server-kit";
+import { upgradeOptions } from "@quorumbook/server-kit";
 import type { TSchema } from "typebox";
-import { cleanTexts } from "../contract/clean-texts.ts";
-import { INTERNAL_ERROR, type ProblemCode, ProblemError } from "../contract/problem-codes.ts";
-import { withoutNull } from "../contract/route.ts";
-import { compileCheck } from "../contract/validation.ts";
+import type { ProblemCode } from "../contract/problem-codes.ts";
 import { accountRoutes } from "../features/accounts/routes.ts";
 import { archiveRoutes } from "../features/archive/routes.ts";
 import { betRoutes } from "../features/bets/routes.ts";
@@ -49,19 +46,19 @@ import { brakeRoute } from "../outage/brake.ts";
 import { pageRoute } from "../outage/page-route.ts";
 import { reportRoutes } from "../features/reports/routes.ts";
 import { searchRoutes } from "../features/search/routes.ts";
-import { withClockNote } from "../replication/book/book-time.ts";
 import type { Services } from "../services.ts";
 import { answerClientError } from "../http/client-error.ts";
 import { docsRoutes } from "./docs-routes.ts";
-import { NULL_BODY, parseJsonBody } from "../http/json-body.ts";
+import { parseJsonBody } from "../http/json-body.ts";
 import { openApi, withHeaders } from "./open-api.ts";
 import { operationRoutes } from "./operation-routes.ts";
-import { FAILED_WRITE, NOT_FOUND, refusalOf, sendProblem } from "../http/problem.ts";
+import { NOT_FOUND, refusalOf, refuse, refuseFor } from "../http/problem.ts";
+import { partReader } from "../http/read-part.ts";
 import { addRequestHooks } from "../http/request-hooks.ts";
 import { REQUEST_ID_HEADER, requestIdOf } from "../http/request-id.ts";
 import { BODY_BYTES_MAX, HEADER_BYTES_MAX } from "../http/request-limits.ts";
 import type { RequestLog } from "../http/request-log.ts";
-import { retryReads } from "../http/retry-reads.ts";
+import { RouteTable } from "../http/route-table.ts";
 import Fastify, {
   type FastifyBaseLogger,
   type FastifyReply,
@@ -100,7 +97,7 @@ function bareApp(logger: FastifyBaseLogger, services: Services) {
     clientErrorHandler: (error, socket) => answerClientError(error, socket, services.gateway.index),
     frameworkErrors: (_error: unknown, _request: FastifyRequest, reply: FastifyReply) => {
       reply.header("book-index", services.gateway.index);
-      void sendProblem(reply, NOT_FOUND);
+      void reply.send(refuse(reply, NOT_FOUND));
     },
   }).withTypeProvider<TypeBoxTypeProvider>();
 }
@@ -119,7 +116,11 @@ export async function createApp(
     async (request: FastifyRequest, body: Buffer) =>
       parseJsonBody(body, request.routeOptions.config.takesNull),
   );
-  app.setValidatorCompiler<TSchema>(({ schema, httpPart }) => validator(schema, httpPart));
+  app.setValidatorCompiler<TSchema>(({ schema, httpPart }) => {
+    const part = httpPart === "params" || httpPart === "body" ? httpPart : "query";
+    const read = partReader(part, schema);
+    return (given: unknown) => ({ value: read(given) });
+  });
   // Answers are made by our own views, field by field; a second description of them would only cost time.
   app.setSerializerCompiler(() => JSON.stringify);
   app.setErrorHandler<Error>((error, request, reply) => {
@@ -130,29 +131,12 @@ export async function createApp(
       reply.removeHeader("connection");
       reply.raw.shouldKeepAlive = true;
     }
-    if (refusal !== undefined) {
-      const isUnknownRoute = request.is404 && BODY_FAULTS.has(refusal.code);
-      return sendProblem(reply, isUnknownRoute ? NOT_FOUND : withClockNote(refusal, services));
-    }
-    log.failed(error, request.id, request.url);
-    return sendProblem(reply, request.method === "GET" ? INTERNAL_ERROR : FAILED_WRITE);
+    const isUnknownRoute = request.is404 && BODY_FAULTS.has(refusal?.code ?? "");
+    return reply.send(isUnknownRoute ? refuse(reply, NOT_FOUND) : refuseFor(error, reply, services));
   });
-  app.setNotFoundHandler((_request, reply) => sendProblem(reply, NOT_FOUND));
-  addRequestHooks(app, services);
-  app.addHook("onResponse", (request, reply, done) => {
-    const { method, routeOptions } = request;
-    log.answered({
-      method,
-      route: routeOptions.url ?? "",
-      status: reply.statusCode,
-      ms: reply.elapsedTime,
-      requestId: request.id,
-      user: request.identity?.userId,
-      key: request.idempotencyKey ?? undefined,
-      index: reply.getHeader("book-command-index") as number | undefined,
-    });
-    done();
-  });
+  app.setNotFoundHandler((_request, reply) => reply.send(refuse(reply, NOT_FOUND)));
+  addRequestHooks(app, services, log);
+  app.decorate("routeTable", new RouteTable());
   await app.register(swagger, { openapi: openApi, transform: withHeaders });
   const routes = [
     accountRoutes,
@@ -201,51 +185,8 @@ export async function createApp(
   ];
   // The routes are added in a plugin, so that swagger's hook sees each of them.
   await app.register(async (scope) => {
-    retryReads(scope, services);
     for (const add of routes) add(scope, services);
   });
   await app.ready();
   return app;
-}
-
-function validator(declared: TSchema, httpPart: string | undefined) {
-  const schema = withoutNull(declared);
-  const check = compileCheck(schema);
-  switch (httpPart) {
-    case "params":
-      return (data: unknown) => {
-        const value = textToTyped(schema, data);
-        return check(value) === undefined ? { value } : { error: malformedId() };
-      };
-    case "querystring":
-      return (data: unknown) => {
-        const value = textToTyped(schema, data);
-        const errors = check(value);
-        return errors === undefined
-          ? { value: cleanTexts(schema, value) }
-          : { error: malformed("query", errors) };
-      };
-    case undefined:
-    default:
-      return (data: unknown) => {
-        if (data === NULL_BODY) return { value: data };
-        // A missing body counts as `{}`.
-        const value = data ?? {};
-        const errors = check(value);
-        return errors === undefined
-          ? { value: cleanTexts(schema, value) }
-          : { error: malformed("body", errors) };
-      };
-  }
-}
-
-/** A malformed id gives 404. */
-function malformedId(): ProblemError {
-  return new ProblemError(NOT_FOUND);
-}
-
-function malformed(part: string, errors: readonly FieldError[]): ProblemError {
-  const first = errors[0];
-  const detail = first === undefined ? `The ${part} is malformed.` : `${part}${first.path} ${first.message}`;
-  return new ProblemError({ code: "invalid_request", detail, facts: { errors } });
 }

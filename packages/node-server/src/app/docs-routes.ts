@@ -21,7 +21,7 @@ export function docsRoutes(app: App, _services: Services): void {
 
   app.get("/api/docs", { schema }, (_request, reply) => {
     page ??= docsPage(document());
-    reply.raw.setHeader("content-security-policy", PAGE_POLICY);
+    reply.header("content-security-policy", PAGE_POLICY);
     reply.type("text/html; charset=utf-8").send(page);
   });
 }

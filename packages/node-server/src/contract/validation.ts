@@ -6,11 +6,14 @@ import { Compile, type Validator } from "typebox/compile";
 /** A compiled schema. Returns the errors, or undefined for a valid value. */
 export type Check = (value: unknown) => readonly FieldError[] | undefined;
 
+/** Many routes share a schema. */
+const compiled = new WeakMap<TSchema, Validator>();
+
 /** The schema is compiled at its first use. Compiling those of all routes would take a tenth of a node's start. */
 export function compileCheck(schema: TSchema): Check {
-  let validator: Validator | undefined;
   return (value) => {
-    validator ??= Compile(schema);
+    let validator = compiled.get(schema);
+    if (validator === undefined) compiled.set(schema, (validator = Compile(schema)));
     return validator.Check(value) ? undefined : fieldErrors(schema, validator.Errors(value));
   };
 }

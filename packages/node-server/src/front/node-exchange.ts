@@ -1,33 +1,28 @@
-// One request on Node's own HTTP server, without fastify.
+// One request on Node's own HTTP server, for the short way.
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { Exchange, RequestHead } from "./exchange.ts";
+import type { Exchange } from "./short-way.ts";
 
-export class NodeExchange implements RequestHead, Exchange {
-  readonly #request: IncomingMessage;
-  readonly #response: ServerResponse;
-
-  constructor(request: IncomingMessage, response: ServerResponse) {
-    this.#request = request;
-    this.#response = response;
-  }
-
-  header(name: string): string | undefined {
-    return this.#request.headers[name]?.toString();
-  }
-
-  /** Calls back with the whole body, unless the client disconnects first. */
-  collect(then: (body: Buffer) => void): void {
-    const chunks: Buffer[] = [];
-    this.#request.on("data", (chunk: Buffer) => chunks.push(chunk));
-    this.#request.on("end", () => {
-      const [only] = chunks;
-      then(chunks.length === 1 && only !== undefined ? only : Buffer.concat(chunks));
-    });
-  }
-
-  answer(status: number, headers: readonly string[], body: string): void {
-    if (this.#response.destroyed) return;
-    const length = String(Buffer.byteLength(body));
-    this.#response.writeHead(status, [...headers, "content-length", length]).end(body);
-  }
+export function nodeExchange(request: IncomingMessage, response: ServerResponse): Exchange {
+  const { method = "", url = "", headers, socket } = request;
+  return {
+    method,
+    url,
+    headers,
+    socket,
+    // A body in chunks could have any length.
+    bodyBytes: headers["transfer-encoding"] === undefined ? Number(headers["content-length"] ?? 0) : Infinity,
+    // If the client disconnects first, nothing follows.
+    readBody: () =>
+      new Promise((resolve) => {
+        const chunks: Buffer[] = [];
+        request
+          .on("data", (chunk: Buffer) => chunks.push(chunk))
+          .on("end", () => resolve(Buffer.concat(chunks)));
+      }),
+    answer(status, answerHeaders, body) {
+      if (response.destroyed) return;
+      const length = String(Buffer.byteLength(body));
+      response.writeHead(status, [...answerHeaders, "content-length", length]).end(body);
+    },
+  };
 }

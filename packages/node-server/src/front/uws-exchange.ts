@@ -3,7 +3,6 @@
 import { STATUS_CODES } from "node:http";
 import { BODY_BYTES_MAX } from "../http/request-limits.ts";
 import type { UwsResponse } from "../uws/uws-module.ts";
-import type { Exchange } from "./exchange.ts";
 
 /** uWebSockets.js closes an idle connection after 8 to 30 seconds, depending on its build. Clients must close first. */
 const KEEP_ALIVE = headerLines(["keep-alive", "timeout=7"]);
@@ -13,7 +12,7 @@ const EMPTY = Buffer.alloc(0);
 /** A client that sends more is answered without waiting for the rest. */
 const DROPPED_BYTES_MAX = 16 << 20;
 
-export class UwsExchange implements Exchange {
+export class UwsExchange {
   readonly #response: UwsResponse;
   #disconnected = false;
   #onGone: (() => void) | undefined;

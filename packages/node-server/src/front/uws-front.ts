@@ -7,9 +7,9 @@ import type { Services } from "../services.ts";
 import type { SocketGate } from "../socket/socket-server.ts";
 import { UwsSocketServer } from "../socket/uws-socket-server.ts";
 import type { UwsListener, UwsModule } from "../uws/uws-module.ts";
-import { BETS_PATH, BetRoute } from "./bet-route.ts";
 import type { Front } from "./front.ts";
 import { handToRest } from "./rest-bridge.ts";
+import { ShortWay } from "./short-way.ts";
 import { UwsExchange } from "./uws-exchange.ts";
 import { UwsRequestHead } from "./uws-request-head.ts";
 
@@ -30,22 +30,27 @@ export function createUwsFront(
   const sockets = new UwsSocketServer(app, gate);
   let listener: UwsListener | undefined;
   const unanswered = new Set<UwsExchange>();
-  const bets = new BetRoute(services, log);
+  const shortWay = new ShortWay(rest, services, log);
   /** The promise `answer` must never reject. */
   const answered = (exchange: UwsExchange, answer: Promise<void>): void => {
     unanswered.add(exchange);
     void answer.then(() => unanswered.delete(exchange));
   };
-  app.post(BETS_PATH, (response, request) => {
-    const exchange = new UwsExchange(response);
-    const head = new UwsRequestHead(request);
-    const isWhole = head.fault === undefined && head.url === BETS_PATH;
-    const orderly = isWhole ? bets.read(head) : undefined;
-    exchange.collect((body) => {
-      const placed = orderly && body && bets.place(exchange, orderly, body);
-      answered(exchange, placed ?? handToRest(rest, exchange, head, body, services));
-    });
-  });
+  const serve = (exchange: UwsExchange, head: UwsRequestHead, body: Buffer | undefined): Promise<void> => {
+    const served =
+      head.fault === undefined && body !== undefined
+        ? shortWay.serve({
+            method: head.method,
+            url: head.url,
+            headers: head.headers(),
+            socket: exchange,
+            bodyBytes: body.length,
+            readBody: () => body,
+            answer: (status, headers, text) => exchange.answer(status, headers, text),
+          })
+        : undefined;
+    return served ?? handToRest(rest, exchange, head, body, services);
+  };
   app.any("/*", (response, request) => {
     const exchange = new UwsExchange(response);
     // WebSocket upgrades on `/ws` were handled earlier.
@@ -55,10 +60,7 @@ export function createUwsFront(
       return;
     }
     const head = new UwsRequestHead(request);
-    exchange.collect(
-      (body) => answered(exchange, handToRest(rest, exchange, head, body, services)),
-      bodyBytesMax(head.url),
-    );
+    exchange.collect((body) => answered(exchange, serve(exchange, head, body)), bodyBytesMax(head.url));
   });
   return {
     sockets,

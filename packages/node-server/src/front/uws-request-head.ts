@@ -1,7 +1,6 @@
 // The request line and headers on uWebSockets.js, read as Node's server reads them.
 import { HEADER_BYTES_MAX } from "../http/request-limits.ts";
 import type { UwsRequest } from "../uws/uws-module.ts";
-import type { RequestHead } from "./exchange.ts";
 
 /** A repeat of one of these headers is ignored, as Node's own server does. Repeats of others are joined by commas. */
 const FIRST_COUNTS = new Set([
@@ -17,7 +16,7 @@ const FIRST_COUNTS = new Set([
   "user-agent",
 ]);
 
-export class UwsRequestHead implements RequestHead {
+export class UwsRequestHead {
   readonly method: string;
   /** The URL includes the query. */
   readonly url: string;

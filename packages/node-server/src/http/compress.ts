@@ -1,6 +1,6 @@
 // Compresses long public lists. Answers with secrets stay as they are: their length could reveal them.
 import { brotliCompress, type CompressCallback, constants, gzip } from "node:zlib";
-import type { FastifyRequest, onSendAsyncHookHandler } from "fastify";
+import type { RouteReply, RouteRequest } from "./route-request.ts";
 
 /** A shorter answer fits into one packet anyway. */
 const LENGTH_MIN = 1_400;
@@ -11,18 +11,20 @@ const ACCEPTED = /\b(?:br|gzip)\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/g;
 
 export type Encoding = "br" | "gzip";
 
-export const compress: onSendAsyncHookHandler = async (request, reply, payload) => {
+export function compress<Body>(reply: RouteReply, body: Body): Body | Promise<Body | Buffer> {
   reply.header("vary", "accept-encoding");
-  if (typeof payload !== "string") return payload;
-  const encoding = encodingFor(request, payload);
-  const packed = encoding && (await compressed(payload, encoding));
-  if (packed !== undefined) reply.header("content-encoding", encoding);
-  return packed ?? payload;
-};
+  if (typeof body !== "string") return body;
+  const encoding = encodingFor(reply.request, body);
+  if (encoding === undefined) return body;
+  return compressed(body, encoding).then((packed) => {
+    if (packed !== undefined) reply.header("content-encoding", encoding);
+    return packed ?? body;
+  });
+}
 
 /** Returns undefined if the text is short, or the client takes no encoding. */
-export function encodingFor(request: FastifyRequest, text: string): Encoding | undefined {
-  const accepted = request.headers["accept-encoding"]?.toLowerCase().match(ACCEPTED);
+export function encodingFor(request: RouteRequest, text: string): Encoding | undefined {
+  const accepted = request.headers["accept-encoding"]?.toString().toLowerCase().match(ACCEPTED);
   if (!accepted || text.length < LENGTH_MIN) return undefined;
   return accepted.includes("br") ? "br" : "gzip";
 }

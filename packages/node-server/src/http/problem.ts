@@ -1,9 +1,12 @@
 // Refusals as application/problem+json (RFC 9457).
 import { ArchiveError } from "@quorumbook/betting-core";
 import * as kit from "@quorumbook/server-kit";
-import type { FastifyError, FastifyReply } from "fastify";
+import type { FastifyError } from "fastify";
 import { archiveRefusal } from "../contract/archive-refusals.ts";
-import { PROBLEMS, ProblemError, type Refusal } from "../contract/problem-codes.ts";
+import { INTERNAL_ERROR, PROBLEMS, ProblemError, type Refusal } from "../contract/problem-codes.ts";
+import { withClockNote } from "../replication/book/book-time.ts";
+import type { Services } from "../services.ts";
+import { type RouteReply, setHeaders } from "./route-request.ts";
 
 export function problemBody(refusal: Refusal): kit.ProblemBody {
   return kit.problemBody(PROBLEMS, refusal);
@@ -14,11 +17,20 @@ export function problemHeaders(refusal: Refusal): readonly string[] {
   return kit.problemHeaders(PROBLEMS, refusal, 'Bearer realm="quorumbook"');
 }
 
-export function sendProblem(reply: FastifyReply, refusal: Refusal): FastifyReply {
+/** Sets the status and headers of a refusal, and returns its body. */
+export function refuse(reply: RouteReply, refusal: Refusal): string {
   const body = problemBody(refusal);
-  const headers = problemHeaders(refusal);
-  for (let at = 0; at < headers.length; at += 2) reply.header(headers[at] ?? "", headers[at + 1]);
-  return reply.code(body.status).send(JSON.stringify(body));
+  setHeaders(reply.code(body.status), problemHeaders(refusal));
+  return JSON.stringify(body);
+}
+
+/** Works like {@link refuse} for whatever a request has thrown. The client learns nothing of an internal error. */
+export function refuseFor(error: unknown, reply: RouteReply, services: Services): string {
+  const refusal = error instanceof Error ? refusalOf(error) : undefined;
+  if (refusal !== undefined) return refuse(reply, withClockNote(refusal, services));
+  const { method, url } = reply.request;
+  reply.log.error({ err: error, url }, "request failed");
+  return refuse(reply, method === "GET" ? INTERNAL_ERROR : FAILED_WRITE);
 }
 
 export const NOT_FOUND: Refusal = { code: "not_found", detail: "There is nothing at this address." };

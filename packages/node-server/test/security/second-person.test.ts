@@ -4,7 +4,7 @@ import { readApproval } from "@quorumbook/client";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
 import type { GuardedAction } from "../../src/contract/route.ts";
-import { openBetStream } from "../support/bet-stream.ts";
+import { openRequestStream } from "../support/request-stream.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
 
@@ -132,11 +132,11 @@ it("one approval covers many results, fits into a header, and acts once", async 
   expect(node.digest()).toBe(digest);
 });
 
-it("staff do not bet by the fast path, the stream, a socket, a key, or a login without its second factor", async () => {
+it("staff do not bet by the short way, the stream, a socket, a key, or a login without its second factor", async () => {
   const { node } = await startWithKey({ userId: "admin", role: "admin", scope: "bets" });
   const slip = { gameId: await node.openGame(), outcome: "opt1", stake: 100, odds: 2, accept: "any" };
   const origin = `127.0.0.1:${await node.port()}`;
-  const stream = await openBetStream(node);
+  const stream = await openRequestStream(node);
   const staff = [
     TOKEN,
     await node.token("admin", "admin"),
@@ -146,7 +146,7 @@ it("staff do not bet by the fast path, the stream, a socket, a key, or a login w
   for (const token of [...staff, await node.token("cy")]) {
     const isRefused = staff.includes(token);
     const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-    // The second bet finds the token cached, and would take the fast path.
+    // The second bet finds the token cached.
     for (const key of [freshKey(), freshKey()]) {
       const init = {
         method: "POST",
@@ -156,7 +156,7 @@ it("staff do not bet by the fast path, the stream, a socket, a key, or a login w
       expect((await fetch(`http://${origin}/api/bets`, init)).status).toBe(isRefused ? 403 : 201);
     }
     const streamed = await stream.send("/api/bets", slip, headers);
-    expect(streamed.status).toBe(isRefused ? 0 : 201);
+    expect(streamed.status).toBe(isRefused ? 403 : 201);
 
     const socket = new WebSocket(`ws://${origin}/ws`);
     onTestFinished(() => socket.terminate());

@@ -1,13 +1,13 @@
 // The life of a request in the inbox: it is filed, taken by a second admin, and closed by its answer.
 import { SYSTEM } from "@quorumbook/betting-core";
 import { REQUEST_LENGTH_MAX, SINCE } from "@quorumbook/betting-core/internal";
-import type { FastifyRequest } from "fastify";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { routeOf } from "../../http/authorize.ts";
 import type { Identity } from "../../security/identity.ts";
 import { fingerprintOf, type Proposal, type Request } from "../../security/second-person.ts";
 import type { Services } from "../../services.ts";
 import { lifeOf } from "./watched.ts";
+import type { RouteRequest } from "../../http/route-request.ts";
 
 /** A request as its author has sent it, with what the node has added. */
 export type Approved = Proposal & Request;
@@ -19,7 +19,7 @@ const REFUSAL_LENGTH_MAX = 400;
  * author; its approval then works in the header alone. A feed asks every minute and has proposals, so it gets none either.
  */
 export async function fileRequest(
-  request: FastifyRequest,
+  request: RouteRequest,
   { archiveAccess, gateway, machine }: Services,
   { userId, scope }: Identity,
   proposal: Approved,
@@ -53,7 +53,7 @@ export function haveLoginsEnded(
 
 /** @throws ProblemError `forbidden` if the entry was withdrawn or has ended */
 export async function takeEntry(
-  request: FastifyRequest,
+  request: RouteRequest,
   { gateway }: Services,
   { userId, role }: Identity,
   approved: Approved,

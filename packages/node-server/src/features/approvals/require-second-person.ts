@@ -1,5 +1,4 @@
 // Lets a write pass, asks for a second admin, or takes that admin's approval.
-import type { FastifyRequest } from "fastify";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "../../contract/route.ts";
 import { record, routeOf } from "../../http/authorize.ts";
@@ -10,6 +9,7 @@ import type { Services } from "../../services.ts";
 import { fileRequest, haveLoginsEnded, takeEntry } from "./entries.ts";
 import { type EffectOf, EFFECTS, withEffect } from "./effects.ts";
 import { RISKS, type Risks, type Situation } from "./risks.ts";
+import type { RouteRequest } from "../../http/route-request.ts";
 
 /**
  * An approved request runs in the first admin's name and under that admin's idempotency key. So it takes effect once,
@@ -18,7 +18,7 @@ import { RISKS, type Risks, type Situation } from "./risks.ts";
  * @returns undefined at once if the request can need no second admin
  * @throws ProblemError `second_person_required`, or `forbidden` for an approval that does not hold
  */
-export function requireSecondPerson(request: FastifyRequest, services: Services): Promise<void> | undefined {
+export function requireSecondPerson(request: RouteRequest, services: Services): Promise<void> | undefined {
   const { identity } = request;
   const { secondPerson: declared } = request.routeOptions.config;
   const approval = request.headers["book-approval"];
@@ -33,7 +33,7 @@ export function requireSecondPerson(request: FastifyRequest, services: Services)
 }
 
 function guard(
-  request: FastifyRequest,
+  request: RouteRequest,
   services: Services,
   identity: Identity,
   declared: GuardedAction | "ifRisky",
@@ -45,7 +45,7 @@ function guard(
   return services.secondPerson.isRequiredFor(declared) ? propose(request, services, identity) : undefined;
 }
 
-async function refuseRisks(request: FastifyRequest, services: Services, identity: Identity): Promise<void> {
+async function refuseRisks(request: RouteRequest, services: Services, identity: Identity): Promise<void> {
   const { archiveAccess, gateway, machine, secondPerson } = services;
   // A node that lags would judge by rules and limits that are gone.
   await gateway.barrier(request.deadline);
@@ -60,7 +60,7 @@ async function refuseRisks(request: FastifyRequest, services: Services, identity
 }
 
 async function propose(
-  request: FastifyRequest,
+  request: RouteRequest,
   services: Services,
   identity: Identity,
   why?: string,
@@ -78,7 +78,7 @@ async function propose(
   throw services.secondPerson.refusalOf(await fileRequest(request, services, identity, proposal));
 }
 
-async function approve(request: FastifyRequest, services: Services, identity: Identity, approval: string) {
+async function approve(request: RouteRequest, services: Services, identity: Identity, approval: string) {
   const { method, url: path, body = {} } = request;
   const asked = services.secondPerson.approve({ method, path, body }, approval, identity);
   const { by, byKey, key, effect } = asked;

@@ -32,7 +32,7 @@ export function archiveRoutes(app: App, services: Services): void {
       reply
         .header("content-length", folder.index(segment).fileBytes)
         .header("content-disposition", `attachment; filename="${fileNameOf(segment)}"`)
-        .type("application/octet-stream");
+        .header("content-type", "application/octet-stream");
       return Readable.from(folder.pieces(segment), { objectMode: false });
     },
     async "POST /api/admin/archive/forget"({ body: { before, reason } }, { submit }) {

@@ -4,9 +4,9 @@ import { betId, minorUnits } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
 import type { App } from "../../app/app.ts";
 import { pageAnswer } from "../../http/paging.ts";
-import { accepted } from "../../http/request-hooks.ts";
+import { accepted } from "../../http/request-steps.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
-import { type Handlers, serve, type WriteCall } from "../../http/serve.ts";
+import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { betGameAnswer } from "../games/game-answer.ts";
 import { wireOdds } from "../games/wire-pricing.ts";
@@ -18,12 +18,9 @@ import { refusedBetsAnswer } from "./refused-bets.ts";
 import { keepWatch } from "../gains/keep-watch.ts";
 import { aboutNoSale, inParts, partOf, saleBound } from "./sales.ts";
 
-type Writes = Pick<typeof BET_ROUTES, "POST /api/bets" | "POST /api/bets/:id/cash-out">;
-
-/** The fast path runs these handlers too. */
-export function betWrites(services: Services): Handlers<Writes, WriteCall> {
+export function betRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
-  return {
+  serve(app, services, BET_ROUTES, {
     async "POST /api/bets"({ body }, { asker, deadline, reply }) {
       const command = betCommand(body, { ...asker, ...placedBy(reply.request.identity, services) });
       const outcome = accepted(reply, await gateway.submit(command, deadline));
@@ -52,13 +49,6 @@ export function betWrites(services: Services): Handlers<Writes, WriteCall> {
       if (bet === undefined || game === undefined) throw betNotFound(id);
       return { bet: betAnswer(bet), balance, seq, game: betGameAnswer(game) };
     },
-  };
-}
-
-export function betRoutes(app: App, services: Services): void {
-  const { machine } = services;
-  serve(app, services, BET_ROUTES, {
-    ...betWrites(services),
     "GET /api/bets": ({ query }, { actor }) =>
       pageAnswer(machine.book.bets({ userId: actor, ...betsQuery(query) }), betDetailAnswer),
     "GET /api/bets/refused": (_request, { actor }) => refusedBetsAnswer(services, actor),

@@ -1,7 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
 import { SYSTEM } from "@quorumbook/betting-core";
-import type { FastifyReply } from "fastify";
 import { Readable } from "node:stream";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../app/app.ts";
@@ -14,11 +13,12 @@ import { clusterNow, releasedReport } from "./cluster-answer.ts";
 import { CLUSTER_ROUTES } from "./contract.ts";
 import { haltAnswer, setAside } from "./halt.ts";
 import { type ClusterAnswer, LIFT_MINUTES } from "./schemas.ts";
+import type { RouteReply } from "../../http/route-request.ts";
 
 export function clusterRoutes(app: App, services: Services): void {
   const { log } = services;
   // Programs written for release 0.1.0 may refuse fields that they do not know.
-  const answer = ({ request }: FastifyReply): ClusterAnswer => {
+  const answer = ({ request }: RouteReply): ClusterAnswer => {
     const all = clusterNow(services);
     const { nodeId, leader, term, nodes } = all;
     return request.headers["book-details"] === undefined
@@ -83,7 +83,7 @@ export function clusterRoutes(app: App, services: Services): void {
         .header("book-index", backup.index)
         .header("content-length", backup.bytes)
         .header("content-disposition", `attachment; filename="book-${backup.index}.backup"`)
-        .type("application/octet-stream");
+        .header("content-type", "application/octet-stream");
       return Readable.from(backup.data, { objectMode: false });
     },
     "GET /api/cluster/backup/keys": (_request, { reply }) => download(reply, services.secrets.keys()),
@@ -97,8 +97,8 @@ export function clusterRoutes(app: App, services: Services): void {
   });
 }
 
-function download(reply: FastifyReply, data: AsyncIterable<Uint8Array> | undefined): Readable | string {
-  reply.code(data === undefined ? 204 : 200).type("application/octet-stream");
+function download(reply: RouteReply, data: AsyncIterable<Uint8Array> | undefined): Readable | string {
+  reply.code(data === undefined ? 204 : 200).header("content-type", "application/octet-stream");
   return data === undefined ? "" : Readable.from(data, { objectMode: false });
 }
 

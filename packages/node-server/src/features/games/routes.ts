@@ -8,7 +8,7 @@ import { unchanged } from "../../contract/unchanged.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../app/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
-import { accepted } from "../../http/request-hooks.ts";
+import { accepted } from "../../http/request-steps.ts";
 import { type Handlers, serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { previewWithdrawal } from "./preview-withdrawal.ts";

@@ -1,7 +1,7 @@
 // The handlers of the routes in `contract.ts`, and the same two for a command on this machine.
 import { SYSTEM } from "@quorumbook/betting-core";
 import type { App } from "../../app/app.ts";
-import { accepted } from "../../http/request-hooks.ts";
+import { accepted } from "../../http/request-steps.ts";
 import { serve } from "../../http/serve.ts";
 import { GUARDS_PATH } from "../../outage/brake-file.ts";
 import { requireBrakeKey } from "../../outage/brake.ts";

@@ -20,7 +20,7 @@ import type { App } from "../../app/app.ts";
 import { accountOf } from "../../http/account-of.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { logTime, orThrow, refused } from "../../http/route-steps.ts";
-import { type Handlers, serve, type WriteCall } from "../../http/serve.ts";
+import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { secondsToDecision } from "../bets/bet-answer.ts";
 import { placedBy } from "../bets/bet-command.ts";
@@ -32,8 +32,6 @@ import { customerMultipleAnswer, multipleAnswer } from "./answers.ts";
 import { inSteps } from "../../http/in-steps.ts";
 import { MULTIPLE_ROUTES } from "./contract.ts";
 import type { SlipBody } from "./schemas.ts";
-
-type Writes = Pick<typeof MULTIPLE_ROUTES, "POST /api/multiples" | "POST /api/multiples/:id/cash-out">;
 
 function sharedSteps({ machine, rates }: Services) {
   /** Another user's multiple gets the same answer as a missing one, so ids cannot be probed. */
@@ -61,11 +59,19 @@ function sharedSteps({ machine, rates }: Services) {
   return { find, refuseArchived, countBuilders };
 }
 
-/** The fast path runs these handlers too. */
-export function multipleWrites(services: Services): Handlers<Writes, WriteCall> {
-  const { machine } = services;
+export function multipleRoutes(app: App, services: Services): void {
+  const { machine, notary } = services;
   const { find, refuseArchived, countBuilders } = sharedSteps(services);
-  return {
+  const previewOf = (slip: Slip, customer: UserId, actor: UserId) => {
+    countBuilders(slip, actor, 1);
+    const preview = orThrow(machine.book.multiples.preview(customer, slip, logTime(services)));
+    return { ...preview, legs: legsAnswer(preview.legs, oddsToWire) };
+  };
+  const receiptOf = async ({ id }: MultipleView) => {
+    const receipt = (await notary.multipleReceipt(id))!;
+    return { ...receipt, path: [...receipt.path] };
+  };
+  serve(app, services, MULTIPLE_ROUTES, {
     async "POST /api/multiples"({ body }, { actor, submit, reply }) {
       const slip = { ...slipOf(body), stake: amount(body.stake) };
       countBuilders(slip, actor);
@@ -101,23 +107,6 @@ export function multipleWrites(services: Services): Handlers<Writes, WriteCall> 
       });
       return { multiple: multipleAnswer(find(params.id, actor)), balance, seq };
     },
-  };
-}
-
-export function multipleRoutes(app: App, services: Services): void {
-  const { machine, notary } = services;
-  const { find, refuseArchived, countBuilders } = sharedSteps(services);
-  const previewOf = (slip: Slip, customer: UserId, actor: UserId) => {
-    countBuilders(slip, actor, 1);
-    const preview = orThrow(machine.book.multiples.preview(customer, slip, logTime(services)));
-    return { ...preview, legs: legsAnswer(preview.legs, oddsToWire) };
-  };
-  const receiptOf = async ({ id }: MultipleView) => {
-    const receipt = (await notary.multipleReceipt(id))!;
-    return { ...receipt, path: [...receipt.path] };
-  };
-  serve(app, services, MULTIPLE_ROUTES, {
-    ...multipleWrites(services),
     "POST /api/multiples/preview": ({ body }, { actor }) => previewOf(slipOf(body), actor, actor),
     "POST /api/admin/users/:id/multiples/preview": ({ params, body }, { actor }) =>
       previewOf(slipOf(body), accountOf(services, params.id).userId, actor),

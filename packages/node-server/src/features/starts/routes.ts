@@ -4,7 +4,7 @@ import { hash } from "node:crypto";
 import type { RecordStart } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../app/app.ts";
-import { accepted } from "../../http/request-hooks.ts";
+import { accepted } from "../../http/request-steps.ts";
 import { type Call, serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { START_ROUTES } from "./contract.ts";

@@ -13,7 +13,7 @@ import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../app/app.ts";
 import { accountOf, customerToChange } from "../../http/account-of.ts";
 import { oneAtATime } from "../../http/one-at-a-time.ts";
-import { accepted } from "../../http/request-hooks.ts";
+import { accepted } from "../../http/request-steps.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";

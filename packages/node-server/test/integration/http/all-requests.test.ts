@@ -31,7 +31,7 @@ const SEEDS = Array.from({ length: budget(3, 200, 2) }, (_, at) => at + 1);
 
 it.each(SEEDS)("no answer is a 500, and a restored replica agrees (seed %i)", async (seed) => {
   const random = new Random(seed);
-  // Injected bets would miss the fast path.
+  // Injected requests would miss the short way.
   const node = await startMemoryNode({ rules: {}, bankroll: 1e11, throughSocket: true });
   const day = new MatchDay(node);
   const replica = await Replica.of(node);

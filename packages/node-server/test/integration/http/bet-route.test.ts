@@ -1,4 +1,4 @@
-// A bet has a route of its own in front of fastify. Whatever it answers, fastify's answers the same, to the byte.
+// A bet by plain HTTP takes the short way. Whatever that answers, fastify answers the same, to the byte.
 import { once } from "node:events";
 import { Agent, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
@@ -13,7 +13,7 @@ import {
   type TestNode,
 } from "../../support/memory-node.ts";
 
-/** A type that means the same, and that the route for bets leaves to fastify. */
+/** A type that means the same, and that the short way leaves to fastify. */
 const TO_FASTIFY = { "content-type": "application/json; charset=utf-8" };
 /** Headers that depend on the connection or the time. */
 const MAY_DIFFER = ["date", "content-length", "x-request-id", "book-index"];
@@ -61,7 +61,7 @@ function expectSame([fast, slow]: readonly [Answer, Answer]): void {
 
 const good = (): object => ({ gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" });
 
-describe("a bet on its own route", () => {
+describe("a bet on the short way", () => {
   it("is answered as on fastify's, and so is its repeat", async () => {
     const key = freshKey();
     const answers = await both(good(), () => ({ key }));
@@ -184,7 +184,7 @@ describe("a bet on its own route", () => {
     agent.destroy();
   });
 
-  it("leaves invalid requests to fastify", async () => {
+  it("leaves only bodies of other types and sizes to fastify", async () => {
     const cases: [unknown, Call, number][] = [
       [good(), {}, 400],
       [good(), { key: "short" }, 400],
@@ -200,7 +200,10 @@ describe("a bet on its own route", () => {
     ];
     for (const [body, call, status] of cases) {
       const { answer, route } = await bet(body, call);
-      expect([route, answer.status], answer.text).toEqual(["fastify", status]);
+      expect([route, answer.status], answer.text).toEqual([
+        status === 413 || status === 415 ? "fastify" : "fast",
+        status,
+      ]);
     }
   });
 });

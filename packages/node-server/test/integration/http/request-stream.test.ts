@@ -1,10 +1,10 @@
-// The node's end of the stream of bets. Whatever it answers, fastify's routes answer the same, to the byte.
+// The node's end of the stream of requests. Whatever it answers, fastify's routes answer the same, to the byte.
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:net";
-import { BET_STREAM } from "@quorumbook/server-kit";
+import { REQUEST_STREAM } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { openBetStream } from "../../support/bet-stream.ts";
+import { openRequestStream } from "../../support/request-stream.ts";
 import { MatchDay } from "../../support/match-day.ts";
 import { freshKey, type MemoryNodeOptions, startMemoryNode } from "../../support/memory-node.ts";
 
@@ -27,7 +27,7 @@ async function openBook(options: MemoryNodeOptions = {}, fields: object = {}) {
   const as = async (user: string, role?: string) => ({
     authorization: `Bearer ${await node.token(user, role)}`,
   });
-  return { node, bet, multiple, as, stream: await openBetStream(node) };
+  return { node, bet, multiple, as, stream: await openRequestStream(node) };
 }
 
 type Book = Awaited<ReturnType<typeof openBook>>;
@@ -105,19 +105,10 @@ it("an unusual request is handed back, and changes nothing", async () => {
   const ann = await as("ann");
   const digest = node.digest();
   const unusual: Parameters<typeof stream.send>[] = [
-    ["/api/bets", { ...bet, stake: -1 }, ann],
-    ["/api/bets", [], ann],
-    ["/api/bets", bet, {}],
-    ["/api/bets", bet, { authorization: ann.authorization.replace(" ", "  ") }],
-    ["/api/bets", bet, await as("tom", "trader")],
-    ["/api/bets", bet, { ...ann, "idempotency-key": "short" }],
     ["/api/bets", bet, { ...ann, "content-type": "text/plain" }],
-    ["/api/bets", bet, { ...ann, "book-id": "another" }],
-    ["/api/bets", bet, { ...ann, "book-min-index": "999999" }],
-    ["/api/bets", bet, { ...ann, "book-approval": "e30.abc" }],
-    ["/api/bets?dryRun=true", bet, ann],
-    ["/api/bets/:id/cash-out", SALE, ann],
-    ["/api/deposits", { amount: 100 }, ann],
+    ["/api/bets/%/cash-out", SALE, ann],
+    ["/api/nothing", bet, ann],
+    ["/memberz", {}, ann],
   ];
   for (const request of unusual)
     expect((await stream.send(...request)).status, JSON.stringify(request)).toBe(0);
@@ -158,7 +149,7 @@ it("checks of tokens count against the customer's address, and not against the e
 
 it.each([
   ["bets", 201, 1],
-  ["read", 0, 0],
+  ["read", 403, 1],
 ])("a known key with the scope %s gets %i, and %i use is counted", async (scope, status, uses) => {
   const expiresAt = Date.parse("2026-11-23T12:00:00Z");
   const keys = [
@@ -166,8 +157,7 @@ it.each([
   ];
   const { node, stream, bet } = await openBook({ keys });
   const headers = { authorization: `Bearer ${KEY}` };
-  expect((await stream.send("/api/bets", bet, headers)).status).toBe(0);
-  await node.get("/api/bets", { headers });
+  expect((await stream.send("/api/bets", bet, headers)).status).toBe(status);
   const use = vi.spyOn(node.node.services.programKeys, "use");
   const answer = await stream.send("/api/bets", bet, headers);
   expect([answer.status, use.mock.calls.length]).toEqual([status, uses]);
@@ -179,7 +169,7 @@ it("a slow bet delays no other, and a stopping node answers it before its last w
   const node = await startMemoryNode();
   const bet = { gameId: await node.openGame(), outcome: "opt1", stake: 100, odds: 1.01, accept: "any" };
   const ann = { authorization: `Bearer ${await node.token("ann")}` };
-  const stream = await openBetStream(node);
+  const stream = await openRequestStream(node);
   await stream.send("/api/bets", bet, ann);
   const submit = node.log.submit.bind(node.log);
   const letGo = Promise.withResolvers<void>();
@@ -205,10 +195,10 @@ it("a slow bet delays no other, and a stopping node answers it before its last w
 
 it.each([
   ["a line that is no bet", "[1]\n"],
-  ["a line without an end", "x".repeat(BET_STREAM.lineLengthMax + 1)],
+  ["a line without an end", "x".repeat(REQUEST_STREAM.lineLengthMax + 1)],
 ])("%s ends its stream, and no other", async (_name, text) => {
   const { node, stream, bet, as } = await openBook();
-  const broken = await openBetStream(node);
+  const broken = await openRequestStream(node);
   broken.socket.write(text);
   await broken.closed;
   expect((await stream.send("/api/bets", bet, await as("ann"))).status).toBe(201);
@@ -217,11 +207,11 @@ it.each([
 it("the node is no tunnel, and its probe says whether it leads", async () => {
   const { node } = await openBook();
   const socket = connect(await node.port(), "127.0.0.1").resume();
-  socket.write("CONNECT bets:2 HTTP/1.1\r\nHost: node\r\n\r\n");
+  socket.write("CONNECT requests:2 HTTP/1.1\r\nHost: node\r\n\r\n");
   await once(socket, "close");
   expect(socket.bytesRead).toBe(0);
   const term = async () =>
-    (await fetch(`http://127.0.0.1:${await node.port()}/readyz`)).headers.get(BET_STREAM.header);
+    (await fetch(`http://127.0.0.1:${await node.port()}/readyz`)).headers.get(REQUEST_STREAM.header);
   expect(await term()).toBe("1");
   node.log.lead(false);
   expect(await term()).toBe("0");

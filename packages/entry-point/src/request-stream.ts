@@ -1,11 +1,11 @@
-// The entry point's end of the stream of bets to one node. A request for each bet would cost the entry point more than
-// the bet costs the three nodes.
+// The entry point's end of a stream of requests to one node. Passing a bet on by HTTP would cost the entry point more
+// than the bet costs the three nodes.
 import { connect, type Socket } from "node:net";
 import {
-  BET_STREAM,
-  betLine,
+  REQUEST_STREAM,
+  requestLine,
   readFrames,
-  STREAMED_HEADERS,
+  type StreamedHeader,
   type StreamedAnswer,
 } from "@quorumbook/server-kit";
 import type { Answer } from "./exchange.ts";
@@ -13,37 +13,37 @@ import type { Outgoing } from "./outgoing.ts";
 import type { Address } from "./settings.ts";
 import { Waiting } from "./waiting.ts";
 
-/** Exactly one of these is called, in a later turn, unless the bet is cancelled first. */
-export interface BetListener {
+/** Exactly one of these is called, in a later turn, unless the request is cancelled first. */
+export interface StreamListener {
   onAnswer(answer: Answer): void;
-  /** The node has done nothing, and the bet must go as a request of its own. */
+  /** The node has done nothing, and the request must go by plain HTTP. */
   onHandedBack(): void;
-  /** The stream broke, and the bet may have arrived. */
+  /** The stream broke, and the request may have arrived. */
   onCut(): void;
 }
 
 /**
- * A stream that owes answers and says nothing for so long gets no new bets. A firewall may have forgotten its
+ * A stream that owes answers and says nothing for so long gets no new requests. A firewall may have forgotten its
  * connection, while the probes pass on new ones.
  */
 const STALLED_MS = 1_000;
 
-/** Keeps one stream for new bets. An older one lives on until its last bet has ended. */
-export class BetStreams {
+/** Keeps one stream for new requests. An older one lives on until its last request has ended. */
+export class RequestStreams {
   readonly #address: Address;
-  #current: BetStream | undefined;
+  #current: RequestStream | undefined;
 
   constructor(address: Address) {
     this.#address = address;
   }
 
-  /** @returns a function that cancels the wait, and says whether the bet may arrive all the same */
-  add(bet: Outgoing, listener: BetListener): () => boolean {
-    if (this.#current?.takesBets !== true) {
+  /** @returns a function that cancels the wait, and says whether the request may arrive all the same */
+  add(request: Outgoing, listener: StreamListener): () => boolean {
+    if (this.#current?.takesRequests !== true) {
       this.#current?.retire();
-      this.#current = new BetStream(this.#address);
+      this.#current = new RequestStream(this.#address);
     }
-    return this.#current.add(bet, listener);
+    return this.#current.add(request, listener);
   }
 
   retire(): void {
@@ -51,43 +51,45 @@ export class BetStreams {
   }
 }
 
-class BetStream {
+class RequestStream {
   readonly #socket: Socket;
-  /** The bets that wait for an answer. */
-  readonly #waiting = new Waiting<BetListener>();
-  /** The lines of the newest bets, which follow the number `#lastSent`. That of a cancelled bet is empty. */
+  /** The requests that wait for an answer. */
+  readonly #waiting = new Waiting<StreamListener>();
+  /** The lines of the newest requests, which follow the number `#lastSent`. That of a cancelled request is empty. */
   #unsent: string[] = [];
   #lastSent = 0;
-  /** The answers that the node owes: its greeting, and one for each bet that was sent, cancelled or not. */
+  /** The answers that the node owes: its greeting, and one for each request that was sent, cancelled or not. */
   #owed = 1;
   #quietSince = performance.now();
   #isGreeted = false;
   #isFlushDue = false;
   #isRetired = false;
-  /** Whether the node has said that it began none of the bets that have no answer. */
+  /** Whether the node has said that it began none of the requests that have no answer. */
   #hasEndedInOrder = false;
   #unread = "";
 
   constructor({ host, port }: Address) {
     this.#socket = connect({ host, port, noDelay: true })
-      .setTimeout(BET_STREAM.idleMs, () => this.retire())
+      .setTimeout(REQUEST_STREAM.idleMs, () => this.retire())
       .on("data", (bytes: Buffer) => this.#read(bytes.toString("latin1")))
       .on("error", () => this.#close())
       .on("end", () => this.#close())
       .on("close", () => this.#onClosed());
-    this.#socket.write(`CONNECT ${BET_STREAM.target} HTTP/1.1\r\nHost: ${BET_STREAM.target}\r\n\r\n`);
+    this.#socket.write(`CONNECT ${REQUEST_STREAM.target} HTTP/1.1\r\nHost: ${REQUEST_STREAM.target}\r\n\r\n`);
   }
 
-  get takesBets(): boolean {
+  get takesRequests(): boolean {
     return !this.#isRetired && (this.#owed === 0 || performance.now() - this.#quietSince < STALLED_MS);
   }
 
-  add({ incoming, body, client, requestId }: Outgoing, listener: BetListener): () => boolean {
+  add({ incoming, body, client, requestId }: Outgoing, listener: StreamListener): () => boolean {
     const number = this.#waiting.add(listener);
-    const headers = STREAMED_HEADERS.map((name) =>
-      name === "x-request-id" ? requestId : (incoming.header(name) ?? null),
-    );
-    this.#unsent.push(betLine([number, incoming.url, client.address, body.toString("latin1"), ...headers]));
+    const { method, url } = incoming;
+    const header = (name: StreamedHeader): string | undefined => {
+      if (name === "x-request-id") return requestId;
+      return name === "x-forwarded-for" ? client.address : incoming.header(name);
+    };
+    this.#unsent.push(requestLine({ number, method, url, body: body.toString("latin1") }, header));
     this.#flushSoon();
     return () => {
       const wasSent = number <= this.#lastSent;
@@ -103,7 +105,7 @@ class BetStream {
     this.#closeIfDone();
   }
 
-  /** The bets of one turn leave in one write. */
+  /** The requests of one turn leave in one write. */
   #flushSoon(): void {
     if (this.#isFlushDue || !this.#isGreeted) return;
     this.#isFlushDue = true;
@@ -131,7 +133,7 @@ class BetStream {
 
   /** @returns what is still unread; undefined if the text is not the node's */
   #readGreeting(text: string): string | undefined {
-    const { greeting } = BET_STREAM;
+    const { greeting } = REQUEST_STREAM;
     if (!text.startsWith(greeting)) return greeting.startsWith(text) ? text : undefined;
     this.#isGreeted = true;
     this.#owed = 0;

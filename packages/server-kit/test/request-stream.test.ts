@@ -2,21 +2,23 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   answerFrame,
-  betIn,
-  betLine,
+  requestIn,
+  requestLine,
   readFrames,
   type StreamedAnswer,
-  type StreamedBet,
+  STREAMED_HEADERS,
 } from "../src/index.ts";
 
 const bytesOf = (text: string) => Buffer.from(text).toString("latin1");
-const NO_HEADERS = [null, null, null, null, null, null, null];
+const NO_HEADERS = STREAMED_HEADERS.map(() => null);
 
 it("frames are read as they were written, wherever the stream is split, and whatever their bodies say", () => {
   const body = fc.constantFrom("", "{}", "Łódź ⚽ 🏆", "\r\n\r\n", "2 201 0 0\n");
   fc.assert(
     fc.property(fc.array(body), fc.array(fc.integer({ min: 1, max: 40 })), (bodies, sizes) => {
-      let stream = bytesOf(bodies.map((text, at) => answerFrame(at + 1, 201, ["a", "b"], text)).join(""));
+      let stream = bodies
+        .map((text, at) => answerFrame(at + 1, 201, ["a", "b"], at % 2 ? Buffer.from(text) : text))
+        .join("");
       const read: StreamedAnswer[] = [];
       let rest: string | undefined = "";
       for (const size of [...sizes, Infinity]) {
@@ -41,18 +43,20 @@ it.each(["HTTP/1.1 200 OK\r\n", "1 201 0\n", "1 101 0 0\n", "1 201 0 -1\n", "1".
   (text) => expect(readFrames(text, () => expect.unreachable())).toBeUndefined(),
 );
 
-it("no byte of a body or a header can end a bet's line", () => {
+it("no byte of a body or a header can end a request's line", () => {
   const everyByte = String.fromCharCode(...Array(256).keys());
-  const bet: StreamedBet = [1, "/api/bets", "192.0.2.1", everyByte, everyByte, ...NO_HEADERS.slice(1)];
-  const lines = Buffer.from(betLine(bet), "latin1").toString("latin1").split("\n");
-  expect(lines.map(betIn)).toEqual([bet, undefined]);
+  const request = { number: 1, method: "POST", url: "/api/bets", body: everyByte };
+  const line = requestLine(request, (name) => (name === "book-id" ? everyByte : undefined));
+  const lines = Buffer.from(line, "latin1").toString("latin1").split("\n");
+  expect(lines.map(requestIn)).toEqual([{ ...request, headers: { "book-id": everyByte } }, undefined]);
 });
 
 it.each<[unknown]>([
   [{}],
-  [[1, "/api/bets", "", ""]],
-  [[0, "/api/bets", "", "", ...NO_HEADERS]],
-  [["1", "/api/bets", "", "", ...NO_HEADERS]],
-  [[1, "/api/bets", "", null, ...NO_HEADERS]],
-  [[1, "/api/bets", "", "", 7, ...NO_HEADERS.slice(1)]],
-])("%j is no bet", (value) => expect(betIn(JSON.stringify(value))).toBeUndefined());
+  [[1, "GET", "/api/bets", ""]],
+  [[1, "GET", "/api/bets", "", [...NO_HEADERS, null]]],
+  [[0, "GET", "/api/bets", "", NO_HEADERS]],
+  [["1", "GET", "/api/bets", "", NO_HEADERS]],
+  [[1, "GET", "/api/bets", null, NO_HEADERS]],
+  [[1, "GET", "/api/bets", "", [7, ...NO_HEADERS.slice(1)]]],
+])("%j is no request", (value) => expect(requestIn(JSON.stringify(value))).toBeUndefined());

@@ -1,7 +1,7 @@
-// The gateway's end of the stream of bets, with stand-ins as nodes.
+// The gateway's end of the stream of requests, with stand-ins as nodes.
 import type { ServerResponse } from "node:http";
 import { setImmediate } from "node:timers/promises";
-import { BET_STREAM, handBackFrame, LAST_FRAME } from "@quorumbook/server-kit";
+import { answerFrame, REQUEST_STREAM, handBackFrame, LAST_FRAME } from "@quorumbook/server-kit";
 import { describe, expect, it } from "vitest";
 import { gatewayTo, type SeenBet, StandIn } from "../support/stand-ins.ts";
 
@@ -27,7 +27,7 @@ describe("the way of a bet", () => {
   it("leads to the same node as a cashier's question for payouts", async () => {
     const { bet } = await leaderAndFollower();
     for (const path of ["payouts", "payouts?limit=5", "payments?state=requested", "payments/3"])
-      expect(await bet("", `/api/admin/${path}`, { method: "GET", body: null })).toContain("leader alone");
+      expect(await bet("", `/api/admin/${path}`, { method: "GET", body: null })).toContain("leader");
   });
 
   it("follows the leader of the highest term", async () => {
@@ -40,8 +40,7 @@ describe("the way of a bet", () => {
 
   it.each<[string, string, string, RequestInit]>([
     ["no key", "", "/api/bets", {}],
-    ["a query", "a", "/api/bets?dryRun=true", {}],
-    ["another path", "a", "/api/multiples/preview", {}],
+    ["a key that its route ignores", "a", "/api/cluster/leader", {}],
     ["a long body", "a", "/api/bets", { body: "\0".repeat(6_000) }],
   ])("is a request of its own with %s", async (_name, key, path, init) => {
     const { bet } = await gatewayTo([new StandIn("leader", 1)]);
@@ -54,6 +53,30 @@ describe("the way of a bet", () => {
     expect(await (await gatewayTo([older])).bet("a")).toBe("201 older alone");
     expect(await (await gatewayTo([refusing])).bet("a")).toBe("201 refusing alone");
     expect([older.streams, refusing.bets]).toEqual([[], []]);
+  });
+});
+
+describe("a read", () => {
+  const GET = { method: "GET", body: null };
+
+  it("goes to each node in turn, on another stream than the bets", async () => {
+    const { leader, bet } = await leaderAndFollower();
+    const answers = [await bet("a", "/api/balance", GET), await bet("a", "/api/balance", GET)];
+    expect(answers.toSorted()).toEqual(["201 follower a", "201 leader a"]);
+    await bet("b");
+    expect(leader.streams).toHaveLength(2);
+  });
+
+  it.each<[string, (read: SeenBet) => unknown]>([
+    ["cuts its stream", ({ socket }) => socket.destroy()],
+    [
+      "lacks a file",
+      ({ socket, number }) => socket.write(answerFrame(number, 503, [], '{"code":"archive_unavailable"}')),
+    ],
+  ])("goes on to another node if the first %s", async (_name, fault) => {
+    const { follower, bet } = await leaderAndFollower();
+    follower.onBet = fault;
+    expect([await bet("a", "/api/bets", GET), follower.bets.length]).toEqual(["201 leader a", 1]);
   });
 });
 
@@ -124,7 +147,7 @@ describe("a leader that is cut off from the other nodes", () => {
     for (const node of [leader, follower]) node.onRequest = (_request, response) => held.push(response);
     const answers: Promise<string>[] = [];
     for (const key of ["a", "b", "", ""]) {
-      answers.push(bet(key, "/api/deposits"));
+      answers.push(bet(key, "/api/deposits", { body: " ".repeat(6_000) }));
       await expect.poll(() => held).toHaveLength(answers.length);
     }
     follower.onRequest = answerAlone;
@@ -173,7 +196,7 @@ describe("a node that stops or hangs", () => {
     leader.onConnect = () => (leader.isHung = true);
     expect(await bet("taken")).toBe("201 follower taken");
     leader.isHung = false;
-    leader.onConnect = (socket) => socket.write(BET_STREAM.greeting);
+    leader.onConnect = (socket) => socket.write(REQUEST_STREAM.greeting);
     leader.onConnect(leader.streams[0]!);
     await expect.poll(() => bet("next")).toBe("201 leader next");
     expect(leader.bets.map(({ key }) => key)).not.toContain("taken");

@@ -66,7 +66,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     for (const session of broadcaster.subscriptions.cashiers) session.revoke();
   };
   const guards = new NodeGuards(options, { machine, gateway, log });
-  const credentials = await openCredentials(options, {
+  const credentials = await openCredentials(options, jobs, {
     now,
     onRevoked,
     staffNeedPasskeys: () => guards.now.staffPasskeys,
@@ -153,13 +153,14 @@ export async function createGameNode<Log extends ReplicatedLog>(
     isRevoked: (identity) => tokens.isRevoked(identity),
     programKeys,
     machines,
+    jobs,
     postToAuth,
     hasEmbeddedAccounts: () => accountsWatch?.isEmbedded === true,
     webRoot: options.webRoot,
     brakeKey: newBrakeKey(),
     clusterId: options.clusterId,
     guards,
-    reportToAccounts: async () => await accountsWatch?.report(),
+    reportToAccounts: async () => await accountsWatch?.report().catch(() => false),
     payUrl: options.payUrl,
     get memberKey() {
       return keys.memberKey;
@@ -210,13 +211,13 @@ export async function createGameNode<Log extends ReplicatedLog>(
     },
     async listen(host, port) {
       await credentials.start();
-      peers.start();
       readiness.start();
       backup?.start();
-      succession.start();
-      accountsWatch?.start();
-      if (post !== undefined) jobs.start(disabledMembersJob(services));
-      jobs.start(guards.job);
+      jobs.start(peers.job, guards.job, ...succession.newJobs());
+      if (accountsWatch !== undefined) {
+        jobs.start(accountsWatch.job, disabledMembersJob(services));
+        void jobs.runNow(accountsWatch.job);
+      }
       front = createFront(options, services, { app, requestLog, broadcaster, metrics });
       const bound = await front.listen(host, port);
       if (dataDir !== undefined)
@@ -227,17 +228,15 @@ export async function createGameNode<Log extends ReplicatedLog>(
     },
     async close() {
       stopBackgroundWork();
-      peers.stop();
       readiness.stop();
-      succession.stop();
-      accountsWatch?.stop();
       await front?.sockets.close(GOING_AWAY, "the node is going away");
       broadcaster.stop();
       await (front ?? app).close();
       await backup?.stop();
-      const jobsStopped = jobs.stop();
+      // Only the jobs that write into the folder are awaited. The others may hang on another machine.
+      void jobs.stop();
       await log.close();
-      await jobsStopped;
+      await jobs.stop(replica.archiveJobs);
       await failures?.idle();
       await credentials.stop();
       if (dataDir !== undefined) await removeBrakeFile(dataDir).catch(() => undefined);

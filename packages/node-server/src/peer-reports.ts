@@ -1,5 +1,5 @@
 // Polls the other nodes' reports once a second. They are only for display.
-import { setTimeout as wait } from "node:timers/promises";
+import { directCaller, type Job } from "@quorumbook/server-kit";
 import { compileGuard } from "./contract/validation.ts";
 import type { HeardFigures } from "./features/cluster/cluster-figures.ts";
 import { FiguresReport, NodeAnswer } from "./features/cluster/schemas.ts";
@@ -27,7 +27,14 @@ export class PeerReporter {
   readonly #urls: () => ReadonlyMap<string, URL>;
   readonly #reports = new Map<string, NodeAnswer>();
   readonly #figures = new Map<string, { readonly report: FiguresReport; readonly at: number }>();
-  readonly #stop = new AbortController();
+  readonly job: Job = {
+    name: "peers",
+    purpose: "read the reports of the other nodes",
+    subject: "members",
+    everyMs: ASK_EVERY_MS,
+    busyMs: 0,
+    run: () => this.#askAll(),
+  };
 
   /**
    * @param urls returns the base URL of each other node
@@ -51,22 +58,15 @@ export class PeerReporter {
     );
   }
 
-  start(): void {
-    void this.#watch();
-  }
-
-  async #watch(): Promise<void> {
-    while (!this.#stop.signal.aborted) {
-      const urls = this.#urls();
-      const { nodeId: own, members } = this.#log.status();
-      const others = new Set([
-        ...urls.keys(),
-        ...members.map(({ nodeId }) => nodeId).filter((id) => id !== own),
-      ]);
-      for (const nodeId of this.#reports.keys()) if (!others.has(nodeId)) this.#reports.delete(nodeId);
-      const asked = [...others].map((nodeId) => this.#askNode(nodeId, urls.get(nodeId)));
-      await Promise.all([...asked, wait(ASK_EVERY_MS, undefined, { ref: false })]);
-    }
+  async #askAll(): Promise<void> {
+    const urls = this.#urls();
+    const { nodeId: own, members } = this.#log.status();
+    const others = new Set([
+      ...urls.keys(),
+      ...members.map(({ nodeId }) => nodeId).filter((id) => id !== own),
+    ]);
+    for (const nodeId of this.#reports.keys()) if (!others.has(nodeId)) this.#reports.delete(nodeId);
+    await Promise.all([...others].map((nodeId) => this.#askNode(nodeId, urls.get(nodeId))));
   }
 
   async #askNode(nodeId: string, url: URL | undefined): Promise<void> {
@@ -97,15 +97,10 @@ export class PeerReporter {
 
   async #ask(url: URL): Promise<unknown> {
     try {
-      const signal = AbortSignal.any([this.#stop.signal, AbortSignal.timeout(ANSWER_MS_MAX)]);
-      return await (await fetch(url, { signal })).json();
+      return (await directCaller.json(url, { timeoutMs: ANSWER_MS_MAX })).answer;
     } catch {
       // The node is down, paused or cut off: report it as unreachable.
       return undefined;
     }
-  }
-
-  stop(): void {
-    this.#stop.abort();
   }
 }

@@ -8,21 +8,18 @@ import {
   waitForClock,
 } from "@quorumbook/server-kit";
 import pino from "pino";
+import { startReloading } from "./assembly/start-reloading.ts";
 import { readConfig, readRaftTls } from "./config.ts";
 import { createGameNode } from "./game-node.ts";
 import { keepTicksFast } from "./keep-ticks-fast.ts";
 import { SteadyClock } from "./machine/steady-clock.ts";
 import { readRestoreNote } from "./replication/book/restore-note.ts";
 import { openLog } from "./replication/log/open-log.ts";
-import { tlsReloader } from "./security/reload-tls.ts";
-import { rotatedSecrets, watchSecrets } from "./security/rotated-secrets.ts";
+import { rotatedSecrets } from "./security/rotated-secrets.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
 
 // The launcher checks new settings with it before it restarts a node.
 export { readConfig };
-
-/** The TLS files are also read this often, because Kubernetes and others send no SIGHUP after a renewal. */
-const TLS_RELOAD_MS = 60_000;
 
 /** @throws ConfigError for a wrong setting, and RaftError for data that cannot be used */
 export async function runNode({ env, output, onFatal }: PartHost): Promise<RunningPart> {
@@ -61,42 +58,32 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
   });
   const port = await node.listen(config.host, config.httpPort);
   logger.info({ host: config.host, port, sockets, why }, "the node listens");
-  const reloadTls = tlsReloader(
-    config.raftTls,
-    () => readRaftTls(env),
-    (files) => {
-      if (files === undefined) return;
-      node.log.reloadTls?.(files);
-      tls = files;
+  const reload = startReloading(node.services.jobs, {
+    env,
+    tls: {
+      initial: config.raftTls,
+      read: () => readRaftTls(env),
+      apply(files) {
+        if (files === undefined) return;
+        node.log.reloadTls?.(files);
+        tls = files;
+      },
     },
-    logger,
-  );
-  const reloadSecrets = tlsReloader(
-    rotated,
-    () => rotatedSecrets(env),
-    (secrets) => {
-      const renewed = readConfig({ ...env, ...secrets });
-      reloadTls();
-      if (renewed.clusterSecret !== undefined) node.log.replaceSecret?.(renewed.clusterSecret);
-      node.replaceKeys(renewed);
+    secrets: {
+      initial: rotated,
+      read: () => rotatedSecrets(env),
+      apply(secrets) {
+        const renewed = readConfig({ ...env, ...secrets });
+        if (renewed.clusterSecret !== undefined) node.log.replaceSecret?.(renewed.clusterSecret);
+        node.replaceKeys(renewed);
+      },
     },
-    logger,
-    "secrets",
-  );
-  const reload = (): void => {
-    reloadTls();
-    reloadSecrets();
-  };
-  const stopWatching = watchSecrets(env, reloadSecrets);
-  // A rotation may have come while the node opened its log.
-  reloadSecrets();
-  const reloading = setInterval(reload, TLS_RELOAD_MS).unref();
+    say: (message) => logger.info(message),
+  });
   return {
     reload,
     async close(signal) {
       logger.info({ signal }, "the node stops");
-      clearInterval(reloading);
-      stopWatching();
       await node.close();
       logger.info("the node has stopped");
     },

@@ -1,6 +1,6 @@
 // What the routes and the socket are given: the parts of a node, made once in game-node.ts.
 import type { UserId } from "@quorumbook/betting-core";
-import type { ClientAddress } from "@quorumbook/server-kit";
+import type { ClientAddress, Jobs } from "@quorumbook/server-kit";
 import type { closeEntry } from "./features/approvals/entries.ts";
 import type { requireSecondPerson } from "./features/approvals/require-second-person.ts";
 import type { ArchiveAccess } from "./replication/book/archive-access.ts";
@@ -46,6 +46,7 @@ export interface Services {
   /** Whoever has it may suspend all markets, and change the guards. */
   readonly brakeKey: string;
   readonly machines: Machines;
+  readonly jobs: Jobs;
   readonly secondPerson: SecondPerson;
   /** The steps before and after a request that may need a second person. */
   readonly approvals: {

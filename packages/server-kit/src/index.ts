@@ -125,6 +125,8 @@ export {
   type BulletinRow,
 } from "./bulletin.ts";
 export { type Job, Jobs } from "./jobs.ts";
+export { backoffMs } from "./backoff.ts";
+export { Caller, CallError, directCaller } from "./caller.ts";
 export { readTrial, TRIAL } from "./trial.ts";
 export {
   type AccountsSecrets,

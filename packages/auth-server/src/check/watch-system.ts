@@ -1,7 +1,6 @@
-import { type Finding, problemOf } from "@quorumbook/server-kit";
+import { CallError, type Finding, problemOf } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { Services } from "../services.ts";
-import { BookUnread } from "../news/book-reader.ts";
 import { Alarm } from "./alarm.ts";
 
 const NO_NODE = problemOf(
@@ -26,7 +25,7 @@ export function systemAlarm(
       readBook<{ readonly findings: readonly Finding[] }>("/api/cluster/check", "operator").then(
         ({ findings }) => findings,
         (error: unknown) => {
-          if (error instanceof BookUnread) return [NO_NODE];
+          if (error instanceof CallError) return [NO_NODE];
           throw error;
         },
       ),

@@ -18,7 +18,7 @@ export interface News {
   readonly pushKey: string;
   /** Those that the settings add to the known services. */
   readonly origins: readonly string[];
-  /** It is undefined on a server that sends no news. @throws BookUnread */
+  /** It is undefined on a server that sends no news. @throws CallError */
   readonly readBulletin:
     | ((about?: { readonly round: string; readonly userIds: readonly string[] }) => Promise<Bulletin>)
     | undefined;

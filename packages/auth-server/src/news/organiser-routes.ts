@@ -1,11 +1,11 @@
 // An admin connects the club's chat, and lets a restored book send again.
+import { CallError } from "@quorumbook/server-kit";
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
-import { BookUnread } from "./book-reader.ts";
 import { chatOf } from "./chat.ts";
 import { ORGANISER_NEWS_ROUTES } from "./contract.ts";
 import { mayPostTo } from "./post.ts";
@@ -24,7 +24,7 @@ export function organiserNewsRoutes(app: App, { news, accounts, site }: Services
         restoredAs,
       } as const;
     } catch (error) {
-      if (error instanceof BookUnread) return { sending: "unknown", restoredAs: null } as const;
+      if (error instanceof CallError) return { sending: "unknown", restoredAs: null } as const;
       throw error;
     }
   }

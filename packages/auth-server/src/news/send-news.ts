@@ -20,7 +20,7 @@ export interface Pass {
 type Compose = (voice: Voice, member: BulletinMember | undefined) => Message | undefined;
 type Club = Omit<Voice, "language">;
 
-/** @throws BookUnread or StoreError; the next pass goes on where this one ended */
+/** @throws CallError or StoreError; the next pass goes on where this one ended */
 export async function sendNews(pass: Pass): Promise<void> {
   const { news, accounts } = pass.services;
   if (news.readBulletin === undefined || (await news.receivers.isEmpty())) return;

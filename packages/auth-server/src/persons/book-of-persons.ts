@@ -12,7 +12,7 @@ const REASONS = {
   reference: "Both accounts have the same reference.",
 } as const;
 
-/** Every call is safe to repeat. @throws BookUnread from every method */
+/** Every call is safe to repeat. @throws CallError from every method */
 export interface BookOfPersons {
   /** The id of the book, which a restore changes. It is undefined unless the book has the rule `linkAccounts`. */
   linkingId(): Promise<string | undefined>;

@@ -14,7 +14,7 @@ const REVIEWS_AT_ONCE = 10;
 /** A break can be lifted, so the marks that it keeps are reviewed this often. */
 const REVIEW_EVERY_MS = 3_600_000;
 
-/** @throws BookUnread or StoreError from every method. What was not done stays due. */
+/** @throws CallError or StoreError from every method. What was not done stays due. */
 export interface Linker {
   /** Links the user to all who share one of that user's new marks. */
   link(userId: UserId): Promise<void>;

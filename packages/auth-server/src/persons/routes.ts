@@ -1,11 +1,11 @@
 // The handlers of the routes in `contract.ts`.
+import { CallError } from "@quorumbook/server-kit";
 import { logAudit } from "../http/audit-events.ts";
 import { byCaller } from "../http/authenticate.ts";
 import type { App } from "../http/fastify-types.ts";
 import { invalidField, ProblemError, type Refusal } from "../http/problem.ts";
 import { serve } from "../http/serve.ts";
 import type { Services } from "../services.ts";
-import { BookUnread } from "../news/book-reader.ts";
 import { parseUserId, type UserId } from "../units.ts";
 import { PERSON_ROUTES } from "./contract.ts";
 import { latestLogins } from "./latest-logins.ts";
@@ -65,7 +65,7 @@ export function personRoutes(app: App, services: Services): void {
 /** Turns a book without an answer into a refusal. @param state what has been done so far */
 export function bookIsAway(state: string): (error: unknown) => never {
   return (error) => {
-    if (!(error instanceof BookUnread)) throw error;
+    if (!(error instanceof CallError)) throw error;
     const detail = `The book does not answer. ${state} Send the request again.`;
     throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause: error });
   };

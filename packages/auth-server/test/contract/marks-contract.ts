@@ -1,6 +1,6 @@
 // Marks and the linker on either database, with a book that only takes notes.
+import { CallError } from "@quorumbook/server-kit";
 import { expect, it } from "vitest";
-import { BookUnread } from "../../src/news/book-reader.ts";
 import { insertIdentity } from "../../src/oidc/identities.ts";
 import { createLinker } from "../../src/persons/linker.ts";
 import { MARKS_MAX, sqlMarks } from "../../src/persons/marks.ts";
@@ -39,7 +39,7 @@ export function marksContract(open: () => Promise<SqlDatabase>): void {
     const linker = createLinker(
       database,
       {
-        linkingId: async () => (book.isAway ? Promise.reject(new BookUnread("away")) : book.id),
+        linkingId: async () => (book.isAway ? Promise.reject(new CallError("away")) : book.id),
         breakUntil: async () => (book.needsLink && book.links.length === 0 ? 0 : book.until),
         async link(userId, other) {
           book.links.push(`${names.get(userId)} ${names.get(other.userId)} ${other.by}`);
@@ -109,7 +109,7 @@ export function marksContract(open: () => Promise<SqlDatabase>): void {
     const { ids, book, linker, confirm, told } = await opened();
     for (const id of [ids.ann, ids.bob]) await confirm(id, "ann@example.org");
     Object.assign(book, { isAway: true, id: undefined });
-    await expect(linker.link(ids.bob)).rejects.toThrow(BookUnread);
+    await expect(linker.link(ids.bob)).rejects.toThrow(CallError);
     book.isAway = false;
     expect(await told()).toEqual([]);
     for (const id of ["first", "restored"]) {

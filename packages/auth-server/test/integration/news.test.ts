@@ -3,11 +3,10 @@ import { createPublicKey } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Bulletin, BulletinMember } from "@quorumbook/server-kit";
+import { type Bulletin, type BulletinMember, CallError } from "@quorumbook/server-kit";
 import { jwtVerify } from "jose";
 import { waitFor } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { BookUnread } from "../../src/news/book-reader.ts";
 import { decisionMailer } from "../../src/news/decision-mailer.ts";
 import { sendNews } from "../../src/news/send-news.ts";
 import { PASSWORD, refusalOf, refused, type Session, START, testServer } from "../fixtures.ts";
@@ -272,7 +271,7 @@ it("a message is tried again only if it surely did not arrive, and no redirect i
   }
   say(soon(round(1)));
   book.status = 503;
-  await expect(pass()).rejects.toThrow(BookUnread);
+  await expect(pass()).rejects.toThrow(CallError);
   book.status = 200;
   await pass();
   outside.answers.clear();

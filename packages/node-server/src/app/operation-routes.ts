@@ -24,7 +24,10 @@ export function operationRoutes(app: App, services: Services): void {
     reply.send(request.url.endsWith("?all") ? report : releasedReport(report));
   });
   app.get("/figuresz", { config }, (_request, reply) => reply.send(services.ownFigures()));
-  app.get("/machinez", { config }, async (_request, reply) => reply.send(await services.machines.own()));
+  app.get("/machinez", { config }, async ({ url }, reply) => {
+    const { machines, jobs } = services;
+    return reply.send(url.endsWith("?jobs") ? { findings: jobs.findings() } : await machines.own());
+  });
 
   if (services.memberKey !== undefined) memberRoutes(app, services);
 }

@@ -29,7 +29,7 @@ interface BackupParts {
 
 export function createBackupParts(
   options: GameNodeOptions,
-  { machine, log, gateway, files }: Replica,
+  { machine, log, gateway, files, jobs }: Replica,
   { bookId, origin, keys, peers, credentials }: Sources,
 ): BackupParts {
   const onWarning = (message: string): void => options.logger.warn(message);
@@ -76,7 +76,7 @@ export function createBackupParts(
       secrets,
       bookId,
       hasEnded,
-      onWarning,
+      jobs,
     });
   if (backup !== undefined)
     machine.listen({

@@ -1,5 +1,5 @@
 // This node's copy of the book: the state machine, the log that feeds it, its archive, and the gateway for commands.
-import { Jobs } from "@quorumbook/server-kit";
+import { type Job, Jobs } from "@quorumbook/server-kit";
 import { ArchiveAccess } from "../replication/book/archive-access.ts";
 import { ArchiveFolder } from "../segments/archive-folder.ts";
 import { NodeArchive } from "../archive/node-archive.ts";
@@ -19,6 +19,7 @@ export interface Replica<Log extends ReplicatedLog = ReplicatedLog>
   readonly files: NodeFiles | undefined;
   readonly failures: FailureKeeper | undefined;
   readonly jobs: Jobs;
+  readonly archiveJobs: readonly Job[];
   readonly appliedAgoMs: () => number;
 }
 
@@ -67,11 +68,12 @@ export async function openReplica<Log extends ReplicatedLog>(
     files &&
     (await NodeArchive.open({ ...options.archive, log, book: () => machine.book, files, onWarning }));
   const jobs = new Jobs("The node", onWarning);
-  jobs.start(...(archive?.archivist.jobs ?? []));
+  const archiveJobs = archive?.archivist.jobs ?? [];
+  jobs.start(...archiveJobs, ...(log.jobs ?? []));
   const archiveAccess = new ArchiveAccess(log, machine, archive?.peers);
   const gateway = new CommandGateway(log, machine, archiveAccess);
   const steadyClock = options.ownMachine?.clock;
   gateway.isTimeInDoubt = () => steadyClock?.isInDoubt === true;
   const appliedAgoMs = (): number => performance.now() - appliedAt;
-  return { machine, log, gateway, archive, archiveAccess, files, failures, jobs, appliedAgoMs };
+  return { machine, log, gateway, archive, archiveAccess, files, failures, jobs, archiveJobs, appliedAgoMs };
 }

@@ -1,11 +1,12 @@
 // What a node does without a request: the leader's duties, hashing, snapshots, and the checks of money, time and sockets.
-import { askTimeService, isSynchronized } from "@quorumbook/server-kit";
+import { askTimeService, isSynchronized, type Job } from "@quorumbook/server-kit";
 import type { MoneyWatch } from "../features/freezes/money-watch.ts";
-import { settleJumps } from "../machine/settle-jumps.ts";
-import { startHashing } from "../receipts/hash-history.ts";
-import { watchBookTime } from "../replication/book/book-time.ts";
-import { startDuties } from "../features/duties/leader-duties.ts";
-import { startTimelySnapshots } from "../replication/log/timely-snapshots.ts";
+import { clockJob } from "../machine/settle-jumps.ts";
+import { hashingJob } from "../receipts/hash-history.ts";
+import { bookTimeJob } from "../replication/book/book-time.ts";
+import { dutiesJob } from "../features/duties/leader-duties.ts";
+import { LogError } from "../replication/log/replicated-log.ts";
+import { snapshotsJob } from "../replication/log/timely-snapshots.ts";
 import type { Services } from "../services.ts";
 import type { Broadcaster } from "../socket/broadcaster.ts";
 import { startKeepAlive } from "../socket/keep-alive.ts";
@@ -25,10 +26,9 @@ export function startBackgroundWork(
   { broadcaster, moneyWatch, hasEnded }: Parts,
 ): () => void {
   const { logger, onFatal } = options;
-  const { log, machine, gateway, succession, machines } = services;
-  const onWarning = (message: string): void => logger.warn(message);
-  const stopDuties = startDuties(
-    {
+  const { log, machine, gateway, succession, machines, jobs } = services;
+  const duties = vital(
+    dutiesJob({
       log,
       book: () => machine.book,
       logVersion: () => machine.logVersion,
@@ -39,40 +39,55 @@ export function startBackgroundWork(
       fund: options.fund ?? 0,
       rules: options.rules ?? {},
       hasEnded,
-      onDelay: (error) => logger.debug({ err: error }, "the leader's tick will be tried again"),
-    },
+    }),
     onFatal,
   );
-  const stopHashing = startHashing(
-    () => machine.book,
-    () => gateway.inFlight > 0,
-  );
-  const stopSnapshots = startTimelySnapshots(log, machine, onWarning);
-  const stopMoneyWatch = moneyWatch.start(onFatal);
-  const stopTimeWatch = watchBookTime(services, (message) => logger.error(message));
-  const closing = new AbortController();
+  const all = [
+    duties,
+    vital(moneyWatch.job, onFatal),
+    hashingJob(
+      () => machine.book,
+      () => gateway.inFlight > 0,
+    ),
+    snapshotsJob(log, machine),
+    bookTimeJob(services, (message) => logger.error(message)),
+  ];
   const steadyClock = options.ownMachine?.clock;
   if (steadyClock !== undefined)
-    settleJumps(
-      {
+    all.push(
+      clockJob({
         clock: steadyClock,
         machine: machines.id,
         witnesses: () => machines.witnesses(),
         isSynchronized: async () => isSynchronized(await askTimeService()),
-        say: onWarning,
-      },
-      closing.signal,
-    ).catch(onFatal);
+        say: (message) => logger.warn(message),
+      }),
+    );
+  jobs.start(...all);
+  void jobs.runNow(duties);
   const stopKeepAlive = startKeepAlive(broadcaster.sessions);
   const stopUnreadLimit = startUnreadLimit(broadcaster.sessions, options.rateLimit);
   return () => {
-    closing.abort();
+    void jobs.stop(all);
     stopKeepAlive();
-    stopTimeWatch();
     stopUnreadLimit();
-    stopDuties();
-    stopHashing();
-    stopSnapshots();
-    stopMoneyWatch();
+  };
+}
+
+/** Such a job may fail because the log takes no entry. After any other error, the node's book cannot be trusted. */
+function vital(job: Job, onFatal: (error: unknown) => void): Job {
+  let isBroken = false;
+  return {
+    ...job,
+    isDue: () => !isBroken,
+    async run(signal) {
+      try {
+        return await job.run(signal);
+      } catch (error) {
+        isBroken = !(error instanceof LogError);
+        if (isBroken) onFatal(error);
+        throw error;
+      }
+    },
   };
 }

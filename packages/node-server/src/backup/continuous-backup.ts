@@ -1,6 +1,7 @@
 // The leader copies the book to another place, in the background. It reads what the log has stored anyway, so no bet
 // waits for the place, and nothing piles up in memory while the place is out of reach.
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Job, Jobs } from "@quorumbook/server-kit";
 import type { BackupAnswer } from "../features/cluster/schemas.ts";
 import { AccountsShipment } from "./accounts-shipment.ts";
 import { BookCopy } from "./book-copy.ts";
@@ -14,7 +15,7 @@ export interface ContinuousBackupOptions extends Shipped {
   readonly bookId: () => string | undefined;
   /** A book that has ended deletes nothing, because its successor shares the archive's files. */
   readonly hasEnded?: () => boolean;
-  readonly onWarning: (message: string) => void;
+  readonly jobs: Jobs;
 }
 
 const ROUND_MS = 1_000;
@@ -35,14 +36,9 @@ const REST_FACTOR = 10;
 const LAST_ROUND_MS = 2_000;
 
 type Part = "book" | "accounts" | "archive";
-type Job = Part | "changes" | "snapshot" | "pruning" | "renewal";
-
-/** These jobs send small objects, so after a failure they are tried again in the next round. */
-const EVERY_ROUND: ReadonlySet<Job> = new Set(["book", "changes"]);
 
 export class ContinuousBackup {
   readonly #options: ContinuousBackupOptions;
-  readonly #stopping = new AbortController();
   #shipment: { readonly term: number; readonly since: number; readonly begun: Promise<Shipment> } | undefined;
   readonly #startedAt = performance.now();
   /** Each part was last complete at this time, in monotonic milliseconds. */
@@ -52,9 +48,39 @@ export class ContinuousBackup {
   #urgent: { readonly index: number; readonly since: number } | undefined;
   /** Each of these jobs pauses until the given time. */
   readonly #restsUntil = { snapshot: 0, pruning: 0 };
-  readonly #failures = new Map<Job, string>();
-  /** When each failing job is tried again, and after which pause. */
-  readonly #retries = new Map<Job, { readonly at: number; readonly pauseMs: number }>();
+  #entriesTriedAt = Number.NEGATIVE_INFINITY;
+  readonly #entries: Job = {
+    ...this.#smallJob("book", "back up the book", () => {
+      this.#entriesTriedAt = performance.now();
+      return this.#withShipment((shipment) => this.#sendEntries(shipment));
+    }),
+    isDue: () =>
+      (this.#urgent !== undefined && !this.#options.jobs.isFailing(this.#entries)) ||
+      // A timer may fire a little early, which must not cost another look.
+      performance.now() >= this.#entriesTriedAt + ROUND_MS - LOOK_MS / 2,
+  };
+  readonly #changes: Job = {
+    ...this.#smallJob("changes", "back up the changes of the accounts", () => this.#sendChanges()),
+    retryMs: ROUND_MS,
+  };
+  /** A place that forbids deleting is asked ever more rarely. It still has a complete backup. */
+  readonly #pruning: Job = {
+    ...this.#largeJob("pruning", "delete old backups", (shipment) => this.#prune(shipment)),
+    retryMs: RETRY_MS_MAX,
+    retryMsMax: PRUNE_MS,
+  };
+  readonly #large = [
+    this.#largeJob("archive", "back up the archive", (shipment) =>
+      this.#complete("archive", async () => shipment.isChecked && (await shipment.sendArchive())),
+    ),
+    this.#largeJob("snapshot", "back up a snapshot", (shipment) => this.#sendSnapshot(shipment)),
+    this.#largeJob("accounts", "back up the accounts", ({ copy }) =>
+      this.#currentAccounts()?.sendWhole(copy),
+    ),
+    this.#pruning,
+    this.#largeJob("renewal", "see what the backup has", (shipment) => this.#renew(shipment)),
+  ];
+  readonly #all = [this.#entries, this.#changes, ...this.#large];
 
   constructor(options: ContinuousBackupOptions) {
     this.#options = options;
@@ -70,7 +96,7 @@ export class ContinuousBackup {
       this.#urgent?.since ?? Infinity,
       this.#accounts?.shipment.waitingSince ?? Infinity,
     );
-    const failing = this.#failures.size > 0;
+    const failing = this.#all.some((job) => job !== this.#pruning && this.#options.jobs.isFailing(job));
     // The field is absent while all is well, because older nodes discard a report with unknown fields.
     const isUnsafe = now - since >= (failing ? 0 : UNSAFE_MS_MAX);
     return {
@@ -93,19 +119,12 @@ export class ContinuousBackup {
   }
 
   start(): void {
-    void this.#repeat("book", (shipment) => this.#sendEntries(shipment));
-    void this.#loop("changes", () => this.#sendChanges());
-    void this.#repeat("archive", (shipment) =>
-      this.#complete("archive", async () => shipment.isChecked && (await shipment.sendArchive())),
-    );
-    void this.#repeat("snapshot", (shipment) => this.#sendSnapshot(shipment));
-    void this.#repeat("accounts", (shipment) => this.#currentAccounts()?.sendWhole(shipment.copy));
-    void this.#repeat("pruning", (shipment) => this.#prune(shipment));
-    void this.#repeat("renewal", (shipment) => this.#renew(shipment));
+    this.#options.jobs.start(...this.#all);
   }
 
   async stop(): Promise<void> {
-    this.#stopping.abort();
+    // A place that hangs must not hold up the stop.
+    void this.#options.jobs.stop(this.#all);
     const begun = this.#shipment?.begun;
     const last = Promise.allSettled([
       begun?.then((shipment) => shipment.sendEntries()),
@@ -114,51 +133,40 @@ export class ContinuousBackup {
     await Promise.race([last, sleep(LAST_ROUND_MS, undefined, { ref: false })]);
   }
 
-  #repeat(job: Job, work: (shipment: Shipment) => Promise<void> | undefined): Promise<void> {
-    return this.#loop(job, async () => {
-      const shipment = await this.#currentShipment();
-      if (shipment !== undefined) await work(shipment);
-    });
-  }
-
-  async #loop(job: Job, work: () => Promise<void>): Promise<void> {
-    const { signal } = this.#stopping;
-    const stepMs = EVERY_ROUND.has(job) ? LOOK_MS : ROUND_MS;
-    for (let triedAt = Number.NEGATIVE_INFINITY; !signal.aborted; ) {
-      const began = performance.now();
-      if (this.#isDue(job, began, triedAt)) await this.#attempt(job, work, (triedAt = began));
-      await sleep(Math.max(0, began + stepMs - performance.now()), undefined, { signal }).catch(
-        () => undefined,
-      );
-    }
-  }
-
-  #isDue(job: Job, now: number, triedAt: number): boolean {
-    // These jobs read the book, which a halted node may be rebuilding.
-    if (!EVERY_ROUND.has(job))
-      return this.#options.log.status().ready && now >= (this.#retries.get(job)?.at ?? 0);
-    const hurries = (job === "changes" || this.#urgent !== undefined) && !this.#failures.has(job);
-    // A timer may fire a little early, which must not cost another step.
-    return hurries || now >= triedAt + ROUND_MS - LOOK_MS / 2;
-  }
-
-  async #attempt(job: Job, work: () => Promise<void>, began: number): Promise<void> {
-    try {
-      await work();
+  /** Such a job sends small objects, so after a failure it is tried again in the next round. */
+  #smallJob(part: string, purpose: string, work: () => Promise<void>): Job {
+    let hasFailed = false;
+    const run = async (): Promise<void> => {
+      const { jobs } = this.#options;
+      await work().catch((error: unknown) => {
+        hasFailed = true;
+        throw error;
+      });
       // The place is back. Its entries may name files and customers that it lacks, so no job waits any longer.
-      if (EVERY_ROUND.has(job) && this.#failures.has(job)) this.#retries.clear();
-      this.#failures.delete(job);
-      this.#retries.delete(job);
-    } catch (error) {
-      const { message, cause } = error as Error;
-      const failure =
-        cause instanceof Error && !message.includes(cause.message) ? `${message}: ${cause.message}` : message;
-      if (!this.#stopping.signal.aborted && ![...this.#failures.values()].includes(failure))
-        this.#options.onWarning(`the backup fails, and is tried again: ${failure}`);
-      this.#failures.set(job, failure);
-      const pauseMs = Math.min(RETRY_MS_MAX, 2 * (this.#retries.get(job)?.pauseMs ?? ROUND_MS));
-      if (!EVERY_ROUND.has(job)) this.#retries.set(job, { at: began + pauseMs, pauseMs });
-    }
+      if (hasFailed) for (const job of this.#large) void jobs.runNow(job);
+      hasFailed = false;
+    };
+    return { name: `backup-${part}`, purpose, subject: "backup", everyMs: LOOK_MS, busyMs: 0, run };
+  }
+
+  #largeJob(part: string, purpose: string, work: (shipment: Shipment) => Promise<void> | undefined): Job {
+    return {
+      name: `backup-${part}`,
+      purpose,
+      subject: "backup",
+      everyMs: ROUND_MS,
+      busyMs: 0,
+      retryMs: 2 * ROUND_MS,
+      retryMsMax: RETRY_MS_MAX,
+      // These jobs read the book, which a halted node may be rebuilding.
+      isDue: () => this.#options.log.status().ready,
+      run: () => this.#withShipment(work),
+    };
+  }
+
+  async #withShipment(work: (shipment: Shipment) => Promise<void> | undefined): Promise<void> {
+    const shipment = await this.#currentShipment();
+    if (shipment !== undefined) await work(shipment);
   }
 
   /**
@@ -239,10 +247,9 @@ export class ContinuousBackup {
 
   async #prune({ copy }: Shipment): Promise<void> {
     if (performance.now() < this.#restsUntil.pruning || this.#options.hasEnded?.() === true) return;
-    // A place that forbids deleting is not asked every second.
-    this.#restsUntil.pruning = performance.now() + PRUNE_MS;
     const { log, book, keepMs } = this.#options;
     await prune(copy, book().archive.segments, log.now() - keepMs, log.now());
     await copy.place.sweep(Date.now() - ABANDONED_MS);
+    this.#restsUntil.pruning = performance.now() + PRUNE_MS;
   }
 }

@@ -1,5 +1,5 @@
 // The parts of a backup that can forge tokens, approvals and receipts. They exist only encrypted to the operator's key.
-import { bodyOf, encrypt } from "@quorumbook/server-kit";
+import { bodyOf, directCaller, encrypt } from "@quorumbook/server-kit";
 import type { BookKeys } from "./book-copy.ts";
 
 /** auth-server reads all accounts before it knows whether they have changed. */
@@ -118,9 +118,11 @@ export class Secrets {
 
   async #ask(url: URL, signal: AbortSignal, firstCustomer: string | undefined, more = {}): Promise<Response> {
     const headers = { ...more, ...(firstCustomer !== undefined && { "book-first-customer": firstCustomer }) };
-    return await (this.#fetchAccounts ?? fetch)(url, { signal, headers }).catch((cause: unknown) => {
-      throw new Error("auth-server does not answer", { cause });
-    });
+    return await (this.#fetchAccounts ?? directCaller.send)(url, { signal, headers }).catch(
+      (cause: unknown) => {
+        throw new Error("auth-server does not answer", { cause });
+      },
+    );
   }
 }
 

@@ -2,7 +2,14 @@
 import { hash, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { Finding, freeBytesIn, type Jobs, problemOf, type Validity } from "@quorumbook/server-kit";
+import {
+  directCaller,
+  Finding,
+  freeBytesIn,
+  type Jobs,
+  problemOf,
+  type Validity,
+} from "@quorumbook/server-kit";
 import { type Static, Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
 import type { CommandGateway } from "../replication/book/command-gateway.ts";
@@ -107,7 +114,7 @@ export class Machines {
       const said = await this.#send(nodeId, question, FINDINGS_MS_MAX).catch(() => undefined);
       return isFindings(said) ? [[nodeId, said.findings] as const] : [];
     };
-    const asked = new Set(log.ask === undefined ? [ownId] : [...nodeIds, ownId]);
+    const asked = new Set([...nodeIds, ownId]);
     return new Map((await Promise.all([...asked].map(ask))).flat());
   }
 
@@ -182,8 +189,9 @@ export class Machines {
       return JSON.parse(Buffer.from(answer).toString());
     }
     const url = urls().get(nodeId);
-    const signal = AbortSignal.timeout(waitMs);
-    return url && (await (await fetch(new URL("/machinez", url), { signal })).json());
+    // That port asks for no secret, so it tells only about the jobs, and makes no trials.
+    const path = question.about === "findings" ? "/machinez?jobs" : "/machinez";
+    return url && (await directCaller.json(new URL(path, url), { timeoutMs: waitMs })).answer;
   }
 }
 

@@ -1,6 +1,5 @@
 // Finds out which time is right after the machine's clock has jumped.
-import { spanOf } from "@quorumbook/server-kit";
-import { setTimeout as wait } from "node:timers/promises";
+import { type Job, spanOf } from "@quorumbook/server-kit";
 import { isSame, type SteadyClock } from "./steady-clock.ts";
 
 const LOOK_EVERY_MS = 1_000;
@@ -45,10 +44,9 @@ export async function settleJump({ clock, machine, witnesses, isSynchronized, sa
   }
 }
 
-/** Watches the clock until the signal ends that. */
-export async function settleJumps(jury: Jury, signal: AbortSignal): Promise<void> {
+export function clockJob(jury: Jury): Job {
   let toldMs = 0;
-  while (!signal.aborted) {
+  const run = async (): Promise<void> => {
     const { jumpMs } = jury.clock;
     if (!isSame(jumpMs, toldMs))
       jury.say(
@@ -58,8 +56,14 @@ export async function settleJumps(jury: Jury, signal: AbortSignal): Promise<void
       );
     toldMs = jumpMs;
     await settleJump(jury);
-    await wait(LOOK_EVERY_MS, undefined, { ref: false });
-  }
+  };
+  return {
+    name: "clock",
+    purpose: "watch the machine's clock",
+    subject: "clock",
+    everyMs: LOOK_EVERY_MS,
+    run,
+  };
 }
 
 export function describeJump(jumpMs: number): string {

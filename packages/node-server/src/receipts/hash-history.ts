@@ -1,5 +1,6 @@
 // Hashes the history in the background, so that receipts are quick.
 import type { Book } from "@quorumbook/betting-core";
+import type { Job } from "@quorumbook/server-kit";
 
 const TURN_MS = 50;
 /** The pause is this long if the book has not changed since the last turn. */
@@ -9,20 +10,23 @@ const BUSY_MS = 1;
 const IDLE_MS = 3;
 const STEP_LEAVES = 64;
 
-/**
- * @param busy whether commands wait for the node
- * @returns a function that stops the hashing
- */
-export function startHashing(book: () => Book, busy: () => boolean): () => void {
+/** @param busy whether commands wait for the node */
+export function hashingJob(book: () => Book, busy: () => boolean): Job {
   let hashedAt = -1;
-  const turn = (): void => {
+  const run = (): boolean => {
     const isQuiet = book().index === hashedAt;
     const until = performance.now() + (busy() ? BUSY_MS : IDLE_MS);
     let waiting = 1;
     while (waiting > 0 && performance.now() < until) waiting = book().history.hash(STEP_LEAVES);
     if (waiting === 0) hashedAt = book().index;
-    timer = setTimeout(turn, isQuiet ? QUIET_MS : TURN_MS);
+    return !isQuiet;
   };
-  let timer = setTimeout(turn, TURN_MS);
-  return () => clearTimeout(timer);
+  return {
+    name: "hashing",
+    purpose: "hash the history for receipts",
+    subject: "disk",
+    everyMs: QUIET_MS,
+    busyMs: TURN_MS,
+    run,
+  };
 }

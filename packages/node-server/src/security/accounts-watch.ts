@@ -2,8 +2,8 @@
 // It says whether the book has ended, because the accounts then take no change either.
 // It passes the guards on, and learns whether the settings of auth-server ask for passkeys.
 // The leader also reports the members, so that the signing keys are rotated when one has left.
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Book } from "@quorumbook/betting-core";
+import { CallError, type Job } from "@quorumbook/server-kit";
 import type { PostToAuth } from "./auth-link.ts";
 
 const CUSTOMERS_MAX = 100;
@@ -25,71 +25,73 @@ export interface AccountsWatchOptions {
 
 export class AccountsWatch {
   readonly #options: AccountsWatchOptions;
-  readonly #stopping = new AbortController();
   /** So many of the first customers had no user at auth-server's last answer. */
   withoutUser = 0;
   /** Whether the accounts are in a file on the machine of auth-server. */
   isEmbedded = false;
   #reportedMembers: string | undefined;
+  #quickTries = QUICK_TRIES;
+  readonly job: Job = {
+    name: "book-report",
+    purpose: "report the book to auth-server",
+    subject: "accounts",
+    everyMs: ASK_EVERY_MS,
+    busyMs: QUICK_MS,
+    run: () => this.#reportAll(),
+  };
 
   constructor(options: AccountsWatchOptions) {
     this.#options = options;
   }
 
-  start(): void {
-    void this.#watch();
-  }
-
-  stop(): void {
-    this.#stopping.abort();
-  }
-
-  async #watch(): Promise<void> {
-    const { signal } = this.#stopping;
-    for (let quickTries = QUICK_TRIES; !signal.aborted; ) {
-      const hasArrived = await this.report();
-      if (hasArrived !== undefined) {
-        quickTries = hasArrived ? 0 : quickTries - 1;
-        await this.#reportMembers();
-      }
-      const pauseMs = quickTries > 0 ? QUICK_MS : ASK_EVERY_MS;
-      await sleep(pauseMs, undefined, { signal, ref: false }).catch(() => undefined);
+  /** Returns whether the first report is still to come. */
+  async #reportAll(): Promise<boolean> {
+    try {
+      if (!(await this.report())) return this.#quickTries > 0;
+    } catch (error) {
+      if (--this.#quickTries > 0) return true;
+      throw error;
     }
+    this.#quickTries = 0;
+    await this.#reportMembers();
+    return false;
   }
 
-  /** Returns whether auth-server has answered, or undefined while this node has no book to report. */
-  async report(): Promise<boolean | undefined> {
+  /** Returns false while this node has no book to report. @throws CallError */
+  async report(): Promise<boolean> {
     const standing = this.#options.standing();
     const book = standing && this.#options.book();
     if (book !== undefined) {
       const guards = book.guards();
-      return await this.#ask({
+      await this.#ask({
         customers: firstCustomersOf(book, CUSTOMERS_MAX),
         ...standing,
         ...(book.index > 0 && { guards }),
       });
-    }
-    if (standing?.hasEnded === true) await this.#ask(standing);
-    return undefined;
+    } else if (standing?.hasEnded === true) await this.#ask(standing);
+    return book !== undefined;
   }
 
   async #reportMembers(): Promise<void> {
     const members = this.#options.members?.();
     if (members?.join() === this.#reportedMembers) return;
-    const answer = members && (await this.#options.post("members", { members }).catch(() => undefined));
+    const answer = members && (await this.#options.post("members", { members }).catch(unlessOlder));
     this.#reportedMembers = answer === undefined ? undefined : members?.join();
   }
 
-  /** Other requests report an auth-server that is down. One of release 0.2.0 has no such route. */
-  async #ask(report: object): Promise<boolean> {
-    const answer = await this.#options.post("book", report).catch(() => undefined);
+  async #ask(report: object): Promise<void> {
+    const answer = await this.#options.post("book", report).catch(unlessOlder);
     const { withoutUser, isEmbedded, asksForPasskeys } = (answer ?? {}) as Readonly<Record<string, unknown>>;
     if (typeof isEmbedded === "boolean") this.isEmbedded = isEmbedded;
     if (typeof withoutUser === "number") this.withoutUser = withoutUser;
     // After a failure, the next report asks again.
     if (asksForPasskeys === true) await this.#options.onPasskeysAsked?.().catch(() => undefined);
-    return answer !== undefined;
   }
+}
+
+/** An auth-server of an older release lacks these routes, which is no fault. */
+function unlessOlder(error: unknown): void {
+  if (!(error instanceof CallError && error.status === 404)) throw error;
 }
 
 export function firstCustomersOf(book: Book, count: number): string[] {

@@ -3,8 +3,8 @@
 import { hash } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { renameFile, syncFolder } from "@quorumbook/raft-store/platform";
+import type { Job } from "@quorumbook/server-kit";
 import type { JWK } from "jose";
 import type { Identity } from "./identity.ts";
 import type { Revoked } from "./revocations.ts";
@@ -40,52 +40,43 @@ export async function readCredentials(
 export class CredentialsWriter {
   readonly #dataDir: string;
   readonly #current: () => Remembered;
-  readonly #onWarning: (message: string) => void;
-  readonly #closing = new AbortController();
   #isDirty = false;
-  #isFailing = false;
-  #writing: Promise<void> | undefined;
+  #triedAt = Number.NEGATIVE_INFINITY;
+  #wake: (() => void) | undefined;
+  readonly job: Job = {
+    name: "credentials",
+    purpose: `write ${FILE}`,
+    subject: "disk",
+    everyMs: WRITE_PAUSE_MS,
+    wakeOn: (wake) => {
+      this.#wake = wake;
+      return () => (this.#wake = undefined);
+    },
+    run: () => this.write(),
+  };
 
-  constructor(dataDir: string, current: () => Remembered, onWarning: (message: string) => void) {
+  constructor(dataDir: string, current: () => Remembered) {
     this.#dataDir = dataDir;
     this.#current = current;
-    this.#onWarning = onWarning;
   }
 
-  /** Writes the file soon. A write that fails is repeated, and never stops the node. */
   changed(): void {
-    if (this.#closing.signal.aborted) return;
     this.#isDirty = true;
-    this.#writing ??= this.#writeWhileDirty();
+    if (performance.now() >= this.#triedAt + WRITE_PAUSE_MS) this.#wake?.();
   }
 
-  /** Writes the last change. */
-  async close(): Promise<void> {
-    this.#closing.abort();
-    await this.#writing;
-    if (this.#isDirty) await this.#write();
-  }
-
-  async #writeWhileDirty(): Promise<void> {
-    const { signal } = this.#closing;
-    do {
-      await this.#write();
-      await pause(WRITE_PAUSE_MS, undefined, { signal, ref: false }).catch(() => undefined);
-    } while (this.#isDirty && !signal.aborted);
-    this.#writing = undefined;
-  }
-
-  async #write(): Promise<void> {
+  /** Writes the file if it lacks a change. */
+  async write(): Promise<void> {
+    if (!this.#isDirty) return;
     const path = join(this.#dataDir, FILE);
-    this.#isDirty = false;
+    [this.#isDirty, this.#triedAt] = [false, performance.now()];
     try {
       await writeFile(`${path}.new`, textOf(this.#current()), { mode: 0o600, flush: true });
       await renameFile(`${path}.new`, path);
       await syncFolder(this.#dataDir);
-      this.#isFailing = false;
     } catch (error) {
-      if (!this.#isFailing) this.#onWarning(`${path} cannot be written: ${(error as Error).message}`);
-      this.#isDirty = this.#isFailing = true;
+      this.#isDirty = true;
+      throw error;
     }
   }
 }

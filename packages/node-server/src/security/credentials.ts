@@ -1,8 +1,9 @@
 // All that a node knows about its callers: token keys, revocations and the keys of programs. It follows auth-server, and
 // keeps the last state on its disk.
 import type { UserId } from "@quorumbook/betting-core";
+import { Caller, type Jobs } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
-import { authLink, fetchFromAny, type FetchFromAuth, type PostToAuth } from "./auth-link.ts";
+import { authLink, type PostToAuth } from "./auth-link.ts";
 import { CredentialsWriter, readCredentials, type Remembered } from "./credentials-file.ts";
 import { ProgramKeys } from "./program-keys.ts";
 import { Revocations, type RevocationsOptions } from "./revocations.ts";
@@ -36,7 +37,7 @@ interface Listeners {
 export interface Credentials {
   readonly tokens: TokenVerifier;
   readonly programKeys: ProgramKeys;
-  readonly fetchFromAuth: FetchFromAuth;
+  readonly fetchFromAuth: Caller["send"];
   /** Undefined if the node knows only the address of the public keys. */
   readonly post: PostToAuth | undefined;
   /** Resolves when auth-server was asked once, so that what the disk says never overrules a server that is up. */
@@ -46,6 +47,7 @@ export interface Credentials {
 
 export async function openCredentials(
   options: CredentialsOptions,
+  jobs: Jobs,
   { now, onRevoked, onKeyWithdrawn, staffNeedPasskeys }: Listeners,
 ): Promise<Credentials> {
   const { revocationsUrl, authUrls, dataDir, logger } = options;
@@ -56,17 +58,18 @@ export async function openCredentials(
     revoked: revocations?.revoked ?? { users: [], sessions: [] },
     programKeys: programKeys.identities,
   });
-  const writer = dataDir === undefined ? undefined : new CredentialsWriter(dataDir, current, onWarning);
+  const writer = dataDir === undefined ? undefined : new CredentialsWriter(dataDir, current);
   const onChange = (): void => writer?.changed();
-  const fetchFromAuth = fetchFromAny(authUrls);
-  const post = options.postToAuth ?? (revocationsUrl && authLink(revocationsUrl, authUrls, fetchFromAuth));
+  const auth = new Caller(authUrls);
+  const post = options.postToAuth ?? (revocationsUrl && authLink(revocationsUrl, authUrls, auth));
   const programKeys = new ProgramKeys({ post, now, onRevoked, onChange, known: remembered?.programKeys });
   const revocations: Revocations | undefined =
     revocationsUrl &&
     new Revocations({
       url: revocationsUrl,
       known: remembered?.revoked,
-      fetchList: options.fetchRevocations ?? ((url, signal) => fetchJson(fetchFromAuth, url, signal)),
+      fetchList:
+        options.fetchRevocations ?? (async (url, timeoutMs) => (await auth.json(url, { timeoutMs })).answer),
       onRevoked(users) {
         onChange();
         onRevoked(users);
@@ -74,11 +77,10 @@ export async function openCredentials(
       onKeys(published) {
         if (tokens.follow(published)) onKeyWithdrawn();
       },
-      onFailure: (error) => logger.warn({ err: error }, "the list of revoked tokens cannot be fetched"),
     });
   const tokens: TokenVerifier = new TokenVerifier({
     ...options,
-    fetchKeys: options.fetchKeys ?? fetchFromAuth,
+    fetchKeys: options.fetchKeys ?? auth.send,
     knownKeys: remembered?.keys,
     onChange,
     now,
@@ -86,30 +88,25 @@ export async function openCredentials(
       (identity.isUnproved === true && staffNeedPasskeys()) || revocations?.isRevoked(identity) === true,
     programKeys,
   });
+  const asking = [tokens.newJob(), programKeys.job, ...(revocations ? [revocations.job] : [])];
+  const writing = writer ? [writer.job] : [];
   return {
     tokens,
     programKeys,
-    fetchFromAuth,
+    fetchFromAuth: auth.send,
     post,
     async start() {
-      programKeys.start();
-      await Promise.all([
-        tokens.start((error) => logger.warn({ err: error }, "the token keys cannot be fetched yet")),
-        revocations?.start(),
-        programKeys.check(),
-      ]);
+      jobs.start(...asking, ...writing);
+      await Promise.all(asking.map((job) => jobs.runNow(job)));
     },
     async stop() {
-      tokens.stop();
-      revocations?.stop();
-      await programKeys.stop();
-      await writer?.close();
+      void jobs.stop(asking);
+      // This reports the last uses, if auth-server is still there.
+      await programKeys.check().catch(() => undefined);
+      await jobs.stop(writing);
+      await writer
+        ?.write()
+        .catch((error: unknown) => logger.warn({ err: error }, "the credentials cannot be written"));
     },
   };
-}
-
-async function fetchJson(ask: FetchFromAuth, url: URL, signal: AbortSignal): Promise<unknown> {
-  const answer = await ask(url, { signal });
-  if (!answer.ok) throw new Error(`${answer.url} answered ${answer.status}`);
-  return await answer.json();
 }

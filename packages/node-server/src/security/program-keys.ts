@@ -2,6 +2,7 @@
 // when it also reports the uses. While auth-server is down, its last answer holds.
 import { type UserId, userId } from "@quorumbook/betting-core";
 import { hash } from "node:crypto";
+import type { Job } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { SCOPES } from "../contract/route.ts";
@@ -55,8 +56,14 @@ export class ProgramKeys {
   /** Each valid key is stored under its hash, with the uses that are not reported yet. */
   readonly #known = new Map<string, { readonly identity: Identity; uses: number }>();
   readonly #lookups = new Map<string, Promise<number | undefined>>();
-  #timer: NodeJS.Timeout | undefined;
   #checking: Promise<void> | undefined;
+  readonly job: Job = {
+    name: "program-keys",
+    purpose: "check the keys of programs",
+    subject: "accounts",
+    everyMs: CHECK_EVERY_MS,
+    run: () => this.check(),
+  };
 
   constructor(options: ProgramKeysOptions) {
     this.#options = options;
@@ -118,23 +125,11 @@ export class ProgramKeys {
     return !this.#known.has(keyId);
   }
 
-  start(): void {
-    this.#timer = setInterval(() => void this.check(), CHECK_EVERY_MS).unref();
-  }
-
-  /** Reports the last uses. */
-  async stop(): Promise<void> {
-    clearInterval(this.#timer);
-    await this.check();
-  }
-
-  /** Reports uses and drops keys that have ended. Never throws: the next check makes up for a failed one. */
+  /** Reports uses and drops keys that have ended. The next check makes up for a failed one. */
   check(): Promise<void> {
-    this.#checking ??= this.#checkAll()
-      .catch(() => undefined)
-      .finally(() => {
-        this.#checking = undefined;
-      });
+    this.#checking ??= this.#checkAll().finally(() => {
+      this.#checking = undefined;
+    });
     return this.#checking;
   }
 

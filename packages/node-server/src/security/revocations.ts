@@ -1,5 +1,6 @@
 // Polls auth-server for revoked tokens. Without it, a revoked token works until it expires.
 import { type UserId, userId } from "@quorumbook/betting-core";
+import type { Job } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
 import type { Identity } from "./identity.ts";
@@ -35,22 +36,25 @@ export interface RevocationsOptions {
   readonly onRevoked: (users: readonly UserId[]) => void;
   /** It is called with the published signing keys after each poll. */
   readonly onKeys?: (published: readonly string[]) => void;
-  readonly onFailure: (error: unknown) => void;
-  readonly fetchList: (url: URL, signal: AbortSignal) => Promise<unknown>;
+  readonly fetchList: (url: URL, timeoutMs: number) => Promise<unknown>;
 }
 
 /** While auth-server is down, the last list stays in force. */
 export class Revocations {
   readonly #options: RevocationsOptions;
-  readonly #stop = new AbortController();
   /** A token of one of these users is void if its `iat` is before the given second. */
   #notBefore: ReadonlyMap<UserId, number>;
   /** For each ended session, this says when its last token expires by auth-server's clock. */
   readonly #ended: Map<string, number>;
   /** This was auth-server's time at the last poll. The next poll asks only for newer entries. */
   #polledAt: number | undefined;
-  #timer: NodeJS.Timeout | undefined;
-  #isFailing = false;
+  readonly job: Job = {
+    name: "revocations",
+    purpose: "fetch the list of revoked tokens",
+    subject: "accounts",
+    everyMs: ASK_EVERY_MS,
+    run: () => this.ask(),
+  };
 
   constructor(options: RevocationsOptions) {
     this.#options = options;
@@ -68,47 +72,23 @@ export class Revocations {
     return notBefore !== undefined && issuedAt < notBefore;
   }
 
-  /** Resolves after the first poll. */
-  async start(): Promise<void> {
-    const turn = async (): Promise<void> => {
-      await this.ask();
-      if (this.#stop.signal.aborted) return;
-      this.#timer = setTimeout(() => void turn(), ASK_EVERY_MS);
-      this.#timer.unref();
-    };
-    await turn();
-  }
-
-  stop(): void {
-    this.#stop.abort();
-    clearTimeout(this.#timer);
-  }
-
-  /** Polls once. Never throws, and reports only the first of a series of failures. */
   async ask(): Promise<void> {
-    const { url, onRevoked, onKeys, onFailure, fetchList } = this.#options;
-    try {
-      const signal = AbortSignal.any([this.#stop.signal, AbortSignal.timeout(ANSWER_MS_MAX)]);
-      const answer = await fetchList(this.#question(url), signal);
-      if (!guard.accepts(answer)) throw new Error(`${url.href} did not return a list of revocations`);
-      const next = new Map(answer.items.map((item) => [userId(item.userId), item.notBefore] as const));
-      const fresh = new Set([...next].filter((item) => this.#isNew(item)).map(([user]) => user));
-      for (const { id, userId: user, until } of answer.sessions ?? []) {
-        if (!this.#ended.has(id)) fresh.add(userId(user));
-        this.#ended.set(id, until);
-      }
-      // A request waits in the inbox for a day after its token was given out, which is longer than the list has its user.
-      const keptFrom = (answer.at ?? Infinity) / 1000 - KEPT_SECONDS;
-      this.#notBefore = new Map([...[...this.#notBefore].filter(([, since]) => since > keptFrom), ...next]);
-      this.#polledAt = answer.at;
-      this.#forget();
-      this.#isFailing = false;
-      if (fresh.size > 0) onRevoked([...fresh]);
-      if (answer.keys !== undefined) onKeys?.(answer.keys);
-    } catch (error) {
-      if (!this.#isFailing && !this.#stop.signal.aborted) onFailure(error);
-      this.#isFailing = true;
+    const { url, onRevoked, onKeys, fetchList } = this.#options;
+    const answer = await fetchList(this.#question(url), ANSWER_MS_MAX);
+    if (!guard.accepts(answer)) throw new Error(`${url.href} did not return a list of revocations`);
+    const next = new Map(answer.items.map((item) => [userId(item.userId), item.notBefore] as const));
+    const fresh = new Set([...next].filter((item) => this.#isNew(item)).map(([user]) => user));
+    for (const { id, userId: user, until } of answer.sessions ?? []) {
+      if (!this.#ended.has(id)) fresh.add(userId(user));
+      this.#ended.set(id, until);
     }
+    // A request waits in the inbox for a day after its token was given out, which is longer than the list has its user.
+    const keptFrom = (answer.at ?? Infinity) / 1000 - KEPT_SECONDS;
+    this.#notBefore = new Map([...[...this.#notBefore].filter(([, since]) => since > keptFrom), ...next]);
+    this.#polledAt = answer.at;
+    this.#forget();
+    if (fresh.size > 0) onRevoked([...fresh]);
+    if (answer.keys !== undefined) onKeys?.(answer.keys);
   }
 
   #question(url: URL): URL {

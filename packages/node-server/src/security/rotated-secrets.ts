@@ -4,7 +4,6 @@ import { dirname } from "node:path";
 import { ConfigError, type Environment } from "@quorumbook/server-kit";
 
 const VARIABLE = "QUORUMBOOK_SECRETS_FILE";
-const POLL_MS = 500;
 
 /** Returns the variables in that file, and none before the first rotation. @throws ConfigError if it is damaged */
 export function rotatedSecrets(env: Environment): Environment {
@@ -27,8 +26,7 @@ export function watchSecrets(env: Environment, onChange: () => void): () => void
     const watcher = watch(dirname(file), { persistent: false }, onChange).on("error", onChange);
     return () => watcher.close();
   } catch {
-    // The system limits the number of watchers.
-    const timer = setInterval(onChange, POLL_MS).unref();
-    return () => clearInterval(timer);
+    // The system limits the number of watchers. The file is also polled.
+    return () => undefined;
   }
 }

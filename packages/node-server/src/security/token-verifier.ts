@@ -1,5 +1,6 @@
 // Verifies access tokens with auth-server's public keys. A game node cannot create tokens.
 import { userId } from "@quorumbook/betting-core";
+import type { Job } from "@quorumbook/server-kit";
 import {
   createRemoteJWKSet,
   customFetch,
@@ -46,6 +47,7 @@ const KEYS_REFRESH_MS = 300_000;
 const FETCH_PAUSE_MS = 1_000;
 /** A node without keys is not ready, and auth-server often starts a moment after it. */
 const FIRST_KEYS_PAUSE_MS = 250;
+const RETRY_MS_MAX = 2_000;
 const FETCH_TIMEOUT_MS = 2_000;
 /** No real token is this long. Longer input is refused without hashing it. */
 const TOKEN_LENGTH_MAX = 4_096;
@@ -75,7 +77,6 @@ export class TokenVerifier {
   #isStarted = false;
   #added = 0;
   #fetchFailedAt = Number.NEGATIVE_INFINITY;
-  #refresh: NodeJS.Timeout | undefined;
 
   constructor(options: TokenVerifierOptions) {
     this.#options = options;
@@ -99,27 +100,25 @@ export class TokenVerifier {
     return this.#isStarted && this.#reported === "";
   }
 
-  /**
-   * Fetches the keys, and again from time to time; auth-server may come up later than this node. Resolves after the
-   * first attempt.
-   *
-   * @param onFailure is called for the first of a series of failures
-   */
-  async start(onFailure: (error: unknown) => void): Promise<void> {
-    this.#isStarted = true;
-    let isFailing = false;
-    const turn = async (): Promise<void> => {
-      try {
+  /** Fetches the keys from time to time. auth-server may come up later than this node. */
+  newJob(): Job {
+    const awaitsKeys = (): boolean => this.awaitsKeys;
+    return {
+      name: "token-keys",
+      purpose: "fetch the keys that verify tokens",
+      subject: "accounts",
+      everyMs: KEYS_REFRESH_MS,
+      busyMs: FIRST_KEYS_PAUSE_MS,
+      retryMs: FIRST_KEYS_PAUSE_MS,
+      get retryMsMax() {
+        return awaitsKeys() ? FIRST_KEYS_PAUSE_MS : RETRY_MS_MAX;
+      },
+      run: async () => {
+        this.#isStarted = true;
         await this.#reload();
-        isFailing = false;
-      } catch (error) {
-        if (!isFailing) onFailure(error);
-        isFailing = true;
-      }
-      const pauseMs = isFailing ? KEYS_REFRESH_MS / 10 : KEYS_REFRESH_MS;
-      this.#schedule(turn, this.awaitsKeys ? FIRST_KEYS_PAUSE_MS : pauseMs);
+        return awaitsKeys();
+      },
     };
-    await turn();
   }
 
   async #reload(): Promise<void> {
@@ -148,19 +147,6 @@ export class TokenVerifier {
 
   #isKnown(keyId: string | undefined): boolean {
     return this.#keys.jwks()?.keys.some(({ kid }) => kid === keyId) === true;
-  }
-
-  #schedule(turn: () => Promise<void>, delayMs: number): void {
-    if (this.#stopped) return;
-    this.#refresh = setTimeout(() => void turn(), delayMs);
-    this.#refresh.unref();
-  }
-
-  #stopped = false;
-
-  stop(): void {
-    this.#stopped = true;
-    clearTimeout(this.#refresh);
   }
 
   /**

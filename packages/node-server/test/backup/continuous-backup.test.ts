@@ -15,6 +15,7 @@ import { FolderPlace } from "../../src/backup/places/folder-place.ts";
 import { prune } from "../../src/backup/prune.ts";
 import { Secrets } from "../../src/backup/secrets.ts";
 import { Shipment } from "../../src/backup/shipment.ts";
+import { testJobs } from "../support/test-jobs.ts";
 
 const HOUR = 3_600_000;
 const key = await createBackupKey();
@@ -149,7 +150,7 @@ test("a dead place makes the node take no snapshot", async () => {
 });
 
 function run(copy: BookCopy, from: ReturnType<typeof source>["from"]) {
-  const options = { place: copy.place, keepMs: HOUR, bookId: () => copy.id, onWarning: () => undefined };
+  const options = { place: copy.place, keepMs: HOUR, bookId: () => copy.id, jobs: testJobs() };
   const backup = new ContinuousBackup({ ...from, ...options });
   onTestFinished(() => backup.stop());
   backup.start();

@@ -12,6 +12,7 @@ import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { endBook, liftMark, livingAmong, rivalsIn, silenceOf } from "../../src/backup/succession/rivals.ts";
 import { MemoryPlace } from "../support/memory-place.ts";
 import { SITE_KEY, simulatedSite, simulateTime } from "../support/simulated-site.ts";
+import { testJobs } from "../support/test-jobs.ts";
 
 const [A, B] = ["a", "b"].map((letter) => letter.repeat(16)) as [string, string];
 const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
@@ -102,7 +103,7 @@ async function idleBackup(place: MemoryPlace, role: () => string): Promise<Conti
     place,
     keepMs: 7 * DAY,
     bookId: () => A,
-    onWarning: () => undefined,
+    jobs: testJobs(),
   });
   backup.start();
   onTestFinished(() => void backup.stop());

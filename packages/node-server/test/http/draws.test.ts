@@ -87,7 +87,6 @@ describe("a drawn game", () => {
       rules: {},
       bankroll: 1,
       now: () => time,
-      onDelay: () => undefined,
     };
     while (await performDuties(duties));
     expect((await node.get(`/api/games/${id}`)).body).toMatchObject({ status: "voided" });

@@ -1,6 +1,6 @@
 // A book with another history, and a book whose time is in the future.
-import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { watchBookTime } from "../../src/replication/book/book-time.ts";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { bookTimeJob } from "../../src/replication/book/book-time.ts";
 import { expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 const HOUR_MS = 3_600_000;
@@ -54,10 +54,7 @@ it("names the clock in refusals, metrics and the log after it was six hours ahea
   expect((await node.post("/api/games", game, { as: "admin" })).body["detail"]).toContain("360 min ahead");
   expect(await services.metrics()).toContain("quorumbook_log_time_ahead_seconds 21600");
   const reports: string[] = [];
-  vi.useFakeTimers();
-  const stop = watchBookTime(services, (message) => reports.push(message));
-  vi.advanceTimersByTime(5_000);
-  stop();
-  vi.useRealTimers();
+  const job = bookTimeJob(services, (message) => reports.push(message));
+  for (let count = 0; count < 5; count++) job.run(new AbortController().signal);
   expect(reports).toEqual([expect.stringContaining("360 min ahead")]);
 });

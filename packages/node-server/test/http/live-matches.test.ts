@@ -42,7 +42,6 @@ async function after(ms: number, path: string) {
     logVersion: () => machine.logVersion,
     rules: {},
     bankroll: 0,
-    onDelay() {},
   };
   while (await performDuties(duties));
   const { body } = await node.get(path);

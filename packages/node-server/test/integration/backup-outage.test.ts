@@ -12,6 +12,7 @@ import { BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
 import { ContinuousBackup } from "../../src/backup/continuous-backup.ts";
 import { decodeEntries } from "../../src/backup/entries-codec.ts";
 import type { Place } from "../../src/backup/places/port.ts";
+import { testJobs } from "../support/test-jobs.ts";
 
 // Fake timers replace only the global functions.
 Object.assign(timers, { setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)) });
@@ -128,7 +129,7 @@ test.each([
       } as never,
       publicKeys: [key.publicKey],
       keepMs: 24 * HOUR,
-      onWarning: (message) => warnings.push(message),
+      jobs: testJobs(warnings),
     });
     /** Encrypting takes real time, so the clock moves in small steps until the condition holds. */
     const passUntil = (holds: () => boolean) =>
@@ -151,7 +152,7 @@ test.each([
     // The hour's entries have 360 MB.
     expect(memoryInUse() - before).toBeLessThan(10 << 20);
     expect(place.requests.openMax).toBeLessThan(10);
-    expect(warnings).toEqual(["the backup fails, and is tried again: the store is away"]);
+    expect(warnings).toEqual([expect.stringMatching(/^cannot back up .*: the store is away$/)]);
 
     place.failsAfterMs = undefined;
     const backAt = log.status().commitIndex;
@@ -184,7 +185,7 @@ test("once entries arrive again, the other jobs do not wait out their long pause
     secrets: { keys: () => undefined, accountChanges: async () => undefined, accounts } as never,
     publicKeys: [key.publicKey],
     keepMs: 24 * HOUR,
-    onWarning: () => undefined,
+    jobs: testJobs(),
   });
   // This place reads nothing, so no real time is needed.
   const put = vi.spyOn(place, "put").mockRejectedValue(new Error("the store is away"));

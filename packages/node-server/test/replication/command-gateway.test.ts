@@ -22,7 +22,6 @@ beforeEach(async () => {
     logVersion: () => 1,
     rules: {},
     bankroll: 1_000,
-    onDelay: () => undefined,
   });
 });
 

@@ -33,9 +33,6 @@ const perform = (): Promise<boolean> =>
     logVersion: () => machine.logVersion,
     rules: {},
     bankroll: 100_000_000,
-    onDelay: (error) => {
-      throw error;
-    },
   });
 
 async function openGame(closesAt: number): Promise<void> {

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { LogStatus } from "../../src/replication/log/replicated-log.ts";
-import { startTimelySnapshots } from "../../src/replication/log/timely-snapshots.ts";
+import { snapshotsJob } from "../../src/replication/log/timely-snapshots.ts";
+import { testJobs } from "../support/test-jobs.ts";
 
 const seconds = (count: number) => vi.advanceTimersByTimeAsync(count * 1_000);
 
@@ -16,8 +17,9 @@ function start(snapshotMs = 0) {
   });
   const warnings: string[] = [];
   const log = { status: () => status as LogStatus, takeSnapshot };
-  const stop = startTimelySnapshots(log, machine, (warning) => warnings.push(warning));
-  return { status, machine, takeSnapshot, warnings, stop };
+  const [jobs, job] = [testJobs(warnings), snapshotsJob(log, machine)];
+  jobs.start(job);
+  return { status, machine, takeSnapshot, warnings, jobs, job };
 }
 
 it("takes a snapshot when a restart would replay for seconds, but not while the node catches up", async () => {
@@ -45,31 +47,33 @@ it("lets a book whose snapshot takes long replay for longer", async () => {
   expect(takeSnapshot).toHaveBeenCalledTimes(2);
 });
 
-it("repeats a refused snapshot only after more work", async () => {
+it("repeats a refused snapshot after a pause", async () => {
   const { machine, takeSnapshot, warnings } = start();
   takeSnapshot.mockRejectedValueOnce(new Error("the disk is full"));
   machine.replayMs = 15_000;
   await seconds(30);
-  expect(warnings).toEqual([expect.stringMatching(/again later: the disk is full$/)]);
+  expect(warnings).toEqual([expect.stringMatching(/again: the disk is full$/)]);
   expect(takeSnapshot).toHaveBeenCalledTimes(1);
-  machine.replayMs = 37_500;
+  machine.replayMs = 0;
   await seconds(1);
   expect(takeSnapshot).toHaveBeenCalledTimes(2);
 });
 
-it("takes a snapshot a day if the log has grown, and stops", async () => {
-  const { status, takeSnapshot, stop } = start();
-  const hours = (count: number) => vi.advanceTimersByTime(count * 3_600_000);
+it("takes a snapshot a day if the log has grown", async () => {
+  const { status, takeSnapshot, jobs, job } = start();
+  await jobs.stop();
+  const hours = async (count: number) => {
+    vi.advanceTimersByTime(count * 3_600_000);
+    await job.run(new AbortController().signal);
+  };
   status.appliedIndex = 10_000;
-  hours(2);
+  await hours(2);
   expect(status.snapshotIndex).toBe(10_000);
-  await seconds(1);
   status.appliedIndex = 19_999;
-  hours(24);
+  await hours(24);
   status.appliedIndex = 20_000;
-  hours(1);
+  await hours(1);
   expect(takeSnapshot).toHaveBeenCalledTimes(1);
-  stop();
-  hours(24);
-  expect(takeSnapshot).toHaveBeenCalledTimes(1);
+  await hours(23);
+  expect(takeSnapshot).toHaveBeenCalledTimes(2);
 });

@@ -20,14 +20,14 @@ it("while auth-server is down, known keys work until they expire and no use is l
   await Promise.all([1, 2].map(async () => await keys.verify("key")));
   expect(auth.requests).toBe(1);
   auth.isDown = true;
-  await keys.check();
+  await expect(keys.check()).rejects.toBeInstanceOf(Error);
   expect(keys.verify("key")).toMatchObject({ userId: "1", role: "bettor" });
   await expect(keys.verify("new")).rejects.toMatchObject({ refusal: { code: "overloaded" } });
   now = 9;
   expect(() => keys.verify("key")).toThrow(/This key ended at 1970-01-01T00:00:00.009Z/);
   auth.isDown = false;
   await keys.check();
-  await keys.stop();
+  await keys.check();
   expect(auth.uses).toBe(3);
 });
 

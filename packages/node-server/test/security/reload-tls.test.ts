@@ -1,16 +1,25 @@
-import { expect, it, vi } from "vitest";
-import { tlsReloader } from "../../src/security/reload-tls.ts";
+import { expect, it } from "vitest";
+import { startReloading } from "../../src/assembly/start-reloading.ts";
+import { testJobs } from "../support/test-jobs.ts";
 
-it("applies changed TLS files once, and survives files that cannot be used", () => {
-  const logger = { info: vi.fn<() => void>(), error: vi.fn<() => void>() };
+it("applies changed TLS files once, and survives files that cannot be used", async () => {
+  const warnings: string[] = [];
   const applied: string[] = [];
   let onDisk = "old";
   const apply = ({ cert }: { cert: string }): void => {
     if (cert === "half") throw new Error("the key does not match");
     applied.push(cert);
   };
-  const reload = tlsReloader({ cert: onDisk }, () => ({ cert: onDisk }), apply, logger);
-  for (onDisk of ["old", "half", "new", "new"]) reload();
+  const reload = startReloading(testJobs(warnings), {
+    env: {},
+    tls: { initial: { cert: onDisk }, read: () => ({ cert: onDisk }), apply },
+    secrets: { initial: {}, read: () => ({}), apply: () => expect.unreachable() },
+    say: () => undefined,
+  });
+  for (onDisk of ["old", "half", "new", "new"]) {
+    reload();
+    await Promise.resolve();
+  }
   expect(applied).toEqual(["new"]);
-  expect(logger.error).toHaveBeenCalledOnce();
+  expect(warnings).toEqual([expect.stringContaining("the key does not match")]);
 });

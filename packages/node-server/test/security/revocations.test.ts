@@ -12,7 +12,6 @@ function revocations() {
   const list = new Revocations({
     url: new URL("http://auth.invalid/internal/revocations"),
     onRevoked: (users) => told.push(users),
-    onFailure: (error) => failures.push(error),
     fetchList: async (url) => {
       asked.push(url.search);
       return answer();
@@ -25,7 +24,7 @@ function revocations() {
     failures,
     hear: async (next: () => unknown) => {
       answer = next;
-      await list.ask();
+      await list.ask().catch((error: unknown) => failures.push(error));
     },
   };
 }
@@ -97,10 +96,6 @@ describe("revocations", () => {
       await hear(answer);
       expect(list.isRevoked({ ...ANN, issuedAt: 99 })).toBe(true);
     }
-    // One complaint, not one every few seconds.
-    expect(failures).toHaveLength(1);
-    await hear(() => ({ items: [] }));
-    await hear(fails);
-    expect(failures).toHaveLength(2);
+    expect(failures).toHaveLength(3);
   });
 });

@@ -2,6 +2,7 @@ import { generateKeyPair, SignJWT } from "jose";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { TokenVerifier } from "../../src/security/token-verifier.ts";
+import { testJobs } from "../support/test-jobs.ts";
 import { createTokenIssuer, type TokenIssuer } from "../support/token-issuer.ts";
 
 const START = Date.parse("2026-11-22T12:00:00Z");
@@ -70,14 +71,13 @@ describe("a token", () => {
         now,
       };
       verifier = new TokenVerifier({ ...options, fetchKeys });
-      onTestFinished(() => verifier.stop());
       const token = await issuer.token("ann");
       await verifier.verify(token);
       published = published.replace("key-1", "key-2");
       // jose has its own pause after a successful fetch, by the real clock.
       const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000);
       onTestFinished(() => clock.mockRestore());
-      if (why === "on its own") void verifier.start(() => undefined);
+      if (why === "on its own") testJobs().start(verifier.newJob());
       else await verifier.verify(await issuer.token("bob", "bettor", { kid: "key-2" }));
       await expect.poll(() => verifier.known(token)).toBeUndefined();
       expect(await refusal(token)).toBe("unauthenticated");

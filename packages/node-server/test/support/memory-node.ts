@@ -192,7 +192,6 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
         logVersion: () => machine.logVersion,
         rules: options.rules ?? ROUND_RULES,
         bankroll: options.bankroll ?? 100_000_000,
-        onDelay: () => undefined,
       };
       while (await performDuties(duties));
     },

@@ -8,16 +8,15 @@ import {
   type SuccessionWatchOptions,
 } from "../../src/backup/succession/succession-watch.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
+import { testJobs } from "./test-jobs.ts";
 
 export const SITE_KEY = receiptKeyFor("ours", "hush");
 
-/** Replaces the clocks and `sleep` for one test. Time passes in steps, so a shorter sleep takes a whole step. */
+/** Replaces the clocks and timers for one test. Time passes in steps, so a shorter sleep takes a whole step. */
 export function simulateTime(stepMs = 500) {
-  let sleepers: { readonly until: number; readonly wake: () => void }[] = [];
-  vi.useFakeTimers({ toFake: ["Date", "performance"] });
+  vi.useFakeTimers({ toFake: ["Date", "performance", "setTimeout", "clearTimeout"] });
   const real = timers.setTimeout;
-  const sleep = (ms = 0) =>
-    new Promise<void>((wake) => sleepers.push({ until: performance.now() + ms, wake }));
+  const sleep = (ms = 0) => new Promise((wake) => setTimeout(wake, ms));
   Object.assign(timers, { setTimeout: sleep });
   syncBuiltinESMExports();
   onTestFinished(() => {
@@ -27,9 +26,6 @@ export function simulateTime(stepMs = 500) {
   });
   async function step(): Promise<void> {
     vi.advanceTimersByTime(stepMs);
-    const [all, now] = [sleepers, performance.now()];
-    sleepers = all.filter(({ until }) => until > now);
-    for (const { until, wake } of all) if (until <= now) wake();
     await timers.setImmediate();
   }
   return {
@@ -57,6 +53,7 @@ export interface SiteOptions extends Partial<SuccessionWatchOptions> {
 
 export function simulatedSite(store: Place, id: string, { nodes: count = 3, ...options }: SiteOptions = {}) {
   const log = { commitIndex: 1, term: 1, leader: 0, behindMs: 0 };
+  const jobs = testJobs();
   const nodes = Array.from({ length: count }, (_, number) => {
     const faults = { lacksStore: false, isCutOff: false };
     const reach = (): Place => {
@@ -91,17 +88,13 @@ export function simulatedSite(store: Place, id: string, { nodes: count = 3, ...o
       onWarning: () => undefined,
       ...options,
     });
-    standing.start();
+    jobs.start(...standing.newJobs());
     return { standing, faults, role };
   });
-  const burn = (): void => {
-    for (const { standing } of nodes) standing.stop();
-  };
-  onTestFinished(burn);
   return {
     nodes,
     log,
-    burn,
+    burn: (): void => void jobs.stop(),
     /** @returns whether the node has acknowledged the bet */
     bet(number: number): boolean {
       const isTaken = nodes[number]!.standing.ended === undefined;

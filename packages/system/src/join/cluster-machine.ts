@@ -227,9 +227,9 @@ export class ClusterMachine {
       dial: (address) => dial(address, CERTIFICATE_PROTOCOL),
     });
     // Caddy would order a certificate as soon as it starts. A failure must not stop the start, and the next run reports it.
-    await job.run(this.#closing.signal).catch(() => undefined);
     const jobs = new Jobs("The machine", say);
     jobs.start(job);
+    await jobs.runNow(job);
     this.#closers.push(() => void jobs.stop());
   }
 

@@ -4,6 +4,7 @@
 // until a minute after it has written the mark. So two books never pay at the same time, whatever their clocks show.
 // Released successors wait just that minute, so the lease cannot grow. An idle node may let it lapse, and renews it for a payout.
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Job } from "@quorumbook/server-kit";
 import type { NodeAnswer } from "../../features/cluster/schemas.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import type { Place } from "../places/port.ts";
@@ -54,7 +55,6 @@ export class SuccessionWatch {
   readonly isTrial: boolean;
   readonly #options: SuccessionWatchOptions;
   readonly #origin: ReturnType<typeof readOrigin>;
-  readonly #stopping = new AbortController();
   readonly #own: OwnMark;
   #notes: BookNotes | undefined;
   #mark: Note<"ended"> | undefined;
@@ -192,25 +192,36 @@ export class SuccessionWatch {
     this.#anchored = undefined;
   }
 
-  start(): void {
-    if (this.#place === undefined) return;
-    void this.#repeat("read", async (notes) => {
-      await this.#lookIfDue(notes);
-      return IDLE_MS;
+  newJobs(): Job[] {
+    const place = this.#place;
+    if (place === undefined) return [];
+    const job = (
+      name: string,
+      purpose: string,
+      everyMs: number,
+      work: (notes: BookNotes, signal: AbortSignal) => Promise<void>,
+    ): Job => ({
+      name,
+      purpose,
+      subject: "backup",
+      everyMs,
+      busyMs: 0,
+      retryMs: RETRY_MS,
+      run: async (signal) => {
+        const id = this.#options.bookId();
+        if (id !== undefined) await work((this.#notes ??= new BookNotes(place, id)), signal);
+      },
     });
-    void this.#repeat("written", async (notes) => {
-      await this.signLife(notes);
-      return IDLE_MS;
-    });
-    if (this.#origin === undefined) return;
-    void this.#repeat("taken over", async (notes) => {
-      await this.takeOver(notes);
-      return RETRY_MS;
-    });
-  }
-
-  stop(): void {
-    this.#stopping.abort();
+    const takeOver = job("takeover", "take over the address of the backup", RETRY_MS, (notes, signal) =>
+      this.takeOver(notes, signal),
+    );
+    return [
+      job("succession", "see whether another book has replaced this one", IDLE_MS, (notes) =>
+        this.#lookIfDue(notes),
+      ),
+      job("signs-of-life", "write signs of life to the backup", IDLE_MS, (notes) => this.signLife(notes)),
+      ...(this.#origin === undefined ? [] : [takeOver]),
+    ];
   }
 
   /** Reads the book's notes once. Without the anchor it costs one request, and gives no lease at a folder. */
@@ -257,7 +268,7 @@ export class SuccessionWatch {
   }
 
   /** The leader of a restored book ends the others. If one of them lives, it ends its own book instead. */
-  async takeOver(notes: BookNotes): Promise<void> {
+  async takeOver(notes: BookNotes, signal?: AbortSignal): Promise<void> {
     // The book's own sign comes first, so that of two restored books at least one sees the other.
     if (!this.#leads || !this.#isTakingOver || this.#mark !== undefined || !this.#hasLease) return;
     const { log, receiptKey, publicKeys, watchMs } = this.#options;
@@ -270,7 +281,7 @@ export class SuccessionWatch {
       except: notes.id,
     });
     const living = await livingAmong(rivals, watchMs);
-    if (this.#stopping.signal.aborted) return;
+    if (signal?.aborted === true) return;
     const markBy = (successor: string) => ({ at: Math.floor(log.now()), successor });
     if (living === undefined) {
       for (const rival of rivals) {
@@ -316,6 +327,8 @@ export class SuccessionWatch {
 
   /** Says how long the node may go without a read of all its notes. */
   #fullReadMs(): number {
+    // The job has paused after its failure, and only a read can end that failure.
+    if (this.#readFails) return 0;
     if (this.#leased === undefined || this.#isTroubled || this.#isTakingOver) return RETRY_MS;
     if (this.isContested && this.#own.needsNoWarrant) return 0;
     if (msSince(this.#anchored) >= FULL_READ_MS) return 0;
@@ -368,27 +381,6 @@ export class SuccessionWatch {
     this.#options.onWarning(
       this.ended ?? "the mark that ended this book is lifted, and it takes writes again",
     );
-  }
-
-  /** @param turn returns the pause after it */
-  async #repeat(what: string, turn: (notes: BookNotes) => Promise<number>): Promise<void> {
-    const { signal } = this.#stopping;
-    const { bookId, place, onWarning } = this.#options;
-    let isFailing = false;
-    while (!signal.aborted) {
-      let pauseMs = IDLE_MS;
-      const id = bookId();
-      try {
-        if (place !== undefined && id !== undefined)
-          pauseMs = await turn((this.#notes ??= new BookNotes(place, id)));
-        isFailing = false;
-      } catch (error) {
-        if (!isFailing && !signal.aborted)
-          onWarning(`the address of the backup cannot be ${what}: ${(error as Error).message}`);
-        [isFailing, pauseMs] = [true, RETRY_MS];
-      }
-      await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
-    }
   }
 }
 

@@ -11,6 +11,7 @@ import {
   unixMillis,
 } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
+import type { Job } from "@quorumbook/server-kit";
 import { roundsToOpen } from "../points/open-rounds.ts";
 import { BOOK_VERSIONS } from "../../replication/book-versions.ts";
 import { gapCommand, nameBookCommand, type RestoreNote } from "../../replication/book/restore-note.ts";
@@ -44,14 +45,13 @@ export interface Duties {
   readonly fund?: number;
   /** A book that another has replaced logs nothing more. */
   readonly hasEnded?: () => boolean;
-  /** Called when a tick fails. The next one tries again. */
-  readonly onDelay: (error: LogError) => void;
 }
 
 /**
  * Does what is due now, if this node leads. An idle book gets no entry, so an idle cluster's log does not grow.
  *
  * @returns whether a command was logged
+ * @throws LogError if the log takes none now
  */
 export async function performDuties(duties: Duties): Promise<boolean> {
   // Nothing may come before the entry that notes a restore.
@@ -70,24 +70,19 @@ function needsName({ book, logVersion, bookId, gapFrom }: Duties): boolean {
 }
 
 async function giveName(duties: Duties): Promise<boolean> {
-  const { log, book, bookId, gapFrom, restoreNote, onDelay } = duties;
+  const { log, book, bookId, gapFrom, restoreNote } = duties;
   // The name may be in the part of the log that this node has not replayed yet.
-  if (log.status().role !== "leader" || !(await hasCaughtUp(log, onDelay))) return false;
+  if (log.status().role !== "leader") return false;
+  await log.barrier(COMMIT_WAIT_MS);
   const id = bookId?.();
   if (id === undefined || !needsName(duties)) return false;
   const command = gapCommand(book(), gapFrom?.()) ?? nameBookCommand(book(), id, restoreNote);
-  try {
-    await log.submit(command, COMMIT_WAIT_MS);
-    return true;
-  } catch (error) {
-    if (!(error instanceof LogError)) throw error;
-    onDelay(error);
-    return false;
-  }
+  await log.submit(command, COMMIT_WAIT_MS);
+  return true;
 }
 
 /** The commands share one write to disk. The book refuses those that a goal or a trader has overtaken. */
-async function sendPrices({ log, book, onDelay }: Duties): Promise<boolean> {
+async function sendPrices({ log, book }: Duties): Promise<boolean> {
   if (log.status().role !== "leader") return false;
   const now = unixMillis(Math.floor(log.now()));
   const prices = book().modelPrices(now, PRICED_PER_TURN);
@@ -96,16 +91,14 @@ async function sendPrices({ log, book, onDelay }: Duties): Promise<boolean> {
   const ends = await Promise.allSettled(commands.map((command) => log.submit(command, COMMIT_WAIT_MS)));
   const failed = ends.find((end) => end.status === "rejected");
   if (failed === undefined) return commands.length > 0;
-  if (!(failed.reason instanceof LogError)) throw failed.reason;
-  onDelay(failed.reason);
-  return false;
+  throw failed.reason;
 }
 
 async function tick(duties: Duties): Promise<boolean> {
-  const { log, book, logVersion, bankroll, fund = 0, rules, onDelay } = duties;
+  const { log, book, logVersion, bankroll, fund = 0, rules } = duties;
   if (log.status().role !== "leader") return false;
   // A node can lead before it has replayed its log. Only a book that is still empty behind a barrier is new.
-  if (book().index === 0 && !(await hasCaughtUp(log, onDelay))) return false;
+  if (book().index === 0) await log.barrier(COMMIT_WAIT_MS);
   const isNew = book().index === 0;
   const version = isNew ? BOOK_VERSIONS.max : book().version;
   if (logVersion() < version) await tryToRaise(log, version);
@@ -116,44 +109,27 @@ async function tick(duties: Duties): Promise<boolean> {
     isNew || isRaised || needsSalt(book()) || book().tickDue(unixMillis(Math.max(log.now(), book().at)));
   if (!isDue) return false;
   const bookId = duties.bookId?.();
-  try {
-    await log.submit(
-      isNew
-        ? {
-            type: "openBook",
-            actor: SYSTEM,
-            openingBankroll: minorUnits(bankroll),
-            welcomeBalance: DEFAULT_WELCOME_BALANCE,
-            refuseUnsafePricing: false,
-            rules,
-            version,
-            ...(fund > 0 && { fund: minorUnits(fund) }),
-            ...(bookId !== undefined && version >= SINCE.claims && { bookId }),
-          }
-        : { type: "expire", actor: SYSTEM },
-      COMMIT_WAIT_MS,
-    );
-    if (needsSalt(book())) {
-      const secret = randomBytes(32).toString("hex");
-      await log.submit({ type: "saltHistory", actor: SYSTEM, secret }, COMMIT_WAIT_MS);
-    }
-    return true;
-  } catch (error) {
-    if (!(error instanceof LogError)) throw error;
-    onDelay(error);
-    return false;
+  await log.submit(
+    isNew
+      ? {
+          type: "openBook",
+          actor: SYSTEM,
+          openingBankroll: minorUnits(bankroll),
+          welcomeBalance: DEFAULT_WELCOME_BALANCE,
+          refuseUnsafePricing: false,
+          rules,
+          version,
+          ...(fund > 0 && { fund: minorUnits(fund) }),
+          ...(bookId !== undefined && version >= SINCE.claims && { bookId }),
+        }
+      : { type: "expire", actor: SYSTEM },
+    COMMIT_WAIT_MS,
+  );
+  if (needsSalt(book())) {
+    const secret = randomBytes(32).toString("hex");
+    await log.submit({ type: "saltHistory", actor: SYSTEM, secret }, COMMIT_WAIT_MS);
   }
-}
-
-async function hasCaughtUp(log: ReplicatedLog, onDelay: Duties["onDelay"]): Promise<boolean> {
-  try {
-    await log.barrier(COMMIT_WAIT_MS);
-    return true;
-  } catch (error) {
-    if (!(error instanceof LogError)) throw error;
-    onDelay(error);
-    return false;
-  }
+  return true;
 }
 
 /** The book cannot draw random numbers, so the leader supplies the secret that keeps proofs private. */
@@ -182,37 +158,19 @@ async function tryToRaise(log: ReplicatedLog, version: number): Promise<void> {
   }
 }
 
-/**
- * Performs the duties periodically, one at a time, and at once when leadership changes.
- *
- * @param onFailure called with unexpected errors; the node must stop
- * @returns a function that stops it
- */
-export function startDuties(duties: Duties, onFailure: (error: unknown) => void): () => void {
-  let busy = false;
-  let stopped = false;
-  let next: NodeJS.Timeout | undefined;
-  const turn = async (): Promise<void> => {
-    if (busy) return;
-    busy = true;
-    try {
-      // A settlement of many bets is written by one tick after another.
-      const logged = await performDuties(duties);
-      if (logged && !stopped) next = setTimeout(() => void turn(), NEXT_TICK_MS);
-      busy = false;
-    } catch (error) {
-      onFailure(error);
-    }
-  };
-  const timer = setInterval(() => void turn(), TICK_MS);
-  const unsubscribe = duties.log.subscribe((event) => {
-    if (event.type === "changed") void turn();
-  });
-  void turn();
-  return () => {
-    stopped = true;
-    clearInterval(timer);
-    clearTimeout(next);
-    unsubscribe();
+/** A settlement of many bets is written by one tick after another. A new leader begins at once. */
+export function dutiesJob(duties: Duties): Job {
+  return {
+    name: "duties",
+    purpose: "close and settle markets on time",
+    subject: "members",
+    everyMs: TICK_MS,
+    busyMs: NEXT_TICK_MS,
+    quietMs: 10_000,
+    wakeOn: (wake) =>
+      duties.log.subscribe(({ type }) => {
+        if (type === "changed") wake();
+      }),
+    run: () => performDuties(duties),
   };
 }

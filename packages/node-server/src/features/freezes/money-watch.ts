@@ -2,7 +2,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type Book, SYSTEM } from "@quorumbook/betting-core";
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { LogError, type ReplicatedLog } from "../../replication/log/replicated-log.ts";
+import type { Job } from "@quorumbook/server-kit";
+import type { ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import { moneyFaultText } from "./freeze-answers.ts";
 
 const LOOK_EVERY_MS = 1_000;
@@ -26,20 +27,16 @@ export class MoneyWatch {
   readonly #watched: Watched;
   #counted = { index: 0, snapshotIndex: -1 };
   #looks = 0;
+  readonly job: Job = {
+    name: "money",
+    purpose: "watch over the book's money",
+    subject: "payments",
+    everyMs: LOOK_EVERY_MS,
+    run: () => this.look(),
+  };
 
   constructor(watched: Watched) {
     this.#watched = watched;
-  }
-
-  /** @returns how to stop */
-  start(onFailure: (error: unknown) => void): () => void {
-    let isLooking = false;
-    const timer = setInterval(() => {
-      if (isLooking) return;
-      isLooking = true;
-      this.look().then(() => (isLooking = false), onFailure);
-    }, LOOK_EVERY_MS);
-    return () => clearInterval(timer);
   }
 
   async look(): Promise<void> {
@@ -71,10 +68,6 @@ export class MoneyWatch {
       .freezes()
       .some(({ command }) => command === "stopPayouts");
     if (isKnown || book().version < SINCE.settingAside || hasEnded()) return;
-    await log
-      .submit({ type: "stopPayouts", actor: SYSTEM, reason }, COMMIT_WAIT_MS)
-      .catch((error: unknown) => {
-        if (!(error instanceof LogError)) throw error;
-      });
+    await log.submit({ type: "stopPayouts", actor: SYSTEM, reason }, COMMIT_WAIT_MS);
   }
 }

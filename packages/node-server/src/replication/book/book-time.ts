@@ -1,5 +1,6 @@
 // The book's time never goes back. After all clocks were ahead, it stands still until real time has reached it.
 // This file makes that visible in the log and in refusals.
+import type { Job } from "@quorumbook/server-kit";
 import type { Refusal } from "../../contract/problem-codes.ts";
 import type { ReplicatedLog } from "../log/replicated-log.ts";
 import type { BettingStateMachine } from "./betting-state-machine.ts";
@@ -17,16 +18,22 @@ export function bookAheadMs({ machine, log }: Timed): number {
   return machine.opened ? Math.max(0, machine.book.at - log.now()) : 0;
 }
 
-/** Reports once each time that the book gets ahead of the clocks. Returns a function that stops the watch. */
-export function watchBookTime(timed: Timed, report: (message: string) => void): () => void {
+/** Reports once each time that the book gets ahead of the clocks. */
+export function bookTimeJob(timed: Timed, report: (message: string) => void): Job {
   let wasAhead = false;
-  const timer = setInterval(() => {
+  const run = (): void => {
     const note = clockNote(timed);
     if (note !== undefined && !wasAhead)
       report(`${note} See "A clock was ahead" in docs/operate/recovery.md.`);
     wasAhead = note !== undefined;
-  }, CHECK_EVERY_MS).unref();
-  return () => clearInterval(timer);
+  };
+  return {
+    name: "book-time",
+    purpose: "compare the book's time with the clocks",
+    subject: "clock",
+    everyMs: CHECK_EVERY_MS,
+    run,
+  };
 }
 
 /** Adds the cause to a refusal that the book's wrong time may have produced. */

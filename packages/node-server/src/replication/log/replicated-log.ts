@@ -1,5 +1,6 @@
 // The log as a port: what a game node needs from whatever orders and replicates its commands.
 import type { Applied, Command } from "@quorumbook/betting-core";
+import type { Job } from "@quorumbook/server-kit";
 import type { LogAdministration, LogHalt } from "./log-administration.ts";
 
 export type LogRole = "leader" | "follower" | "candidate" | "learner";
@@ -173,6 +174,8 @@ export interface ReplicatedLog extends LogAdministration {
   ask?(member: string, question: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
   /** Where the nodes have no connections to each other, they exchange the archive's files here. */
   readonly sharedFiles?: SharedFiles;
+  /** Whoever has opened the log starts these. */
+  readonly jobs?: readonly Job[];
   /**
    * A cheaper check than `barrier`, for logs where that is costly. It only proves that this node is in touch and not
    * far behind.

@@ -1,6 +1,7 @@
 // A log takes a snapshot when it has grown by a share of the book. Bytes say little about how long a restart replays:
 // a live price costs far more than a bet, and the log of a large book can grow for weeks. So the node also takes
 // snapshots by the time that its commands took, and by the day.
+import type { Job } from "@quorumbook/server-kit";
 import type { BettingStateMachine } from "../book/betting-state-machine.ts";
 import type { ReplicatedLog } from "./replicated-log.ts";
 
@@ -16,44 +17,40 @@ const REPLAY_PER_SNAPSHOT = 4;
 /** With fewer new entries no daily snapshot is taken. */
 const ENTRIES_MIN = 10_000;
 
-/** @returns how to stop */
-export function startTimelySnapshots(
+export function snapshotsJob(
   log: Pick<ReplicatedLog, "status" | "takeSnapshot">,
   machine: Pick<BettingStateMachine, "replayMs">,
-  onWarning: (message: string) => void,
-): () => void {
+): Job {
   // Both limits are spread by chance, so that nodes that start together do not write at the same time.
   const spread = 1 + Math.random() / 2;
   let dayEndsAt = performance.now() + (1 + Math.random()) * HOUR_MS;
   let replayMsMax = REPLAY_MS;
-  let isTaking = false;
+  /** A snapshot that has failed stays due for as long as the last one has this index. */
+  let owedAfter: number | undefined;
 
   const isDue = (): boolean => {
     const { ready, appliedIndex, snapshotIndex } = log.status();
     if (!ready) return false;
-    if (machine.replayMs >= spread * replayMsMax) return true;
+    if (snapshotIndex === owedAfter || machine.replayMs >= spread * replayMsMax) return true;
     if (performance.now() < dayEndsAt) return false;
     dayEndsAt = performance.now() + 24 * HOUR_MS;
     return appliedIndex - snapshotIndex >= ENTRIES_MIN;
   };
 
-  const take = async (): Promise<void> => {
-    const began = performance.now();
-    isTaking = true;
-    try {
+  return {
+    name: "snapshots",
+    purpose: "take a snapshot",
+    subject: "disk",
+    everyMs: LOOK_EVERY_MS,
+    retryMs: 30_000,
+    retryMsMax: 600_000,
+    async run() {
+      if (!isDue()) return;
+      const began = performance.now();
+      owedAfter = log.status().snapshotIndex;
       await log.takeSnapshot();
+      owedAfter = undefined;
       replayMsMax = Math.max(REPLAY_MS, REPLAY_PER_SNAPSHOT * (performance.now() - began));
-    } catch (error) {
-      // The log may refuse before it asks the machine, whose count then goes on.
-      replayMsMax = machine.replayMs + REPLAY_MS;
-      onWarning(`cannot take a snapshot, and will try again later: ${(error as Error).message}`);
-    } finally {
-      isTaking = false;
-    }
+    },
   };
-
-  const timer = setInterval(() => {
-    if (!isTaking && isDue()) void take();
-  }, LOOK_EVERY_MS);
-  return () => clearInterval(timer);
 }

@@ -11,10 +11,11 @@ async function idleNode() {
   const place = new MemoryPlace();
   const book = await cashierNode({ version: 5, backup: { place, publicKeys: [], keepMs: 1 } });
   const { services } = book.node.node;
+  const { jobs } = services;
   const port = await book.node.port();
   await expect.poll(() => services.storeHold()).toBeUndefined();
   // From here on, only a request makes the node read.
-  services.succession.stop();
+  await jobs.stop(jobs.started.filter(({ name }) => name === "succession" || name === "signs-of-life"));
   const get = vi.spyOn(place, "get");
   const [now, clock] = [Date.now, { aheadMs: 0 }];
   const spy = vi.spyOn(Date, "now").mockImplementation(() => now() + clock.aheadMs);

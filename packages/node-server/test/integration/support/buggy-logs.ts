@@ -10,6 +10,7 @@ import { openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
 import { openRaftLog } from "../../../src/replication/log/raft-log.ts";
 import type { ReplicatedLog } from "../../../src/replication/log/replicated-log.ts";
 import { type EntryFault, injectFault } from "../../support/inject-fault.ts";
+import { testJobs } from "../../support/test-jobs.ts";
 
 export const WAIT_MS = 20_000;
 const UNLUCKY = 13;
@@ -92,6 +93,7 @@ export class BuggyLogs implements AsyncDisposable {
           machine,
         )
       : openNatsLog({ ...common, nats: { servers, replicas: 3, ...noLogin } }, machine));
+    if ("jobs" in log) testJobs().start(...log.jobs);
     const node: BuggyNode = { log, machine };
     log.subscribe((event) => {
       if (event.type === "fatal") node.fatal = event.error;

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { minorUnits, SYSTEM } from "@quorumbook/betting-core";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
+import { Jobs } from "@quorumbook/server-kit";
 import { expect } from "vitest";
 import { requireNats } from "@quorumbook/system";
 import { freePorts, newFolder, Program } from "@quorumbook/test-support";
@@ -90,6 +91,7 @@ export async function open(
     },
     machine,
   );
+  new Jobs("The node", (warning) => warnings.push(warning)).start(...log.jobs);
   const fatal = new Promise<Error>((resolve) => {
     log.subscribe((event) => {
       if (event.type === "fatal") resolve(event.error);

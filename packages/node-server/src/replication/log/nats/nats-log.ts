@@ -3,6 +3,7 @@
 import { randomBytes } from "node:crypto";
 import type { Command } from "@quorumbook/betting-core";
 import { encodeCommand } from "@quorumbook/betting-core/internal";
+import type { Job } from "@quorumbook/server-kit";
 import type { BettingStateMachine } from "../../book/betting-state-machine.ts";
 import type { Backup, CommittedEntry, MemberChange } from "../log-administration.ts";
 import {
@@ -95,6 +96,7 @@ export class NatsLog implements ReplicatedLog {
   readonly #aside: SettingAside;
   readonly #snapshots: SnapshotKeeper;
   readonly #storeWatch: StoreWatch;
+  readonly jobs: readonly Job[];
   readonly sharedFiles: ArchiveObjects = new ArchiveObjects({
     objects: () => this.#stream?.objects,
     acceptsFiles: () => this.#machine.logVersion >= OBJECTS_FROM_VERSION,
@@ -148,6 +150,7 @@ export class NatsLog implements ReplicatedLog {
     };
     this.#snapshots = new SnapshotKeeper(host);
     this.#storeWatch = new StoreWatch(host, this.#snapshots);
+    this.jobs = [this.#storeWatch.newJob(() => (this.#stopping.signal.aborted ? undefined : this.#stream))];
     this.#outbox = new Outbox({
       session: this.#session,
       send: (seq, message, timeoutMs) => this.#send(seq, message, timeoutMs),
@@ -335,7 +338,6 @@ export class NatsLog implements ReplicatedLog {
       this.#stream = stream;
       void this.#becomeReady();
       void this.#watchEnd(stream);
-      void this.#storeWatch.run(stream, this.#stopping.signal);
       if (stream.isRestored && this.#replica.index === 0)
         await this.#snapshots.loadShared(stream, this.#stopping.signal);
       await this.#aside.lookAhead(stream);

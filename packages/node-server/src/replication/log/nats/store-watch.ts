@@ -1,6 +1,6 @@
 // The cut stream is worth nothing without the snapshot in the object store. Every node checks that it is there. The leader
 // also reads it, replaces it if it is lost, repeats a cut that failed, and deletes abandoned uploads.
-import { setTimeout as sleep } from "node:timers/promises";
+import type { Job } from "@quorumbook/server-kit";
 import { isSound, OBJECTS_FROM_VERSION, storedSnapshots } from "./shared-snapshots.ts";
 import type { SnapshotHost, SnapshotKeeper } from "./snapshot-keeper.ts";
 import type { BookStream } from "./stream.ts";
@@ -26,15 +26,13 @@ export class StoreWatch {
   readonly #host: WatchHost;
   readonly #keeper: SnapshotKeeper;
   /** All times are monotonic milliseconds. */
-  readonly #dueAt = { check: 0, read: 0, sweep: 0, answer: 0, anything: 0 };
+  readonly #dueAt = { check: 0, read: 0, sweep: 0, answer: 0 };
   /** The stored snapshot as last seen. Remembering it saves listing a bucket of many thousand files. */
   #name: string | undefined;
   /** The stream began with this message then. */
   #first = 0;
   #isMissing = false;
   #isDamaged = false;
-  #retryMs = RETRY_MS;
-  #lastWarning = "";
 
   constructor(host: WatchHost, keeper: SnapshotKeeper) {
     this.#host = host;
@@ -46,33 +44,30 @@ export class StoreWatch {
     return this.#isMissing;
   }
 
-  async run(stream: BookStream, signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      await sleep(TICK_MS, undefined, { signal }).catch(() => undefined);
-      const { isReady, onWarning } = this.#host;
-      const began = performance.now();
-      if (signal.aborted || !isReady() || began < this.#dueAt.anything) continue;
-      try {
-        if (!(await this.#work(stream, began))) continue;
-        [this.#retryMs, this.#lastWarning] = [RETRY_MS, ""];
-      } catch (error) {
-        const warning = `cannot keep the snapshot on the NATS servers, and will try again: ${String(error)}`;
-        if (!signal.aborted && warning !== this.#lastWarning) onWarning(warning);
-        this.#lastWarning = warning;
-        this.#dueAt.anything = performance.now() + this.#retryMs;
-        this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs);
-      }
-    }
+  /** @param stream returns undefined until the node is connected */
+  newJob(stream: () => BookStream | undefined): Job {
+    return {
+      name: "nats-snapshot",
+      purpose: "keep the snapshot on the NATS servers",
+      subject: "members",
+      everyMs: TICK_MS,
+      retryMs: RETRY_MS,
+      retryMsMax: RETRY_MS_MAX,
+      isDue: this.#host.isReady,
+      run: async () => {
+        const open = stream();
+        if (open !== undefined) await this.#work(open, performance.now());
+      },
+    };
   }
 
-  /** @returns whether anything was due */
-  async #work(stream: BookStream, now: number): Promise<boolean> {
+  async #work(stream: BookStream, now: number): Promise<void> {
     const { machine, leads, isAsked, onWarning } = this.#host;
     const usesStore = stream.isRestored || this.#keeper.mayCut(stream);
     // The stream and older snapshots may still have the rows that `forget` has deleted.
     const mustForget = this.#keeper.forgotten < machine.book.archive.forgotten;
     const isWanted = usesStore && leads() && now >= this.#dueAt.answer && isAsked();
-    if (!mustForget && !isWanted && now < this.#dueAt.check) return false;
+    if (!mustForget && !isWanted && now < this.#dueAt.check) return;
     if (mustForget) await this.#keeper.take(false);
     if (usesStore) {
       const { first } = await stream.extent();
@@ -88,7 +83,6 @@ export class StoreWatch {
       this.#dueAt.sweep = now + SWEEP_MS;
     }
     this.#dueAt.check = now + (this.#isMissing ? RETRY_MS : CHECK_MS);
-    return true;
   }
 
   async #repair(stream: BookStream, needsNew: boolean, first: number): Promise<void> {

@@ -173,11 +173,16 @@ export class EventStream {
     this.#send({ type: "authenticate", token, ...from });
   }
 
-  /** Call this when the user changes. It drops the previous user's resume point. */
-  switchUser(userId: string | null): void {
+  /**
+   * Call this when the user changes. It drops the previous user's resume point.
+   *
+   * @param from the new user's stream resumes after this log index. A caller whose reads are at least that new misses
+   * nothing, and need not wait for the socket. By default, the stream begins when the node has accepted the token
+   */
+  switchUser(userId: string | null, from = 0): void {
     if (userId !== this.#personalUser) {
       this.#personalUser = userId;
-      this.#personalIndex = 0;
+      this.#personalIndex = from;
     }
     if (this.#nodeId !== "") void this.authenticate();
   }

@@ -1,6 +1,6 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
 import { computed, effect, signal, untracked } from "@preact/signals";
-import type { BetPlaced, Limits, PersonalMessage } from "@quorumbook/client";
+import type { BetPlaced, EventStream, Limits, PersonalMessage } from "@quorumbook/client";
 import {
   account,
   bets,
@@ -32,14 +32,21 @@ import { resumeMultiples } from "./sync-multiples.ts";
 /** Whether the balance, the newest bets and the limits of the signed-in user have all arrived. */
 export const isOwnRead = signal(false);
 
+/**
+ * The newest log index that the page had seen at the sign-in. Every later answer is at least as new, and the personal
+ * stream begins there. So one reading is enough, however late the socket connects.
+ */
+let signInIndex = 0;
+
 /** Starts over whenever another user signs in, or the user signs out. */
-export function followUser(onUser: (userId: string | null) => void): void {
+export function followUser(stream: EventStream): void {
   // Amounts cannot be shown or read before the currency is known.
   const userId = computed(() => (refreshes.value > 0 ? (session.user.value?.id ?? null) : null));
   effect(() => {
     const id = userId.value;
     return untracked(() => {
-      onUser(id);
+      signInIndex = http.seenIndex;
+      stream.switchUser(id, signInIndex);
       return id === null ? undefined : signedIn(id);
     });
   });
@@ -189,7 +196,8 @@ export function takePersonal(message: PersonalMessage): void {
       account.apply(message, message.index);
       bets.putAll(message.openBets, message.index);
       multiples.putAll(message.openMultiples ?? [], message.index);
-      void readOwn();
+      // A node that is behind the page sends a snapshot too, although the page has missed nothing.
+      if (message.index > signInIndex) void readOwn();
       break;
     default:
       message satisfies never;

@@ -83,8 +83,9 @@ const stream = new EventStream(
       streamState.value = state;
       if (state.type !== "live") return;
       polling.value = null;
-      // The stream sends the cluster only when it changes.
-      void whenOk(commands.cluster(), (value) => cluster.put(value, Date.now()));
+      // The stream does not replay changes of the cluster, so what the page knows of it may be out of date.
+      if (cluster.cluster.peek() !== null)
+        void whenOk(commands.cluster(), (value) => cluster.put(value, Date.now()));
     },
     onRefused: (code, detail) => console.warn(`the server refused a message: ${code}`, detail),
   },
@@ -93,7 +94,7 @@ const stream = new EventStream(
 /** Connects, resumes an earlier session and keeps everything current from here on. */
 export async function start(): Promise<void> {
   void session.restore();
-  followUser((userId) => stream.switchUser(userId));
+  followUser(stream);
   effect(() => stream.watch(watched.value));
   effect(() => storedPicks.save(slip.picks.value));
   effect(() => tabStorage.setItem(STAKE_KEY, slip.stakeText.value));

@@ -224,8 +224,8 @@ export const SERVER_MESSAGES = [
   ),
   message(
     "clusterChanged",
-    "The leader and the nodes: to all when a role changes, and every second to those who watch the " +
-      "cluster",
+    "The leader and the nodes: to all when a role changes, after `welcome` while there is no leader, " +
+      "and every second to those who watch the cluster",
     { leader, term, nodes },
   ),
   message(

@@ -76,6 +76,7 @@ export class Session implements ConnectionListener {
     this.lastHeardAt = performance.now();
     broadcaster.sessions.add(this);
     this.tell(welcomeText(services.log.status().nodeId, services.bookId, services.gateway.index, now()));
+    broadcaster.warnIfLeaderless(this);
   }
 
   get address(): string {

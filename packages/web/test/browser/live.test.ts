@@ -220,6 +220,7 @@ test("a silent feed suspends its match, until the desk takes it over", async () 
   await row().getByText("The feed is silent.").waitFor();
   await line().getByText("Suspended", { exact: true }).waitFor();
   await desk.getByTestId("feeds").getByText("Bury – Crewe: it went to extra time").waitFor();
+  await anna.getByRole("contentinfo").scrollIntoViewIfNeeded();
   await anna.getByRole("link", { name: credit.text }).waitFor();
   expect([...(await inAllLooks(anna)), ...(await inAllLooks(desk))]).toEqual([]);
   await press("Take over");

@@ -14,7 +14,6 @@ const TYPES: Record<string, string> = {
 };
 const ANSWERS: Record<string, object> = {
   "/api/rules": { currency: { code: "GBP", exponent: 2 } },
-  "/api/cluster": { leader: "node1", term: 1, nodes: [] },
 };
 const TICK_MS = 50;
 

@@ -179,15 +179,17 @@ describe("a connection", () => {
     await (await client()).settled();
   });
 
-  it("receives a change of leader", async () => {
+  it("receives a change of leader, also if it opens while there is none", async () => {
     const socket = await client();
     node.log.lead(false);
     expect(await socket.next("clusterChanged", { leader: null })).toMatchObject({
       term: 1,
       nodes: [{ nodeId: "node1" }],
     });
+    const late = await client();
+    await late.next("clusterChanged", { leader: null });
     node.log.lead(true);
-    await socket.next("clusterChanged", { leader: "node1" });
+    for (const each of [socket, late]) await each.next("clusterChanged", { leader: "node1" });
   });
 });
 

@@ -1,8 +1,12 @@
 import { computed } from "@preact/signals";
+import type { RefObject } from "preact";
+import { useRef } from "preact/hooks";
 import { commands, isStranger, rules } from "../../client.ts";
+import { isListReady } from "../../demonstration.ts";
 import { isPlayMoney, site } from "../../site.ts";
 import { strings } from "../../strings/first-load.ts";
 import { useAnswer } from "../controls/use-answer.ts";
+import { useOnScreen } from "../day/use-on-screen.ts";
 
 /** Unless the owner names another, help comes from a service that gives free advice in many languages. */
 export const helpUrl = computed(() => site.value.helpUrl ?? "https://www.gamblingtherapy.org/");
@@ -10,8 +14,9 @@ export const helpUrl = computed(() => site.value.helpUrl ?? "https://www.gamblin
 export function Footer() {
   const words = strings.foot;
   const { name, ageMin, notice, termsUrl, pages } = site.value;
+  const footer = useRef<HTMLElement>(null);
   return (
-    <footer class="foot">
+    <footer ref={footer} class="foot">
       <div>
         <p class="age">
           <b>{ageMin ?? 18}+</b>
@@ -41,10 +46,18 @@ export function Footer() {
           </a>
           {name !== "Quorumbook" && <span>{words.runsOn}</span>}
         </nav>
-        {!isStranger.value && <Credits />}
+        {!isStranger.value && isListReady.value && <CreditsInSight footer={footer} />}
       </div>
     </footer>
   );
+}
+
+/** Most visitors never scroll to the end of the list, so their pages need not ask for the credits. */
+function CreditsInSight({ footer }: { footer: RefObject<HTMLElement | null> }) {
+  const wasInSight = useRef(false);
+  const isInSight = useOnScreen(footer);
+  wasInSight.current ||= isInSight;
+  return wasInSight.current ? <Credits /> : null;
 }
 
 /** The credit lines that the sources of the matches ask for. */

@@ -1,5 +1,5 @@
 import { useRef } from "preact/hooks";
-import { account, notices, session, slip } from "../../client.ts";
+import { account, limits, notices, session, slip } from "../../client.ts";
 import { isOpenDemo, joinAsGuest } from "../../demonstration.ts";
 import { router } from "../../routing.ts";
 import { entryId, type SlipEntry } from "../../stores/slip.ts";
@@ -19,8 +19,8 @@ import { useCaps } from "./use-caps.ts";
 /** The picks, one stake and one button. */
 export function SlipForm() {
   const picks = checkedPicks.value;
-  // Each stake and each result changes what is left of a limit.
-  useReading(readLimits, [account.money.value?.balance]);
+  // Each stake and each result changes what is left of a limit, if the customer has one.
+  useReading(readLimits, [limits.value?.remaining && account.money.value?.balance]);
   const chosen = choice.value;
   useQuote(chosen);
   const isSingles = chosen.kind === "singles";

@@ -1,7 +1,7 @@
 // `door`: a Saturday's mix through the entry point, and single bets alone, each beside a bare `node:http` server.
 import { join } from "node:path";
 import type { AnswerLengths } from "./door/bare-server.ts";
-import { Customers, openMatchday } from "./door/matchday.ts";
+import { Customers, importerAt, openMatchday } from "./door/matchday.ts";
 import { type Played, playSaturday } from "./door/saturday.ts";
 import { type BehindDoor, withDoor } from "./lib/behind-door.ts";
 import { startChild } from "./lib/child.ts";
@@ -23,7 +23,7 @@ interface Bare {
 
 export function benchDoor(rounds = 3): Promise<Row[]> {
   return withDoor(async (system) => {
-    const day = await openMatchday((await system.cluster.roles()).leader);
+    const day = await openMatchday(importerAt((await system.cluster.roles()).leader));
     const customers = await Customers.fund(system.cluster, CUSTOMERS);
     const play: Play = async (port, servers) => {
       await customers.signIn();

@@ -2,8 +2,8 @@
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { type Book, PASSWORD, withBook } from "./footprint/book.ts";
 import { type Row, rowOf } from "./lib/report.ts";
+import { type Book, PASSWORD, withBook } from "./lib/started-book.ts";
 
 const CLUB = { matches: 380, members: 20, bets: 10_000 };
 const [REST_MS, IDLE_MS, SAMPLE_MS] = [30_000, 10_000, 100];

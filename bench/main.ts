@@ -54,6 +54,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   stalls: async () => (await import("./stalls.ts")).benchStalls(),
   table: async ({ bets }) => (await import("./table.ts")).benchTable(bets),
   tail: async ({ bets }) => (await import("./tail.ts")).benchTail(bets),
+  visit: async ({ rounds, only }) => (await import("./visit.ts")).benchVisit(rounds, only),
   visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),
   ws: async () => (await import("./ws.ts")).benchWs(),
   years: async (options) => (await import("./years.ts")).benchYears(options),
@@ -66,6 +67,7 @@ const ALL = [
   "raft",
   "http",
   "ws",
+  "visit",
   "visitors",
   "failover",
   "recovery",
@@ -84,9 +86,10 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- footprint --against DIR   also that built package, as the peer; --only takes club,three
   npm run bench -- positions --against DIR   also a bet, against that checkout; --only takes bet,entries,memory
   npm run bench -- raft --only level    the log in files and in level, without other programs
+  npm run bench -- visit --only PART    one (one process) or three (three nodes)
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for backup, door, imports, live, markets, raft, screen and years)
+  npm run bench -- http --rounds N      the number of rounds (also for backup, door, imports, live, markets, raft, screen, visit and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving

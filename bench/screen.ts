@@ -1,5 +1,5 @@
 // `screen`: the CPU time of a guest's front page after a bet, in a book of ten times the usual size and in a usual one.
-import { openMatchday } from "./door/matchday.ts";
+import { importerAt, openMatchday } from "./door/matchday.ts";
 import { Visit } from "./door/visit.ts";
 import { type BehindDoor, withDoor } from "./lib/behind-door.ts";
 import { cpuUsOf } from "./lib/cpu-time.ts";
@@ -33,7 +33,7 @@ export function benchScreen(rounds = 3): Promise<Row[]> {
 
 /** @returns a function that measures one round */
 async function prepare({ cluster, door }: BehindDoor, size: number) {
-  const day = await openMatchday((await cluster.roles()).leader, size);
+  const day = await openMatchday(importerAt((await cluster.roles()).leader), size);
   const [token = ""] = await makeBettors(cluster, 1);
   const servers = [...cluster.nodes, door];
   return async () => {

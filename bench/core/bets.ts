@@ -2,6 +2,7 @@
 import {
   amount,
   type Book,
+  BOOK_VERSION,
   createBook,
   decodeCommand,
   DEFAULT_PRICING,
@@ -31,9 +32,8 @@ export function entries(perMs = ENTRIES_PER_MS): (count?: number) => Entry {
   };
 }
 
-/** A book at version 2 whose users and games can take any number of the bets below. */
+/** A book of the newest version whose users and games can take any number of the bets below. */
 export function bookWithGames(games: number, entry: () => Entry): Book {
-  const version = 2;
   const book = createBook({ openingBankroll: minorUnits(1e14), welcomeBalance: minorUnits(1e8) });
   for (let game = 1; game <= games; game++) {
     book.apply(
@@ -45,7 +45,7 @@ export function bookWithGames(games: number, entry: () => Entry): Book {
         outcomes: ["Home", "Draw", "Away"],
         pricing: { ...DEFAULT_PRICING, margin: minorUnits(1e9) },
       },
-      { ...entry(), version },
+      { ...entry(), version: BOOK_VERSION },
     );
   }
   return book;

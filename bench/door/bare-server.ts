@@ -3,6 +3,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { childOptions } from "../lib/child.ts";
+import { ANSWERS } from "../visit/whole-visit.ts";
 
 /** The length of the answer to each request, by its method and address. */
 export type AnswerLengths = Readonly<Record<string, number>>;
@@ -25,4 +26,24 @@ const server = createServer({ noDelay: true }, (request, response) => {
     response.writeHead(request.method === "POST" ? 201 : 200, headers).end(answer);
   });
 });
+
+// A page's socket gets the shortest answer to each message. The bench masks with zeros, and sends one message at a time.
+const socketAnswers = Object.entries(ANSWERS).map(([asked, type]) => ({
+  asked: `"type":"${asked}"`,
+  frame: frameOf(type),
+}));
+server.on("upgrade", (_, socket) => {
+  socket.on("error", () => socket.destroy()).on("end", () => socket.end());
+  socket.on("data", (bytes: Buffer) => {
+    const answer = socketAnswers.find(({ asked }) => bytes.includes(asked));
+    if (answer !== undefined) socket.write(answer.frame, "latin1");
+  });
+  const head = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n\r\n";
+  socket.write(head + frameOf("welcome"), "latin1");
+});
 server.listen(0, "127.0.0.1", () => process.send?.((server.address() as AddressInfo).port));
+
+function frameOf(type: string): string {
+  const text = JSON.stringify({ type });
+  return String.fromCharCode(0x81, text.length) + text;
+}

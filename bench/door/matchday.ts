@@ -1,4 +1,4 @@
-// The book of `door` and `screen`: a season's matches with ten markets each, and customers with money.
+// The book of `visit`, `door` and `screen`: a season's matches with ten markets each, and customers with money.
 import type {
   NodeProcess,
   TestCluster,
@@ -19,8 +19,15 @@ export interface Matchday {
   readonly odds: number;
 }
 
+/** Sends a body to `POST /api/fixtures` as an admin. @returns the body of the answer */
+type Importer = (body: object) => Promise<Readonly<Record<string, unknown>>>;
+
+export function importerAt(node: NodeProcess): Importer {
+  return async (body) => (await node.ask("POST", "/api/fixtures", { as: "admin", body })).body;
+}
+
 /** @param size the number of seasons' worth of matches */
-export async function openMatchday(node: NodeProcess, size = 1): Promise<Matchday> {
+export async function openMatchday(importer: Importer, size = 1): Promise<Matchday> {
   const totals = Array.from({ length: MARKETS - 1 }, (_, at) => ({
     type: "total",
     line: at + 0.5,
@@ -33,9 +40,9 @@ export async function openMatchday(node: NodeProcess, size = 1): Promise<Matchda
     startsAt: new Date(Date.now() + (2 + match) * HOUR_MS).toISOString(),
     markets: [{ type: "1x2", pricing: { odds: [ODDS, ODDS, ODDS], margin: 10_000_000 } }, ...totals],
   }));
-  const inSight = await importMatches(node, fixtures.slice(0, IN_SIGHT));
+  const inSight = await importMatches(importer, fixtures.slice(0, IN_SIGHT));
   for (let from = IN_SIGHT; from < fixtures.length; from += IN_SIGHT)
-    await importMatches(node, fixtures.slice(from, from + IN_SIGHT));
+    await importMatches(importer, fixtures.slice(from, from + IN_SIGHT));
   return {
     outlinePath: `/api/offer?resultsFrom=${new Date().toISOString()}`,
     firstScreenPath: `/api/fixtures?ids=${inSight.map(({ fixtureId }) => fixtureId).join()}`,
@@ -44,8 +51,8 @@ export async function openMatchday(node: NodeProcess, size = 1): Promise<Matchda
   };
 }
 
-async function importMatches(node: NodeProcess, fixtures: readonly object[]) {
-  const { body } = await node.ask("POST", "/api/fixtures", { as: "admin", body: { fixtures } });
+async function importMatches(importer: Importer, fixtures: readonly object[]) {
+  const body = await importer({ fixtures });
   const items = (body["items"] ?? []) as { fixtureId: number; gameIds?: number[] }[];
   if (items.length === 0 || items.some(({ gameIds }) => gameIds === undefined))
     throw new Error(`the matches were not imported: ${JSON.stringify(body).slice(0, 500)}`);

@@ -78,14 +78,17 @@ export class SocketConnection {
     this.#socket.write(frame);
   }
 
-  /** Waits for the next message with this prefix. */
+  /** Waits for the next message with this prefix. @throws Error if the server closes the socket first */
   next(start: string): Promise<void> {
     const begins = Buffer.from(start);
-    return new Promise((resolve) => {
+    return new Promise((resolve, reject) => {
       const before = this.onText;
+      const onEnd = (): void => reject(new Error(`a socket was closed before ${start} came`));
+      this.#socket.once("end", onEnd);
       this.onText = (text) => {
         if (!text.subarray(0, begins.length).equals(begins)) return;
         this.onText = before;
+        this.#socket.off("end", onEnd);
         resolve();
       };
     });

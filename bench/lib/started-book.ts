@@ -9,12 +9,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { httpJson, until } from "@quorumbook/system/command";
 import { freeEntryPort } from "@quorumbook/test-support";
-import { cpuUsOf } from "../lib/cpu-time.ts";
+import { cpuUsOf } from "./cpu-time.ts";
 
 export const PASSWORD = "a password of the bench";
 const START_MS = 150_000;
 
 export interface Book {
+  /** The port of its entry point. */
+  readonly port: number;
   /** A POST if there is a body. @throws Error unless it succeeds */
   call<Answer>(path: string, token?: string, body?: object): Promise<Answer>;
   /** The private memory of all processes, and the files that they map, counted once. */
@@ -28,7 +30,7 @@ export async function withBook<Result>(
   nodes: number,
   use: (book: Book) => Promise<Result>,
 ): Promise<Result> {
-  const cwd = await mkdtemp(join(tmpdir(), "quorumbook-bench-footprint-"));
+  const cwd = await mkdtemp(join(tmpdir(), "quorumbook-bench-book-"));
   const port = await freeEntryPort();
   const env = {
     PORT: String(port),
@@ -49,6 +51,7 @@ export async function withBook<Result>(
       readFileSync(`/proc/${system.pid}/task/${system.pid}/children`, "utf8").match(/\d+/g) ?? [];
     const processes = [system.pid, ...children.map(Number)].map((pid) => ({ pid }));
     return await use({
+      port,
       async call<Answer>(path: string, token?: string, body?: object) {
         const headers = {
           "idempotency-key": randomUUID(),

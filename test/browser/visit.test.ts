@@ -1,0 +1,172 @@
+// What a visit asks of the servers. The bench `visit` must ask the same, or its figure says nothing about the page.
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { type Matchday, openMatchday } from "../../bench/door/matchday.ts";
+import { type Login, Visit } from "../../bench/door/visit.ts";
+import { HttpConnection } from "../../bench/load/http-connection.ts";
+import { SocketConnection } from "../../bench/load/socket-connection.ts";
+import { register as registerByRequest } from "../../bench/visit/register.ts";
+import { BETS_A_VISIT, type PageSocket, playVisit } from "../../bench/visit/whole-visit.ts";
+import {
+  BLANK,
+  launchChromium,
+  openPage,
+  PASSWORD,
+  PHONE,
+  placeButton,
+  register,
+  stakeField,
+  untilConnection,
+} from "../../packages/web/test/browser/support/browser.ts";
+import { untilFollowing } from "../../packages/web/test/browser/support/network.ts";
+import { callAs } from "../../packages/web/test/browser/support/rest.ts";
+import { startSystem, type System } from "../../packages/web/test/browser/support/system.ts";
+
+/** A browser that has been here before has these. */
+const FILES = /^\/assets\/|\.(?:js|json|png)$/;
+
+let browser: Browser;
+let system: System;
+let day: Matchday;
+
+beforeAll(async () => {
+  browser = await launchChromium();
+  const settings = { QUORUMBOOK_ACCESS_TTL: "900", QUORUMBOOK_BANKROLL: "100000000000" };
+  system = await startSystem({ nodes: 1, settings: async () => settings });
+  const call = callAs(system.origin, system.admin);
+  day = await openMatchday((body) => call("POST", "/api/fixtures", body));
+});
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+afterAll(async () => {
+  await browser.close();
+  await system.stop();
+});
+
+test("a guest's page asks what the bench's guest asks", async () => {
+  const { page } = await openPage(browser, system, BLANK, PHONE);
+  const recording = record(page);
+  await openFrontPage(page);
+  expect(recording.lines()).toEqual(await linesOfBench(undefined));
+});
+
+test("a returning customer's page asks what the bench's customer asks", async () => {
+  const { page } = await returningCustomer();
+  const recording = record(page);
+  await openFrontPage(page);
+  await untilBalance(page, "100.00");
+  const limits = page.waitForResponse("**/api/limits?*");
+  for (let bet = 0; bet < BETS_A_VISIT; bet++)
+    await page
+      .getByTestId(/^outcome-\d+-opt1$/)
+      .nth(bet)
+      .tap();
+  await limits;
+  await page.getByTestId("folded-slip").tap();
+  await stakeField(page).fill("1");
+  await placeButton(page).tap();
+  await untilBalance(page, `${100 - BETS_A_VISIT}.00`);
+  expect(recording.lines()).toEqual(await linesOfBench(await registerByRequest(system.origin, "benched")));
+});
+
+test("what happens between a page's reads and its socket's start arrives without another read", async () => {
+  const { page, username } = await returningCustomer();
+  const deposited = Promise.withResolvers<void>();
+  await page.routeWebSocket("**/ws", (socket) => {
+    const server = socket.connectToServer();
+    // Pings pass, or a page on a slow machine would give up its socket and poll.
+    socket.onMessage((text) => {
+      if (text.includes('"authenticate"')) void deposited.promise.then(() => server.send(text));
+      else server.send(text);
+    });
+  });
+  const recording = record(page);
+  await page.goto("/");
+  await untilBalance(page, "100.00");
+  await callAs(system.origin, { username, password: PASSWORD })("POST", "/api/deposits", { amount: 500 });
+  deposited.resolve();
+  await untilBalance(page, "105.00");
+  expect(recording.lines().filter((line) => line.includes("/api/balance"))).toHaveLength(1);
+});
+
+/** The requests and messages of one visit, without what differs from one visit to the next. */
+class Recording {
+  readonly #requests: string[] = [];
+  /** How often a page pings, or names what it shows, depends on the time that the visit takes. */
+  readonly #messages = new Set<string>();
+
+  /** The headers decide whether the entry point may give an answer that it has kept. */
+  request(method: string, address: string, hasHeader: (name: string) => boolean): void {
+    const general = address
+      .replace(/(?<=resultsFrom=)[^&]+/, "TIME")
+      .replace(/(?<=ids=)[^&]+/, (ids) => `${ids.split(",").length}_IDS`);
+    const headers = ["authorization", "book-min-index", "idempotency-key"].filter(hasHeader);
+    this.#requests.push([method, general, ...headers].join(" "));
+  }
+
+  socket(): void {
+    this.#requests.push("GET /ws");
+  }
+
+  message(text: string): void {
+    const fields = text.match(/(?<="type":")\w+|\w+(?=":)/g) ?? [];
+    this.#messages.add(`message ${fields.join(" ")}`);
+  }
+
+  /** A page sends many requests at once, so their order does not count. */
+  lines(): string[] {
+    return [...this.#requests, ...this.#messages].toSorted();
+  }
+}
+
+function record(page: Page): Recording {
+  const recording = new Recording();
+  page.on("request", (request) => {
+    const { pathname, search } = new URL(request.url());
+    if (!FILES.test(pathname))
+      recording.request(request.method(), pathname + search, (name) => name in request.headers());
+  });
+  page.on("websocket", (socket) => {
+    recording.socket();
+    socket.on("framesent", ({ payload }) => recording.message(String(payload)));
+  });
+  return recording;
+}
+
+async function linesOfBench(login: Login | undefined): Promise<string[]> {
+  const recording = new Recording();
+  const port = Number(new URL(system.origin).port);
+  const connection = await HttpConnection.open(port);
+  const ask: HttpConnection["ask"] = (text, onAnswer) => {
+    const [method = "", address = ""] = text.split(" ");
+    recording.request(method, address, (name) => text.toLowerCase().includes(`\n${name}:`));
+    connection.ask(text, onAnswer);
+  };
+  const openSocket = async (): Promise<PageSocket> => {
+    const socket = await SocketConnection.open(port);
+    recording.socket();
+    const send = (text: string): void => {
+      recording.message(text);
+      socket.send(text);
+    };
+    return { send, next: (start) => socket.next(start), close: () => socket.close() };
+  };
+  const visit = new Visit({ ask }, { requests: 0, lengths: {} });
+  await playVisit({ visit, openSocket, login, number: 0 }, day).finally(() => connection.close());
+  return recording.lines();
+}
+
+async function returningCustomer(): Promise<{ page: Page; username: string }> {
+  const { page } = await openPage(browser, system, BLANK, PHONE);
+  const username = await register(page);
+  await page.goto(BLANK);
+  return { page, username };
+}
+
+async function openFrontPage(page: Page): Promise<void> {
+  await Promise.all([untilFollowing(page, 1), page.goto("/", { waitUntil: "networkidle" })]);
+  await untilConnection(page, "live");
+}
+
+function untilBalance(page: Page, amount: string): Promise<void> {
+  return page.getByTestId("balance").getByText(amount).waitFor();
+}

@@ -13,6 +13,8 @@ export interface Problem {
   readonly index?: number;
   /** The index of the deciding entry, if the book refused. */
   readonly commandIndex?: number;
+  /** The book had refused this key before, so the facts may be newer than `commandIndex`. A proxy can cause that. */
+  readonly isReplay?: boolean;
   /** Facts of the refusal: `currentOdds`, `cap`, `balance`, … */
   readonly facts: Readonly<Record<string, unknown>>;
 }
@@ -64,6 +66,7 @@ export async function readProblem(response: Response): Promise<Problem> {
     ...numberOf(headers, "retry-after", "retryAfter"),
     ...numberOf(headers, "book-index", "index"),
     ...numberOf(headers, "book-command-index", "commandIndex"),
+    ...(headers.has("book-replay") && { isReplay: true }),
   };
   const type = headers.get("content-type") ?? "";
   const body = type.startsWith("application/problem+json") ? await bodyOf(response) : null;

@@ -94,6 +94,7 @@ export class SocketBets {
       detail,
       ...(retryAfter === undefined ? {} : { retryAfter }),
       ...(index === undefined ? {} : { index, commandIndex: index }),
+      ...(facts.replay === true && { isReplay: true }),
       facts,
     };
     this.#open.get(requestId)?.settle({ ok: false, problem });

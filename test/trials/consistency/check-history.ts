@@ -2,6 +2,7 @@
 import { checkLedgers } from "./check-ledgers.ts";
 import { checkOrder } from "./check-order.ts";
 import { checkReads } from "./check-reads.ts";
+import { checkRefusals } from "./check-refusals.ts";
 import { checkQuotes, checkStreams } from "./check-streams.ts";
 import type { History } from "./history.ts";
 
@@ -10,6 +11,7 @@ export function checkHistory(history: History): string[] {
     ...checkOrder(history.operations),
     ...checkLedgers(history),
     ...checkReads(history),
+    ...checkRefusals(history),
     ...checkStreams(history.segments),
     ...checkQuotes(history.quotes),
   ];

@@ -51,7 +51,9 @@ function checkKeys(operations: readonly Operation[]): string[] {
     const decided = decidedAt(operation);
     if (decided === undefined) continue;
     const key = keyOf(operation);
-    const same = outcome.type === "accepted" ? { ...outcome, index: 0 } : outcome;
+    // A repeated refusal has the current facts, which `checkRefusals` checks.
+    const same =
+      outcome.type === "accepted" ? { ...outcome, index: 0 } : { code: outcome.code, commandIndex: decided };
     const text = JSON.stringify(same);
     const before = outcomes.get(key) ?? text;
     if (before !== text) faults.push(`${key} was answered ${before} and ${text}`);

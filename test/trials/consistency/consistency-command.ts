@@ -11,8 +11,9 @@ const HELP = `Many clients write and read at random nodes and the entry point wh
   npm run -s consistency -- --json         the report as one JSON document on standard output
 
 It checks real time against log index, reads of one's own writes, linearizable reads, each key once, refusals
-that did nothing, and streams that are the same on every node from any index. Subscribers follow the whole run through
-the client library, and must miss no event. If a check fails, it keeps all requests, answers and messages, and exits 1.
+that did nothing and have the right facts, and streams that are the same on every node from any index. Subscribers
+follow the whole run through the client library, and must miss no event.
+If a check fails, it keeps all requests, answers and messages, and exits 1.
 `;
 
 /** How many faults are printed. The report has all. */

@@ -6,6 +6,16 @@ export interface Span {
   readonly returnedAt: number;
 }
 
+/** The book refused a write, at `commandIndex`. */
+export interface Refused {
+  readonly type: "refused";
+  readonly code: string;
+  readonly commandIndex: number;
+  /** Whether the answer was marked as a repeat. */
+  readonly isReplay?: boolean;
+  readonly facts?: Readonly<Partial<Record<"balance" | "version" | "currentOdds", number | null>>>;
+}
+
 export type Outcome =
   /** Accepted at `commandIndex`. `index` is the answering node's applied index. */
   | {
@@ -15,8 +25,7 @@ export type Outcome =
       readonly balance: number;
       readonly seq: number;
     }
-  /** The book refused it, at that index. */
-  | { readonly type: "refused"; readonly code: string; readonly commandIndex: number }
+  | Refused
   /** Refused before the log: this attempt did and will do nothing. */
   | { readonly type: "nothing"; readonly code: string }
   /** The outcome is unknown. */
@@ -49,7 +58,14 @@ export interface Read extends Span {
   readonly index: number;
   readonly saw:
     | { readonly type: "balance"; readonly balance: number; readonly seq: number }
-    | { readonly type: "game"; readonly gameId: number; readonly totalStaked: number; readonly text: string };
+    | {
+        readonly type: "game";
+        readonly gameId: number;
+        readonly version: number;
+        readonly odds: readonly (number | null)[];
+        readonly totalStaked: number;
+        readonly text: string;
+      };
 }
 
 export type Operation = Write | Read;

@@ -12,7 +12,9 @@ import {
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Random } from "../crowd/random.ts";
 import type { Session } from "../crowd/session.ts";
+import { TOO_LONG_ODDS } from "./check-refusals.ts";
 import type { Move, Operation, Outcome, Read, Write } from "./history.ts";
+import { refusalOf } from "./refusal-of.ts";
 
 /** The nodes and open games that a client can use. */
 export interface ClientContext {
@@ -30,6 +32,9 @@ const PAUSE_MS_MAX = 30;
 const REMEMBERED = 20;
 /** The most repeats of an undecided write. */
 const RESOLVE_TRIES = 60;
+/** This share of bets and withdrawals asks for too much, so that there are refusals to check. */
+const GREEDY_PERCENT = 20;
+const ABOVE_ANY_BALANCE = 1e10;
 
 type Booked = Pick<MoneyMoved, "balance" | "seq">;
 
@@ -38,6 +43,7 @@ interface PlannedWrite {
   readonly move: Move;
   readonly amount: number;
   readonly gameId?: number;
+  readonly isGreedy?: boolean;
 }
 
 /** Sends random requests to random nodes and records the answers. */
@@ -50,7 +56,7 @@ export class RecordingClient {
   readonly #nodes: ReadonlyMap<string, HttpClient>;
   /** The same without a token, so that the entry point may answer from what it has kept. */
   readonly #asGuest: ReadonlyMap<string, HttpClient>;
-  readonly #accepted: PlannedWrite[] = [];
+  readonly #decided: PlannedWrite[] = [];
   readonly #open: PlannedWrite[] = [];
   /** Each amount is used once. */
   #amount = 100;
@@ -99,7 +105,7 @@ export class RecordingClient {
   async #act(): Promise<void> {
     const dice = this.#random.int(0, 99);
     if (dice < 25) await this.#write({ key: newKey(), move: "deposit", amount: this.#next() });
-    else if (dice < 35) await this.#write({ key: newKey(), move: "withdrawal", amount: this.#next() });
+    else if (dice < 35) await this.#withdraw();
     else if (dice < 60) await this.#bet();
     else if (dice < 68) await this.#repeat();
     else if (dice < 90) await this.#readBalance();
@@ -111,23 +117,30 @@ export class RecordingClient {
     return this.#amount;
   }
 
+  async #withdraw(): Promise<void> {
+    const amount = this.#next() + (this.#random.chance(GREEDY_PERCENT) ? ABOVE_ANY_BALANCE : 0);
+    await this.#write({ key: newKey(), move: "withdrawal", amount });
+  }
+
   async #bet(): Promise<void> {
     const { games } = this.#context;
     if (games.length === 0) return;
     const gameId = this.#random.pick(games);
-    await this.#write({ key: newKey(), move: "stake", amount: this.#next(), gameId });
+    const isGreedy = this.#random.chance(GREEDY_PERCENT);
+    await this.#write({ key: newKey(), move: "stake", amount: this.#next(), gameId, isGreedy });
   }
 
   async #repeat(): Promise<void> {
-    if (this.#accepted.length > 0) await this.#attempt(this.#random.pick(this.#accepted));
+    if (this.#decided.length > 0) await this.#attempt(this.#random.pick(this.#decided));
   }
 
   async #write(wish: PlannedWrite): Promise<void> {
     const outcome = await this.#attempt(wish);
     switch (outcome.type) {
       case "accepted":
-        this.#accepted.push(wish);
-        if (this.#accepted.length > REMEMBERED) this.#accepted.shift();
+      case "refused":
+        this.#decided.push(wish);
+        if (this.#decided.length > REMEMBERED) this.#decided.shift();
         break;
       case "open":
         if (this.#random.chance(50)) await this.#retryUntilDecided(wish);
@@ -136,8 +149,6 @@ export class RecordingClient {
       case "nothing":
         // A safe refusal must have no effect, whether or not the client repeats the write.
         if (this.#random.chance(30)) await this.#retryUntilDecided(wish);
-        break;
-      case "refused":
         break;
       default:
         outcome satisfies never;
@@ -174,7 +185,10 @@ export class RecordingClient {
     return outcome;
   }
 
-  #send({ key, move, amount, gameId = 0 }: PlannedWrite, http: HttpClient): Promise<Answer<Booked>> {
+  #send(
+    { key, move, amount, gameId = 0, isGreedy }: PlannedWrite,
+    http: HttpClient,
+  ): Promise<Answer<Booked>> {
     const options = { key, retries: 0, minIndex: 0 };
     if (move !== "stake") {
       return http.post(move === "deposit" ? "/api/deposits" : "/api/withdrawals", {
@@ -183,7 +197,14 @@ export class RecordingClient {
       });
     }
     const outcome = amount % 2 === 0 ? "opt1" : "opt2";
-    const bet: BetOrder = { gameId, outcome, stake: amount, odds: 1.5, accept: "any" };
+    const bet: BetOrder = {
+      gameId,
+      outcome,
+      stake: amount,
+      odds: 1.5,
+      accept: "any",
+      ...(isGreedy && TOO_LONG_ODDS),
+    };
     if (this.#stream?.state.type === "live") return this.#stream.placeBet(bet, key);
     return http.post("/api/bets", { ...options, body: bet });
   }
@@ -203,6 +224,8 @@ export class RecordingClient {
     await this.#read(this.#asGuest, `/api/games/${gameId}`, (game: Game) => ({
       type: "game",
       gameId,
+      version: game.version,
+      odds: game.outcomes.map(({ odds }) => odds),
       totalStaked: game.totalStaked,
       text: JSON.stringify(game),
     }));
@@ -249,6 +272,5 @@ function outcomeOf(answer: Answer<Booked>): Outcome {
   }
   const { problem } = answer;
   if (leavesOutcomeOpen(problem)) return { type: "open", code: problem.code };
-  if (problem.commandIndex === undefined) return { type: "nothing", code: problem.code };
-  return { type: "refused", code: problem.code, commandIndex: problem.commandIndex };
+  return refusalOf(problem) ?? { type: "nothing", code: problem.code };
 }

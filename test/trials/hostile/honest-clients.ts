@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Game, newKey } from "@quorumbook/client";
+import { type Answer, type Game, newKey } from "@quorumbook/client";
+import { oddsFault, type SeenGame, TOO_LONG_ODDS } from "../consistency/check-refusals.ts";
+import type { Refused } from "../consistency/history.ts";
+import { refusalOf } from "../consistency/refusal-of.ts";
 import type { Session } from "../crowd/session.ts";
 
 /** Pause between two requests of one client, in ms. */
@@ -18,6 +21,8 @@ export interface ClientStats {
 export class HonestClients {
   readonly #sessions: readonly Session[];
   readonly #gameId: number;
+  readonly #reads: SeenGame[] = [];
+  readonly #refusals: Refused[] = [];
   #times: number[] = [];
   #failures: string[] = [];
 
@@ -36,16 +41,33 @@ export class HonestClients {
     return { requests: sorted.length, failures: this.#failures, p50: at(0.5), p99: at(0.99) };
   }
 
-  async #work({ client }: Session, until: () => boolean): Promise<void> {
+  /** Compares the facts of all refusals so far with what the clients have read. */
+  checkRefusals(): string[] {
+    if (this.#refusals.length === 0) return ["no bet at wrong odds was refused with odds_changed"];
+    return this.#refusals.flatMap((refusal) => oddsFault(refusal, this.#reads) ?? []);
+  }
+
+  async #work(session: Session, until: () => boolean): Promise<void> {
     for (let turn = 0; !until(); turn += 1) {
       const began = performance.now();
-      const answer =
-        turn % 2 === 0
-          ? await client.commands.deposit(100, newKey())
-          : await client.http.get(`/api/games/${this.#gameId}`, { retries: 0 });
+      const answer = await this.#ask(session, turn);
       this.#times.push(performance.now() - began);
-      if (!answer.ok) this.#failures.push(answer.problem.code);
+      const refusal = answer.ok ? undefined : refusalOf(answer.problem);
+      if (refusal?.code === "odds_changed") this.#refusals.push(refusal);
+      else if (!answer.ok) this.#failures.push(answer.problem.code);
       await sleep(EVERY_MS);
     }
+  }
+
+  /** Every second request reads the game. The others are a bet at wrong odds and a deposit, in turn. */
+  async #ask({ client }: Session, turn: number): Promise<Answer<unknown>> {
+    const bet = { gameId: this.#gameId, stake: 100, ...TOO_LONG_ODDS };
+    if (turn % 4 === 0) return await client.commands.placeBet(bet, newKey());
+    if (turn % 4 === 2) return await client.commands.deposit(100, newKey());
+    const answer = await client.http.get<Game>(`/api/games/${this.#gameId}`, { retries: 0 });
+    if (!answer.ok) return answer;
+    const { version, outcomes } = answer.value;
+    this.#reads.push({ index: answer.index, version, odds: outcomes.map(({ odds }) => odds) });
+    return answer;
   }
 }

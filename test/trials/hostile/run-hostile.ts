@@ -81,7 +81,11 @@ export async function runHostile(
   await sleep(3_000);
   const after = memory();
   const most = Math.max(...reports.map(({ memoryMiB }) => memoryMiB));
-  const faults = [...reports.flatMap((report) => faultsOf(report)), ...(await aliveFaults(system, pids))];
+  const faults = [
+    ...reports.flatMap((report) => faultsOf(report)),
+    ...honest.checkRefusals(),
+    ...(await aliveFaults(system, pids)),
+  ];
   if (most - before > GROWTH_MIB_MAX) faults.push(`a node grew from ${before} to ${most} MiB`);
   return {
     quiet,

@@ -1,8 +1,18 @@
 // The history checker accepts a valid history, and rejects every history that is forged in one place.
 import { describe, expect, it } from "vitest";
 import { checkHistory } from "../consistency/check-history.ts";
+import { checkRefusals } from "../consistency/check-refusals.ts";
 import { checkBalances } from "../consistency/check-streams.ts";
-import type { History, Operation, Quote, Read, Row, Segment, Write } from "../consistency/history.ts";
+import type {
+  History,
+  Operation,
+  Quote,
+  Read,
+  Refused,
+  Row,
+  Segment,
+  Write,
+} from "../consistency/history.ts";
 
 /** Ann deposits 500 at 5, stakes 100 at 7, and is refused 9000 at 8; Bob deposits 300 at 6. */
 const deposit: Write = {
@@ -45,7 +55,7 @@ const refused: Write = {
   key: "k4",
   move: "withdrawal",
   amount: 99_000,
-  outcome: { type: "refused", code: "insufficient_balance", commandIndex: 8 },
+  outcome: { type: "refused", code: "insufficient_balance", commandIndex: 8, facts: { balance: 10_400 } },
 };
 const nothing: Write = {
   ...deposit,
@@ -86,7 +96,7 @@ const game: Read = {
   invokedAt: 65,
   returnedAt: 66,
   linearizable: false,
-  saw: { type: "game", gameId: 1, totalStaked: 100, text: '{"version":2}' },
+  saw: { type: "game", gameId: 1, version: 2, odds: [1.5], totalStaked: 100, text: '{"version":2}' },
 };
 
 const welcome: Row = { seq: 1, index: 3, cause: "welcome", amount: 10_000, balance: 10_000 };
@@ -149,6 +159,34 @@ it("an undecided write may have happened once", () => {
   expect(checkHistory(withAnnsRows([...annsRows, later, twice]))).toEqual([
     "ann's deposit 502 is there 2 times",
   ]);
+});
+
+describe("the facts of a refusal", () => {
+  /** Ann is refused at 6. Her bet at 7 then raises the game to version 2. */
+  const faultsOf = (code: string, facts: NonNullable<Refused["facts"]>, isReplay = false): string => {
+    const outcome: Refused = { type: "refused", code, commandIndex: 6, facts, isReplay };
+    const earlier: Read = {
+      ...game,
+      index: 5,
+      saw: { type: "game", gameId: 1, version: 1, odds: [1.9], totalStaked: 0, text: "" },
+    };
+    return checkRefusals({ ...truth, operations: [earlier, { ...stake, outcome }, game] }).join();
+  };
+
+  it("are those of its entry", () => {
+    expect(faultsOf("odds_changed", { version: 1, currentOdds: 1.9 })).toBe("");
+    expect(faultsOf("odds_changed", { version: 1, currentOdds: 1.91 })).toMatch("shows 1.9");
+    expect(faultsOf("odds_changed", { version: 2, currentOdds: 1.5 })).toMatch("had 1 to 1");
+    expect(faultsOf("insufficient_balance", { balance: 10_500 })).toBe("");
+    expect(faultsOf("insufficient_balance", { balance: 10_400 })).toMatch("has 10500");
+  });
+
+  it("may be newer in a marked repeat, but never older", () => {
+    expect(faultsOf("odds_changed", { version: 2, currentOdds: 1.5 }, true)).toBe("");
+    expect(faultsOf("odds_changed", { version: 0 }, true)).toMatch("names version 0");
+    expect(faultsOf("insufficient_balance", { balance: 10_400 }, true)).toBe("");
+    expect(faultsOf("insufficient_balance", { balance: 10_000 }, true)).toMatch("has 10500");
+  });
 });
 
 describe("a forged history is rejected:", () => {

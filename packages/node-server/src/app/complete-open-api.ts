@@ -21,6 +21,10 @@ const HEADERS = {
   "Book-Id": header("string", "Names the history; a restored or new book has another id"),
   "Book-Index": header("integer", "The log index that the answering replica had applied"),
   "Book-Command-Index": header("integer", "Index of the entry that decided, of the first one when repeated"),
+  "Book-Replay": header(
+    "boolean",
+    "Marks a repeated refusal, whose facts are those at the time of the repeat",
+  ),
   "Book-Key-Ends": header("string", "When the key of this request ends, if that is soon"),
   ETag: header("string", "Send it back as If-None-Match"),
   "Retry-After": header("integer", "Seconds after which a repeat may help"),
@@ -106,7 +110,7 @@ function refusedWith({ tags = [], security, requestBody }: OpenApiOperation): re
 function refusal(problems: readonly (readonly [string, ProblemKind])[]): Json {
   return {
     description: problems.map(([code, { title }]) => `\`${code}\`: ${title}.`).join(" "),
-    headers: headerRefs(["Book-Index", "Book-Command-Index", "Retry-After", "X-Request-Id"]),
+    headers: headerRefs(["Book-Index", "Book-Command-Index", "Book-Replay", "Retry-After", "X-Request-Id"]),
     content: problemContent(problems.map(([code]) => code)),
   };
 }

@@ -177,12 +177,16 @@ export function askerOf(request: RouteRequest): Asker {
  * @throws ProblemError if the book refused
  */
 export function accepted<Outcome extends Applied>(
-  reply: { header(name: string, value: number): unknown },
+  reply: { header(name: string, value: number | string): unknown },
   applied: Outcome,
 ) {
   reply.header("book-command-index", applied.commandIndex);
   const { outcome } = applied;
-  if (outcome.status === "rejected") throw new ProblemError(rejectionProblem(outcome.rejection));
+  if (outcome.status === "rejected") {
+    // A repeat may have newer facts than its index. The client cannot know of a repeat that a proxy has made.
+    if (applied.replayed) reply.header("book-replay", "true");
+    throw new ProblemError(rejectionProblem(outcome.rejection));
+  }
   return outcome as Exclude<Outcome["outcome"], { readonly status: "rejected" }>;
 }
 

@@ -104,6 +104,7 @@ describe("a bet", () => {
     expectProblem(first, 409, "odds_changed");
     const repeat = await node.post("/api/bets", body, { as: "dan", key });
     expectProblem(repeat, 409, "odds_changed");
+    expect([first.headers["book-replay"], repeat.headers["book-replay"]]).toEqual([undefined, "true"]);
     expect(repeat.commandIndex).toBe(first.commandIndex);
   });
 

@@ -15,8 +15,8 @@ import {
 
 /** A type that means the same, and that the short way leaves to fastify. */
 const TO_FASTIFY = { "content-type": "application/json; charset=utf-8" };
-/** Headers that depend on the connection or the time. */
-const MAY_DIFFER = ["date", "content-length", "x-request-id", "book-index"];
+/** Headers that depend on the connection, on the time, or on which of two requests came first. */
+const MAY_DIFFER = ["book-replay", "date", "content-length", "x-request-id", "book-index"];
 
 let node: TestNode;
 let gameId: number;

@@ -1,6 +1,7 @@
 import { bannedCalls } from "./banned-calls.ts";
 import { bookFloors } from "./book-floors.ts";
 import { deadFiles } from "./dead-files.ts";
+import { declaredJobs } from "./declared-jobs.ts";
 import { fileNames } from "./file-names.ts";
 import { folderCircles } from "./folder-circles.ts";
 import { importBoundaries } from "./import-boundaries.ts";
@@ -14,6 +15,7 @@ export const rules: readonly Rule[] = [
   bookFloors,
   folderCircles,
   bannedCalls,
+  declaredJobs,
   deadFiles,
   finishedTexts,
   noDiary,

@@ -125,6 +125,7 @@ export {
   type BulletinRow,
 } from "./bulletin.ts";
 export { type Job, Jobs } from "./jobs.ts";
+export { JobStates } from "./job-states.ts";
 export { backoffMs } from "./backoff.ts";
 export { Caller, CallError, directCaller } from "./caller.ts";
 export { readTrial, TRIAL } from "./trial.ts";

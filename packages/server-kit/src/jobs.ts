@@ -1,11 +1,12 @@
 // Work that a server repeats in the background, and that may fail without stopping it. Whatever is declared here has a
 // line in the log, metrics and a finding of `quorumbook check`, so no failure goes unseen.
 import { backoffMs } from "./backoff.ts";
-import { type Finding, problemOf, spanOf } from "./findings.ts";
+import type { Finding } from "./findings.ts";
+import { type JobState, judgeJobs, metricsOfJobs } from "./job-states.ts";
 import { reasonOf } from "./reason-of.ts";
 
-/** An election, or the restart of a database, makes jobs fail for less than this. */
-const PATIENCE_MS = 60_000;
+/** What another process has said about its jobs counts for this long. */
+const HEARD_MS = 30_000;
 /** A reason that keeps changing is logged at most this often. */
 const LOG_PAUSE_MS = 60_000;
 
@@ -56,6 +57,7 @@ export class Jobs {
   readonly #server: string;
   readonly #warn: (message: string) => void;
   readonly #running = new Map<Job, Running>();
+  #heard: { readonly states: readonly JobState[]; readonly until: number } = { states: [], until: 0 };
 
   /** @param server its name at the beginning of a sentence */
   constructor(server: string, warn: (message: string) => void) {
@@ -90,6 +92,7 @@ export class Jobs {
       clearTimeout(timer);
     }
     await Promise.all(stopped.flatMap(({ turn }) => turn ?? []));
+    for (const { job } of stopped) this.#running.delete(job);
   }
 
   get started(): Job[] {
@@ -100,38 +103,33 @@ export class Jobs {
     return this.#running.get(job)?.failure !== undefined;
   }
 
-  /** Jobs that fail for the same reason share a finding, so that one outage is one problem. */
-  findings(): Finding[] {
-    const failing = [...this.#running.values()].filter((running) => failingMs(running) >= PATIENCE_MS);
-    return failing.flatMap(({ job, failure }) => {
-      const alike = failing.filter((other) => other.failure?.reason === failure?.reason);
-      if (alike[0]?.job !== job) return [];
-      const purposes = alike.map((one) => one.job.purpose).join(" or to ");
-      const text = `${this.#server} has been unable to ${purposes} for ${spanOf(Math.min(...alike.map(failingMs)))}: ${failure?.reason}`;
-      return problemOf(
-        job.subject,
-        `${job.name} fails`,
-        text,
-        "Remove the cause. It keeps trying by itself.",
-      );
-    });
+  /** Reports these jobs too, for a process that has no check and no metrics of its own. */
+  speakFor(states: readonly JobState[]): void {
+    this.#heard = { states, until: performance.now() + HEARD_MS };
   }
 
-  /** In the text format of Prometheus, which keeps the label `job` for itself. */
+  states(): JobState[] {
+    const now = performance.now();
+    const own = [...this.#running.values()]
+      .filter(({ stopping }) => !stopping.signal.aborted)
+      .map(({ job: { name, purpose, subject }, succeededAtMs = 0, failure }) => ({
+        server: this.#server,
+        name,
+        purpose,
+        subject,
+        succeededAtMs,
+        failingMs: now - (failure?.since ?? now),
+        reason: failure?.reason ?? "",
+      }));
+    return now < this.#heard.until ? [...own, ...this.#heard.states] : own;
+  }
+
+  findings(): Finding[] {
+    return judgeJobs(this.states());
+  }
+
   metrics(): string {
-    const gauge = (name: string, help: string, msOf: (running: Running) => number): string =>
-      `# HELP ${name} ${help}\n# TYPE ${name} gauge\n` +
-      [...this.#running.values()]
-        .map((one) => `${name}{task="${one.job.name}"} ${msOf(one) / 1_000}\n`)
-        .join("");
-    return (
-      gauge("quorumbook_job_failing_seconds", "For how long a background job has failed", failingMs) +
-      gauge(
-        "quorumbook_job_last_success_seconds",
-        "When a background job last succeeded, since 1970",
-        ({ succeededAtMs = 0 }) => succeededAtMs,
-      )
-    );
+    return metricsOfJobs(this.states());
   }
 
   #runAfter(running: Running, pauseMs: number): void {
@@ -171,8 +169,4 @@ export class Jobs {
     failure.logged = { reason, at };
     this.#warn(`cannot ${purpose}, and will try again: ${reason}`);
   }
-}
-
-function failingMs({ failure }: Running): number {
-  return failure === undefined ? 0 : performance.now() - failure.since;
 }

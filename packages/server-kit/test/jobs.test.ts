@@ -53,3 +53,60 @@ it("begins no run beside a slow one, and waits for that one at its stop", async 
   await pass(5_000);
   expect([onStopped.mock.calls.length, run.mock.calls.length, warnings]).toEqual([1, 1, []]);
 });
+
+it("doubles the pause after each failure up to its limit, and begins again after a success", async () => {
+  const { run, pass } = start({ retryMs: 100, retryMsMax: 300 });
+  const times: number[] = [];
+  run.mockImplementation(() => {
+    if (times.push(Date.now()) !== 5) throw new Error("away");
+  });
+  await pass(3_000);
+  expect(times).toEqual([1_000, 1_100, 1_300, 1_600, 1_900, 2_900, 3_000]);
+});
+
+it("keeps a failure while no run is due", async () => {
+  const { jobs, run, pass } = start({ isDue: () => Date.now() <= 1_000 });
+  run.mockRejectedValueOnce(new Error("away"));
+  await pass(61_000);
+  expect([run.mock.calls.length, jobs.findings().length]).toEqual([1, 1]);
+});
+
+it("runs when it is woken, but not inside its own run, and not after its stop", async () => {
+  let wake = (): void => undefined;
+  const unsubscribe = vi.fn();
+  const { jobs, run, pass } = start({ wakeOn: (given) => ((wake = given), unsubscribe) });
+  run.mockImplementation(() => wake());
+  await pass(500);
+  wake();
+  await pass(999);
+  await jobs.stop();
+  wake();
+  expect([run.mock.calls.length, unsubscribe.mock.calls.length]).toEqual([1, 1]);
+});
+
+it("tells of one outage once, however many jobs it stops", async () => {
+  const { jobs, run, warnings, pass } = start();
+  jobs.start({ name: "mop", purpose: "mop", subject: "disk", everyMs: 1_000, run });
+  run.mockRejectedValue(new Error("locked out", { cause: new Error("no key") }));
+  await pass(61_000);
+  expect(warnings).toHaveLength(1);
+  expect(jobs.findings()).toMatchObject([
+    { text: "The node has been unable to sweep or to mop for 60 s: locked out: no key" },
+  ]);
+});
+
+it("logs a reason that keeps changing once a minute", async () => {
+  const { run, warnings, pass } = start();
+  run.mockImplementation(() => Promise.reject(new Error(`request ${Date.now()} failed`)));
+  await pass(120_000);
+  expect(warnings).toHaveLength(2);
+});
+
+it("stops speaking for a process that has gone silent", async () => {
+  const { jobs, pass } = start();
+  jobs.speakFor(jobs.states().map((state) => ({ ...state, name: "mop", failingMs: 60_000 })));
+  await pass(29_999);
+  expect(jobs.findings()).toHaveLength(1);
+  await pass(1);
+  expect(jobs.findings()).toEqual([]);
+});

@@ -2,6 +2,7 @@
 // `limit` times in a sliding minute. After that many failures without an hour's pause, an account also waits after
 // each further one. The wait doubles up to a minute, which allows about 75 guesses an hour instead of 600. Addresses
 // get no growing wait, because many people share one.
+import { backoffMs } from "@quorumbook/server-kit";
 import type { Clock } from "../units.ts";
 
 /** The least recently used key is dropped first. About 10 MB when full. */
@@ -73,7 +74,7 @@ export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
   function delayEndsAt({ streak, pending, lastWrong }: Attempts): number {
     if (streak + pending < limit) return 0;
     if (pending > 0) return clock() + 1000;
-    return lastWrong + Math.min(DELAY_MAX_MS, DELAY_FIRST_MS * 2 ** (streak - limit));
+    return lastWrong + backoffMs(streak - limit + 1, DELAY_FIRST_MS, DELAY_MAX_MS);
   }
 
   function retryAfter(keys: readonly AttemptKey[]): number {

@@ -1,6 +1,8 @@
 // The launcher reads and changes the members here. It has the cluster's secret, and needs no account.
 import { hash, timingSafeEqual } from "node:crypto";
+import { JobStates } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
+import { Type } from "typebox";
 import { invalidField } from "../contract/invalid-field.ts";
 import { compileGuard } from "../contract/validation.ts";
 import { changeMembers } from "../features/cluster/change-members.ts";
@@ -43,6 +45,12 @@ export function memberRoutes(app: App, services: Services): void {
   app.post("/memberz/records", options, async ({ body, deadline }, reply) =>
     reply.send(await writeRecord(services, body, deadline)),
   );
+  const isJobs = compileGuard(Type.Object({ states: JobStates })).accepts;
+  app.post("/memberz/jobs", options, ({ body }, reply) => {
+    if (!isJobs(body)) throw invalidField("states", "must list the states of the launcher's jobs");
+    services.jobs.speakFor(body.states);
+    return reply.send({});
+  });
   app.post("/memberz", options, async ({ body, deadline }, reply) => {
     await changeMembers(services, changeIn(body), deadline);
     return reply.send(members());

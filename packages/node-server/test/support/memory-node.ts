@@ -88,6 +88,7 @@ export interface MemoryNodeOptions {
   /** The log has these commands already, as after a restore. It needs `version`. */
   readonly past?: readonly object[];
   readonly open?: boolean;
+  readonly peerUrls?: ReadonlyMap<string, URL>;
   readonly archive?: ArchiveSettings;
   readonly backup?: BackupSettings;
   /** Requests go through a socket, as they always do on uWebSockets.js. */
@@ -137,7 +138,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     },
     archive: options.archive,
     ...(options.backup && { backup: options.backup }),
-    peerUrls: new Map(),
+    peerUrls: options.peerUrls ?? new Map(),
     memberKey: "the-key-of-members",
     jwksUrl: new URL("http://auth.invalid/jwks.json"),
     fetchKeys: issuer.fetchKeys,

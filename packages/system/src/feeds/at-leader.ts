@@ -1,5 +1,5 @@
 // In a cluster every machine has the feeds, and the one whose node leads runs them. So they move when a machine dies.
-import { setTimeout as pause } from "node:timers/promises";
+import type { Job, Jobs } from "@quorumbook/server-kit";
 import { httpJson } from "../lib/http-json.ts";
 import type { FeedsProcess } from "./feeds-process.ts";
 
@@ -19,8 +19,8 @@ export interface Turns {
 }
 
 /** @param nodeUrl the HTTP address of this machine's node */
-export function atLeader(feeds: Feeds, nodeUrl: string): Feeds {
-  return inTurns(feeds, {
+export function atLeader(feeds: Feeds, jobs: Jobs, nodeUrl: string): Feeds {
+  return inTurns(feeds, jobs, {
     everyMs: LOOK_EVERY_MS,
     async leadsIn() {
       const answer = await httpJson(`${nodeUrl}/api/cluster`, { timeoutMs: LOOK_EVERY_MS }).catch(
@@ -38,53 +38,56 @@ export function atLeader(feeds: Feeds, nodeUrl: string): Feeds {
 }
 
 /** A turn lasts for one term. Between two terms, another machine may have led unnoticed, and ended this one's key. */
-export function inTurns(feeds: Feeds, { leadsIn, takeOver, everyMs }: Turns): Feeds {
-  const stopping = new AbortController();
-  const { signal } = stopping;
-  let watching: Promise<void> | undefined;
+export function inTurns(feeds: Feeds, jobs: Jobs, { leadsIn, takeOver, everyMs }: Turns): Feeds {
+  const started: Job[] = [];
   let runsIn: number | undefined;
-  let lastFailure = "";
+  let looks = 0;
+  /** A change that has failed needs no second look. */
+  let failed: { readonly term: number | undefined } | undefined;
 
   async function change(start: Start, term: number | undefined): Promise<void> {
     const [, , , say] = start;
-    try {
-      // This needs the database. While that is down, feeds that run must go on.
-      if (term !== undefined) await takeOver(...start);
-      if (runsIn !== undefined) await feeds.stop();
-      runsIn = undefined;
-      if (term === undefined) {
-        say("feeds: this node does not lead any more, so they move to the leader's machine");
-      } else {
-        await feeds.start(...start);
-      }
-      runsIn = term;
-      lastFailure = "";
-    } catch (error) {
-      const { message } = error as Error;
-      if (message !== lastFailure) say(`feeds: ${message}. This is tried again`);
-      lastFailure = message;
+    // This needs the database. While that is down, feeds that run must go on.
+    if (term !== undefined) await takeOver(...start);
+    if (runsIn !== undefined) await feeds.stop();
+    runsIn = undefined;
+    if (term === undefined) {
+      say("feeds: this node does not lead any more, so they move to the leader's machine");
+    } else {
+      await feeds.start(...start);
     }
+    runsIn = term;
   }
 
-  async function watch(start: Start): Promise<void> {
-    let looks = 0;
-    while (await pause(everyMs, true, { signal }).catch(() => false)) {
-      const term = await leadsIn();
-      looks = term === runsIn ? 0 : looks + 1;
-      if (looks < LOOKS || signal.aborted) continue;
-      looks = 0;
-      await change(start, term);
-    }
+  async function look(start: Start, signal: AbortSignal): Promise<void> {
+    const term = await leadsIn();
+    looks = term === runsIn ? 0 : looks + 1;
+    const isRepeat = looks > 0 && failed !== undefined && failed.term === term;
+    failed = undefined;
+    if ((looks < LOOKS && !isRepeat) || signal.aborted) return;
+    looks = 0;
+    await change(start, term).catch((error: unknown) => {
+      failed = { term };
+      throw error;
+    });
   }
 
   return {
     start(...start) {
-      watching = watch(start);
+      const job: Job = {
+        name: "feeds",
+        purpose: "run the feeds at the leader's machine",
+        subject: "feeds",
+        everyMs,
+        retryMs: LOOKS * everyMs,
+        run: (signal) => look(start, signal),
+      };
+      started.push(job);
+      jobs.start(job);
       return Promise.resolve();
     },
     async stop() {
-      stopping.abort();
-      await watching;
+      await jobs.stop(started);
       await feeds.stop();
     },
   };

@@ -1,8 +1,14 @@
 // Runs inside `start`, and brings this machine to the cluster's values. Every step follows from the records and from what
 // runs here, so a machine that was down or interrupted needs nothing special.
 import { randomBytes } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
-import { createBackupKey, type MemberReport, recordIn } from "@quorumbook/server-kit";
+import {
+  backoffMs,
+  createBackupKey,
+  type Job,
+  type Jobs,
+  type MemberReport,
+  recordIn,
+} from "@quorumbook/server-kit";
 import { type ClusterValues, isOpen, isSealedToMembers, type View } from "./cluster-values.ts";
 import {
   type Held,
@@ -54,7 +60,7 @@ export class Keeper {
   readonly #turn: Turn;
   readonly #due = new Set<Server>();
   #isStopped = false;
-  #isStarted = false;
+  #stopJob: (() => void) | undefined;
   #offered: string | undefined;
   /** The takers have seen this record. */
   #given: string | undefined;
@@ -62,39 +68,37 @@ export class Keeper {
   #tried: MemberReport["tried"];
   #trialId: string | undefined;
   #failure: MemberReport["failure"];
-  #retry = { at: 0, afterMs: 0 };
+  #retry = { at: 0, failures: 0 };
 
   constructor(options: KeeperOptions) {
     this.#options = options;
     this.#turn = new Turn(options.cluster);
   }
 
-  start(): void {
-    if (this.#isStarted) return;
-    this.#isStarted = true;
-    void this.#run();
+  start(jobs: Jobs): void {
+    if (this.#stopJob !== undefined || this.#isStopped) return;
+    const { lookMs } = this.#options.cluster.pace;
+    const job: Job = {
+      name: "settings",
+      purpose: "follow the cluster's settings",
+      subject: "settings",
+      everyMs: IDLE_FACTOR * lookMs,
+      busyMs: lookMs,
+      run: () => this.step(),
+    };
+    this.#stopJob = () => void jobs.stop([job]);
+    jobs.start(job);
+    void jobs.runNow(job);
   }
 
   stop(): void {
     this.#isStopped = true;
+    this.#stopJob?.();
   }
 
   /** Takes a record of values that has come another way than by the log. The caller must trust its sender. */
   offer(sealed: string): void {
     this.#offered = sealed;
-  }
-
-  async #run(): Promise<void> {
-    const { cluster, say } = this.#options;
-    let lastError = "";
-    while (!this.#isStopped) {
-      const isBusy = await this.step().catch(({ message }: Error) => {
-        if (message !== lastError) say(`the cluster's settings cannot be followed: ${message}`);
-        lastError = message;
-        return false;
-      });
-      await sleep(cluster.pace.lookMs * (isBusy ? 1 : IDLE_FACTOR), undefined, { ref: false });
-    }
   }
 
   /** Returns whether more is about to happen. */
@@ -127,7 +131,7 @@ export class Keeper {
   async #takeOrFail(held: Held, view: View | undefined): Promise<void> {
     const { cluster, servers, say } = this.#options;
     if (this.#failure?.revision !== held.revision)
-      [this.#failure, this.#retry] = [undefined, { at: 0, afterMs: 0 }];
+      [this.#failure, this.#retry] = [undefined, { at: 0, failures: 0 }];
     if (performance.now() < this.#retry.at) return;
     try {
       await this.#take(held, view);
@@ -135,8 +139,9 @@ export class Keeper {
       if (this.#isStopped) return;
       const reason = servers.withoutSecrets((error as Error).message, held.values);
       if (reason !== this.#failure?.reason) say(`a change of the cluster's settings fails here: ${reason}`);
-      const afterMs = Math.min(2 * (this.#retry.afterMs || IDLE_FACTOR * cluster.pace.lookMs), RETRY_MS_MAX);
-      this.#retry = { at: performance.now() + afterMs, afterMs };
+      const failures = this.#retry.failures + 1;
+      const afterMs = backoffMs(failures, 2 * IDLE_FACTOR * cluster.pace.lookMs, RETRY_MS_MAX);
+      this.#retry = { at: performance.now() + afterMs, failures };
       this.#failure = { revision: held.revision, reason };
     }
   }

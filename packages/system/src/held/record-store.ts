@@ -1,12 +1,10 @@
 // The cluster's records, through a node of this machine.
 import { ControlClient } from "../control/control-client.ts";
-import { isClusterFolder, readMarker } from "../data-folder/data-folder.ts";
-import { membersOf } from "../data-folder/members.ts";
-import { type ChangeRefusal, type Membership, OwnNode } from "../supervisor/own-node.ts";
-import { portsFrom } from "../config/ports.ts";
-import { readRunningSystem } from "../data-folder/running-system.ts";
+import { isClusterFolder } from "../data-folder/data-folder.ts";
+import type { ChangeRefusal, Membership } from "../supervisor/own-node.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { typedCommand } from "../lib/typed-command.ts";
+import { callOwnNodes } from "./call-own-nodes.ts";
 
 /** The members are machines here, so a book with three nodes on one machine has one member. */
 export interface Records extends Membership {
@@ -23,21 +21,9 @@ export interface RecordStore {
 }
 
 const LONE = "this machine";
-const NOT_RUNNING = { code: "no_leader", detail: "The book does not run." };
 
 export function recordStoreAt(dataDir: string): RecordStore {
-  async function call(body?: object): Promise<{ readonly json: unknown } | ChangeRefusal> {
-    const [marker, system] = [readMarker(dataDir), readRunningSystem(dataDir)];
-    if (marker === undefined || system === undefined) return NOT_RUNNING;
-    let refusal: ChangeRefusal = NOT_RUNNING;
-    for (const { number } of membersOf(marker)) {
-      const node = new OwnNode(portsFrom(system.entryPort).nodeHttp(number), marker.clusterSecret);
-      const answer = await node.call("/records", body);
-      if ("json" in answer) return answer;
-      refusal = answer;
-    }
-    return refusal;
-  }
+  const call = (body?: object) => callOwnNodes(dataDir, "/records", body);
   return {
     async read() {
       const answer = await call();

@@ -1,13 +1,12 @@
 // What `quorumbook start` does besides on a machine of a cluster.
-import { setTimeout as sleep } from "node:timers/promises";
 import { join } from "node:path";
-import { Jobs } from "@quorumbook/server-kit";
+import type { Jobs } from "@quorumbook/server-kit";
 import { asksAuthority, planCaddy } from "../caddy/caddy.ts";
 import { CertificateStore } from "../caddy/certificate-store.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import { unlessDiskFails } from "../processes/log-file.ts";
 import { hasData, membersOf } from "../data-folder/members.ts";
-import { type Membership, OwnNode } from "../supervisor/own-node.ts";
+import { OwnNode } from "../supervisor/own-node.ts";
 import { portsFrom } from "../config/ports.ts";
 import type { NodeSpec, ProcessPlan } from "../supervisor/process-plan.ts";
 import type { Settings } from "../config/settings.ts";
@@ -23,13 +22,12 @@ import { memberDialler } from "./dial.ts";
 import { IssuedTokens } from "./issued-tokens.ts";
 import { openJoinPort } from "./join-port.ts";
 import { type Machine, machineFile, readKeyPair, writeMachine } from "./machine.ts";
+import { memberJobs } from "./member-jobs.ts";
 import { CERTIFICATE_PROTOCOL } from "./messages.ts";
-import { nextChange, remembered } from "./next-step.ts";
 import type { Certificates, OnRenewal } from "./renewal.ts";
 import { certificateJob } from "./shared-certificate.ts";
 import { sharedSettings } from "./shared-settings.ts";
 
-const LOOK_EVERY_MS = 1_000;
 const JOIN_PATIENCE_MS = 15_000;
 
 export class ClusterMachine {
@@ -38,7 +36,6 @@ export class ClusterMachine {
   readonly #folder: Pick<DataFolder, "marker">;
   #env: NodeJS.ProcessEnv;
   readonly #node: OwnNode;
-  readonly #closing = new AbortController();
   readonly #closers: (() => void)[] = [];
   readonly #renewals: Parameters<OnRenewal>[0][] = [];
   /** The settings that tell the entry point of the detours. */
@@ -163,7 +160,7 @@ export class ClusterMachine {
   }
 
   /** Opens the machine's ports, and begins to follow the members. @throws CommandError */
-  async open(say: (line: string) => void, secrets: MemberSecrets): Promise<void> {
+  async open(jobs: Jobs, say: (line: string) => void, secrets: MemberSecrets): Promise<void> {
     const { dataDir, domain, acmeUrl, port } = this.#settings;
     const { host } = this.#machine;
     const ports = portsFrom(port);
@@ -212,13 +209,20 @@ export class ClusterMachine {
           .filter(({ nodeId }) => nodeId !== this.#machine.nodeId)
           .map(({ address }) => ({ host: addressIn(address).host, port: 80 }));
       this.#closers.push(await openChallengeRelay(ports.challenges, domain.hostname, others));
-      await this.#shareCertificate(new CertificateStore(dataDir, domain.hostname), say);
+      await this.#shareCertificate(new CertificateStore(dataDir, domain.hostname), jobs);
     }
-    void this.#follow(say);
-    void this.#followSecrets(secrets);
+    const following = memberJobs({
+      node: this.#node,
+      secrets,
+      machine: () => this.#machine,
+      remember: (machine) => this.#remember(machine),
+      say,
+    });
+    jobs.start(...following);
+    this.#closers.push(() => void jobs.stop(following));
   }
 
-  async #shareCertificate(store: CertificateStore, say: (line: string) => void): Promise<void> {
+  async #shareCertificate(store: CertificateStore, jobs: Jobs): Promise<void> {
     this.#pageStore = store;
     const dial = memberDialler(this.#certificates(), (listener) => void this.#renewals.push(listener));
     const job = certificateJob({
@@ -226,44 +230,14 @@ export class ClusterMachine {
       members: () => this.#machine,
       dial: (address) => dial(address, CERTIFICATE_PROTOCOL),
     });
-    // Caddy would order a certificate as soon as it starts. A failure must not stop the start, and the next run reports it.
-    const jobs = new Jobs("The machine", say);
+    // Caddy would order a certificate as soon as it starts.
     jobs.start(job);
     await jobs.runNow(job);
-    this.#closers.push(() => void jobs.stop());
+    this.#closers.push(() => void jobs.stop([job]));
   }
 
   close(): void {
-    this.#closing.abort();
     for (const close of this.#closers) close();
-  }
-
-  async #follow(say: (line: string) => void): Promise<void> {
-    const { signal } = this.#closing;
-    while (!signal.aborted) {
-      const seen = await this.#node.members();
-      const hasChanged = seen !== undefined && !signal.aborted && (await this.#step(seen, say));
-      if (!hasChanged) await sleep(LOOK_EVERY_MS, undefined, { ref: false });
-    }
-  }
-
-  /** This has a loop of its own, because a step can wait long for a majority. */
-  async #followSecrets(secrets: MemberSecrets): Promise<void> {
-    while (!this.#closing.signal.aborted) {
-      await secrets.follow(await this.#node.members(), this.#machine.peers);
-      await sleep(LOOK_EVERY_MS, undefined, { ref: false });
-    }
-  }
-
-  /** Returns whether it has changed the members. A change that is refused is tried again later. */
-  async #step(seen: Membership, say: (line: string) => void): Promise<boolean> {
-    this.#remember(remembered(this.#machine, seen));
-    const change = nextChange(this.#machine, seen);
-    // The vote can take effect without an answer.
-    if (change?.type === "promote") this.#remember({ ...this.#machine, hasVoted: true });
-    if (change === undefined || (await this.#node.change(change)) !== undefined) return false;
-    say(change.type === "promote" ? "this machine has caught up, and votes" : `${change.nodeId} is replaced`);
-    return true;
   }
 
   #remember(machine: Machine): void {

@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
+import { directCaller } from "@quorumbook/server-kit";
 import { HOST } from "../config/ports.ts";
 import { splice } from "../lib/splice.ts";
 import { refuseUnsent } from "./refuse-unsent.ts";
@@ -106,7 +107,8 @@ async function saysReady(socket: Socket): Promise<boolean> {
 
 /** The far end. @param port that of this machine's own server */
 export async function serveDetour(member: Socket, port: number): Promise<void> {
-  const isReady = await fetch(`http://${HOST}:${port}/readyz`, { signal: AbortSignal.timeout(READY_MS_MAX) })
+  const isReady = await directCaller
+    .send(`http://${HOST}:${port}/readyz`, { signal: AbortSignal.timeout(READY_MS_MAX) })
     .then(async (answer) => {
       await answer.text();
       return answer.ok;

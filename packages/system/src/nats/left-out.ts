@@ -1,5 +1,6 @@
 // Of three new servers that start together, one is sometimes left out of JetStream's group (seen with 2.10.27). All report
 // good health, and no stream with three replicas can be created until that server is restarted.
+import { directCaller } from "@quorumbook/server-kit";
 import type { NatsServerSpec } from "./server-command.ts";
 
 const ANSWER_MS = 1_000;
@@ -48,10 +49,8 @@ export class LeftOutWatch {
 
 async function groupOf({ host, monitorPort }: Server): Promise<Group | undefined> {
   try {
-    const answer = await fetch(`http://${host}:${monitorPort}/jsz`, {
-      signal: AbortSignal.timeout(ANSWER_MS),
-    });
-    return ((await answer.json()) as { readonly meta_cluster?: Group }).meta_cluster;
+    const { answer } = await directCaller.json(`http://${host}:${monitorPort}/jsz`, { timeoutMs: ANSWER_MS });
+    return (answer as { readonly meta_cluster?: Group }).meta_cluster;
   } catch {
     // It is not up.
     return undefined;

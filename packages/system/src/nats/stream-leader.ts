@@ -1,3 +1,4 @@
+import { directCaller } from "@quorumbook/server-kit";
 import type { NatsServerSpec } from "./server-command.ts";
 
 const ANSWER_MS = 1_500;
@@ -15,9 +16,8 @@ export async function streamLeader(
 ): Promise<string | undefined> {
   for (const { host, monitorPort } of servers) {
     try {
-      const signal = AbortSignal.timeout(ANSWER_MS);
-      const answer = await fetch(`http://${host}:${monitorPort}/jsz?streams=true`, { signal });
-      const report = (await answer.json()) as JetStreamReport;
+      const url = `http://${host}:${monitorPort}/jsz?streams=true`;
+      const report = (await directCaller.json(url, { timeoutMs: ANSWER_MS })).answer as JetStreamReport;
       const streams = (report.account_details ?? []).flatMap((account) => account.stream_detail ?? []);
       const leader = streams[0]?.cluster?.leader;
       if (leader !== undefined && leader !== "") return leader;

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync } from "node:fs";
 import { signalChild } from "@quorumbook/raft-store/platform";
+import { backoffMs } from "@quorumbook/server-kit";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { httpJson } from "../lib/http-json.ts";
 import { until } from "../lib/until.ts";
@@ -224,7 +225,7 @@ export class ManagedProcess {
       this.#setState("down");
       return;
     }
-    const waitMs = backoffMs(this.#crashesInARow);
+    const waitMs = restartPauseMs(this.#crashesInARow);
     this.#events.said(
       `${this.spec.name} crashed (${how}); restarting in ${waitMs} ms; its log: ${this.spec.logFile}`,
     );
@@ -241,8 +242,8 @@ export class ManagedProcess {
   }
 }
 
-export function backoffMs(crashesInARow: number): number {
-  return Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** (crashesInARow - 1));
+export function restartPauseMs(crashesInARow: number): number {
+  return backoffMs(crashesInARow, BACKOFF_MS_MIN, BACKOFF_MS_MAX);
 }
 
 /** Whether it is a node that cannot apply an entry, and waits for a decision. */

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { replaceProcess } from "@quorumbook/raft-store/platform";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
-import { backoffMs, type ProcessExit, type ProcessSpec } from "./managed-process.ts";
+import { restartPauseMs, type ProcessExit, type ProcessSpec } from "./managed-process.ts";
 import { THRIFTY_ALLOCATOR } from "./memory.ts";
 import { FAILURES_FORGOTTEN_MS, FAILURES_MAX, waitForRoom } from "./restart-limit.ts";
 
@@ -49,7 +49,7 @@ export class OneProcess {
       this.#replace(isSmall ? [SMALL_HEAP] : [], this.#call.words, 0);
       this.#folder.lock();
     } else if (this.#crashes > 0) {
-      await sleep(backoffMs(this.#crashes));
+      await sleep(restartPauseMs(this.#crashes));
       await waitForRoom(this.#folder.path, this.#say, this.#stop);
     }
     const crash = (error: unknown): never => {

@@ -5,7 +5,7 @@ import { until } from "../lib/until.ts";
 import { LogFile } from "./log-file.ts";
 import {
   answersReady,
-  backoffMs,
+  restartPauseMs,
   type Managed,
   type ProcessEvents,
   type ProcessExit,
@@ -116,7 +116,7 @@ export class Part implements Managed {
       return;
     }
     this.crashesInARow = performance.now() - this.#startedAt > STABLE_MS ? 1 : this.crashesInARow + 1;
-    const waitMs = backoffMs(this.crashesInARow);
+    const waitMs = restartPauseMs(this.crashesInARow);
     this.#events.said(`${name} crashed (${exit.how}); restarting in ${waitMs} ms; its log: ${logFile}`);
     this.#setState("waiting");
     this.#restartTimer = setTimeout(() => {

@@ -10,7 +10,7 @@ import { enrol, followMembers } from "./follow-members.ts";
 export interface MemberSecrets {
   readonly enrol: (nodeId: string, memberKey: string) => Promise<string | undefined>;
   readonly values: (request: unknown) => Promise<ValuesAnswer>;
-  /** Takes the next step, and never throws. @param seen is undefined while the own node does not answer */
+  /** Takes the next step. @param seen is undefined while the own node does not answer */
   readonly follow: (seen: Membership | undefined, peers: Machine["peers"]) => Promise<void>;
 }
 
@@ -30,16 +30,12 @@ export function memberSecrets(
     enrol: (nodeId, memberKey) => enrol(cluster, nodeId, memberKey),
     values: (request) => answerForValues(cluster.dataDir, request),
     async follow(seen, peers) {
-      try {
-        if (seen === undefined || !hasLeader(seen)) return await askForValues(cluster.dataDir, peers, offer);
-        const gone = await followMembers(cluster, seen, env["QUORUMBOOK_RECEIPT_KEY"]);
-        if (gone.length > 0)
-          sayOnce(
-            `${gone.join(" and ")} left, so the cluster replaces its secrets. ${typedCommand("check")} names the passwords that only you can change`,
-          );
-      } catch (error) {
-        sayOnce(`the cluster's secrets do not follow its members yet: ${(error as Error).message}`);
-      }
+      if (seen === undefined || !hasLeader(seen)) return await askForValues(cluster.dataDir, peers, offer);
+      const gone = await followMembers(cluster, seen, env["QUORUMBOOK_RECEIPT_KEY"]);
+      if (gone.length > 0)
+        sayOnce(
+          `${gone.join(" and ")} left, so the cluster replaces its secrets. ${typedCommand("check")} names the passwords that only you can change`,
+        );
     },
   };
 }

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { ConfigError, readClockWait, variablesHelp, waitForClock } from "@quorumbook/server-kit";
+import { ConfigError, Jobs, readClockWait, variablesHelp, waitForClock } from "@quorumbook/server-kit";
 import { ClusterValues } from "../held/cluster-values.ts";
 import { readHeld, readMemberKey, type Values } from "../held/held-files.ts";
 import { Keeper, type Taker } from "../held/keeper.ts";
@@ -34,6 +34,7 @@ import { installSecrets } from "../secrets/install-secrets.ts";
 import { secretsTaker } from "../secrets/secrets-taker.ts";
 import { withHeld } from "../settings/held-settings.ts";
 import { OwnServers } from "./own-servers.ts";
+import { reportJobs } from "./report-jobs.ts";
 import { START_VARIABLES } from "./start-variables.ts";
 
 const START_HELP = `Runs the whole system on ${HOST}: game nodes, auth-server and the entry point.
@@ -168,8 +169,9 @@ async function runSystem(
   const ports = portsFrom(settings.port);
   const clockWaitSeconds = clockWaitOf(env);
   const machine = await clusterMachineOf(settings, folder, env);
+  const jobs = new Jobs("The launcher", print);
   // A wrong feed is refused before anything starts.
-  await feedsOf(env, together !== undefined, machine);
+  await feedsOf(env, together !== undefined, machine, jobs);
   await stopOrphans(folder.path, print);
   const nats = settings.log === "nats" ? findNats(env["PATH"] ?? "") : undefined;
   const nodes = membersOf(folder.marker).length;
@@ -192,7 +194,7 @@ async function runSystem(
     env,
     envWith,
     planOf,
-    feedsOf: (from) => feedsOf(from, together !== undefined, machine),
+    feedsOf: (from) => feedsOf(from, together !== undefined, machine, jobs),
     onChanged: (from) => machine?.useSettings(from),
     restartAll: () => again.abort(),
     say: print,
@@ -210,21 +212,22 @@ async function runSystem(
   const ownSettings = Object.fromEntries(Object.entries(given).filter(([name]) => isSetting(name)));
   const control = await serveControl(supervisor, ports.control, demo?.server, {
     ownSettings,
-    keepValues: () => keeper.start(),
+    keepValues: () => keeper.start(jobs),
   });
+  const stopReports = reportJobs(jobs, folder.path);
   try {
     supervisor.announce();
     if (machine !== undefined) {
       const { memberSecrets } = await import("../secrets/member-secrets.ts");
       const offer = (sealed: string): void => keeper.offer(sealed);
-      await machine.open(print, memberSecrets(ClusterValues.at(folder.path), env, offer, print));
+      await machine.open(jobs, print, memberSecrets(ClusterValues.at(folder.path), env, offer, print));
     }
     print(
       together !== undefined
         ? "starting the game node, auth-server and the entry point in one process …"
         : `starting ${nodes} game nodes, auth-server and the entry point${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
     );
-    if (machine !== undefined || readMemberKey(folder.path) !== undefined) keeper.start();
+    if (machine !== undefined || readMemberKey(folder.path) !== undefined) keeper.start(jobs);
     await supervisor.start(stop).catch(async (error: unknown) => {
       const isWrongSetting = error instanceof CommandError && error.exitCode === exitCodes.config;
       const mayLearn = () =>
@@ -247,6 +250,7 @@ async function runSystem(
     print("stopping …");
   } finally {
     keeper.stop();
+    stopReports();
     demo?.close();
     relay?.close();
     control.close();
@@ -269,11 +273,16 @@ async function clusterMachineOf(
 }
 
 /** In a cluster, the feeds need the accounts for their key. If all machines have those, the leader's runs them. */
-async function feedsOf(env: NodeJS.ProcessEnv, isTogether: boolean, machine: ClusterMachine | undefined) {
+async function feedsOf(
+  env: NodeJS.ProcessEnv,
+  isTogether: boolean,
+  machine: ClusterMachine | undefined,
+  jobs: Jobs,
+) {
   if (!env["QUORUMBOOK_FEEDS"] || machine?.hasAccounts === false) return undefined;
   const feeds = new (await import("../feeds/feeds-process.ts")).FeedsProcess(env, isTogether);
   if (machine?.hasDatabase !== true) return feeds;
-  return (await import("../feeds/at-leader.ts")).atLeader(feeds, `http://${HOST}:${machine.httpPort}`);
+  return (await import("../feeds/at-leader.ts")).atLeader(feeds, jobs, `http://${HOST}:${machine.httpPort}`);
 }
 
 function clockWaitOf(env: NodeJS.ProcessEnv): number {

@@ -1,4 +1,5 @@
-import { expect, test, vi } from "vitest";
+import { Jobs } from "@quorumbook/server-kit";
+import { expect, test } from "vitest";
 import { inTurns } from "../../src/feeds/at-leader.ts";
 
 /** Runs until the node has given these answers. A digit is the term in which it leads. */
@@ -10,6 +11,7 @@ async function run(answers: string, failingTries: number[] = []): Promise<string
   let term: number | undefined;
   const feeds = inTurns(
     { start: async () => void events.push("start"), stop: async () => void events.push("stop") },
+    new Jobs("The launcher", () => events.push("warn")),
     {
       everyMs: 0,
       async leadsIn() {
@@ -23,8 +25,7 @@ async function run(answers: string, failingTries: number[] = []): Promise<string
       },
     },
   );
-  const say = vi.fn((line: string) => line.includes("down") && events.push("warn"));
-  await feeds.start("", "", { args: [], env: {} }, say);
+  await feeds.start("", "", { args: [], env: {} }, () => undefined);
   await over;
   const before = [...events];
   await feeds.stop();
@@ -56,5 +57,5 @@ test("feeds that cannot start are tried again, with one warning", async () => {
 });
 
 test("feeds go on if their node is elected again while the database is down", async () => {
-  expect(await run("112222", [2, 3])).toEqual(["end the old key", "start", "warn"]);
+  expect(await run("112222", [2, 3, 4, 5])).toEqual(["end the old key", "start", "warn"]);
 });

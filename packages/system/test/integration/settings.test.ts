@@ -7,6 +7,7 @@ import { createInterface } from "node:readline";
 import { newFolder, waitFor } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { portsFrom } from "../../src/config/ports.ts";
 import { ClusterValues } from "../../src/held/cluster-values.ts";
 import { httpJson } from "../../src/lib/http-json.ts";
 
@@ -68,6 +69,11 @@ describe("a book of one machine", () => {
     });
     await expect.poll(() => get(first, "auth/site")).toContain("Harbour");
     expect(startsOfNode(first)).toBe(1);
+    // The launcher's job has done this, and the node speaks for it.
+    const metrics = `http://127.0.0.1:${portsFrom(first.port).nodeHttp(1)}/metrics`;
+    await expect
+      .poll(async () => (await httpJson(metrics)).text)
+      .toMatch(/last_success_seconds{task="settings"} [1-9]/);
     const { out } = await settings(first, "show");
     expect(out).toMatch(
       /BACKUP_URL +quorumbook.env .*RATE_LIMIT +the environment.*SMTP_URL +the cluster +smtp:..book:\*\*\*@/s,

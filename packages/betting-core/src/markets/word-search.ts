@@ -41,6 +41,8 @@ export function foldAlike(text: string): string {
 
 /** The text without case and accents. */
 export function fold(text: string): string {
+  // A search folds thousands of texts, and most need no more than this.
+  if (/^[ -~]*$/.test(text)) return text.toLowerCase();
   return text
     .normalize("NFKD")
     .toLowerCase()

@@ -1,5 +1,5 @@
 // A club's rounds, seasons and visits, as they are on the wire.
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
 
@@ -66,6 +66,31 @@ async function twoRounds() {
   await finish(matches[1]);
   return { ...club, matches, third, between };
 }
+
+it("a goal has no table counted again, and a result only those that it changes", async () => {
+  const { node, day, read, match, finish } = await twoRounds();
+  const live = await match(HOUR, "Matchday 5", { inPlay: true });
+  await day.bet("ann", live.result, "opt1", 100);
+  await day.pass(2 * HOUR);
+  const counted = vi.spyOn(node.node.services.machine.book.club, "table");
+  const countedForPage = async () => {
+    counted.mockClear();
+    await read("/api/members/ann");
+    return counted.mock.calls.map(([, query]) => (query?.only === undefined ? "season" : "round"));
+  };
+  expect(await countedForPage()).toEqual(["round", "round", "season"]);
+  for (const goals of [1, 2]) {
+    const goal = await day.admin("PUT", `${live.path}/live`, {
+      phase: "firstHalf",
+      minute: goals,
+      score: [goals, 0],
+    });
+    expect(goal.status, goal.text).toBe(200);
+    expect(await countedForPage()).toEqual([]);
+  }
+  await finish(live, [2, 0]);
+  expect(await countedForPage()).toEqual(["round", "season"]);
+});
 
 describe("rounds", () => {
   it("have tables and winners, and show who rose and fell", async () => {

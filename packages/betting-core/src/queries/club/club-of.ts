@@ -18,6 +18,7 @@ import { ClubMatches } from "./club-matches.ts";
 import type { Club } from "./club.ts";
 import { overdueResults } from "./overdue-results.ts";
 import { picksOfMember, picksOnFixture, shownAfter } from "./shown-picks.ts";
+import { tableStamp } from "./table-stamp.ts";
 
 const OPEN_PAGES_MAX = 5;
 
@@ -57,6 +58,7 @@ export function clubOf(state: BookState): Club {
     get revision() {
       return results.revision + seasons.count + state.coupons.count;
     },
+    tableStamp: (season, query = {}) => tableStamp(state, season, query),
     table: (season, query = {}) => seasonTable(state, season, query),
     hasResults: (season, fixtureId) => seasonSums.has(groupOf(season, fixtureId)),
     openMatchesOf: (id) => openMatchesOf(state, id),

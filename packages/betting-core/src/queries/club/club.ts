@@ -74,6 +74,8 @@ export interface Club {
   beingPaid(): ReadonlySet<number>;
   /** Changes whenever a table does. */
   readonly revision: number;
+  /** While this text stays the same, so do the query's table and its table of final points. A goal alone keeps it. */
+  tableStamp(season: number, query?: TableQuery): string;
   /** Ranks the members with a decided bet, the best first. A multiple counts for the match that decided it. */
   table(season: number, query?: TableQuery): readonly Standing[];
   /** Whether a bet of that season on the match is decided. */

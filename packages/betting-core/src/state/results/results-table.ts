@@ -46,6 +46,7 @@ const MERGED_AT_ONCE = 2;
 export class ResultsTable extends RecordTable<Sheet> {
   /** Grows whenever a sum changes. */
   revision = 0;
+  readonly #groupRevisions = new Map<number, number>();
   readonly #days = new Map<number, Readonly<Record<Holder, Sheets>>>();
   #newestDay = EARLIER;
   /** Each row has the `#generation` in which its sheet was made or copied. A snapshot may still read an older one. */
@@ -68,6 +69,12 @@ export class ResultsTable extends RecordTable<Sheet> {
   /** A table whose "days" are other groups of bets adds with this. It merges none of them. */
   addToGroup(group: number, account: number, change: ResultSums): void {
     this.#add(group, "accounts", account, change);
+    this.#groupRevisions.set(group, this.revision);
+  }
+
+  /** Grows whenever a sum of that group changes. */
+  revisionOf(group: number): number {
+    return this.#groupRevisions.get(group) ?? 0;
   }
 
   has(day: number): boolean {

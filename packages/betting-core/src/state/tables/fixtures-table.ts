@@ -10,6 +10,7 @@ import type { FixtureModel } from "../../match-model/fixture-model.ts";
 import type { FixtureState } from "../../views.ts";
 import { Deadlines } from "./deadlines.ts";
 import { type GameRecord, NONE } from "./game-record.ts";
+import { FixtureRevisions } from "./fixture-revisions.ts";
 import { MatchesByName } from "./matches-by-name.ts";
 import { RecordTable, type TableDeclaration } from "./record-table.ts";
 import { FixtureOrders } from "./start-order.ts";
@@ -183,6 +184,7 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
   readonly awaitingModel = new Set<number>();
   readonly byName = new MatchesByName();
   readonly orders = new FixtureOrders(fixtureStateOf);
+  readonly revisions = new FixtureRevisions();
   /** Called before a fixture is replaced. */
   onChange: (before: FixtureRecord, after: FixtureRecord) => void = () => undefined;
   /** A `ref` names its newest fixture. */
@@ -215,6 +217,7 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
     this.orders.replace(before, fixture);
     if (before?.tie?.ref !== fixture.tie?.ref) this.#moveToTie(id, before?.tie, fixture.tie);
     super.restore(id, fixture);
+    this.revisions.replace(before, fixture);
     this.byName.replace(before, fixture);
     this.#byRef.set(fixture.ref, Math.max(id, this.#byRef.get(fixture.ref) ?? 0));
     this.abandoning.watch(id);

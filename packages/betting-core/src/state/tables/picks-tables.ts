@@ -34,6 +34,7 @@ export interface Coupon extends PickOffer {
 export class CouponsTable extends RecordTable<Coupon> {
   readonly #byFixture = new Map<number, number>();
   readonly #firstOfRound = new Map<string, number>();
+  readonly #fixturesOfRound = new Map<string, Set<number>>();
 
   find(fixtureId: number): Coupon | undefined {
     const coupon = this.get(this.#byFixture.get(fixtureId) ?? 0);
@@ -59,11 +60,19 @@ export class CouponsTable extends RecordTable<Coupon> {
     return this.#firstOfRound.get(`${season} ${round}`) as number;
   }
 
+  fixturesOfRound({ season, round }: Coupon): ReadonlySet<number> | undefined {
+    return this.#fixturesOfRound.get(`${season} ${round}`);
+  }
+
   override restore(id: number, coupon: Coupon): void {
     super.restore(id, coupon);
     this.#byFixture.set(coupon.fixtureId, id);
     const key = `${coupon.season} ${coupon.round}`;
     if (!this.#firstOfRound.has(key)) this.#firstOfRound.set(key, id);
+    this.#fixturesOfRound.set(
+      key,
+      (this.#fixturesOfRound.get(key) ?? new Set<number>()).add(coupon.fixtureId),
+    );
   }
 }
 

@@ -61,3 +61,26 @@ export function checkSeasons(
   }
   equal(moved, 0, `what earlier seasons gave to ${account.userId}`);
 }
+
+const stamped = new WeakMap<Book, Map<string, string>>();
+
+/** Tables with the same stamp are the same, whatever has happened between two calls. */
+export function checkTableStamps(book: Book): void {
+  const { club } = book;
+  const seen = stamped.get(book) ?? new Map<string, string>();
+  stamped.set(book, seen);
+  const ids = club.matches().map(({ id }) => id);
+  for (const { number } of club.seasons()) {
+    for (const query of [
+      {},
+      { without: [1] },
+      { only: ids },
+      ...ids.slice(0, 3).map((id) => ({ only: [id] })),
+    ]) {
+      const stamp = club.tableStamp(number, query);
+      const tables = JSON.stringify([club.table(number, query), club.points.table(number, query)]);
+      equal(tables, seen.get(stamp) ?? tables, `the tables of ${JSON.stringify(query)} in season ${number}`);
+      seen.set(stamp, tables);
+    }
+  }
+}

@@ -6,6 +6,7 @@ import { type Book, BOOK_VERSION, type Command, type CommandType, unixMillis } f
 import { answerOf, command, reason } from "../../contract/desk.ts";
 import { DAY, HOUR } from "../../fixtures.ts";
 import { randomCommand } from "../../support/random-command.ts";
+import { checkTableStamps } from "./audit-seasons.ts";
 import { audit, glanceAt } from "./audit.ts";
 import { CUSTOMER_MOVES } from "./customer-moves.ts";
 import { Dice } from "./dice.ts";
@@ -93,6 +94,7 @@ export class Life {
       const next = this.#nextCommand();
       if (!this.#isClub || !ENDS_PLAY_MONEY.has(next.type)) replicas.send(next);
       if (this.#isClub && step % Math.ceil(steps / 8) === 0) this.#endSeason();
+      if (this.#isClub) checkTableStamps(replicas.leader);
       if (this.#scene.isClean) this.#checkFund();
       if (dice.percent(this.#restoreShare * (this.#isBusy() ? 3 : 1))) await this.#restore();
       if (dice.percent(0.2)) await audit(replicas, this.#byHand, dice, this.#met);

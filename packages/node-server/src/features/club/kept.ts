@@ -1,31 +1,40 @@
-// Rounds and tables are derived once, and kept until a result or a fixture changes.
-import type { Book, ClubMatch } from "@quorumbook/betting-core";
+// Rounds and tables are derived once, and each is kept until something changes that it was derived from.
+import type { Book, TableQuery } from "@quorumbook/betting-core";
 
-const VALUES_MAX = 512;
+/** There is room for the money and the points of ten leagues' rounds. */
+const VALUES_MAX = 1_024;
 
-interface Shelf {
-  readonly revision: number;
-  readonly matches: readonly ClubMatch[];
-  readonly zone: string | undefined;
-  readonly values: Map<string, unknown>;
+interface Kept {
+  readonly sources: readonly unknown[];
+  readonly value: unknown;
 }
 
-const shelves = new WeakMap<Book, Shelf>();
+const shelves = new WeakMap<Book, Map<string, Kept>>();
+
+/** Keeps a value until any result or fixture changes. */
+export function kept<Value>(book: Book, key: string, make: () => Value): Value {
+  return keptWhile(book, key, [book.club.revision, book.club.matches(), book.rules().timeZone], make);
+}
+
+/** Keeps a table through goals, and through the results of matches that it does not count. */
+export function keptTable<Table>(
+  book: Book,
+  key: string,
+  counter: { table(season: number, query: TableQuery): Table },
+  season: number,
+  query: TableQuery,
+): Table {
+  return keptWhile(book, key, [book.club.tableStamp(season, query)], () => counter.table(season, query));
+}
 
 /** @param key names the kind of value too, so a key always has the same type */
-export function kept<Value>(book: Book, key: string, make: () => Value): Value {
-  const { revision } = book.club;
-  const matches = book.club.matches();
-  const zone = book.rules().timeZone;
-  let shelf = shelves.get(book);
-  if (shelf?.revision !== revision || shelf.matches !== matches || shelf.zone !== zone) {
-    shelf = { revision, matches, zone, values: new Map() };
-    shelves.set(book, shelf);
-  }
-  const { values } = shelf;
-  if (values.has(key)) return values.get(key) as Value;
+function keptWhile<Value>(book: Book, key: string, sources: readonly unknown[], make: () => Value): Value {
+  const shelf = shelves.get(book) ?? new Map<string, Kept>();
+  shelves.set(book, shelf);
+  const found = shelf.get(key);
+  if (found?.sources.every((source, at) => source === sources[at]) === true) return found.value as Value;
   const value = make();
-  if (values.size >= VALUES_MAX) values.clear();
-  values.set(key, value);
+  if (shelf.size >= VALUES_MAX) shelf.clear();
+  shelf.set(key, { sources, value });
   return value;
 }

@@ -80,6 +80,12 @@ export function roundNumberOf({ id }: Round): number {
 function grouped(book: Book, season: SeasonView): Grouped[] {
   const weekOf = weekReader(book.rules().timeZone);
   const groups = new Map<string, ClubMatch[]>();
+  const keys = new Map<string, string>();
+  const keyOf = (name: string): string => {
+    const key = keys.get(name) ?? hash("sha256", name, "hex").slice(0, KEY_DIGITS);
+    keys.set(name, key);
+    return key;
+  };
   for (const match of book.club.matches()) {
     if (!isIn(book, season, match)) continue;
     const { competitionKey, round, startsAt } = match;
@@ -88,9 +94,7 @@ function grouped(book: Book, season: SeasonView): Grouped[] {
     // A match stays in the round in which it was opened for picks, so no move gives a round two jokers.
     const opened = book.club.points.openedIn(match.id);
     const key =
-      opened?.season === season.number
-        ? opened.round.toString(16).padStart(KEY_DIGITS, "0")
-        : hash("sha256", name, "hex").slice(0, KEY_DIGITS);
+      opened?.season === season.number ? opened.round.toString(16).padStart(KEY_DIGITS, "0") : keyOf(name);
     if (!groups.get(key)?.push(match)) groups.set(key, [match]);
   }
   const all = [...groups].flatMap(([key, matches]): Grouped[] => {

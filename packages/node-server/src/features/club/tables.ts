@@ -1,6 +1,6 @@
 // The tables of rounds and seasons, their winners, and who rose or fell.
 import type { Book, Standing, TableQuery, UserId } from "@quorumbook/betting-core";
-import { kept } from "./kept.ts";
+import { keptTable } from "./kept.ts";
 import type { Round } from "./rounds.ts";
 
 /** Where a member stood in the season's table after a round. */
@@ -14,11 +14,11 @@ const NO_RESULTS = { rank: null, result: 0, staked: 0, bets: 0 };
 const indexes = new WeakMap<readonly Standing[], ReadonlyMap<string, Standing>>();
 
 export function roundTable(book: Book, { id, season, fixtureIds }: Round): readonly Standing[] {
-  return tableOf(book, id, season, () => ({ only: fixtureIds }));
+  return tableOf(book, id, season, { only: fixtureIds });
 }
 
 export function seasonTable(book: Book, season: number): readonly Standing[] {
-  return tableOf(book, String(season), season, () => ({}));
+  return tableOf(book, String(season), season, {});
 }
 
 /** Members with equal results all win. */
@@ -48,9 +48,9 @@ export function movementIn(
 ): (userId: UserId) => Movement {
   const place = rounds.indexOf(round);
   const upTo = (end: number): readonly Standing[] =>
-    tableOf(book, `${round.season} before ${end}`, round.season, () => ({
+    tableOf(book, `${round.season} before ${end}`, round.season, {
       without: rounds.slice(end).flatMap(({ fixtureIds }) => fixtureIds),
-    }));
+    });
   const [before, after] = [upTo(place), untilNow ? seasonTable(book, round.season) : upTo(place + 1)];
   return (userId) => {
     const [was, is] = [rowOf(before, userId).rank, rowOf(after, userId).rank];
@@ -58,6 +58,6 @@ export function movementIn(
   };
 }
 
-function tableOf(book: Book, key: string, season: number, query: () => TableQuery): readonly Standing[] {
-  return kept(book, `table ${key}`, () => book.club.table(season, query()));
+function tableOf(book: Book, key: string, season: number, query: TableQuery): readonly Standing[] {
+  return keptTable(book, `table ${key}`, book.club, season, query);
 }

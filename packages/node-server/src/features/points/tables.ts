@@ -1,10 +1,10 @@
 // The tables of points. They count final results, which no new pick can change, so they are kept like those of money.
 import type { Book, PointsStanding, UserId } from "@quorumbook/betting-core";
-import { kept } from "../club/kept.ts";
+import { keptTable } from "../club/kept.ts";
 import type { Round } from "../club/rounds.ts";
 
 export function pointsOfRound(book: Book, { id, season, fixtureIds }: Round): readonly PointsStanding[] {
-  return kept(book, `points ${id}`, () => book.club.points.table(season, { only: fixtureIds }));
+  return keptTable(book, `points ${id}`, book.club.points, season, { only: fixtureIds });
 }
 
 /** @param later the season's last rounds, which are left out */
@@ -13,9 +13,8 @@ export function pointsOfSeason(
   season: number,
   later: readonly Round[] = [],
 ): readonly PointsStanding[] {
-  return kept(book, `points ${season} less ${later.length}`, () =>
-    book.club.points.table(season, { without: later.flatMap(({ fixtureIds }) => fixtureIds) }),
-  );
+  const without = later.flatMap(({ fixtureIds }) => fixtureIds);
+  return keptTable(book, `points ${season} less ${later.length}`, book.club.points, season, { without });
 }
 
 export function standingIn(table: readonly PointsStanding[], userId: UserId): PointsStanding {

@@ -1,6 +1,7 @@
 // Verifies access tokens with auth-server's public keys. A game node cannot create tokens.
+import { KeyObject } from "node:crypto";
 import { userId } from "@quorumbook/betting-core";
-import type { Job } from "@quorumbook/server-kit";
+import { type CheckedToken, checkToken, type Job } from "@quorumbook/server-kit";
 import {
   createRemoteJWKSet,
   customFetch,
@@ -8,8 +9,6 @@ import {
   type FetchImplementation,
   type JWK,
   jwksCache,
-  jwtVerify,
-  type JWTPayload,
   type RemoteJWKSet,
 } from "jose";
 import { ProblemError } from "../contract/problem-codes.ts";
@@ -66,6 +65,8 @@ interface Cached {
 export class TokenVerifier {
   readonly #options: TokenVerifierOptions;
   readonly #keys: RemoteJWKSet;
+  /** The list in `#keys`, which jose would copy at every look. */
+  #fetched: readonly JWK[];
   /** The key is the end of the token, and the oldest entry comes first. */
   readonly #cache = new Map<string, Cached>();
   /** These keys have signed the cached tokens. */
@@ -87,12 +88,13 @@ export class TokenVerifier {
       ...(options.fetchKeys === undefined ? {} : { [customFetch]: options.fetchKeys }),
       ...(options.knownKeys && { [jwksCache]: { uat: 0, jwks: { keys: [...options.knownKeys] } } }),
     });
+    this.#fetched = options.knownKeys ?? [];
     this.#reported = this.#keyIds();
   }
 
   /** The public keys whose tokens are valid. */
   get keys(): readonly JWK[] {
-    return this.#keys.jwks()?.keys.filter(({ kid = "" }) => !this.#withdrawn.has(kid)) ?? [];
+    return this.#fetched.filter(({ kid = "" }) => !this.#withdrawn.has(kid));
   }
 
   /** Whether it has been started, and can verify no token yet. */
@@ -128,6 +130,7 @@ export class TokenVerifier {
 
   /** Empties the cache if a key that signed one of its tokens has left the published list. */
   #forgetWithdrawn(): void {
+    this.#fetched = this.#keys.jwks()?.keys ?? [];
     this.#reportChange();
     if ([...this.#signers].every((kid) => this.#isKnown(kid))) return;
     this.#signers.clear();
@@ -145,8 +148,8 @@ export class TokenVerifier {
     return this.keys.map(({ kid }) => `${kid};`).join("");
   }
 
-  #isKnown(keyId: string | undefined): boolean {
-    return this.#keys.jwks()?.keys.some(({ kid }) => kid === keyId) === true;
+  #isKnown(keyId: string): boolean {
+    return this.#fetched.some(({ kid }) => kid === keyId);
   }
 
   /**
@@ -155,7 +158,7 @@ export class TokenVerifier {
    * @returns whether a key was revoked
    */
   follow(published: readonly string[]): boolean {
-    const known = this.#keys.jwks()?.keys.map(({ kid = "" }) => kid) ?? [];
+    const known = this.#fetched.map(({ kid = "" }) => kid);
     // After a failure, the next poll tries again.
     if (published.some((kid) => !known.includes(kid))) this.#reload().catch(() => undefined);
     this.#withdrawn = new Set(known.filter((kid) => !published.includes(kid)));
@@ -229,60 +232,49 @@ export class TokenVerifier {
 
   async #check(token: string, now: number): Promise<Identity> {
     const { issuer, audience } = this.#options;
-    try {
-      const { payload, protectedHeader } = await jwtVerify(
-        token,
-        (header, jws) => this.#key(header, jws, now),
-        {
-          algorithms: ["EdDSA", "Ed25519"],
-          issuer,
-          audience,
-          requiredClaims: ["sub", "exp", "iat"],
-          currentDate: new Date(now),
-        },
-      );
-      return identityOf(payload, protectedHeader.kid);
-    } catch (error) {
-      throw error instanceof ProblemError ? error : unauthenticated(error);
-    }
+    const checked = await checkToken(token, {
+      issuer,
+      audience,
+      nowMs: now,
+      keyOf: (header) => this.#key(header, now),
+    });
+    if (checked === undefined) throw unauthenticated();
+    return identityOf(checked);
   }
 
-  async #key(...[header, jws, now]: [...Parameters<RemoteJWKSet>, number]): ReturnType<RemoteJWKSet> {
-    const known = this.#isKnown(header?.kid);
+  async #key(header: { alg: string; kid: string }, now: number): Promise<KeyObject> {
+    const known = this.#isKnown(header.kid);
     if (!known && now - this.#fetchFailedAt < FETCH_PAUSE_MS) throw keysUnavailable();
+    let key: KeyObject | undefined;
     try {
-      return await this.#keys(header, jws);
+      return (key = KeyObject.from(await this.#keys(header)));
     } catch (error) {
       // auth-server has published no key of that id, so the token is forged or from another issuer.
       if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys)
-        throw error;
+        throw unauthenticated(error);
       this.#fetchFailedAt = now;
       throw keysUnavailable(error);
     } finally {
-      // An unknown key has made jose fetch the list.
-      if (!known) this.#forgetWithdrawn();
+      // A key that it did not find has made jose fetch the list.
+      if (!known || key === undefined) this.#forgetWithdrawn();
     }
   }
 }
 
-/** Without the name of its key a token could hide which one signed it. */
-function identityOf(
-  { sub, role: claimed, staff, unproved, iat, exp, sid }: JWTPayload,
-  keyId: string | undefined,
-): Identity {
-  if (keyId === undefined) throw unauthenticated();
+function identityOf({ claims, keyId }: CheckedToken): Identity {
+  const { sub, role: claimed, staff, unproved, iat, exp, sid } = claims;
   const role = ROLES.find((known) => known === claimed);
   if (role === undefined) throw unauthenticated();
   try {
     return {
-      userId: userId(sub ?? ""),
+      userId: userId(sub),
       role,
       ...(staff === true && { isStaffAsBettor: true }),
       ...(unproved === true && { isUnproved: true }),
       ...(typeof sid === "string" && { sessionId: sid }),
       keyId,
-      issuedAt: iat ?? 0,
-      expiresAt: (exp ?? 0) * 1000,
+      issuedAt: iat,
+      expiresAt: exp * 1000,
     };
   } catch (error) {
     throw unauthenticated(error);

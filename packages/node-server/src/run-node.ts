@@ -14,6 +14,7 @@ import { createGameNode } from "./game-node.ts";
 import { keepTicksFast } from "./keep-ticks-fast.ts";
 import { SteadyClock } from "./machine/steady-clock.ts";
 import { readRestoreNote } from "./replication/book/restore-note.ts";
+import { takeLastSnapshot } from "./replication/log/last-snapshot.ts";
 import { openLog } from "./replication/log/open-log.ts";
 import { rotatedSecrets } from "./security/rotated-secrets.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
@@ -84,6 +85,8 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
     reload,
     async close(signal) {
       logger.info({ signal }, "the node stops");
+      // The node still serves meanwhile. On NATS a snapshot is uploaded for all nodes, which is too much for a stop.
+      if (config.nats === undefined) await takeLastSnapshot(node.services, warn);
       await node.close();
       logger.info("the node has stopped");
     },

@@ -89,6 +89,7 @@ export class BettingStateMachine {
   #passed = 0;
   #logVersion = 1;
   #replayMs = 0;
+  #replayEvents = 0;
   #isRebuilding = false;
   /** The last error that a rule has thrown. */
   #ruleError: { readonly error: unknown } | undefined;
@@ -139,6 +140,11 @@ export class BettingStateMachine {
     return this.#replayMs;
   }
 
+  /** How many events those commands had. Unlike their time, this does not depend on the machine's load. */
+  get replayEvents(): number {
+    return this.#replayEvents;
+  }
+
   /** Called by the log when it is raised. The book follows with the next command. */
   onVersion(version: number): void {
     this.#logVersion = version;
@@ -173,6 +179,7 @@ export class BettingStateMachine {
         isNotifying = true;
         notify?.(applied, place);
         isNotifying = false;
+        this.#replayEvents += applied.events.length;
         done = place + 1;
       });
     } catch (error) {
@@ -214,7 +221,7 @@ export class BettingStateMachine {
     this.#book = createBook(undefined, this.#options);
     this.#digest = { index: 0, value: this.#book.digest() };
     this.#passed = 0;
-    this.#replayMs = 0;
+    this.#replayMs = this.#replayEvents = 0;
   }
 
   /** The book is whole again. */
@@ -262,14 +269,14 @@ export class BettingStateMachine {
   }
 
   snapshot(): { encode(): AsyncIterable<Uint8Array>; readonly verify?: typeof verifySnapshot } {
-    this.#replayMs = 0;
+    this.#replayMs = this.#replayEvents = 0;
     return { ...this.#book.snapshot(), verify: verifySnapshot };
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.#book = await restoreBook(chunks, this.#options);
     const index = this.#book.index;
-    this.#replayMs = 0;
+    this.#replayMs = this.#replayEvents = 0;
     this.#digest = { index: 0, value: createBook().digest() };
     // The snapshot is newer than the last digest point, so that digest is unknown.
     this.#passed = lastPointBefore(index);

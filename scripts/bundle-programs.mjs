@@ -1,5 +1,6 @@
 // Bundles the programs of the package `quorumbook`, for the package itself and for the tests that start them.
-import { cpSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
@@ -16,7 +17,7 @@ export const shared = {
   external: ["uWebSockets.js", "msgpackr-extract"],
 };
 
-/** Files that product code names by `productFile`. */
+/** Files that product code names by `productFile`, or starts as a thread. */
 const programs = {
   main: "packages/system/src/main.ts",
   gateway: "packages/entry-point/src/main.ts",
@@ -25,7 +26,23 @@ const programs = {
   // bin/quorumbook.mjs imports this on Node 20.
   platform: "packages/raft-store/src/platform/index.ts",
   auth: "packages/auth-server/src/main.ts",
+  "sqlite-thread": "packages/auth-server/src/storage/sqlite/sqlite-thread.ts",
   node: "packages/node-server/src/main.ts",
+};
+
+/** Most common passwords are too short to be accepted anyway. The whole list would take 3 MiB of every server. */
+const onlyLongPasswords = {
+  name: "only-long-passwords",
+  load: {
+    filter: { id: /language-common[\\/]dist[\\/]index\.cjs$/ },
+    handler(path) {
+      const policy = readFileSync(inRoot("packages/auth-server/src/passwords/password-policy.ts"), "utf8");
+      const [, lengthMin] = /PASSWORD_LENGTH_MIN = (\d+)/.exec(policy);
+      const all = createRequire(path)(path).dictionary["passwords-common"];
+      const long = all.filter((password) => password.length >= Number(lengthMin));
+      return `exports.dictionary = ${JSON.stringify({ "passwords-common": long })};`;
+    },
+  },
 };
 
 /** Writes the programs, and the files that they read, into the folder `dist`. Returns rolldown's output. */
@@ -34,7 +51,7 @@ export async function bundlePrograms(dist, plugins = []) {
     ...shared,
     input: Object.fromEntries(Object.entries(programs).map(([name, path]) => [name, inRoot(path)])),
     platform: "node",
-    plugins,
+    plugins: [...plugins, onlyLongPasswords],
     // argon2 looks for its native module in `prebuilds` beside itself.
     transform: { define: { __dirname: "import.meta.dirname" } },
     // Nobody bundles the programs again, and third-party-licenses.txt has their licences.

@@ -1,5 +1,6 @@
 // Bundles the programs and the libraries of a checkout, so that tests can run a release when its source is long gone.
 
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { build, type BuildOptions } from "rolldown";
 import type { Library } from "./releases.ts";
@@ -9,6 +10,7 @@ const PROGRAMS = {
   gateway: "entry-point/src/main.ts",
   "exit-with-parent": "system/src/processes/exit-with-parent.ts",
   auth: "auth-server/src/main.ts",
+  "sqlite-thread": "auth-server/src/storage/sqlite/sqlite-thread.ts",
   node: "node-server/src/main.ts",
 };
 /** These go into the bundle, because a later `node_modules` may lack them. All other libraries stay imports. */
@@ -31,7 +33,10 @@ export async function bundlePrograms(checkout: string): Promise<Record<string, s
   const { output } = await build({
     ...optionsFor(checkout),
     input: Object.fromEntries(
-      Object.entries(PROGRAMS).map(([name, path]) => [name, join(checkout, "packages", path)]),
+      Object.entries(PROGRAMS)
+        .map(([name, path]) => [name, join(checkout, "packages", path)] as const)
+        // Releases up to 0.3.0 have no thread for SQLite.
+        .filter(([name, path]) => name !== "sqlite-thread" || existsSync(path)),
     ),
     output: {
       minify: true,

@@ -3,17 +3,13 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { AuthConfig } from "./config.ts";
+import { CommandError } from "./errors.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { passwordWeakness } from "./passwords/password-policy.ts";
 import { openDatabase, sqliteFileOf } from "./storage/open-database.ts";
 import { sqlUserRepository } from "./users/sql-user-repository.ts";
 import { wallClock } from "./units.ts";
 import { type Role, USERNAME_PATTERN } from "./contract/user.ts";
-
-/** A failed command. The message is for the operator. */
-export class CommandError extends Error {
-  override readonly name = "CommandError";
-}
 
 /**
  * Makes an admin, or staff with another role. The password is random unless one is given. A name that exists is

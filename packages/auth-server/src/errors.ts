@@ -28,6 +28,11 @@ export class KeyStoreError extends Error {
   }
 }
 
+/** A failed command. The message is for the operator. */
+export class CommandError extends Error {
+  override readonly name = "CommandError";
+}
+
 /** The message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : JSON.stringify(error);

@@ -1,25 +1,20 @@
 // Exports for the command line, tests and benchmarks. A running system starts main.ts.
 export { ConfigError } from "@quorumbook/server-kit";
 export { readConfig, readStoreConfig, VARIABLES } from "./config.ts";
-export { CommandError, createAdmin } from "./create-admin.ts";
-export { KeyStoreError, StoreError } from "./errors.ts";
+export { CommandError, KeyStoreError, StoreError } from "./errors.ts";
 export { PROBLEM_FACTS } from "./http/open-api.ts";
 export { PROBLEMS } from "./http/problem.ts";
 export { createPasswordHasher } from "./passwords/password-hasher.ts";
-export { replaceKeysNow, rotateKeys, describeRotation } from "./rotate-keys.ts";
+export { describeRotation } from "./describe-rotation.ts";
 export { listAccess } from "./rotation/staff.ts";
 export { SCOPES } from "./tokens/program-key.ts";
-export { makeKey, makeResetLink, resetPasskeys, setDisabled } from "./server-commands.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";
 export { tryDatabase } from "./try-database.ts";
 export { tryMailServer } from "./mail/outbox.ts";
 export { terminalCode } from "./terminal/terminal-code.ts";
-export { moveAccounts } from "./backup/move-accounts.ts";
-export { recreateUser } from "./backup/recreate-user.ts";
-export { checkAccounts, type CopiedAccounts, restoreAccounts } from "./backup/restore-accounts.ts";
+export type { CopiedAccounts } from "./backup/restore-accounts.ts";
 export { ChangedAccounts, type ReadChanges, readChanges } from "./backup/changed-accounts.ts";
-export { endFeedKeys } from "./backup/end-feed-keys.ts";
-export { acceptLostAccounts, haveLost } from "./backup/lost-accounts.ts";
+export { haveLost } from "./backup/lost-accounts.ts";
 export { openDatabase } from "./storage/open-database.ts";
 export { createAccessTokens } from "./tokens/access-tokens.ts";
 export { keyFolderOf, readKeys } from "./tokens/key-store.ts";
@@ -28,6 +23,22 @@ export { unixMillis, type UserId, wallClock } from "./units.ts";
 export type { Route } from "./contract/route.ts";
 export { ROUTE_LIST } from "./route-list.ts";
 export { rolesOf } from "./contract/rights.ts";
-export { lackingAccounts, revoke } from "./ended/carry-over.ts";
 export type { AccountChange, AccountsDifference, Revocation } from "./ended/compare-accounts.ts";
 export { SiteEndedError } from "./storage/ended/site-ended-error.ts";
+export {
+  acceptLostAccounts,
+  checkAccounts,
+  createAdmin,
+  endFeedKeys,
+  lackingAccounts,
+  makeKey,
+  makeResetLink,
+  moveAccounts,
+  recreateUser,
+  replaceKeysNow,
+  resetPasskeys,
+  restoreAccounts,
+  revoke,
+  rotateKeys,
+  setDisabled,
+} from "./on-demand.ts";

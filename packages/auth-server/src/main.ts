@@ -11,9 +11,10 @@ import {
 } from "@quorumbook/server-kit";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { readStoreConfig, VARIABLES } from "./config.ts";
-import { CommandError, createAdmin } from "./create-admin.ts";
-import { KeyStoreError, StoreError } from "./errors.ts";
-import { replaceKeysNow, rotateKeys, describeRotation } from "./rotate-keys.ts";
+import { createAdmin } from "./create-admin.ts";
+import { CommandError, KeyStoreError, StoreError } from "./errors.ts";
+import { replaceKeysNow, rotateKeys } from "./rotate-keys.ts";
+import { describeRotation } from "./describe-rotation.ts";
 import { runAuth } from "./run-auth.ts";
 import { ROTATION_LEAD } from "./tokens/signing-keys.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { AuthConfig } from "./config.ts";
-import { CommandError } from "./create-admin.ts";
-import { StoreError } from "./errors.ts";
+import type { Rotated } from "./describe-rotation.ts";
+import { CommandError, StoreError } from "./errors.ts";
 import { connectTo, sqliteFileOf } from "./storage/open-database.ts";
 import { folderKeys, type KeyRing, missingSecret } from "./tokens/key-ring.ts";
 import { keyFolderOf } from "./tokens/key-store.ts";
@@ -12,24 +12,6 @@ import type { SigningKey } from "./tokens/signing-keys.ts";
 import { unixMillis, wallClock } from "./units.ts";
 
 type Store = Pick<AuthConfig, "dataDir" | "keysSecret"> & Partial<Pick<AuthConfig, "databaseUrl">>;
-
-export interface Rotated {
-  readonly kid: string;
-  readonly signsFrom: string;
-  /** Keys that were revoked, with their tokens. */
-  readonly withdrawn: readonly string[];
-  /** The old keys had another QUORUMBOOK_KEYS_SECRET, so a running server cannot read the new one. */
-  readonly hasNewSecret?: true;
-}
-
-/** The command's output. */
-export function describeRotation({ kid, signsFrom, withdrawn, hasNewSecret }: Rotated): string {
-  const revokedText = withdrawn.length === 0 ? "" : `; revoked, with their tokens: ${withdrawn.join(", ")}`;
-  const advice = hasNewSecret
-    ? "\nQUORUMBOOK_KEYS_SECRET is new. The old keys work until you restart every auth-server with it"
-    : "";
-  return `key ${kid} signs from ${signsFrom}${revokedText}${advice}`;
-}
 
 /** @throws KeyStoreError, StoreError, ConfigError for a wrong secret, or CommandError if there are no keys */
 export async function rotateKeys(store: Store, leadSeconds: number): Promise<Rotated> {

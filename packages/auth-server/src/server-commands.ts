@@ -3,8 +3,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Environment } from "@quorumbook/server-kit";
 import type { AuthConfig } from "./config.ts";
-import { CommandError } from "./create-admin.ts";
-import { messageOf } from "./errors.ts";
+import { CommandError, messageOf } from "./errors.ts";
 import { generateKey, hashKey, keyExpiry, type Scope } from "./tokens/program-key.ts";
 import { smtpOutbox } from "./mail/outbox.ts";
 import { changeLetter } from "./recovery/letters.ts";
@@ -21,7 +20,7 @@ import { readWaysInConfig } from "./ways-in-config.ts";
 
 type StoreConfig = Pick<AuthConfig, "dataDir" | "databaseUrl" | "pageOrigin">;
 
-interface NewKey {
+export interface NewKey {
   readonly name: string;
   readonly scope: Scope;
   /** The admin whom the key acts for. */

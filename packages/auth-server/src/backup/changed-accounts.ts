@@ -1,8 +1,8 @@
 // Lays changes over a whole copy of the accounts. The result is a whole copy again, so a restore knows only those.
 import { createGzip } from "node:zlib";
-import { CommandError } from "../create-admin.ts";
-import { type Line, linesOf, type Row, textOf } from "./copy-accounts.ts";
-import { CHANGES_FORMAT, type ChangedTable, type ChangesHead } from "./copy-changes.ts";
+import { CommandError } from "../errors.ts";
+import { CHANGES_FORMAT, type Line, linesOf, type Row, textOf } from "./lines.ts";
+import type { ChangedTable, ChangesHead } from "./copy-changes.ts";
 import { through } from "./through.ts";
 
 export interface ReadChanges extends ChangesHead {

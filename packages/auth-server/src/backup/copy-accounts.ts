@@ -3,8 +3,7 @@
 import { createHash } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
-import { createGunzip, createGzip } from "node:zlib";
+import { createGzip } from "node:zlib";
 import { type Kysely, sql } from "kysely";
 import type { AuthConfig } from "../config.ts";
 import { lastBatchIn } from "../storage/journal/batches.ts";
@@ -13,20 +12,10 @@ import { connectTo } from "../storage/open-database.ts";
 import type { Schema } from "../storage/schema.ts";
 import { keyFolderOf } from "../tokens/key-store.ts";
 import { SharedKeys } from "../tokens/shared-keys.ts";
+import { COPY_FORMAT, type Line, type Row, textOf } from "./lines.ts";
 import { through } from "./through.ts";
 
 type Store = Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret">;
-
-export type Row = readonly (string | number | null)[];
-
-export type Line =
-  /** It has all changes up to this batch of the journal. Copies of releases up to 0.3.0 name none. */
-  | { readonly format: number; readonly at: number; readonly upTo?: number | undefined }
-  | { readonly file: string; readonly base64: string }
-  | { readonly table: string; readonly columns: readonly string[] }
-  | Row;
-
-export const COPY_FORMAT = 1;
 
 const PAGE_ROWS = 1_000;
 
@@ -67,13 +56,11 @@ async function* lines(store: Store, more: readonly string[] = []): AsyncGenerato
             file,
             base64: Buffer.from(text).toString("base64"),
           }));
-    if (database.kind === "sqlite") {
-      // An ordinary transaction would take the write lock.
-      await sql`begin deferred`.execute(database.queries);
-      yield* linesIn(database.queries, files, more);
-      return;
-    }
-    const view = await database.queries.startTransaction().setIsolationLevel("repeatable read").execute();
+    const view = await database.queries
+      .startTransaction()
+      .setIsolationLevel("repeatable read")
+      .setAccessMode("read only")
+      .execute();
     try {
       yield* linesIn(view, files, more);
     } finally {
@@ -111,7 +98,7 @@ async function* pages(db: Kysely<Schema>, table: string, columns: readonly strin
     );
     return rows.map((row) => columns.map((column) => row[column] ?? null));
   };
-  for (let after = sql``; ; await setImmediate()) {
+  for (let after = sql``; ; ) {
     const rows = await select(sql`${after} order by ${first} limit ${sql.lit(PAGE_ROWS)}`);
     const last = rows[PAGE_ROWS - 1]?.[0];
     if (last === undefined) return yield rows;
@@ -127,18 +114,4 @@ async function keyFiles(folder: string): Promise<Line[]> {
   return Promise.all(
     found.map(async ({ name }) => ({ file: name, base64: await readFile(join(folder, name), "base64") })),
   );
-}
-
-export function textOf(values: readonly object[]): string {
-  return values.map((value) => `${JSON.stringify(value)}\n`).join("");
-}
-
-export async function* linesOf<Value>(copy: AsyncIterable<Uint8Array>): AsyncGenerator<Value> {
-  const decoder = new TextDecoder();
-  let rest = "";
-  for await (const chunk of through(copy, createGunzip())) {
-    const lines = (rest + decoder.decode(chunk, { stream: true })).split("\n");
-    rest = lines.pop() ?? "";
-    for (const line of lines) yield JSON.parse(line) as Value;
-  }
 }

@@ -8,9 +8,7 @@ import { sealBatch } from "../storage/journal/batches.ts";
 import { keyColumnOf } from "../storage/journal/copied-tables.ts";
 import { ANY_TABLE, UNSEALED } from "../storage/journal/entries.ts";
 import type { Schema, SqlDatabase } from "../storage/schema.ts";
-import { type Row, textOf } from "./copy-accounts.ts";
-
-export const CHANGES_FORMAT = 1;
+import { CHANGES_FORMAT, type Row, textOf } from "./lines.ts";
 
 export interface ChangesHead {
   readonly changes: number;

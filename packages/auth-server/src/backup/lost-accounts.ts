@@ -1,9 +1,7 @@
 // Accounts that began after their book have lost its customers: the folder was deleted, or DATABASE_URL is mistyped.
 // Ids are times of creation, and no user's row is ever deleted. So whole accounts have a user at least as old as any customer.
 import type { Kysely } from "kysely";
-import type { AuthConfig } from "../config.ts";
-import { acceptLoss, LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
-import { openDatabase } from "../storage/open-database.ts";
+import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import type { Schema } from "../storage/schema.ts";
 
 export interface Beginning {
@@ -20,14 +18,4 @@ export async function beginningOf(db: Kysely<Schema>): Promise<Beginning> {
   const first = await db.selectFrom("users").select("id").orderBy("id").limit(1).executeTakeFirst();
   const accepted = await db.selectFrom("site").select("field").where("field", "=", LOSS_ACCEPTED).execute();
   return { firstUserId: first?.id ?? Number.POSITIVE_INFINITY, isLossAccepted: accepted.length > 0 };
-}
-
-/** Lets auth-server run on this database, although it lacks the customers of its book. */
-export async function acceptLostAccounts(store: Pick<AuthConfig, "dataDir" | "databaseUrl">): Promise<void> {
-  const database = await openDatabase(store);
-  try {
-    await acceptLoss(database.queries);
-  } finally {
-    await database.close();
-  }
 }

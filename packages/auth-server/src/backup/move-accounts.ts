@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import type { AuthConfig } from "../config.ts";
-import { CommandError } from "../create-admin.ts";
+import { CommandError } from "../errors.ts";
 import { sqliteFileOf } from "../storage/open-database.ts";
 import { copyAccounts } from "./copy-accounts.ts";
 import { restoreAccounts } from "./restore-accounts.ts";

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { AuthConfig } from "../config.ts";
-import { CommandError } from "../create-admin.ts";
+import { CommandError } from "../errors.ts";
 import { createPasswordHasher } from "../passwords/password-hasher.ts";
 import { openDatabase } from "../storage/open-database.ts";
 import { insertAudit } from "../storage/sql-audit.ts";

@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { makeFolder } from "@quorumbook/raft-store/platform";
 import { type Kysely, sql } from "kysely";
 import type { AuthConfig } from "../config.ts";
-import { CommandError } from "../create-admin.ts";
+import { CommandError } from "../errors.ts";
 import { holdNews } from "../news/hold.ts";
 import { replaceKeysOf } from "../rotate-keys.ts";
 import { openDatabase } from "../storage/open-database.ts";
@@ -11,7 +11,7 @@ import type { Schema } from "../storage/schema.ts";
 import { folderKeys } from "../tokens/key-ring.ts";
 import { keyFolderOf } from "../tokens/key-store.ts";
 import { SharedKeys } from "../tokens/shared-keys.ts";
-import { COPY_FORMAT, type Line, linesOf, type Row } from "./copy-accounts.ts";
+import { COPY_FORMAT, type Line, linesOf, type Row } from "./lines.ts";
 import { LOSS_ACCEPTED } from "../storage/accepted-loss.ts";
 import type { Beginning } from "./lost-accounts.ts";
 

@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import type { Attribution } from "../storage/audit-log.ts";
 import { readRows } from "../backup/restore-accounts.ts";
 import type { AuthConfig } from "../config.ts";
-import { CommandError } from "../create-admin.ts";
+import { CommandError } from "../errors.ts";
 import { sqlInvitations } from "../invitations/invitations.ts";
 import { sqlIdentities } from "../oidc/identities.ts";
 import { createPasswordHasher } from "../passwords/password-hasher.ts";

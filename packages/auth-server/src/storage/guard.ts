@@ -1,5 +1,5 @@
 // Translates errors of the database driver into StoreError.
-import { sql, type Transaction } from "kysely";
+import { type Compilable, sql, type Transaction } from "kysely";
 import { StoreError } from "../errors.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 
@@ -23,6 +23,28 @@ export async function inTransaction<Result>(
         if (retries === 0 || !database.isDeadlock(error)) throw error;
       }
     }
+  });
+}
+
+/**
+ * A transaction whose statements are known beforehand: the rest runs only if the first changes a row. On SQLite it holds
+ * no lock while this thread is busy, and shares its sync with others. It suits only tables that a backup leaves out.
+ *
+ * @returns whether the first statement has changed a row
+ */
+export async function claim(
+  database: SqlDatabase,
+  first: Compilable,
+  ...rest: readonly Compilable[]
+): Promise<boolean> {
+  const { claimAtOnce } = database;
+  const [condition, writes] = [first.compile(), rest.map((query) => query.compile())];
+  if (claimAtOnce !== undefined) return await guarded(database, () => claimAtOnce(condition, writes));
+  return await inTransaction(database, async (trx) => {
+    const { numAffectedRows = 0n } = await trx.executeQuery(condition);
+    if (numAffectedRows === 0n) return false;
+    for (const write of writes) await trx.executeQuery(write);
+    return true;
   });
 }
 

@@ -1,5 +1,5 @@
 // The tables, as the queries see them. The migrations make them; both databases have the same.
-import type { Generated, Kysely } from "kysely";
+import type { CompiledQuery, Generated, Kysely } from "kysely";
 import type { StoreError } from "../errors.ts";
 
 export interface UsersTable {
@@ -233,6 +233,8 @@ export interface Schema {
 export interface SqlDatabase {
   readonly queries: Kysely<Schema>;
   readonly kind: "sqlite" | "mysql";
+  /** Does the work of `claim` in one exchange, if the database can. */
+  readonly claimAtOnce?: (first: CompiledQuery, rest: readonly CompiledQuery[]) => Promise<boolean>;
   isUniqueViolation(error: unknown): boolean;
   /** Whether a transaction was rolled back only because of another one, and may be run again at once. */
   isDeadlock(error: unknown): boolean;

@@ -1,9 +1,9 @@
 // Refresh tokens in SQL; the same queries for SQLite and MySQL.
-import { sql, type Transaction } from "kysely";
+import { type Kysely, sql, type Transaction } from "kysely";
 import { type RefreshTokenRepository, REPEAT_MS_MAX } from "./refresh-token-repository.ts";
 import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
 import type { Credentials } from "../contract/user.ts";
-import { inTransaction } from "./guard.ts";
+import { claim, guarded, inTransaction } from "./guard.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { endKeysOf } from "./sql-key-repository.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
@@ -52,65 +52,30 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
         return "begun";
       }),
 
-    rotate: (usedHash, next, at, renewalsMax = Number.POSITIVE_INFINITY) =>
-      transaction(async (trx) => {
-        const found = await trx
-          .selectFrom("refresh_tokens as token")
-          .innerJoin("refresh_families as family", "family.family", "token.family")
-          .innerJoin("users as user", "user.id", "family.user_id")
-          .selectAll("user")
-          .select([
-            "token.token_hash",
-            "token.family",
-            "token.expires_at",
-            "token.used_at",
-            "family.revoked_at",
-            "family.ends_at",
-            "family.second_factor",
-          ])
-          .where("token.token_hash", "=", usedHash)
-          .executeTakeFirst();
-        // MySQL's "=" ignores trailing blanks, so compare again.
-        if (found?.token_hash !== usedHash || found.revoked_at !== null || found.expires_at <= at)
-          return "unknown";
-        const { family } = found;
-        if (found.used_at === null && (await renewalsSince(trx, family, at - 60_000)) >= renewalsMax)
-          return "too_often";
-        const { numUpdatedRows } = await trx
-          .updateTable("refresh_tokens")
-          .set({ used_at: at })
-          .where("token_hash", "=", usedHash)
-          .where("used_at", "is", null)
-          .executeTakeFirstOrThrow();
-        // The update's condition decides, because another transaction may have changed the row since it was read.
-        const renewal = { user: toUser(found), family, isProved: found.second_factor !== 0 };
-        if (numUpdatedRows !== 1n) {
-          for (const hash of [next.tokenHash, ...(next.otherHashes ?? [])]) {
-            const expiresAt = await expiryOfRepeat(trx, hash, found.used_at ?? at, at);
-            if (expiresAt !== undefined)
-              return { ...renewal, expiresAt, ...(hash !== next.tokenHash && { otherHash: hash }) };
-          }
-          await revokeFamily(trx, family, at);
-          return "reused";
-        }
-        await trx
-          .deleteFrom("refresh_tokens")
-          .where("family", "=", family)
-          .where("expires_at", "<=", at)
-          .execute();
-        const { tokenHash } = next;
+    async rotate(usedHash, next, at, renewalsMax = Number.POSITIVE_INFINITY) {
+      const found = await guarded(database, () => findValid(database.queries, usedHash, at));
+      if (found === undefined) return "unknown";
+      const { family } = found;
+      const renewal = { user: toUser(found), family, isProved: found.second_factor !== 0 };
+      if (found.used_at === null) {
+        if (Number(found.renewals) >= renewalsMax) return "too_often";
         const expires_at = Math.min(next.expiresAt, found.ends_at);
-        await trx
-          .insertInto("refresh_tokens")
-          .values({ token_hash: tokenHash, family, expires_at })
-          .execute();
-        await trx
-          .updateTable("refresh_families")
-          .set({ expires_at, used_at: at })
-          .where("family", "=", family)
-          .execute();
-        return { ...renewal, expiresAt: unixMillis(expires_at) };
-      }),
+        if (await replace(database, usedHash, { token_hash: next.tokenHash, family, expires_at }, at))
+          return { ...renewal, expiresAt: unixMillis(expires_at) };
+      }
+      // The token was used before, or its session has ended just now.
+      return await transaction(async (trx) => {
+        const used = await findValid(trx, usedHash, at);
+        if (used === undefined) return "unknown";
+        for (const hash of [next.tokenHash, ...(next.otherHashes ?? [])]) {
+          const expiresAt = await expiryOfRepeat(trx, hash, used.used_at ?? at, at);
+          if (expiresAt !== undefined)
+            return { ...renewal, expiresAt, ...(hash !== next.tokenHash && { otherHash: hash }) };
+        }
+        await revokeFamily(trx, family, at);
+        return "reused";
+      });
+    },
 
     revokeFamilyOf: (tokenHash, at) =>
       transaction(async (trx) => {
@@ -146,6 +111,56 @@ export async function revokeFamilies(
   await endKeysOf(trx, userId, at);
 }
 
+/** A token that has neither expired nor been revoked, with its user and its session's renewals of the last minute. */
+async function findValid(db: Kysely<Schema>, tokenHash: string, at: UnixMillis) {
+  const renewals = sql<number | bigint>`(select count(*) from refresh_tokens as used
+    where used.family = token.family and used.used_at > ${at - 60_000})`;
+  const found = await db
+    .selectFrom("refresh_tokens as token")
+    .innerJoin("refresh_families as family", "family.family", "token.family")
+    .innerJoin("users as user", "user.id", "family.user_id")
+    .selectAll("user")
+    .select([
+      "token.token_hash",
+      "token.family",
+      "token.expires_at",
+      "token.used_at",
+      "family.revoked_at",
+      "family.ends_at",
+      "family.second_factor",
+      renewals.as("renewals"),
+    ])
+    .where("token.token_hash", "=", tokenHash)
+    .executeTakeFirst();
+  // MySQL's "=" ignores trailing blanks, so compare again.
+  return found?.token_hash === tokenHash && found.revoked_at === null && found.expires_at > at
+    ? found
+    : undefined;
+}
+
+/** Uses a token up and stores its successor, unless the token was used or revoked since it was read. */
+function replace(
+  database: SqlDatabase,
+  usedHash: string,
+  successor: { readonly token_hash: string; readonly family: string; readonly expires_at: number },
+  at: UnixMillis,
+): Promise<boolean> {
+  const [db, { family, expires_at }] = [database.queries, successor];
+  const isUnrevoked = sql<boolean>`exists (select 1 from refresh_families where family = ${family} and revoked_at is null)`;
+  return claim(
+    database,
+    db
+      .updateTable("refresh_tokens")
+      .set({ used_at: at })
+      .where("token_hash", "=", usedHash)
+      .where("used_at", "is", null)
+      .where(isUnrevoked),
+    db.deleteFrom("refresh_tokens").where("family", "=", family).where("expires_at", "<=", at),
+    db.insertInto("refresh_tokens").values(successor),
+    db.updateTable("refresh_families").set({ expires_at, used_at: at }).where("family", "=", family),
+  );
+}
+
 /** When the successor expires, if this use repeats a renewal whose answer was lost. */
 async function expiryOfRepeat(
   trx: Transaction<Schema>,
@@ -170,16 +185,6 @@ async function revokeFamily(trx: Transaction<Schema>, family: string, at: UnixMi
     .where("family", "=", family)
     .where("revoked_at", "is", null)
     .execute();
-}
-
-async function renewalsSince(trx: Transaction<Schema>, family: string, since: number): Promise<number> {
-  const { renewals } = await trx
-    .selectFrom("refresh_tokens")
-    .select(({ fn }) => fn.countAll<number | bigint>().as("renewals"))
-    .where("family", "=", family)
-    .where("used_at", ">", since)
-    .executeTakeFirstOrThrow();
-  return Number(renewals);
 }
 
 async function deleteExpired(trx: Transaction<Schema>, at: UnixMillis): Promise<void> {

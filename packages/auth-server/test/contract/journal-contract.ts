@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { sql } from "kysely";
 import { expect, it } from "vitest";
 import { ChangedAccounts, readChanges } from "../../src/backup/changed-accounts.ts";
-import { type Line, linesOf, textOf } from "../../src/backup/copy-accounts.ts";
+import { type Line, linesOf, textOf } from "../../src/backup/lines.ts";
 import { copyChanges, lookForChanges } from "../../src/backup/copy-changes.ts";
 import { inTransaction } from "../../src/storage/guard.ts";
 import { JOURNAL_KEPT_MS, sealBatch, trimJournal } from "../../src/storage/journal/batches.ts";

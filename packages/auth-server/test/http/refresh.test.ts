@@ -155,7 +155,7 @@ describe("refreshing", () => {
     const held = [hashing.run(() => blocked.promise), hashing.run(() => blocked.promise)];
     const login = server.post("/api/auth/login", { username: "alice", password: PASSWORD });
     expect((await refresh(server, cookie)).statusCode).toBe(200);
-    expect(hashing.waiting).toBe(1);
+    await expect.poll(() => hashing.waiting).toBe(1);
     blocked.resolve();
     await Promise.all(held);
     expect((await login).statusCode).toBe(200);

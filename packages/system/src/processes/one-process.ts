@@ -11,8 +11,16 @@ import { FAILURES_FORGOTTEN_MS, FAILURES_MAX, waitForRoom } from "./restart-limi
 /** The option of `start` by which the process tells its successor how many crashes in a row there were. */
 export const CRASHES_OPTION = "crashes";
 
-/** A club's requests leave little garbage, and V8 would keep 48 MiB for it. */
-const SMALL_HEAP = "--max-semi-space-size=2";
+interface Tuning {
+  readonly flags?: readonly string[];
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+/**
+ * A club's requests leave little garbage, and V8 would keep 48 MiB for it. The thread of the accounts collects its own
+ * with `gc`. In a single arena, each thread can use what the others have freed.
+ */
+const SMALL: Tuning = { flags: ["--max-semi-space-size=2", "--expose-gc"], env: { MALLOC_ARENA_MAX: "1" } };
 
 /** How `start` was called. The process's own arguments may be those of `restore`, which must not run again. */
 export interface StartCall {
@@ -46,7 +54,7 @@ export class OneProcess {
   async prepare(isSmall: boolean): Promise<void> {
     if (this.#crashes === undefined) {
       this.#folder.release();
-      this.#replace(isSmall ? [SMALL_HEAP] : [], this.#call.words, 0);
+      this.#replace(isSmall ? SMALL : {}, this.#call.words, 0);
       this.#folder.lock();
     } else if (this.#crashes > 0) {
       await sleep(restartPauseMs(this.#crashes));
@@ -72,13 +80,13 @@ export class OneProcess {
     if (!this.#stop.aborted && code !== exitCodes.damaged && crashes < FAILURES_MAX) {
       // `--fresh` would now delete the book.
       const words = this.#call.words.filter((word) => word !== "--fresh" && !isCrashesOption(word));
-      this.#replace([], words, crashes);
+      this.#replace({}, words, crashes);
     }
     this.#say(`the system stops, and is not started again${advice === undefined ? "" : `\n  ${advice}`}`);
     return process.exit(code ?? exitCodes.broken);
   };
 
-  #replace(flags: readonly string[], words: readonly string[], crashes: number): void {
+  #replace({ flags = [], env }: Tuning, words: readonly string[], crashes: number): void {
     const args = [
       ...flags,
       ...process.execArgv,
@@ -87,7 +95,7 @@ export class OneProcess {
       ...words,
       `--${CRASHES_OPTION}=${crashes}`,
     ];
-    replaceProcess(args, { ...THRIFTY_ALLOCATOR, ...this.#call.env });
+    replaceProcess(args, { ...THRIFTY_ALLOCATOR, ...env, ...this.#call.env });
   }
 }
 

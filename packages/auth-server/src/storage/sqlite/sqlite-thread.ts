@@ -1,0 +1,20 @@
+// The program of the thread that has the SQLite file. It imports no package, so that it stays small.
+import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
+import type { FileOptions, Request } from "./messages.ts";
+import { SqliteFile } from "./sqlite-file.ts";
+import { Turns } from "./turns.ts";
+
+const port = parentPort;
+if (port === null) throw new Error("this program runs only as a thread of auth-server");
+
+const turns = new Turns(new SqliteFile(workerData as FileOptions), (answer) => port.postMessage(answer, []));
+port.on("message", (first: Request) => {
+  // All that has come during the last sync can share the next one.
+  const requests = [first];
+  for (let next = receiveMessageOnPort(port); next !== undefined; next = receiveMessageOnPort(port))
+    requests.push(next.message as Request);
+  turns.serve(requests);
+});
+
+// A thread's start leaves 3 MiB that V8 would keep. The launcher of a small book offers `gc` for this.
+setImmediate(() => globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" }));

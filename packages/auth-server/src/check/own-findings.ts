@@ -50,7 +50,7 @@ export function findingsRoute(
 }
 
 async function ofDatabase(services: Services): Promise<Finding[]> {
-  await services.accounts.users.ping();
+  await services.accounts.users.tryWrite();
   return [...(await ofKeys(services)), ...(await judgeAudience(services))];
 }
 

@@ -22,6 +22,11 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
   const { queries } = database;
   const transaction = <Result>(work: (trx: Transaction<Schema>) => Promise<Result>) =>
     inTransaction(database, work);
+  // The backup does not copy this table, and an ended site still writes to it.
+  const tryWrite = () =>
+    guarded(database, async () => {
+      await queries.deleteFrom("journal_entries").where(sql.lit(false)).execute();
+    });
 
   /** The unique indexes decide, so two concurrent registrations get neither one name nor one id. */
   async function unlessTaken<Result>(
@@ -195,13 +200,12 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
         }));
       }),
 
-    ping: () =>
-      guarded(database, async () => {
-        // A read-only server refuses this write, although it changes no row. SQLite would wait for its one lock.
-        const trial =
-          database.kind === "mysql" ? sql`delete from journal_entries where false` : sql`select 1`;
-        await trial.execute(queries);
-      }),
+    tryWrite,
+    // A server that has become read-only is not ready. In SQLite, a write would wait for the file's one lock.
+    ping:
+      database.kind === "mysql"
+        ? tryWrite
+        : () => guarded(database, async () => void (await sql`select 1`.execute(queries))),
   };
 }
 

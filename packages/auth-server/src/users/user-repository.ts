@@ -81,4 +81,6 @@ export interface UserRepository {
   revocations(since: number): Promise<readonly UserRevocation[]>;
   /** Resolves if the store can answer now. */
   ping(): Promise<void>;
+  /** Resolves if the store takes a write now. It changes no row. */
+  tryWrite(): Promise<void>;
 }

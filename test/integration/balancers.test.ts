@@ -7,12 +7,12 @@ import { createServer, type IncomingMessage, type OutgoingHttpHeaders } from "no
 import { request } from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { mainConfig } from "@quorumbook/system";
 import { projectRoot } from "@quorumbook/system/command";
 import { freePort, newFolder, Program } from "@quorumbook/test-support";
 import { startSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { Authority } from "../../packages/raft-store/test/integration/certificates.ts";
-import { mainConfig } from "../../packages/system/src/nginx/render-config.ts";
 
 const [HOST, NAME] = ["127.0.0.1", "bets.example"];
 const CHIEF = { username: "chief", password: "a quiet harbour at dawn" };

@@ -15,3 +15,4 @@ export { streamLeader } from "./nats/stream-leader.ts";
 export { requireNginx } from "./nginx/nginx.ts";
 export { START_VARIABLES } from "./start/start-variables.ts";
 export { HOLDABLE, READERS } from "./settings/holdable.ts";
+export { mainConfig } from "./nginx/render-config.ts";

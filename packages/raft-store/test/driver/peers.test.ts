@@ -27,3 +27,13 @@ test("a node in the options is dialled even if it is not a member: it may lead a
     [a, ["a:1"]],
   ]);
 });
+
+test("a node in the options is not dialled once a member has replaced it at its address", () => {
+  const [old, successor] = [
+    { nodeId: a, address: "x:1" },
+    { nodeId: b, address: "x:1" },
+  ];
+  const named = new Map([[a, "x:1"]]);
+  expect([...peersOf([old, successor], named).keys()]).toEqual([a, b]);
+  expect([...peersOf([successor], named).keys()]).toEqual([b]);
+});

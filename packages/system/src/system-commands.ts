@@ -1,4 +1,5 @@
 import { pathToFileURL } from "node:url";
+import { readPlacement } from "./config/placement.ts";
 import { type Programs, programs } from "./processes/programs.ts";
 
 /**
@@ -38,7 +39,8 @@ export const systemCommands: readonly SystemCommand[] = [
       const { initCommand } = await import("./init/init-command.ts");
       const init = (argv: readonly string[]) =>
         initCommand(argv, process.env, { input: process.stdin, output: process.stdout });
-      if (!words.some((word) => /^--cluster(?:=|$)/.test(word))) return init(words);
+      const isPlaced = readPlacement(process.env) !== undefined;
+      if (!isPlaced && !words.some((word) => /^--cluster(?:=|$)/.test(word))) return init(words);
       const { foundCluster } = await import("./join/found-cluster.ts");
       return foundCluster(words, { env: process.env, init, write: toOutput });
     },

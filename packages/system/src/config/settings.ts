@@ -4,6 +4,7 @@ import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { LogEngine } from "../data-folder/data-folder.ts";
 import { DOMAIN_FORM, type Domain, parseDomain } from "./domain.ts";
+import { type Placement, readPlacement } from "./placement.ts";
 import { HOST } from "./ports.ts";
 
 /** What `quorumbook start` takes from the environment, checked. */
@@ -24,6 +25,8 @@ export interface Settings {
   readonly acmeUrl: string | undefined;
   /** The address that other machines reach: Caddy's if there is a domain, or else the entry point's. */
   readonly host: string | undefined;
+  /** A container's place in its cluster. */
+  readonly placement: Placement | undefined;
   /** What replicates the book. */
   readonly log: LogEngine;
   /** Enables the demo: simulated bettors, and controls on the page that kill, pause and restart nodes. */
@@ -81,6 +84,7 @@ export function readSettings(
     admin,
     entryPoint,
     ...readOutside(env, { domain, host }, { demo, entryPoint }),
+    placement: readPlacement(env),
     log: readLog(env, nats),
     demo,
     passedOn,

@@ -172,10 +172,12 @@ export class ClusterValues {
   }
 
   /** Notes that a removed machine knows the present passwords, for the check. @returns their settings */
-  remind(knownTo: string): Promise<string[]> {
+  remind(knownTo: string, knows: (name: string) => boolean = () => true): Promise<string[]> {
     return this.insist(async (view) => {
       const leaked = { ...recordIn(view.records, "leaked") };
-      const passwords = view.members.flatMap(({ report }) => Object.entries(report?.passwords ?? {}));
+      const passwords = view.members
+        .flatMap(({ report }) => Object.entries(report?.passwords ?? {}))
+        .filter(([name]) => knows(name));
       for (const [name, digest] of passwords) {
         const others = (leaked[name] ?? []).filter((leak) => leak.digest !== digest);
         leaked[name] = [...others, { digest, knownTo }].slice(-LEAKS_KEPT);

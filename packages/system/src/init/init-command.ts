@@ -20,6 +20,7 @@ import {
   tryFeeds,
   warningsOn,
 } from "./init-sources.ts";
+import { readPlacement } from "../config/placement.ts";
 import { GAMES, type Habit, ONE_NODE, OPERATOR_RULES, RECOMMENDED } from "../config/recommended.ts";
 import { readDataDir } from "../config/settings.ts";
 
@@ -37,8 +38,9 @@ Usage: ${typedCommand("init [OPTIONS]")}
                    a terminal offers a club football-data:PL, and takes the default if you have no key
   --backup PLACE   where the continuous backup goes: a folder on another disk, or s3://bucket/prefix (none)
   --admins COUNT   2: results and money wait for a second admin; a terminal asks an operator (1)
-  --cluster ADDRESS  make this machine, at this IP address, the first of a cluster; see docs/operate/cluster.md
+  --cluster ADDRESS  make this machine, at this IP address or host name, the first of a cluster; see docs/operate/cluster.md
                    on a stopped member: give it this new address
+                   in a container, QUORUMBOOK_ADDRESS takes the place of this option
   --try            ask those sources once, and say what they have today; a terminal offers that by itself
   --recommended    turn on what is recommended for that kind; a terminal that asks does so by itself
   --yes            take the default for each question that has no option
@@ -161,7 +163,10 @@ export async function initCommand(
   const isTaken = options.has("recommended") || (terminal.input.isTTY === true && willAsk(options));
   // It may get passwords later, so only its owner reads it.
   writeFileAtomically(file, fileOf(answers, keys, (isTaken ? habits : []).concat(game ?? []), backup.lines));
-  terminal.output.write(`Wrote ${file}. Start the book with: ${typedCommand("start")}\n`);
+  const isContainer = readPlacement(env) !== undefined;
+  terminal.output.write(
+    `Wrote ${file}.${isContainer ? "" : ` Start the book with: ${typedCommand("start")}`}\n`,
+  );
   if (game !== undefined) terminal.output.write(`${game.does}\n`);
   if (habits.length > 0) {
     const heading = isTaken
@@ -171,7 +176,8 @@ export async function initCommand(
   }
   for (const line of warningsOn(answers.feeds, answers.kind, keys, file)) terminal.output.write(`${line}\n`);
   for (const line of backup.advice) terminal.output.write(`${line}\n`);
-  if (isTaken && !hasBook && answers.backup === "") terminal.output.write(`${NO_BACKUP}\n`);
+  if (isTaken && !hasBook && answers.backup === "" && !(isContainer && env["QUORUMBOOK_BACKUP_URL"]))
+    terminal.output.write(`${NO_BACKUP}\n`);
   if (hasBook) {
     terminal.output.write(
       `The book in ${dataDir} keeps its currency and rules. For a new book, start with --fresh, which deletes it.\n`,

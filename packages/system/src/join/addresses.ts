@@ -1,4 +1,5 @@
 // Where the machines of a cluster reach each other. Both ports speak only TLS.
+import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import { createServer, isIP, type Server } from "node:net";
 import { CommandError } from "../lib/command-error.ts";
@@ -36,20 +37,11 @@ export function addressIn(text: string): Address {
   return { host: text.slice(0, colon).replace(/^\[(.*)\]$/, "$1"), port: Number(text.slice(colon + 1)) };
 }
 
-/** A name would not do: on many machines, their own name leads to loopback. @throws CommandError (exit 78) */
-export function readOwnAddress(option: string, typed: string): string {
-  const host = typed.trim().replace(/^\[(.*)\]$/, "$1");
-  if (isIP(host) !== 0 && !/^[0.:]+$/.test(host)) return host;
-  throw new CommandError(
-    `${option} must be the IP address at which the other machines reach this one, such as 10.0.0.1, not "${typed}"`,
-    exitCodes.config,
-  );
-}
-
 /** @throws CommandError that says what is wrong with the address */
 export async function listenAt(server: Server, address: Address): Promise<void> {
+  const host = await ownAddressOf(address.host);
   try {
-    await once(server.listen(address), "listening");
+    await once(server.listen({ ...address, host }), "listening");
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     const isForeign = code === "EADDRNOTAVAIL";
@@ -58,6 +50,23 @@ export async function listenAt(server: Server, address: Address): Promise<void> 
       : `${code}. Stop what listens there, or choose other ports with PORT`;
     throw new CommandError(`cannot listen on ${textOf(address)}: ${why}`, undefined, { cause });
   }
+}
+
+/** On many machines, their own name leads to loopback, where no other machine would reach them. */
+async function ownAddressOf(host: string): Promise<string> {
+  if (isIP(host) !== 0) return host;
+  const { address } = await lookup(host).catch((cause: NodeJS.ErrnoException) => {
+    throw new CommandError(
+      `the name ${host} leads to no address on this machine (${cause.code})`,
+      undefined,
+      { cause },
+    );
+  });
+  if (!/^(?:127\.|::1$)/.test(address)) return address;
+  throw new CommandError(
+    `the name ${host} leads to ${address} on this machine, where no other can reach it. Correct /etc/hosts, or use the IP address`,
+    exitCodes.config,
+  );
 }
 
 /** @throws CommandError unless this machine can listen on both ports */

@@ -1,6 +1,6 @@
 // A member decides on a request to join. Nothing leaves it before the log has the new learner.
-import { isIP } from "node:net";
 import { minuteOf } from "@quorumbook/server-kit";
+import { isHost } from "../config/host-name.ts";
 import { seal } from "../held/seal.ts";
 import type {
   ChangeRefusal,
@@ -35,7 +35,7 @@ const NOTICE_DEATH_MS = 3_000;
 
 /** Calls must not overlap. @throws CommandError with the refusal */
 export async function admit(admitter: Admitter, request: JoinRequest): Promise<Grant> {
-  const { node, tokens } = admitter;
+  const { tokens } = admitter;
   const token = tokenIn(request.token);
   const issued = token && tokens.find(token);
   if (token === undefined || issued === undefined)
@@ -43,19 +43,24 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
   if (issued.isUsed === true) throw new CommandError(USED);
   if (issued.endsAt <= Date.now())
     throw new CommandError(`the token ended at ${minuteOf(issued.endsAt)}. Print a new one`);
-  const { nodeId } = token;
+  return await addLearner(admitter, token.nodeId, request, () => tokens.markUsed(token, issued));
+}
+
+/** Lets in a machine that has shown its right to join. @param onAdded is called once the log has it. @throws CommandError */
+export async function addLearner(
+  admitter: Admitter,
+  nodeId: string,
+  request: Omit<JoinRequest, "token">,
+  onAdded?: () => void,
+): Promise<Grant> {
   const { address, memberKey } = request;
-  if (isIP(addressIn(address).host) === 0)
-    throw new CommandError(`${address} must be an IP address and a port`);
+  if (!isHost(addressIn(address).host))
+    throw new CommandError(`${address} must be an IP address or a host name, and a port`);
   // Nothing could be sealed any more while a member has such a key.
   if (memberKey !== undefined && !(await seal({}, [memberKey]).catch(() => false)))
     throw new CommandError("the new machine's key is malformed");
 
-  const seen = await until(() => membersSeenBy(node), admitter.patienceMs);
-  if (seen === undefined)
-    throw new CommandError(
-      "this member's node does not answer, has not caught up, or was removed. Ask another member for a token",
-    );
+  const seen = await membershipOf(admitter);
   if (seen.members.some((member) => member.nodeId === nodeId)) throw new CommandError(USED);
   const old = request.replaces === undefined ? undefined : named(seen.members, request.replaces);
   if (old !== undefined) await requireDead(admitter, old);
@@ -70,7 +75,7 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
   // A learner that never came is left over from a join whose answer was lost.
   if (holder !== undefined) await commit(admitter, { type: "remove", nodeId: holder.nodeId });
   await commit(admitter, { type: "add-learner", nodeId, address });
-  tokens.markUsed(token, issued);
+  onAdded?.();
 
   const peers = seen.members
     .filter((member) => member !== old && member !== holder)
@@ -87,6 +92,16 @@ export async function admit(admitter: Admitter, request: JoinRequest): Promise<G
   };
 }
 
+/** @throws CommandError */
+export async function membershipOf({ node, patienceMs }: Admitter): Promise<Membership> {
+  const seen = await until(() => membersSeenBy(node), patienceMs);
+  if (seen === undefined)
+    throw new CommandError(
+      "this member's node does not answer, has not caught up, or was removed. Ask another member for a token",
+    );
+  return seen;
+}
+
 /** A node that has just joined lists no members, or those of long ago. The new machine could not start with that list. */
 async function membersSeenBy(node: Admitter["node"]): Promise<Membership | undefined> {
   const seen = await node.members();
@@ -94,7 +109,7 @@ async function membersSeenBy(node: Admitter["node"]): Promise<Membership | undef
 }
 
 function named(members: readonly ClusterMember[], name: string): ClusterMember {
-  const byHost = members.filter(({ address }) => addressIn(address).host === name);
+  const byHost = members.filter(({ address }) => addressIn(address).host === name.toLowerCase());
   const voters = byHost.filter(({ voter }) => voter);
   const found = members.find(({ nodeId, address }) => nodeId === name || address === name);
   const [only, ...others] = found === undefined ? (voters.length > 0 ? voters : byHost) : [found];
@@ -104,7 +119,7 @@ function named(members: readonly ClusterMember[], name: string): ClusterMember {
 }
 
 /** A slip in the name must not remove a healthy machine. */
-async function requireDead({ node, patienceMs }: Admitter, { nodeId }: ClusterMember): Promise<void> {
+export async function requireDead({ node, patienceMs }: Admitter, { nodeId }: ClusterMember): Promise<void> {
   const isDead = async () =>
     (await node.members())?.members.every((member) => member.nodeId !== nodeId || !member.reachable);
   if ((await until(isDead, Math.min(patienceMs, NOTICE_DEATH_MS))) !== true)

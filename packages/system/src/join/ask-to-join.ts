@@ -10,6 +10,7 @@ import {
   type JoinAnswer,
   type JoinRequest,
   lineOf,
+  type ListedRequest,
   readMessage,
 } from "./messages.ts";
 import { fingerprintOf, type Token, tokenText } from "./token.ts";
@@ -47,16 +48,29 @@ export async function askToJoin(
 ): Promise<Grant> {
   // The authority signs only for members, and any member will do.
   const socket = await open(token, { ca, checkServerIdentity: () => undefined });
-  socket.setTimeout(ANSWER_MS, () => socket.destroy());
-  socket.write(lineOf({ ...request, token: tokenText(token) }));
-  const answer = (await readMessage(socket, ANSWER_LENGTH_MAX)) as JoinAnswer | undefined;
-  socket.destroy();
+  const answer = await exchange(socket, { ...request, token: tokenText(token) });
   if (answer === undefined)
     throw new CommandError(
       `${textOf(token.address)} gave no answer. Run this again; if the token counts as used, print a new one`,
     );
   if ("refusal" in answer) throw new CommandError(answer.refusal);
   return answer.grant;
+}
+
+/** Sends the request, and closes the connection after the answer. */
+export async function exchange(
+  socket: TLSSocket,
+  request: JoinRequest | ListedRequest,
+): Promise<JoinAnswer | undefined> {
+  socket.setTimeout(ANSWER_MS, () => socket.destroy());
+  socket.write(lineOf(request));
+  const answer = await readMessage(socket, ANSWER_LENGTH_MAX);
+  socket.destroy();
+  return isAnswer(answer) ? answer : undefined;
+}
+
+function isAnswer(value: unknown): value is JoinAnswer {
+  return value instanceof Object && ("grant" in value || "refusal" in value);
 }
 
 async function open({ address }: Token, trust: ConnectionOptions): Promise<TLSSocket> {

@@ -7,6 +7,7 @@ import type { DataFolder } from "../data-folder/data-folder.ts";
 import { unlessDiskFails } from "../processes/log-file.ts";
 import { hasData, membersOf } from "../data-folder/members.ts";
 import { OwnNode } from "../supervisor/own-node.ts";
+import { readPlacement } from "../config/placement.ts";
 import { portsFrom } from "../config/ports.ts";
 import type { NodeSpec, ProcessPlan } from "../supervisor/process-plan.ts";
 import type { Settings } from "../config/settings.ts";
@@ -95,6 +96,8 @@ export class ClusterMachine {
     const { nodeId, peers } = this.#machine;
     if (Object.keys(peers).length === 0)
       return "No other machine has the book. Restore a backup: see docs/operate/recovery.md";
+    if (this.#settings.placement?.others.length)
+      return "If its files are damaged or lost, or it was removed, give this machine an empty disk. It then joins again";
     return `If its files are damaged or lost, let this machine join again from an empty folder: ${typedCommand(`join --replace ${nodeId}`)}\n  If it was removed or replaced already, leave --replace out`;
   }
 
@@ -171,6 +174,8 @@ export class ClusterMachine {
       address: raftAddress(host, port),
       patienceMs: JOIN_PATIENCE_MS,
       enrol: secrets.enrol,
+      joinSecret: secrets.joinSecret,
+      placement: () => readPlacement(this.#env),
       secrets: () => ({
         clusterId: this.#folder.marker.clusterId,
         clusterSecret: this.#folder.marker.clusterSecret,

@@ -3,13 +3,16 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { DataFolder, hasUnfinishedJoin, writeFileDurably } from "../data-folder/data-folder.ts";
 import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../config/env-file.ts";
+import { readHost } from "../config/host-name.ts";
+import { ADDRESS, type Placement, readPlacement } from "../config/placement.ts";
 import { membersOf } from "../data-folder/members.ts";
 import { readSettings } from "../config/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { decodeText } from "@quorumbook/server-kit";
-import { joinAddress, readOwnAddress, requireOwnPorts } from "./addresses.ts";
+import { joinAddress, requireOwnPorts } from "./addresses.ts";
+import { membersAmong } from "./ask-as-listed.ts";
 import { certify, createAuthority } from "./certificates.ts";
 import { changeAddress } from "./change-address.ts";
 import { MACHINE_SETTINGS, readMachine, refuseSecondBook, writeKeyPair, writeMachine } from "./machine.ts";
@@ -23,15 +26,22 @@ export interface Founding {
   readonly file?: string;
 }
 
-/** @param argv the options of `init`, with `--cluster` among them. @returns the exit code */
+/** @param argv the options of `init`, with `--cluster` among them unless the environment names the machine. @returns the exit code */
 export async function foundCluster(argv: readonly string[], founding: Founding): Promise<number> {
   const { env: given, write, file = ENV_FILE } = founding;
   const words = argv.flatMap((word) =>
     word.startsWith("--cluster=") ? ["--cluster", word.slice(10)] : word,
   );
-  const [, typed = ""] = words.splice(words.indexOf("--cluster"), 2);
+  const placement = readPlacement(given);
+  const at = words.indexOf("--cluster");
+  const typed = (at < 0 ? placement?.host : words.splice(at, 2)[1]) ?? "";
   if (words.includes("--help") || words.includes("-h")) return await founding.init(words);
-  const host = readOwnAddress("--cluster", typed);
+  const host = readHost("--cluster", typed);
+  if (placement !== undefined && placement.host !== host)
+    throw new CommandError(
+      `--cluster is ${host}, but ${ADDRESS} is ${placement.host}. Leave the option out`,
+      exitCodes.config,
+    );
   const settingsNow = () => {
     const env = { ...given };
     loadEnvFile(env, file);
@@ -52,6 +62,7 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
     throw new CommandError(
       `this machine belongs to a cluster already. ${typedCommand("join-token")} lets another join`,
     );
+  if (placement !== undefined) await refuseLivingCluster(placement, port);
 
   const folder = DataFolder.open(dataDir, { nodes: undefined, nodesDefault: 1, log, fresh: false });
   try {
@@ -71,7 +82,7 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
     const env: NodeJS.ProcessEnv = { ...settingsNow().env, ...MACHINE_SETTINGS };
     const hasDatabase = Boolean(env["DATABASE_URL"]);
     if (hasDatabase) env["QUORUMBOOK_KEYS_SECRET"] ||= randomBytes(32).toString("base64url");
-    const added = keepSettings(env, file);
+    const added = keepSettings(env, placement === undefined ? {} : given, file);
     if (added.length > 0) write(`Added to ${file}: ${added.join(", ")}\n`);
 
     const authority = await createAuthority();
@@ -86,19 +97,34 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
     });
     const first = joinAddress(host, port).port;
     write(
-      `This is the first machine of a cluster. The others must reach ${host} on the ports ${first} and ${first + 1}.\n` +
-        `After ${typedCommand("start")}, ${typedCommand("join-token")} lets one more join.\n`,
+      placement !== undefined
+        ? "The book is founded. A start that is waiting for it goes on by itself.\n"
+        : `This is the first machine of a cluster. The others must reach ${host} on the ports ${first} and ${first + 1}.\n` +
+            `After ${typedCommand("start")}, ${typedCommand("join-token")} lets one more join.\n`,
     );
-    if (!hasDatabase) write("Without DATABASE_URL, nobody can log in while this machine is down.\n");
+    if (!hasDatabase && placement?.others.length !== 0)
+      write("Without DATABASE_URL, nobody can log in while this machine is down.\n");
     return exitCodes.ok;
   } finally {
     folder.release();
   }
 }
 
-/** Adds the environment's settings to the file, so that a service finds them too. Returns their names. */
-function keepSettings(env: NodeJS.ProcessEnv, file: string): string[] {
-  const written: NodeJS.ProcessEnv = {};
+async function refuseLivingCluster({ others }: Placement, port: number): Promise<void> {
+  const [member] = await membersAmong(others, port);
+  if (member !== undefined)
+    throw new CommandError(
+      `${member} has a book already, so no second one is founded. ${typedCommand("start")} joins it, or says why it cannot`,
+    );
+}
+
+/**
+ * Adds the environment's settings to the file, so that a service finds them too. Returns their names.
+ *
+ * @param lasting a container has these at every start
+ */
+function keepSettings(env: NodeJS.ProcessEnv, lasting: NodeJS.ProcessEnv, file: string): string[] {
+  const written = { ...lasting };
   loadEnvFile(written, file);
   const added = Object.entries(env).flatMap(([name, value]) =>
     value && isSetting(name) && !isPersonal(name) && written[name] !== value ? [[name, value] as const] : [],

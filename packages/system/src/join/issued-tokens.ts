@@ -6,7 +6,7 @@ import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { writeFileDurably } from "../data-folder/data-folder.ts";
 import type { Address } from "./addresses.ts";
 import { machineFile, readKeyPair } from "./machine.ts";
-import { fingerprintOf, type Token, tokenText } from "./token.ts";
+import { fingerprintOf, newNodeId, type Token, tokenText } from "./token.ts";
 
 export interface IssuedToken {
   readonly endsAt: number;
@@ -34,7 +34,7 @@ export class IssuedTokens {
     }
     const token = {
       address,
-      nodeId: `node-${randomBytes(3).toString("hex")}`,
+      nodeId: newNodeId(),
       authority: fingerprintOf(new X509Certificate(readKeyPair(this.#dataDir, "authority").cert).raw),
       secret: randomBytes(32).toString("base64url"),
     };

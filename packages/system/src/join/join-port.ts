@@ -8,8 +8,10 @@ import { HOST } from "../config/ports.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { splice } from "../lib/splice.ts";
 import { type Address, listenAt } from "./addresses.ts";
-import { type Admitter, admit } from "./admit.ts";
+import { admit } from "./admit.ts";
+import { admitListed, type ListedAdmitter } from "./admit-listed.ts";
 import { serveDetour } from "./detour.ts";
+import { LISTED_PROTOCOL } from "./listed-call.ts";
 import {
   ACCOUNTS_PROTOCOL,
   type Answer,
@@ -18,6 +20,7 @@ import {
   type JoinAnswer,
   type JoinRequest,
   lineOf,
+  type ListedRequest,
   readMessage,
   VALUES_PROTOCOL,
   type ValuesAnswer,
@@ -32,7 +35,7 @@ export interface JoinPortOptions extends Certificates {
   readonly values?: (request: unknown) => Promise<ValuesAnswer>;
   /** The certificates of the page, with their keys. Only members get them. */
   readonly pageCertificates?: () => readonly StoredCertificate[];
-  readonly admitter: Admitter;
+  readonly admitter: ListedAdmitter;
   /** auth-server's port, if this machine has the only copy of the accounts. */
   readonly accountsPort: number | undefined;
   /** Maps the protocol of each detour that may end here to its server's port. */
@@ -55,6 +58,7 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
     handshakeTimeout: STRANGER_MS,
     ALPNProtocols: [
       JOIN_PROTOCOL,
+      LISTED_PROTOCOL,
       VALUES_PROTOCOL,
       CERTIFICATE_PROTOCOL,
       ...(accountsPort === undefined ? [] : [ACCOUNTS_PROTOCOL]),
@@ -73,9 +77,9 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
     endAfterGrace(ofMembers);
   });
   let turn: Promise<unknown> = Promise.resolve();
-  const inTurn = (request: unknown): Promise<JoinAnswer> => {
+  const inTurn = (request: unknown, socket: TLSSocket): Promise<JoinAnswer> => {
     if (!isRequest(request)) return Promise.resolve({ refusal: "the request is malformed" });
-    const answer = turn.then(() => answerTo(request, options));
+    const answer = turn.then(() => answerTo(request, socket, options));
     turn = answer;
     return answer;
   };
@@ -91,7 +95,8 @@ export async function openJoinPort(options: JoinPortOptions): Promise<() => void
       socket.authorized && socket.getPeerX509Certificate()?.verify(authority.publicKey) === true;
     if (isMember) ofMembers.add(socket.once("close", () => ofMembers.delete(socket)));
     const detourPort = options.detours?.get(String(socket.alpnProtocol));
-    if (socket.alpnProtocol === JOIN_PROTOCOL) void serveLine(socket, inTurn);
+    if (socket.alpnProtocol === JOIN_PROTOCOL || socket.alpnProtocol === LISTED_PROTOCOL)
+      void serveLine(socket, (request) => inTurn(request, socket));
     else if (socket.alpnProtocol === VALUES_PROTOCOL && values !== undefined) void serveLine(socket, values);
     else if (socket.alpnProtocol === ACCOUNTS_PROTOCOL && isMember && accountsPort !== undefined)
       void passToAccounts(socket, accountsPort);
@@ -131,16 +136,24 @@ async function serveLine(socket: TLSSocket, decide: (request: unknown) => Promis
   socket.end(lineOf(answer), () => socket.destroy());
 }
 
-function isRequest(value: unknown): value is JoinRequest {
-  const { token, address, replaces = "", memberKey = "" } = (value ?? {}) as Record<string, unknown>;
-  return [token, address, replaces, memberKey].every((field) => typeof field === "string");
+function isRequest(value: unknown): value is JoinRequest | ListedRequest {
+  const { token, proof, address, replaces = "", memberKey } = (value ?? {}) as Record<string, unknown>;
+  const credentials = token === undefined ? [proof, memberKey] : [token, memberKey ?? ""];
+  return [...credentials, address, replaces].every((field) => typeof field === "string");
 }
 
-async function answerTo(request: JoinRequest, { admitter, say }: JoinPortOptions): Promise<JoinAnswer> {
+async function answerTo(
+  request: JoinRequest | ListedRequest,
+  socket: TLSSocket,
+  { admitter, say }: JoinPortOptions,
+): Promise<JoinAnswer> {
   try {
-    const grant = await admit(admitter, request);
+    const answer =
+      "token" in request
+        ? { grant: await admit(admitter, request) }
+        : await admitListed(admitter, request, socket);
     say(`the machine at ${request.address} has joined as a learner`);
-    return { grant };
+    return answer;
   } catch (error) {
     if (error instanceof CommandError) return { refusal: error.message };
     say(`a join has failed: ${String(error)}`);

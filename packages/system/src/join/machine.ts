@@ -11,7 +11,7 @@ import { typedCommand } from "../lib/typed-command.ts";
 export interface Machine {
   readonly format: 1;
   readonly nodeId: string;
-  /** The other machines reach this one at this IP address. */
+  /** The other machines reach this one at this IP address or host name. */
   readonly host: string;
   /** The other voters, as this machine last saw them: id → `host:port` of Raft. */
   readonly peers: Readonly<Record<string, string>>;

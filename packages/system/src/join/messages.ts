@@ -13,7 +13,7 @@ export interface JoinRequest {
   readonly token: string;
   /** `host:port` of the new machine's Raft transport. */
   readonly address: string;
-  /** The id or IP address of a dead member. */
+  /** The id, IP address or host name of a dead member. */
   readonly replaces?: string | undefined;
   /** The public half of the machine's own key. Release 0.3.0 has none. */
   readonly memberKey?: string | undefined;
@@ -32,6 +32,18 @@ export interface Grant {
   readonly sealed?: string | undefined;
 }
 
+/** A listed machine proves the join secret instead of sending a token. */
+export interface ListedRequest extends Pick<JoinRequest, "address"> {
+  readonly memberKey: string;
+  readonly proof: string;
+}
+
+export interface ListedGrant {
+  readonly grant: Grant;
+  readonly nodeId: string;
+  readonly proof: string;
+}
+
 export interface ValuesRequest {
   /** The machine that asks has this revision. */
   readonly revision: number;
@@ -44,7 +56,7 @@ export interface ValuesAnswer {
   readonly proof?: string;
 }
 
-export type JoinAnswer = { readonly grant: Grant } | { readonly refusal: string };
+export type JoinAnswer = { readonly grant: Grant } | ListedGrant | { readonly refusal: string };
 
 export type Answer = JoinAnswer | ValuesAnswer | readonly StoredCertificate[];
 
@@ -63,7 +75,7 @@ export function readMessage(socket: NodeJS.ReadableStream, lengthMax: number): P
   });
 }
 
-export function lineOf(message: JoinRequest | ValuesRequest | Answer): string {
+export function lineOf(message: JoinRequest | ListedRequest | ValuesRequest | Answer): string {
   return `${JSON.stringify(message)}\n`;
 }
 

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { RECEIPT_KEY_FILE, writeFileDurably } from "../data-folder/data-folder.ts";
 import { isSetting } from "../config/env-file.ts";
+import { PLACEMENT } from "../config/placement.ts";
 
 export interface SharedSettings {
   readonly variables: Readonly<Record<string, string>>;
@@ -31,7 +32,8 @@ const DATABASE_FILES = ["tls-ca", "server-key"];
 export function sharedSettings(env: NodeJS.ProcessEnv, dataDir: string): SharedSettings {
   const variables: Record<string, string> = {};
   for (const [name, value] of Object.entries(env))
-    if (value && isSetting(name) && !OWN.test(name) && !isPersonal(name)) variables[name] = value;
+    if (value && isSetting(name) && !OWN.test(name) && !PLACEMENT.includes(name) && !isPersonal(name))
+      variables[name] = value;
   const files: Record<string, string> = {};
   for (const name of DATA_FILES)
     if (existsSync(join(dataDir, name))) files[name] = readFileSync(join(dataDir, name), "latin1");

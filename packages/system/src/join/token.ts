@@ -1,5 +1,5 @@
 // A join token as text: qbjoin1/ADDRESS/NODE_ID/AUTHORITY/SECRET/CHECK
-import { hash } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import { CommandError } from "../lib/command-error.ts";
 import { type Address, addressIn, textOf } from "./addresses.ts";
 
@@ -13,7 +13,11 @@ export interface Token {
   readonly secret: string;
 }
 
-const FORM = /qbjoin1\/([\da-f.:[\]]+:\d{1,5})\/(node-[\da-f]{6})\/([\w-]{43})\/([\w-]{43})\/[\da-f]{6}/i;
+const FORM = /qbjoin1\/([\da-z.:[\]-]+:\d{1,5})\/(node-[\da-f]{6})\/([\w-]{43})\/([\w-]{43})\/[\da-f]{6}/i;
+
+export function newNodeId(): string {
+  return `node-${randomBytes(3).toString("hex")}`;
+}
 
 export function fingerprintOf(certificate: Uint8Array): string {
   return hash("sha256", certificate, "base64url");

@@ -1,14 +1,17 @@
 // What a machine of a cluster does so that all members have the secrets, and nobody else.
 import type { ClusterValues } from "../held/cluster-values.ts";
+import type { JoinSecretRecords } from "../join/admit-listed.ts";
 import type { Machine } from "../join/machine.ts";
 import type { ValuesAnswer } from "../join/messages.ts";
 import type { Membership } from "../supervisor/own-node.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { answerForValues, askForValues } from "./catch-up.ts";
 import { enrol, followMembers } from "./follow-members.ts";
+import { joinSecretRecords } from "./join-secret.ts";
 
 export interface MemberSecrets {
   readonly enrol: (nodeId: string, memberKey: string) => Promise<string | undefined>;
+  readonly joinSecret: JoinSecretRecords;
   readonly values: (request: unknown) => Promise<ValuesAnswer>;
   /** Takes the next step. @param seen is undefined while the own node does not answer */
   readonly follow: (seen: Membership | undefined, peers: Machine["peers"]) => Promise<void>;
@@ -28,6 +31,7 @@ export function memberSecrets(
   };
   return {
     enrol: (nodeId, memberKey) => enrol(cluster, nodeId, memberKey),
+    joinSecret: joinSecretRecords(cluster),
     values: (request) => answerForValues(cluster.dataDir, request),
     async follow(seen, peers) {
       if (seen === undefined || !hasLeader(seen)) return await askForValues(cluster.dataDir, peers, offer);

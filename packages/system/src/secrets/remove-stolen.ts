@@ -7,12 +7,13 @@ import { OwnNode } from "../supervisor/own-node.ts";
 import { portsFrom } from "../config/ports.ts";
 import { readRunningSystem } from "../data-folder/running-system.ts";
 import { CommandError } from "../lib/command-error.ts";
+import { endJoinSecret } from "./join-secret.ts";
 import { departed, type Holder, holdersIn, withHolders } from "./secrets.ts";
 
 /** The others may have to copy the archive first. */
 const REMOVAL_MS = 600_000;
 
-/** @param name an id or IP address, also of a machine that was removed before. @throws CommandError */
+/** @param name an id, IP address or host name, also of a machine that was removed before. @throws CommandError */
 export async function removeStolen(
   cluster: ClusterValues,
   name: string,
@@ -20,6 +21,8 @@ export async function removeStolen(
 ): Promise<void> {
   const { id } = stolenIn(await cluster.require(), name);
   await cluster.change((values, { members }) => withHolders(values, members));
+  // It may have been replaced as a lost disk, which ends nothing.
+  await endJoinSecret(cluster, id);
   let lastDetail = "";
   await cluster.insist(async ({ members }) => {
     if (!members.some((member) => member.id === id)) return true;

@@ -13,6 +13,7 @@ import { createAuthority } from "../join/certificates.ts";
 import { readMachine } from "../join/machine.ts";
 import { readMarker, RECEIPT_KEY_FILE } from "../data-folder/data-folder.ts";
 import { CommandError } from "../lib/command-error.ts";
+import { noteDeparture } from "./join-secret.ts";
 import { departed, HOLDERS, holdersIn, SECRETS, type Secrets, secretsIn, withHolders } from "./secrets.ts";
 
 export interface Rotation {
@@ -43,7 +44,7 @@ export function rotate(cluster: ClusterValues, rotation: Rotation): Promise<numb
       throw new CommandError(
         `${keyless.id} has not run since the upgrade, so it could not get the new secrets. Start it or remove it first`,
       );
-    for (const { id } of gone) await cluster.remind(id);
+    for (const { id } of gone) await noteDeparture(cluster, values, id);
     const next = {
       ...values,
       [SECRETS]: JSON.stringify(await nextSecrets(dataDir, secretsIn(values), rotation)),

@@ -29,17 +29,22 @@ export const OF_A_NEW_BOOK = named("ADMIN BANKROLL FUND NODES RULES");
 /** The book itself keeps the strictest value that any machine has. */
 export const GUARDS = named("SECOND_PERSON ADMIN_SECOND_FACTOR SALE_GAIN_MAX");
 
-export const HOLDABLE = [...new Set(Object.values(READERS).flat())]
+/** `start` reads these itself each time, so nothing restarts for them. */
+const OF_START = named("JOIN_SECRET");
+
+export const HOLDABLE = [...new Set(Object.values(READERS).flat()), ...OF_START]
   .filter((name) => !CLUSTER_SECRETS.includes(name))
   .sort();
 
 /** These tune one machine, or are its own login at a service. */
 const MAY_DIFFER =
   named(`CLOCK_WAIT CONNECTIONS_PER_ADDRESS GATEWAY_BALANCERS GATEWAY_IDLE_SECONDS GATEWAY_PLAIN GATEWAY_SILENT_MS LOG_LEVEL
-  NEWS_SECONDS TRUSTED_PROXIES AWS_ACCESS_KEY_ID AWS_PROFILE AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN`);
+  JOIN_SECRET NEWS_SECONDS TRUSTED_PROXIES AWS_ACCESS_KEY_ID AWS_PROFILE AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN`);
 
 export const MUST_AGREE = HOLDABLE.filter((name) => !MAY_DIFFER.includes(name) && !GUARDS.includes(name));
 
 /** Somebody else has issued these passwords, so only the operator can change them. */
-export const PASSWORDS = named("AWS_SECRET_ACCESS_KEY FOOTBALL_DATA_KEY ODDS_API_KEY OIDC_CLIENT_SECRET");
+export const PASSWORDS = named(
+  "AWS_SECRET_ACCESS_KEY FOOTBALL_DATA_KEY JOIN_SECRET ODDS_API_KEY OIDC_CLIENT_SECRET",
+);
 export const URLS_WITH_PASSWORDS = named("DATABASE_URL SMTP_URL");

@@ -5,6 +5,7 @@ import { readHeld } from "../held/held-files.ts";
 import { isPersonal } from "../join/shared-settings.ts";
 import { ControlClient } from "../control/control-client.ts";
 import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../config/env-file.ts";
+import { PLACEMENT } from "../config/placement.ts";
 import { readDataDir } from "../config/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
@@ -92,7 +93,9 @@ async function listing(env: NodeJS.ProcessEnv, hasAll: boolean): Promise<string>
 
 async function save(env: NodeJS.ProcessEnv, file: string): Promise<string> {
   const { settings } = await present(env);
-  const lines = namesIn(settings).map((name) => `${envLine(name, settings[name] ?? "")}\n`);
+  const lines = namesIn(settings)
+    .filter((name) => !PLACEMENT.includes(name))
+    .map((name) => `${envLine(name, settings[name] ?? "")}\n`);
   try {
     writeFileSync(file, lines.join(""), { flag: "wx", mode: 0o600, flush: true });
   } catch (cause) {

@@ -39,10 +39,13 @@ export class OwnServers implements Servers {
   }
 
   async take(values: Values): Promise<Server[]> {
-    const changed = this.#changedIn(this.#options.envWith(values));
-    return (Object.keys(READERS) as Server[]).filter((server) =>
+    const env = this.#options.envWith(values);
+    const changed = this.#changedIn(env);
+    const readers = (Object.keys(READERS) as Server[]).filter((server) =>
       READERS[server].some((name) => changed.includes(name)),
     );
+    if (readers.length === 0) this.#options.onChanged((this.#env = env));
+    return readers;
   }
 
   async restart(servers: ReadonlySet<Server>, values: Values): Promise<void> {

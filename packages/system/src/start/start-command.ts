@@ -24,6 +24,7 @@ import { membersEver, membersOf } from "../data-folder/members.ts";
 import { giveMemoryBack } from "../processes/memory.ts";
 import { CRASHES_OPTION, OneProcess } from "../processes/one-process.ts";
 import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
+import { readPlacement } from "../config/placement.ts";
 import { HOST, portsFrom, requireFreePorts } from "../config/ports.ts";
 import { NATS_SERVERS, planProcesses } from "../supervisor/process-plan.ts";
 import type { Programs } from "../processes/programs.ts";
@@ -86,15 +87,18 @@ export async function startCommand(
     process.stdout.write(START_HELP);
     return exitCodes.ok;
   }
+  // From here on, any number of signals causes one orderly stop.
+  const stop = new AbortController();
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
+  const placement = readPlacement(given);
+  if (placement !== undefined)
+    await (await import("../join/await-book.ts")).awaitBook(placement, given, print, stop.signal);
   const isTrial = options.fresh !== true && isTrialFolder(readDataDir(given));
   const envWith = (values: Values): NodeJS.ProcessEnv => {
     const all = withHeld(given, values, readDataDir(given));
     return isTrial ? asTrial(all) : all;
   };
   const env = envWith(options.fresh === true ? {} : readHeld(readDataDir(given)).values);
-  // From here on, any number of signals causes one orderly stop.
-  const stop = new AbortController();
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
 
   if (options.nginx === true) requireNginx(env["PATH"] ?? "");
   if (options.nats === true) requireNats(env["PATH"] ?? "");

@@ -34,6 +34,21 @@ export const START_VARIABLES: Variables = [
     "",
     "`1`: no new book is begun with these settings; `init --cluster` and `join` write it",
   ],
+  [
+    "QUORUMBOOK_ADDRESS",
+    "",
+    "the host name or IP address of this [container](docs/operate/containers.md). With it, an empty folder begins no book, and waits for `init` or for its cluster",
+  ],
+  [
+    "QUORUMBOOK_MACHINES",
+    "",
+    "the `QUORUMBOOK_ADDRESS` of each machine that may join without a token, with commas between them",
+  ],
+  [
+    "QUORUMBOOK_JOIN_SECRET",
+    "",
+    "32 or more random characters, with which those machines join. It ends when you remove a machine",
+  ],
   SHARED_VARIABLES.bankroll,
   SHARED_VARIABLES.fund,
   SHARED_VARIABLES.rules,

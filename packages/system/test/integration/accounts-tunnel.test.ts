@@ -4,7 +4,7 @@ import { freeEntryPort } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { openAccountsTunnel } from "../../src/join/accounts-tunnel.ts";
 import { joinAddress, raftAddress } from "../../src/join/addresses.ts";
-import type { Admitter } from "../../src/join/admit.ts";
+import type { ListedAdmitter } from "../../src/join/admit-listed.ts";
 import { certify, createAuthority } from "../../src/join/certificates.ts";
 import { openJoinPort } from "../../src/join/join-port.ts";
 
@@ -29,7 +29,13 @@ it("the way to the accounts says that nothing was done, unless the request may h
   const address = joinAddress(HOST, port);
   const accountsPort = port + 1;
   onTestFinished(
-    await openJoinPort({ ...tls, address, accountsPort, admitter: {} as Admitter, say: () => undefined }),
+    await openJoinPort({
+      ...tls,
+      address,
+      accountsPort,
+      admitter: {} as ListedAdmitter,
+      say: () => undefined,
+    }),
   );
   expect(await post("/while-only-their-server-is-down")).toMatch(refusal);
 

@@ -156,6 +156,11 @@ describe("a token's text", () => {
     await expect(read()).rejects.toThrow("there is no token");
   });
 
+  it("may name its member by a host name", async () => {
+    const named = { ...token, address: { host: "book-1.internal", port: 8100 } };
+    expect(await read(tokenText(named))).toEqual(named);
+  });
+
   it("is refused with any one character changed", () => {
     for (let at = 0; at < text.length; at += 1)
       expect(

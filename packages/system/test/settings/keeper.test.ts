@@ -8,6 +8,8 @@ import { heldFile, readHeld, readMemberKey } from "../../src/held/held-files.ts"
 import { Keeper, type Servers } from "../../src/held/keeper.ts";
 import type { Records, RecordStore } from "../../src/held/record-store.ts";
 import { unseal } from "../../src/held/seal.ts";
+import { endJoinSecret, joinSecretRecords, noteDeparture } from "../../src/secrets/join-secret.ts";
+import { withHolders } from "../../src/secrets/secrets.ts";
 import { digestsOf } from "../../src/settings/secret-parts.ts";
 
 const PATIENCE_MS = 30_000;
@@ -156,4 +158,38 @@ test("a machine that has grown into a cluster seals to itself before it has repo
   const grown = machine("grown", a.dataDir);
   await grown.set("new");
   expect(await grown.opens()).toBe(true);
+});
+
+test("the join secret outlasts a lost disk, and ends with any other removal or a theft", async () => {
+  const { settle, a, b } = await newCluster();
+  const records = joinSecretRecords(a.cluster);
+  const use = (secret: string) => {
+    a.state.runs = { QUORUMBOOK_JOIN_SECRET: secret };
+    return settle(a, b);
+  };
+  const leave = async (id: string) => noteDeparture(a.cluster, (await a.cluster.require()).values, id);
+  await use("first");
+  await records.noteEmptied(["b"]);
+  await leave("b");
+  await records.requireInForce("first");
+  await leave("c");
+  await expect(records.requireInForce("first")).rejects.toThrow("ended when c was removed");
+  await use("second");
+  await records.requireInForce("second");
+  await endJoinSecret(a.cluster, "b");
+  await expect(records.requireInForce("second")).rejects.toThrow("ended when b was removed");
+});
+
+test("the join secret admits nobody while a removal could not end it, or has not yet ended it", async () => {
+  const { log, settle, a, b } = await newCluster();
+  const ask = () => joinSecretRecords(a.cluster).requireInForce("first");
+  await expect(ask()).rejects.toThrow("still starting");
+  a.state.runs = { QUORUMBOOK_JOIN_SECRET: "first" };
+  await a.cluster.change((values, { members }) => withHolders(values, members));
+  await settle(a, b);
+  await ask();
+  log.members = ["a"];
+  await expect(ask()).rejects.toThrow("replacing its secrets");
+  log.members = ["b"];
+  await expect(ask()).rejects.toThrow("not in touch with a majority");
 });

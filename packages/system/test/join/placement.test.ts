@@ -1,0 +1,52 @@
+import { createServer } from "node:net";
+import { newFolder } from "@quorumbook/test-support";
+import { expect, it } from "vitest";
+import { readPlacement } from "../../src/config/placement.ts";
+import { markJoined } from "../../src/data-folder/data-folder.ts";
+import { listenAt } from "../../src/join/addresses.ts";
+import { awaitBook } from "../../src/join/await-book.ts";
+import { writeKeyPair, writeMachine } from "../../src/join/machine.ts";
+
+const secret = "s".repeat(32);
+const env = {
+  QUORUMBOOK_ADDRESS: "Book-0",
+  QUORUMBOOK_MACHINES: "book-0, book-1.internal,\n[FD00::1],",
+  QUORUMBOOK_JOIN_SECRET: secret,
+};
+
+it("reads a list of machines as people write it", () => {
+  expect(readPlacement(env)).toEqual({ host: "book-0", others: ["book-1.internal", "fd00::1"], secret });
+  expect(readPlacement({})).toBeUndefined();
+});
+
+it.each([
+  ["ADDRESS", "", "needs QUORUMBOOK_ADDRESS"],
+  ["ADDRESS", "book-3", "does not list"],
+  ["ADDRESS", "$(POD).book", 'not "$(POD).book"'],
+  ["MACHINES", "book-0,book-1:8100", 'not "book-1:8100"'],
+  ["MACHINES", "book-0,10.0.0.256", 'not "10.0.0.256"'],
+  ["MACHINES", "book-0,0.0.0.0", 'not "0.0.0.0"'],
+  ["JOIN_SECRET", secret.slice(1), "but it has 31"],
+])("refuses QUORUMBOOK_%s=%s", (name, value, words) => {
+  expect(() => readPlacement({ ...env, [`QUORUMBOOK_${name}`]: value })).toThrow(words);
+});
+
+it("refuses a machine's name that leads to loopback", async () => {
+  await expect(listenAt(createServer(), { host: "localhost", port: 0 })).rejects.toThrow(
+    "no other can reach it",
+  );
+});
+
+it("refuses the disk of another machine", async () => {
+  const data = newFolder();
+  writeKeyPair(data, "node", { cert: "", key: "" });
+  writeMachine(data, { format: 1, nodeId: "node1", host: "book-1", peers: {} });
+  markJoined(data, { clusterId: "book", clusterSecret: "secret" });
+  const start = awaitBook(
+    { host: "book-0", others: [], secret },
+    { QUORUMBOOK_DATA: data },
+    () => undefined,
+    AbortSignal.abort(),
+  );
+  await expect(start).rejects.toThrow("belongs to book-1");
+});

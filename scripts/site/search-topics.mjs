@@ -78,7 +78,8 @@ export const TOPICS = {
   "operate/recovery":
     "backup, restore, recover lost data, point in time, S3, test or drill, disk failure, damaged files",
   "operate/secrets": "rotate secrets, keys and credentials",
-  "operate/separate-programs": "Docker Compose, container image, Kubernetes, Helm, nginx",
+  "operate/containers": "Docker Compose, container image, Kubernetes, StatefulSet, Helm, join secret",
+  "operate/separate-programs": "nginx, systemd units for each server",
   "operate/settings": "change settings, env file",
   "operate/sizing":
     "sizing, hardware specs, how big a server, memory, CPU, disk space, capacity, scale, how many concurrent customers",

@@ -57,7 +57,7 @@ async function containerOf(site: Site, service: Service = {}): Promise<Container
   return mariadbImage(environment, await selfSigned(site, "localhost"));
 }
 
-function mountOf(site: Site, volume: string): Mount {
+export function mountOf(site: Site, volume: string): Mount {
   const [name = "", to = "", mode] = volume.split(":");
   if (name.startsWith(".")) return { from: deployPath(`docker/${name}`), to, readOnly: true };
   const from = site.folder(`volumes/${name}`);

@@ -1,18 +1,15 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { openSync } from "node:fs";
-import { addNode } from "../../../scripts/download/add-node.ts";
-import { runProgram } from "../system/run-program.ts";
 import { ADMIN, expectToBet } from "./checks.ts";
+import { unpackedDownload } from "./images.ts";
 import type { Site } from "./site.ts";
 
 /** Besides the download, the root folder has the system's libraries, and only these two programs. */
 const SYSTEM = ["/lib", "/lib64", "/bin/sh", "/bin/readlink"];
 
 export async function tryDownload(site: Site): Promise<void> {
-  const folder = site.folder("unpacked");
-  await runProgram("cp", "-R", `${site.folder("../release")}/.`, folder);
-  addNode(folder);
+  const folder = unpackedDownload(site);
   const log = openSync(site.write("start.log", ""), "a");
   const words = [
     "--unshare-pid --die-with-parent --clearenv --proc /proc --dev /dev --tmpfs /tmp --setenv PATH /bin".split(

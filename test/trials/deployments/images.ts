@@ -1,30 +1,56 @@
 // Emulates the deployments' container images with this checkout and this machine's programs.
-import { chownSync, readFileSync } from "node:fs";
+import { chownSync, cpSync, existsSync, readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { projectRoot } from "@quorumbook/system/command";
+import { addNode } from "../../../scripts/download/add-node.ts";
 import { assignments } from "../system/systemd-unit.ts";
-import type { Container, Environment, Mount, Site } from "./site.ts";
+import { type Container, type Environment, type Mount, RELEASE, type Site } from "./site.ts";
 
 /** The user `node` of Node's images. */
 export const NODE_UID = 1000;
 
+export const BUCKET = "/mnt/bucket";
+
 export const deployPath = (path: string): string => join(projectRoot, "deploy", path);
 export const deployText = (path: string): string => readFileSync(deployPath(path), "utf8");
 
-/** A target of the Dockerfile, with its `ENV` and `CMD`. */
-export function ownImage(target: string, env: Environment, mounts: readonly Mount[]): Container {
-  const stages = deployText("docker/Dockerfile")
+/** A target of a Dockerfile, with its `ENV`, `CMD`, `USER` and `WORKDIR`. */
+export function ownImage(
+  target: string,
+  env: Environment,
+  mounts: readonly Mount[],
+  file = "docker/Dockerfile",
+): Container {
+  const stages = deployText(file)
     .replaceAll("\\\n", " ")
     .split(/^FROM /m);
   const stage = stages.find((text) => text.includes(`AS ${target}\n`)) ?? "";
   const words = JSON.parse(/^CMD (.+)$/m.exec(stage)?.[1] ?? "[]") as string[];
   return {
     command: words,
-    uid: stage.startsWith("runtime ") ? NODE_UID : 0,
+    uid: stage.startsWith("runtime ") ? NODE_UID : Number(/^USER (\d+)$/m.exec(stage)?.[1] ?? 0),
+    workingFolder: /^WORKDIR (.+)$/m.exec(stage)?.[1] ?? RELEASE,
     env: { ...assignments(/^ENV (.+)$/m.exec(stage)?.[1]?.split(/ +/) ?? []), ...env },
     mounts,
   };
+}
+
+/** Returns the folder of the unpacked download. */
+export function unpackedDownload(site: Site): string {
+  const folder = site.folder("../unpacked");
+  if (existsSync(join(folder, "node"))) return folder;
+  cpSync(site.folder("../release"), folder, { recursive: true });
+  addNode(folder);
+  return folder;
+}
+
+/** The image that runs `quorumbook start`. A folder that all containers share stands in for the backup's bucket. */
+export function bookImage(site: Site, env: Environment, mounts: readonly Mount[]): Container {
+  const download = { from: unpackedDownload(site), to: RELEASE, readOnly: true };
+  const bucket = { from: site.folder("bucket"), to: BUCKET };
+  chownSync(bucket.from, NODE_UID, NODE_UID);
+  return ownImage("quorumbook", env, [download, bucket, ...mounts], "container/Dockerfile");
 }
 
 /** Nginx's images and packages fill in the templates, and bring a `default.conf` with a welcome page. */

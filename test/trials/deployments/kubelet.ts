@@ -1,23 +1,27 @@
-// Turns the pods of deploy/kubernetes into containers, as a kubelet does.
+// Turns the pods of a manifest into containers, as a kubelet does.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { runProgram } from "../system/run-program.ts";
-import { deployText, nginxImage, ownImage } from "./images.ts";
+import { bookImage, deployText, nginxImage, ownImage } from "./images.ts";
 import type { Container, Environment, Mount, Site } from "./site.ts";
 
 interface Variable {
   readonly name: string;
   readonly value?: string;
-  readonly valueFrom?: { readonly secretKeyRef?: { readonly name: string; readonly key: string } };
+  readonly valueFrom?: {
+    readonly secretKeyRef?: { readonly name: string; readonly key: string };
+    readonly fieldRef?: { readonly fieldPath: string };
+  };
 }
 
 interface Pod {
-  readonly securityContext?: { readonly runAsUser: number; readonly fsGroup?: number };
+  readonly securityContext?: { readonly runAsUser?: number; readonly fsGroup?: number };
   readonly containers: readonly [
     {
       readonly image: string;
+      readonly envFrom?: readonly { readonly secretRef: { readonly name: string } }[];
       readonly env: readonly Variable[];
       readonly volumeMounts: readonly {
         name: string;
@@ -45,9 +49,9 @@ export class Kubelet {
   readonly #site: Site;
   readonly #pods = new Map<string, Pod>();
 
-  constructor(site: Site) {
+  constructor(site: Site, manifest: string) {
     this.#site = site;
-    for (const document of parseAllDocuments(deployText("kubernetes/quorumbook.yaml"))) {
+    for (const document of parseAllDocuments(deployText(manifest))) {
       const { metadata, data = {}, spec } = document.toJS() as Resource;
       for (const [key, text] of Object.entries(data)) site.write(`objects/${metadata.name}/${key}`, text);
       if (spec?.template !== undefined) this.#pods.set(metadata.name, spec.template.spec);
@@ -58,17 +62,26 @@ export class Kubelet {
   async containerOf(podName: string): Promise<Container> {
     const pod = this.#pods.get(podName.replace(/-\d+$/, ""));
     assert(pod !== undefined, `the manifest has no ${podName}`);
-    const [{ image, env: variables }] = pod.containers;
-    const env = this.#environment(podName, variables);
+    const [{ image, env: variables, envFrom = [] }] = pod.containers;
+    const ofSecrets = envFrom.flatMap(({ secretRef: { name } }) =>
+      readdirSync(this.#site.folder(`objects/${name}`)).map((key) => ({
+        name: key,
+        valueFrom: { secretKeyRef: { name, key } },
+      })),
+    );
+    const env = this.#environment(podName, [...ofSecrets, ...variables]);
     const mounts = await this.#mount(podName, pod);
     if (image.includes("nginx")) return nginxImage(this.#site, image, env, mounts);
+    if (image.endsWith("/quorumbook")) return bookImage(this.#site, env, mounts);
     const container = ownImage(image.replace("quorumbook/", ""), env, mounts);
     return { ...container, uid: pod.securityContext?.runAsUser ?? container.uid };
   }
 
   #environment(podName: string, variables: readonly Variable[]): Environment {
     const env: Record<string, string> = {};
-    for (const { name, value = podName, valueFrom: { secretKeyRef: secret } = {} } of variables) {
+    const fields: Environment = { "metadata.name": podName, "metadata.namespace": "default" };
+    for (const { name, value: given, valueFrom: { secretKeyRef: secret, fieldRef } = {} } of variables) {
+      const value = given ?? fields[fieldRef?.fieldPath ?? ""] ?? "";
       env[name] = secret
         ? readFileSync(join(this.#site.folder("objects"), secret.name, secret.key), "utf8")
         : value.replaceAll(/\$\((\w+)\)/g, (whole, earlier: string) => env[earlier] ?? whole);

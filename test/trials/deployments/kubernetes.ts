@@ -6,7 +6,11 @@ import { deployText, mariadbImage, selfSigned } from "./images.ts";
 import { Kubelet } from "./kubelet.ts";
 import type { Site } from "./site.ts";
 
-const DATABASE = { MARIADB_DATABASE: "quorumbook", MARIADB_USER: "quorumbook", MARIADB_PASSWORD: "PASSWORD" };
+export const DATABASE = {
+  MARIADB_DATABASE: "quorumbook",
+  MARIADB_USER: "quorumbook",
+  MARIADB_PASSWORD: "PASSWORD",
+};
 
 /** `kubectl create secret` and `kubectl create configmap`, which write folders for the {@link Kubelet}. */
 const KUBECTL = `kubectl() {
@@ -24,7 +28,7 @@ export async function tryKubernetes(site: Site): Promise<void> {
   const certificate = await selfSigned(site, "mariadb.databases");
   await site.start("mariadb.databases", "100.64.0.200", mariadbImage(DATABASE, certificate));
   await followInstructions(site, certificate);
-  const kubelet = new Kubelet(site);
+  const kubelet = new Kubelet(site, "kubernetes/quorumbook.yaml");
   const addresses = new Map<string, string>();
   let nextFree = 1;
   /** Every new pod gets another address. */

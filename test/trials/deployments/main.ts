@@ -5,14 +5,18 @@ import { CommandError, exitCodes, readOptions, runCommand } from "@quorumbook/sy
 import { isInside, onStopRequest, runInside, whyNoNamespaces } from "../chaos/enclosure.ts";
 import { runProgram } from "../system/run-program.ts";
 import { tryCompose } from "./compose.ts";
+import { tryContainer } from "./container.ts";
 import { tryDownload } from "./download.ts";
 import { deployPath } from "./images.ts";
 import { tryKubernetes } from "./kubernetes.ts";
 import { tryNats } from "./nats.ts";
 import { Site } from "./site.ts";
+import { tryStatefulSet } from "./stateful-set.ts";
 import { trySystemd } from "./systemd.ts";
 
 const DEPLOYMENTS = [
+  { name: "container", network: "172.30.1", run: tryContainer },
+  { name: "statefulset", network: "10.244.0", run: tryStatefulSet },
   { name: "compose", network: "172.30.0", run: tryCompose },
   { name: "kubernetes", network: "100.64.0", run: tryKubernetes },
   { name: "systemd", network: "10.0.0", run: trySystemd },
@@ -26,7 +30,7 @@ const HELP = `Starts what the files in deploy/ describe, in Linux namespaces, an
   npm run deployments
   npm run deployments -- --only NAME    ${DEPLOYMENTS.map(({ name }) => name).join(", ")}
 
-Needs root, and Debian's bubblewrap, gettext-base, iproute2, mariadb-server, nats-server, nginx, openssl, prometheus
+Needs root, and Debian's bubblewrap, caddy, gettext-base, iproute2, mariadb-server, nats-server, nginx, openssl, prometheus
 and systemd.
 `;
 

@@ -1,8 +1,9 @@
 // Containers without a container engine: each has a network namespace on one bridge, and a read-only root file system
 // that bubblewrap builds. It must run inside the enclosure, so that nothing of it stays on the machine.
+import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { builtPackage } from "@quorumbook/test-support/programs";
 import { runProgram } from "../system/run-program.ts";
@@ -21,8 +22,10 @@ export interface Container {
   readonly uid: number;
   readonly env: Environment;
   readonly mounts: readonly Mount[];
+  readonly workingFolder?: string;
 }
 
+export const RELEASE = "/opt/quorumbook";
 const SYSTEM_FOLDERS = ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives"];
 const ip = (words: string) => runProgram("ip", ...words.split(" "));
 
@@ -33,6 +36,7 @@ export class Site {
   readonly #folder: string;
   readonly #hosts = new Map<string, string>();
   readonly #running = new Map<string, ChildProcess>();
+  readonly #containers = new Map<string, Container>();
   readonly #plugged = new Set<string>();
 
   private constructor(name: string, folder: string, hub: string) {
@@ -82,11 +86,42 @@ export class Site {
     this.name(host, address);
     if (!this.#plugged.has(address)) await this.#plug(address);
     const log = openSync(join(this.#folder, `${host}.log`), "a");
-    const command = [`--net=/run/netns/${address}`, "bwrap", ...this.#sandbox(container)];
-    const child = spawn("nsenter", command, { stdio: ["ignore", log, log, "pipe"] });
+    const info = openSync(join(this.#folder, `${host}.json`), "w");
+    const command = [`--net=/run/netns/${address}`, "bwrap", "--info-fd", "4", ...this.#sandbox(container)];
+    const child = spawn("nsenter", command, { stdio: ["ignore", log, log, "pipe", info] });
     closeSync(log);
+    closeSync(info);
+    this.#containers.set(host, container);
     this.#running.set(host, child);
     child.once("close", () => this.#running.delete(host));
+  }
+
+  /** Runs a script inside a running container, as `docker exec` does. */
+  exec(host: string, script: string): Promise<string> {
+    const {
+      uid,
+      env,
+      workingFolder = RELEASE,
+    } = this.#containers.get(host) ?? assert.fail(`${host} was not started`);
+    const pid = /"child-pid": (\d+)/.exec(readFileSync(join(this.#folder, `${host}.json`), "utf8"))?.[1];
+    const enter = `--target ${pid} --mount --net --pid --root --setuid ${uid} --setgid ${uid} env -i -C ${workingFolder}`;
+    return runProgram(
+      "nsenter",
+      ...enter.split(" "),
+      ...Object.entries(env).map((pair) => pair.join("=")),
+      "sh",
+      "-ec",
+      script,
+    );
+  }
+
+  /** All that the containers of this name have printed. */
+  output(host: string): string {
+    return readFileSync(join(this.#folder, `${host}.log`), "utf8");
+  }
+
+  async setCable(address: string, state: "up" | "down"): Promise<void> {
+    await ip(`link set v${address} ${state}`);
   }
 
   /** Kills a container. Its extra pipe closes when the last process in it has ended. */
@@ -109,9 +144,9 @@ export class Site {
     }
   }
 
-  #sandbox({ command, uid, env, mounts }: Container): string[] {
+  #sandbox({ command, uid, env, mounts, workingFolder = RELEASE }: Container): string[] {
     const all: Mount[] = [
-      { from: this.folder("../release"), to: "/opt/quorumbook", readOnly: true },
+      { from: this.folder("../release"), to: RELEASE, readOnly: true },
       { from: process.execPath, to: "/opt/node/node", readOnly: true },
       ...["hosts", "passwd", "group"].map((file) => ({
         from: join(this.#folder, "etc", file),
@@ -137,7 +172,7 @@ export class Site {
         to,
       ]),
       Object.entries(variables).flatMap((pair) => ["--setenv", ...pair]),
-      `--remount-ro / --chdir /opt/quorumbook setpriv --reuid ${uid} --regid ${uid} --clear-groups`.split(
+      `--remount-ro / --chdir ${workingFolder} setpriv --reuid ${uid} --regid ${uid} --clear-groups`.split(
         " ",
       ),
       command,

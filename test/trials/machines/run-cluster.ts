@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { CommandError, projectRoot } from "@quorumbook/system/command";
 import { eventually } from "../deployments/checks.ts";
 import { expectAlerts } from "./alerts.ts";
+import { type Cluster, expectBackup } from "./backup.ts";
 import { betOn, Crowd, newCustomer } from "./crowd.ts";
 import { HUB, Network } from "./network.ts";
 import { nodeIdAt } from "./node-id.ts";
@@ -23,15 +24,6 @@ const TURNS = [
 const COMMANDS_MAX = 3;
 const CUSTOMERS_MS_MAX = 5_000;
 const DUTIES_MS_MAX = 60_000;
-
-interface Cluster {
-  readonly nodeId: string;
-  readonly leader: string | null;
-  readonly nodes: readonly {
-    readonly role: string;
-    readonly backup?: { readonly ageMs: Record<"book" | "accounts", number>; readonly failing: boolean };
-  }[];
-}
 
 interface Stage {
   readonly network: Network;
@@ -193,19 +185,6 @@ function expectMatch(host: string, visitor: Visitor, team: string): Promise<void
   return eventually("the feed's new match", async () =>
     assert.match(await visitor.text(host, "/api/fixtures"), new RegExp(team)),
   );
-}
-
-/** Book and accounts were complete in the backup at some time after the loss. */
-function expectBackup(hosts: readonly string[], visitor: Visitor, sinceLoss: () => number): Promise<void> {
-  return eventually("the backup", async () => {
-    const lossAgoMs = sinceLoss();
-    const views = await Promise.all(hosts.map((host) => visitor.json<Cluster>(host, "/api/cluster")));
-    // Only the leader's own report is fresh.
-    const own = views.find(({ nodeId, leader }) => nodeId === leader);
-    const backup = own?.nodes.find(({ role }) => role === "leader")?.backup;
-    assert.ok(backup !== undefined && !backup.failing, JSON.stringify(backup));
-    assert.ok(Math.max(backup.ageMs.book, backup.ageMs.accounts) < lossAgoMs, JSON.stringify(backup));
-  });
 }
 
 async function keyIdsAt(host: string, visitor: Visitor): Promise<string[]> {

@@ -1,6 +1,6 @@
 // A browser that reaches the book's name at a machine of its choice, and checks that machine's certificate.
 import { randomUUID } from "node:crypto";
-import type { IncomingMessage } from "node:http";
+import { type IncomingMessage, request as plainRequest } from "node:http";
 import { once } from "node:events";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
@@ -18,12 +18,13 @@ export interface Call {
 }
 
 export class Visitor {
-  readonly #ca: string;
+  readonly #ca: string | undefined;
   readonly #credentials: Credentials;
   #token: string | undefined;
   #cookie: string | undefined;
 
-  constructor(ca: string, credentials: Credentials) {
+  /** @param ca without it, the visitor calls the entry point itself, as a load balancer does */
+  constructor(ca: string | undefined, credentials: Credentials) {
     this.#ca = ca;
     this.#credentials = credentials;
   }
@@ -45,8 +46,11 @@ export class Visitor {
     path: string,
     { body, key = randomUUID(), timeoutMs = 10_000 }: Call = {},
   ): Promise<string> {
-    const sent = request({
+    const [send, port]: [typeof request, number] =
+      this.#ca === undefined ? [plainRequest, 8080] : [request, 443];
+    const sent = send({
       host,
+      port,
       path,
       servername: NAME,
       ca: this.#ca,

@@ -1,0 +1,25 @@
+# The image of Quorumbook: the download for Linux, and Caddy. Build it from the root of the repository:
+#
+#   docker build -f deploy/container/Dockerfile -t quorumbook .
+
+FROM node:24-trixie-slim AS download
+WORKDIR /build
+COPY . .
+RUN mkdir /download \
+ && npm run download -- --to /tmp \
+ && tar -xzf /tmp/quorumbook-*.tar.gz --strip-components=1 -C /download
+
+FROM debian:trixie-slim AS quorumbook
+RUN apt-get update \
+ && apt-get install -y --no-install-recommends ca-certificates caddy \
+ && rm -rf /var/lib/apt/lists/* \
+ && useradd --uid 1000 --user-group --home-dir /var/lib/quorumbook quorumbook \
+ && install -d -o 1000 -g 1000 -m 0700 /var/lib/quorumbook
+COPY --from=download /download /opt/quorumbook
+# With QUORUMBOOK_ADDRESS, an empty volume never begins a book by itself. A cluster gives each container its own.
+ENV PATH=/opt/quorumbook:/usr/bin NODE_ENV=production QUORUMBOOK_NODES=1 QUORUMBOOK_ADDRESS=127.0.0.1
+USER 1000
+WORKDIR /var/lib/quorumbook
+VOLUME /var/lib/quorumbook
+EXPOSE 80 443 8080 8100 8101
+CMD ["quorumbook", "start", "--host", "0.0.0.0"]

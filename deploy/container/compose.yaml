@@ -1,0 +1,23 @@
+# A book on one machine, with HTTPS. docs/operate/containers.md has the commands.
+name: quorumbook-book
+
+services:
+  book:
+    image: quorumbook
+    pull_policy: never
+    restart: unless-stopped
+    stop_grace_period: 1m
+    env_file: .env
+    environment:
+      QUORUMBOOK_DOMAIN: ${QUORUMBOOK_ORIGIN:?copy settings.env.example to .env, and fill it in}
+    ports: ["80:80", "443:443"]
+    # Caddy may then use those ports without root.
+    sysctls: { net.ipv4.ip_unprivileged_port_start: 0 }
+    volumes: ["book:/var/lib/quorumbook"]
+    read_only: true
+    tmpfs: [/tmp]
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+
+volumes:
+  book:

@@ -11,7 +11,7 @@ import type { Environment, Site } from "./site.ts";
 /** Returns the page's `quorumbook VERB …` that this tool runs in a container. */
 export function commandOf(tool: "docker" | "kubectl", verb: string): string {
   const page = readFileSync(join(projectRoot, "docs/operate/containers.md"), "utf8");
-  const found = new RegExp(`^${tool} .*exec .* (quorumbook ${verb} [^<\n]*)`, "m").exec(page)?.[1];
+  const found = new RegExp(`^${tool} .*exec .* (quorumbook ${verb} .*)`, "m").exec(page)?.[1];
   return (found ?? assert.fail(`the page has no ${verb} for ${tool}`)).replace(/s3:\S+/, BUCKET);
 }
 
@@ -50,11 +50,4 @@ export async function foundBook(site: Site, tool: "docker" | "kubectl", host: st
   assert.match(await site.exec(host, commandOf(tool, "create-admin")), /second/);
   const [, username = "", password = ""] = /admin: (\S+), password: (\S+)/.exec(site.output(host)) ?? [];
   return { username, password };
-}
-
-/** Restores the backup in a waiting container. */
-export async function restoreBook(site: Site, tool: "docker" | "kubectl", host: string): Promise<void> {
-  const key = readFileSync(join(site.folder("home"), "backup.key"), "utf8");
-  await site.exec(host, `echo '${key}' | ${commandOf("docker", "restore")}`);
-  await site.exec(host, commandOf(tool, "init"));
 }

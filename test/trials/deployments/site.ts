@@ -160,7 +160,7 @@ export class Site {
       ...env,
     };
     return [
-      "--unshare-pid --die-with-parent --clearenv --proc /proc --dev /dev --perms 1777 --tmpfs /tmp --tmpfs /run --dir /etc".split(
+      "--unshare-pid --die-with-parent --clearenv --proc /proc --dev /dev --chmod 1777 /dev/shm --perms 1777 --tmpfs /tmp --tmpfs /run --dir /etc".split(
         " ",
       ),
       SYSTEM_FOLDERS.flatMap((folder) => ["--ro-bind-try", folder, folder]),

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { nodeIdAt } from "../machines/node-id.ts";
 import type { Credentials } from "../machines/visitor.ts";
 import { eventually, succeed } from "./checks.ts";
-import { commandOf, expectOutput, foundBook, restoreBook, settingsFrom } from "./containers-page.ts";
+import { commandOf, expectOutput, foundBook, settingsFrom } from "./containers-page.ts";
 import { deployText, mariadbImage, selfSigned } from "./images.ts";
 import { Kubelet } from "./kubelet.ts";
 import { DATABASE } from "./kubernetes.ts";
@@ -85,7 +85,10 @@ async function loseAllDisks(site: Site, pods: Pods, people: People): Promise<voi
   await people.untilBackedUp(pods.map(({ address }) => address));
   await Promise.all(pods.map((pod) => pod.loseDisk()));
   for (const pod of pods) await pod.startWithoutBook();
-  await restoreBook(site, "kubectl", pods[0].host);
+  const key = readFileSync(`${site.folder("home")}/backup.key`, "utf8");
+  await site.exec(pods[0].host, `echo '${key}' >/dev/shm/backup.key`);
+  for (const verb of ["restore", "init", "rotate-keys"])
+    await site.exec(pods[0].host, commandOf("kubectl", verb));
   await expectCluster(pods, people);
 }
 

@@ -98,7 +98,7 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
     const first = joinAddress(host, port).port;
     write(
       placement !== undefined
-        ? "The book is founded. A start that is waiting for it goes on by itself.\n"
+        ? "The book is set up. A start that is waiting for it goes on by itself.\n"
         : `This is the first machine of a cluster. The others must reach ${host} on the ports ${first} and ${first + 1}.\n` +
             `After ${typedCommand("start")}, ${typedCommand("join-token")} lets one more join.\n`,
     );

@@ -14,6 +14,7 @@ import * as customers from "../features/customers/schemas.ts";
 import * as draws from "../features/draws/schemas.ts";
 import * as fixtures from "../features/fixtures/schemas.ts";
 import * as games from "../features/games/schemas.ts";
+import { MultiplesTotals } from "../features/house/multiples-schemas.ts";
 import * as house from "../features/house/schemas.ts";
 import * as multiples from "../features/multiples/schemas.ts";
 import * as payments from "../features/payments/schemas.ts";
@@ -26,7 +27,15 @@ interface Message {
 
 export function schemasOfRoutes(): Readonly<Record<string, unknown>> {
   const features = [accounts, archive, bets, cluster, customers, draws, fixtures, games, house, multiples];
-  return exportedSchemas({ EmptyBody }, scalars, ...features, payments, positions, receipts);
+  return exportedSchemas(
+    { EmptyBody },
+    scalars,
+    ...features,
+    { MultiplesTotals },
+    payments,
+    positions,
+    receipts,
+  );
 }
 
 export function schemasOfRefusalsAndMessages(): Readonly<Record<string, unknown>> {

@@ -21,15 +21,13 @@ export interface PasswordHasher {
   isOutdated(passwordHash: string): boolean;
 }
 
-/** Also hashes a random password, which unknown users are checked against. */
+/** Unknown users are checked against a hash of random bytes, which takes the same work as a real one. */
 export async function createPasswordHasher(
   cost: HashCost = HASH_COST,
   given?: Argon2,
 ): Promise<PasswordHasher> {
   const argon2 = given ?? (await loadArgon2());
-  const hashOf = async (password: string) => {
-    const salt = randomBytes(SALT_BYTES);
-    const tag = await argon2(canonical(password), salt, cost, TAG_BYTES);
+  const written = (salt: Buffer, tag: Buffer) => {
     const [saltText, tagText] = [salt, tag].map((bytes) => bytes.toString("base64").replaceAll("=", ""));
     return `$argon2id$v=19$m=${cost.memoryKiB},p=${cost.lanes},t=${cost.passes}$${saltText}$${tagText}`;
   };
@@ -43,9 +41,12 @@ export async function createPasswordHasher(
       throw new Error("a stored password hash is not argon2id");
     return timingSafeEqual(tag, await argon2(password, salt, storedCost, tag.length));
   };
-  const dummyHash = await hashOf(crypto.randomUUID());
+  const dummyHash = written(randomBytes(SALT_BYTES), randomBytes(TAG_BYTES));
   return {
-    hash: hashOf,
+    async hash(password) {
+      const salt = randomBytes(SALT_BYTES);
+      return written(salt, await argon2(canonical(password), salt, cost, TAG_BYTES));
+    },
     async verify(passwordHash, password) {
       // Older hashes were made from the spaces as they were typed.
       for (const form of new Set([canonical(password), password.normalize("NFC")])) {

@@ -4,6 +4,8 @@ import type { FileOptions, Request } from "./messages.ts";
 import { SqliteFile } from "./sqlite-file.ts";
 import { Turns } from "./turns.ts";
 
+const AFTER_START_MS = 10_000;
+
 const port = parentPort;
 if (port === null) throw new Error("this program runs only as a thread of auth-server");
 
@@ -17,4 +19,7 @@ port.on("message", (first: Request) => {
 });
 
 // A thread's start leaves 3 MiB that V8 would keep. The launcher of a small book offers `gc` for this.
-setImmediate(() => globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" }));
+setTimeout(
+  () => globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" }),
+  AFTER_START_MS,
+);

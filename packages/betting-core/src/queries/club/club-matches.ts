@@ -17,9 +17,15 @@ export class ClubMatches {
   #all: readonly ClubMatch[] = [];
   #fixtures = "";
   #competitions = "";
+  #calendar = "";
 
   constructor(state: BookState) {
     this.#state = state;
+  }
+
+  get calendarStamp(): string {
+    const { fixtures, competitions } = this.#state;
+    return `${fixtures.revisions.latest} ${competitions.digest.low} ${competitions.digest.high}`;
   }
 
   all(): readonly ClubMatch[] {
@@ -30,11 +36,19 @@ export class ClubMatches {
     if (ofCompetitions !== this.#competitions) this.#known = new WeakMap();
     else if (ofFixtures === this.#fixtures) return this.#all;
     [this.#fixtures, this.#competitions] = [ofFixtures, ofCompetitions];
+    if (this.#calendar === this.calendarStamp)
+      return (this.#all = this.#all.map((match) => this.#withState(match)));
+    this.#calendar = this.calendarStamp;
     const all = Array.from(fixtures.entries(), ([, fixture]) => fixture)
       // An outright lasts for the whole season, and belongs to no round.
       .filter((fixture) => fixture.participants.length === 2 || sportOf(fixture) === "racing")
       .map((fixture) => this.#known.get(fixture) ?? this.#read(fixture));
     return (this.#all = inOwnSeasons(all, fixtures));
+  }
+
+  #withState(match: ClubMatch): ClubMatch {
+    const state = stateOf(this.#state.fixtures.get(match.id) as FixtureRecord);
+    return state === match.state ? match : { ...match, state };
   }
 
   #read(fixture: FixtureRecord): ClubMatch {

@@ -16,6 +16,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { PAGE_LIMIT_MAX } from "../../state/views/paging.ts";
 import { ClubMatches } from "./club-matches.ts";
 import type { Club } from "./club.ts";
+import { lastResultAt } from "./last-result-at.ts";
 import { overdueResults } from "./overdue-results.ts";
 import { picksOfMember, picksOnFixture, shownAfter } from "./shown-picks.ts";
 import { tableStamp } from "./table-stamp.ts";
@@ -51,6 +52,8 @@ export function clubOf(state: BookState): Club {
       return seasons.isLevelling;
     },
     matches: () => matches.all(),
+    calendarStamp: () => matches.calendarStamp,
+    lastResultAt: (fixtureIds, startedBy) => lastResultAt(state, fixtureIds, startedBy),
     beingPaid() {
       const games = [...state.settlements.list.map(({ game }) => game), ...state.multiplesIndex.queue];
       return new Set(games.map((id) => fixtureOf(state, id)));

@@ -70,6 +70,10 @@ export interface Club {
   readonly isLevelling: boolean;
   /** All matches and races. The list is the same object until a fixture changes. */
   matches(): readonly ClubMatch[];
+  /** While this text stays the same, `matches` changes only between `scheduled` and `playing`. */
+  calendarStamp(): string;
+  /** The time of the last result of those matches that start by `startedBy`, or 0. A corrected match counts with its start. */
+  lastResultAt(fixtureIds: readonly number[], startedBy: number): number;
   /** The fixtures whose results have not reached all their bets yet. */
   beingPaid(): ReadonlySet<number>;
   /** Changes whenever a table does. */

@@ -11,11 +11,6 @@ interface Kept {
 
 const shelves = new WeakMap<Book, Map<string, Kept>>();
 
-/** Keeps a value until any result or fixture changes. */
-export function kept<Value>(book: Book, key: string, make: () => Value): Value {
-  return keptWhile(book, key, [book.club.revision, book.club.matches(), book.rules().timeZone], make);
-}
-
 /** Keeps a table through goals, and through the results of matches that it does not count. */
 export function keptTable<Table>(
   book: Book,
@@ -28,7 +23,12 @@ export function keptTable<Table>(
 }
 
 /** @param key names the kind of value too, so a key always has the same type */
-function keptWhile<Value>(book: Book, key: string, sources: readonly unknown[], make: () => Value): Value {
+export function keptWhile<Value>(
+  book: Book,
+  key: string,
+  sources: readonly unknown[],
+  make: () => Value,
+): Value {
   const shelf = shelves.get(book) ?? new Map<string, Kept>();
   shelves.set(book, shelf);
   const found = shelf.get(key);

@@ -2,7 +2,7 @@
 import { hash } from "node:crypto";
 import type { Book, ClubMatch, SeasonView } from "@quorumbook/betting-core";
 import { DAY_MS } from "../results/days.ts";
-import { kept } from "./kept.ts";
+import { keptWhile } from "./kept.ts";
 import { weekReader } from "./weeks.ts";
 
 /** A match that is further than this from the middle of its round was moved. The round does not wait for it. */
@@ -32,7 +32,7 @@ export interface Round {
 
 interface Grouped {
   readonly round: Omit<Round, "state">;
-  /** The matches that the round waits for. */
+  /** The matches that the round waits for. They are kept through a kick-off, so they do not say which are being played. */
   readonly core: readonly ClubMatch[];
 }
 
@@ -41,14 +41,22 @@ export function roundsOf(book: Book, now: number, season = book.club.seasons().l
   const span = book.club.seasons()[season - 1];
   if (span === undefined) return [];
   const beingPaid = book.club.beingPaid();
+  const matches = book.club.matches();
+  const playing = keptWhile(
+    book,
+    "playing",
+    [matches],
+    () => new Set(matches.filter(({ state }) => state === "playing").map(({ id }) => id)),
+  );
   const stateOf = (core: readonly ClubMatch[]): Round["state"] => {
     if (span.endedAt !== null || core.every(({ id, state }) => state === "over" && !beingPaid.has(id)))
       return "over";
-    return core.some(({ startsAt, state }) => state !== "scheduled" || startsAt <= now)
+    return core.some(({ id, startsAt, state }) => state === "over" || playing.has(id) || startsAt <= now)
       ? "running"
       : "coming";
   };
-  return kept(book, `rounds ${season}`, () => grouped(book, span)).map(({ round, core }) =>
+  const sources = [book.club.revision, book.club.calendarStamp(), book.rules().timeZone];
+  return keptWhile(book, `rounds ${season}`, sources, () => grouped(book, span)).map(({ round, core }) =>
     Object.assign({ state: stateOf(core) }, round),
   );
 }

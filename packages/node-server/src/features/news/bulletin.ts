@@ -65,23 +65,12 @@ function asEnded(book: Book, round: Round, now: number) {
   if (round.state !== "over" || round.lastStartsAt < now - WATCHED_MS) return [];
   // The lost system may have had these results, and sent them.
   if (round.lastStartsAt < (book.restores().at(-1)?.lacksUntil ?? 0)) return [];
+  // A correction, or a match that was moved to a later day, makes no old round news again.
+  const dueAt = book.club.lastResultAt(round.fixtureIds, round.lastStartsAt);
+  if (dueAt < now - FRESH_MS) return [];
   const winners = rankingOf(book, round, "round").winners();
   if (winners.length === 0) return [];
-  const dueAt = endOf(book, round);
-  if (dueAt < now - FRESH_MS) return [];
   return [{ ...headOf(round, dueAt), winners, season: rankingOf(book, round, "season").top() }];
-}
-
-/** The time of the last result. A correction, or a match that was moved to a later day, makes no old round news again. */
-function endOf(book: Book, { fixtureIds, lastStartsAt }: Round): number {
-  const times = fixtureIds.map((id) => {
-    const match = book.fixture(id);
-    if (match === undefined || match.startsAt > lastStartsAt) return 0;
-    const isCorrected = match.replacedFacts?.some(({ facts }) => facts.state === "final") === true;
-    // A match for points may have no market, and then the book does not know when its result came.
-    return isCorrected || match.main === undefined ? match.startsAt : (match.main.settledAt ?? 0);
-  });
-  return Math.max(0, ...times);
 }
 
 /** The latest matches that lack their result. A question for the whole season has no time by which it ends. */

@@ -1,7 +1,7 @@
 // When matches open for picks. It follows from the book and the time, so a new leader continues where the old one stopped.
 import { type Book, type OpenRound, SYSTEM } from "@quorumbook/betting-core";
 import { NO_ROUND, OFFERS_MAX } from "@quorumbook/betting-core/internal";
-import { kept } from "../club/kept.ts";
+import { keptWhile } from "../club/kept.ts";
 import { type Round, roundNumberOf, roundsOf } from "../club/rounds.ts";
 import { DAY_MS } from "../results/days.ts";
 
@@ -24,9 +24,8 @@ export function opensAtOf(book: Book, rounds: readonly Round[], round: Round): n
 export function roundsToOpen(book: Book, now: number): OpenRound[] {
   const { points } = book.club;
   if (points.gameOf() === undefined) return [];
-  const due = kept(book, `openings ${leadOf(book)}`, () => openingsOf(book, now)).filter(
-    ({ at }) => at <= now,
-  );
+  const sources = [book.club.revision, book.club.matches(), book.rules().timeZone, leadOf(book)];
+  const due = keptWhile(book, "openings", sources, () => openingsOf(book, now)).filter(({ at }) => at <= now);
   if (due.length === 0) return [];
   // A match may have begun since the list was made.
   const unopened = new Set(points.unopened(now));

@@ -71,7 +71,7 @@ async function newMember(earlier: readonly Omit<ClusterMember, "address">[] = []
       askAsListed(member, { host: LISTED, secret, port, own, memberKey, ...more }),
     call: async () =>
       (await callStranger(joinAddress(MEMBER, port), LISTED_PROTOCOL, own)) ?? expect.fail("no answer"),
-    async standIn(host: string, protocol: string, serve?: (socket: TLSSocket) => void) {
+    standIn: async (host: string, protocol: string, serve?: (socket: TLSSocket) => void) => {
       const server = createServer({ ...authority, ALPNProtocols: [protocol] }, (socket) =>
         serve?.(socket.on("error", () => socket.destroy())),
       );

@@ -62,10 +62,9 @@ function judgeLeaks(reports: readonly Report[], leaked: ClusterRecords["leaked"]
     const leak = leaks.find(({ digest }) => reports.some(({ passwords }) => passwords?.[name] === digest));
     if (leak === undefined) return [];
     const text = `The removed machine ${leak.knownTo} knows the password in ${name}, which is still in use.`;
-    const remedy =
-      name === "QUORUMBOOK_JOIN_SECRET"
-        ? `It admits no machine any more. Run quorumbook settings set ${name}, and put the new one into the containers' environment too.`
-        : `Get a new one from its provider, run quorumbook settings set ${name}, and then revoke the old one.`;
+    const remedy = name.endsWith("_JOIN_SECRET")
+      ? `It admits no machine any more. Run quorumbook settings set ${name}, and put the new one into the containers' environment too.`
+      : `Get a new one from its provider, run quorumbook settings set ${name}, and then revoke the old one.`;
     return [problemOf("settings", `${name} is known`, text, remedy)];
   });
 }

@@ -477,3 +477,32 @@ test.each<Case>([
 ])("in a file of results that calls the competition otherwise, %s", (_, book, rows, expected) => {
   expect(meant("published", book, rows, pairResultRows)).toBe(expected);
 });
+
+test.each([
+  ["the feed's day", -20, "1 by day"],
+  ["the person's day", -2, "1 by day"],
+  ["a day near the feed's", -18, "1 by move"],
+  ["a day near the person's", -4, "1 by move"],
+  ["a day far from both", -11, "new"],
+])("a match that a person has moved has two starts: a result on %s", (_, day, expected) => {
+  const moved = { ...followed(has(AB, -20)), startsAt: timeOf(-2) };
+  expect(meant("published", [moved], [row(AB, day, WON)])).toBe(expected);
+});
+
+test.each([
+  ["2027/28", "1 by id"],
+  ["2026/27", "new"],
+])(
+  "a sheet's result of 2027/28 with the id and round of a match that was played in %s",
+  (season, expected) => {
+    const played = has(AB, -20, { ...FINAL, ...idOf("7"), round: "5", season });
+    expect(meant("sheet", [played], [row(AB, -1, { ...WON, ref: "7", round: "5" })])).toBe(expected);
+  },
+);
+
+test.each([
+  [12, "1 by day"],
+  [13, "1 by move"],
+])("an exact start that is %i hours later is paired as %s", (hours, expected) => {
+  expect(meant("published", [has(AB, 1)], [row(AB, 1 + hours * HOUR)])).toBe(expected);
+});

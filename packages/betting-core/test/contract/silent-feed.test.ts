@@ -36,6 +36,14 @@ it.each(["before", "after"])(
   },
 );
 
+it("a postponed match that is given a start during the silence does not open", () => {
+  const { desk, fallsSilent, shown } = fed();
+  desk.accept("recordFacts", { fixtureId, facts: { state: "postponed" } });
+  fallsSilent();
+  desk.accept("recordStart", { fixtureId, startsAt: KICK_OFF + 1 });
+  expect(shown()).toBe(SILENT);
+});
+
 it("a suspension of the feed that a person has lifted returns with the match", () => {
   const { control, change, shown } = fed();
   change("suspended", { reason: "Lost", byFeed: true });

@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { ACCOUNTS_MAX } from "../../src/features/persons/link-accounts.ts";
 import { restoreBook, unixMillis, userId } from "../../src/index.ts";
+import { stateOf } from "../../src/state/state-of.ts";
 import {
   type Desk,
   deskWith,
@@ -113,6 +114,10 @@ describe("links", () => {
       "invalid_request",
     );
     expect([link("last", "ann-0"), link("last", "ann-0")]).toEqual([true, false]);
+    expect(desk.book.audit().items.slice(0, 2)).toMatchObject([
+      { action: "setBreak", userId: "ann-0" },
+      { action: "setBreak", userId: "last" },
+    ]);
     expect([deposit("last"), deposit("ann-1")]).toEqual(["excluded", "excluded"]);
   });
 });
@@ -330,4 +335,64 @@ describe("prompts", () => {
     desk.accept("setRules", { promptLimits: true, reason });
     expect(limitsOf("ann").netDeposits).toEqual({ amount: 870, since: START });
   });
+});
+
+describe("the end of a break", () => {
+  const until = START + 300 * DAY;
+
+  test.each([
+    [180 * DAY - 1, "accepted"],
+    [180 * DAY, "excluded"],
+  ])("after a long break that was shortened to %i ms, a deposit is %s", (ms, answer) => {
+    const { desk, deposit } = open();
+    breakBy(desk, "staff", until);
+    desk.now += DAY;
+    desk.accept("liftBreak", { userId: "ann", by: "staff", until, keepUntil: START + ms, reason });
+    desk.now = until;
+    expect(deposit("ann")).toBe(answer);
+  });
+
+  test("a break that is lifted as a whole leaves no row", () => {
+    const { desk } = open();
+    breakBy(desk, "staff", until);
+    desk.accept("liftBreak", { userId: "ann", by: "staff", until, reason });
+    const { accounts, breaks } = stateOf.get(desk.book)!;
+    expect(breaks.get(accounts.find(userId("ann")))).toBeUndefined();
+  });
+
+  test("a break is listed until the book's own time has reached its end", () => {
+    const { desk, deposit } = open({});
+    breakBy(desk, "staff", until, "cyd");
+    expect([...desk.book.persons.breaks()]).toMatchObject([{ userId: "cyd" }]);
+    desk.now = until;
+    deposit("ann");
+    expect([...desk.book.persons.breaks()]).toEqual([]);
+  });
+
+  test("a return needs an account, and changes nothing without a break", () => {
+    const { desk, confirm } = open();
+    const before = desk.book.audit();
+    expect(confirm("nobody", "return")).toBe("invalid_request");
+    expect(desk.accept("confirmChoice", { actor: "ann", what: "return" }).changed).toBe(false);
+    expect(desk.book.audit()).toEqual(before);
+  });
+});
+
+test("the audit says who linked, parted, excluded and readmitted a customer", () => {
+  const { desk, link, confirm } = open();
+  const [until, keepUntil] = [START + 300 * DAY, START + 200 * DAY];
+  link("ann", "bob");
+  desk.accept("partAccounts", { userIds: ["ann"], reason });
+  breakBy(desk, "staff", until);
+  desk.accept("liftBreak", { userId: "ann", by: "staff", until, keepUntil, reason });
+  desk.now = keepUntil;
+  confirm("ann", "return");
+  const rows = desk.book.audit().items.filter((row) => row.userId === "ann");
+  expect(rows.slice(0, 5).toReversed()).toMatchObject([
+    { action: "linkAccounts", actor: "admin", after: { otherId: "bob", by: "address", accounts: 2 } },
+    { action: "partAccounts", actor: "admin", after: { left: "ann", stayed: "bob" } },
+    { action: "setBreak", actor: "admin", after: { by: "staff", until } },
+    { action: "liftBreak", actor: "admin", before: { until }, after: { until: keepUntil } },
+    { action: "confirmChoice", actor: "ann", after: { what: "return" } },
+  ]);
 });

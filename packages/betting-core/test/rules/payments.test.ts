@@ -28,6 +28,16 @@ const entered = (kind: string, amount: number, reference: string) => ({
 });
 const closed = (paymentState: string) => ({ code: "payment_closed", paymentState });
 
+test("the audit of an entered payment names the admin who entered it", () => {
+  const desk = cashier();
+  desk.accept("enterPayment", entered("deposit", 100, "in-1"));
+  expect(desk.book.audit().items[0]).toMatchObject({
+    action: "enterPayment",
+    actor: "admin",
+    userId: "alice",
+  });
+});
+
 describe("a request", () => {
   test("for a withdrawal takes the money at once, up to the last cent, and one for a deposit takes none", () => {
     const desk = cashier();

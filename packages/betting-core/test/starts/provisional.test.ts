@@ -35,6 +35,12 @@ test("an import that does not say keeps an unchanged start provisional, and conf
   expect(desk.game(1).closesAt).toBe(LISTED);
 });
 
+test("a real start confirms a provisional start, even if it names the listed time", () => {
+  const desk = deskWith(listed({ provisional: true }));
+  desk.accept("recordStart", { fixtureId: 1, startsAt: LISTED });
+  expect([desk.book.fixture(1)?.provisional, desk.game(1).closesAt]).toEqual([undefined, LISTED]);
+});
+
 test("the offer lists a provisional match that has closed, until its listed start", () => {
   const desk = deskWith(listed({ provisional: true }));
   const countAt = (at: number) => {

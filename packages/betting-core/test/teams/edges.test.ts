@@ -24,6 +24,15 @@ test("a refused join names the field that was given", () => {
   expect(desk.refusal("joinTeams", { teamId: 1, otherId: 2, reason })).toMatchObject({ path: "otherId" });
 });
 
+test("two teams are not joined if they have met under another name", () => {
+  const desk = deskOf("North v South");
+  put(desk, "East v West");
+  desk.accept("joinTeams", { teamId: 1, name: "East", reason });
+  expect(desk.refusal("joinTeams", { teamId: 1, name: "West", reason })).toMatchObject({
+    message: expect.stringContaining("is an opponent of North"),
+  });
+});
+
 test("the aliases of the other side count against the bound", () => {
   const desk = deskOf("North v South");
   put(desk, "East v West", { competition: "Cup" });

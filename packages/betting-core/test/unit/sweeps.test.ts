@@ -86,6 +86,8 @@ test.each(Object.entries(CHANGES))("in a book of version 4, %s is still one entr
 test("a restore counts the matches of all its slices, and leaves a later match open", () => {
   const desk = largeDesk();
   name(desk, B, HOUR);
+  const audited = desk.book.audit().items.find(({ action }) => action === "nameBook");
+  expect(audited?.after).toEqual({ bookId: B, lacksFrom: expect.any(Number) });
   desk.accept("putFixture", match([{ type: "bothScore", pricing: { odds: [19_000, 19_000] } }]));
   expect(desk.answer("placeBet", desk.slip(MARKETS + 1, 1, 100))).toBe("accepted");
   while (desk.book.tickDue(unixMillis(desk.now))) desk.apply(TICK);

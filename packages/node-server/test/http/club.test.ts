@@ -93,6 +93,15 @@ it("a goal has no table counted again, and a result only those that it changes",
 });
 
 describe("rounds", () => {
+  it("have no winner while a match is still being paid", async () => {
+    const { node, rounds } = await twoRounds();
+    vi.spyOn(node.node.services.machine.book.club, "beingPaid").mockReturnValue(new Set([2]));
+    expect((await rounds()).items.slice(0, 2)).toMatchObject([
+      { state: "over", winners: [{ userId: "ann" }] },
+      { state: "running", winners: [] },
+    ]);
+  });
+
   it("have tables and winners, and show who rose and fell", async () => {
     const { node, rounds, table, states, read } = await twoRounds();
     const { current, items } = await rounds();

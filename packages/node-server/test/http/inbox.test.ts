@@ -280,6 +280,19 @@ it("a route that does not say how long it waits ends with the match in its path,
   ]);
 });
 
+it("a result waits only until its match begins if one of its grades returns the stakes", async () => {
+  const { book } = (await start()).node.node.services.machine;
+  const lifeWith = (...grades: string[]) =>
+    lifeOf(
+      "POST /api/games/:id/settle",
+      { waits: "byRequest" },
+      { params: { id: 7 }, body: { grades } },
+      book,
+    );
+  expect(lifeWith("won", "lost")).toEqual({});
+  expect(lifeWith("won", "void")).toEqual({ watched: { fixtureIds: [], gameIds: [7] }, forADay: true });
+});
+
 it("a cashier cannot approve, and once they have lost their role their request ends and hides no payment", async () => {
   const { node, day, inbox, first, press } = await start();
   const carl = { as: "carl", role: "cashier" };

@@ -249,6 +249,49 @@ it("rows without lasting ids are entered by customer and reference", async () =>
   expect([balances(), (await admin("payments/4")).body["reference"]]).toEqual([[6_400, 9_000], "a"]);
 });
 
+it.each([
+  ["is on its way", "pending", 4_000],
+  ["was paid", "paid", 4_000],
+  ["has failed", "failed", 7_000],
+])("a lost payout is not taken for another of the same amount that %s", async (_, status, balance) => {
+  const { enter } = await restored();
+  const known = `${HEAD}po-3,payout,${status},30.00,ann,${OLD}-3\n`;
+  await enter(known);
+  expect(await enter(`${known}po-5,payout,paid,30.00,ann,\n`)).toMatchObject({
+    verdicts: ["po-5 entered"],
+    balances: [balance, 5_000],
+  });
+});
+
+describe("rows about one payment", () => {
+  const attempt = (reference: string, status: string) =>
+    `${reference},deposit,${status},20.00,bob,${OLD}-4\n`;
+
+  it("do not fail a deposit that a later attempt has paid", async () => {
+    expect(
+      await (await restored()).enter(HEAD + attempt("a", "failed") + attempt("b", "paid")),
+    ).toMatchObject({
+      verdicts: ["b confirmed"],
+      balances: [7_000, 7_000],
+    });
+  });
+
+  it("are entered in turn, so that a lost deposit is credited before it is charged back", async () => {
+    const { enter, node } = await restored();
+    await enter(`${HEAD}a,deposit,paid,90.00,bob,${OLD}-9\nb,chargeback,paid,90.00,bob,${OLD}-9\n`);
+    const { body } = await node.get("/api/transactions?limit=2", { as: "bob" });
+    expect(body["items"]).toMatchObject([{ amount: -9_000 }, { amount: 9_000 }]);
+  });
+
+  it("do not count as one if they differ only in their kind", async () => {
+    const rows = `a,chargeback,paid,20.00,bob,${OLD}-4\n${attempt("a", "paid")}`;
+    expect(await (await restored()).enter(HEAD + rows)).toMatchObject({
+      differences: [{ verdict: "conflict" }, { verdict: "conflict" }],
+      balances: [7_000, 5_000],
+    });
+  });
+});
+
 it("a payout that was paid twice, or paid although it failed, is named", async () => {
   const { reconcile, admin } = await restored();
   const paid = (reference: string) => `${reference},payout,paid,30.00,ann,${OLD}-3\n`;

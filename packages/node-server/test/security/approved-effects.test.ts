@@ -243,6 +243,16 @@ describe("with a cashier", () => {
     });
   });
 
+  it("a write-off that names more than the debt covers no later debt", async () => {
+    const { node, ask, together, balance } = await start(rules);
+    await node.get("/api/balance", { as: "cy" });
+    await together(...pay("chargeback", 500, "one"));
+    const approve = await ask("/api/admin/users/cy/write-off", { reason, debtMax: 9_000 });
+    await together(...pay("chargeback", 1, "two"));
+    expectProblem(await approve(), 400, "invalid_request");
+    expect(balance("cy")).toBe(-501);
+  });
+
   it("failing a withdrawal does not return it once it has been paid, unless it was paid before the request", async () => {
     const { node, ask, together, balance } = await start(rules);
     await node.get("/api/balance", { as: "cy" });

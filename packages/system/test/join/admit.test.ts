@@ -180,6 +180,14 @@ describe("a replacement", () => {
     },
   );
 
+  it("leaves the accounts where they are if the dead member did not have them", async () => {
+    members = [member(1), member(2, { reachable: false }), member(3)];
+    expect(await ask(issue(), { replaces: "node2" })).toMatchObject({
+      replaces: "node2",
+      accountsAt: "node3",
+    });
+  });
+
   it("is refused for a living or unknown member, or a taken address, and keeps its token", async () => {
     const token = issue();
     await expect(ask(token, { replaces: "node2" })).rejects.toThrow("node2 still answers");

@@ -17,6 +17,7 @@ import {
 } from "../contract/desk.ts";
 import { DAY, HOUR } from "../fixtures.ts";
 import { finish, fundedDesk, multiple, numberedMatch, payAll, place } from "../multiples/multiples-desk.ts";
+import { A, B, name } from "../restores/restore-desk.ts";
 import { entryAfter } from "./played-log.ts";
 
 const TICK = command("expire", { actor: "system" });
@@ -39,6 +40,14 @@ const dayLimit = (day: number, actor = "alice") => ({ actor, limits: { ...NO_LIM
 const release = (desk: Desk, index: number) => desk.accept("releaseFreeze", { index, reason }).changed;
 
 describe("a frozen match", () => {
+  it("is left alone by a restore, which suspends the other match", () => {
+    const desk = twoMatches();
+    name(desk, A);
+    setAside(desk, TICK, { kind: "match", id: 1 });
+    name(desk, B, HOUR);
+    expect(desk.book.restores()).toMatchObject([{ suspended: 1 }]);
+  });
+
   it("takes no bet and no result, while another match goes on", () => {
     const desk = twoMatches();
     desk.place(1, 1, 1_000);

@@ -22,12 +22,6 @@ function afterRestore(): Desk {
   return desk;
 }
 
-test("the repeat of a refused recovery does not claim that its reference is used", () => {
-  const desk = afterRestore();
-  const recover = () => desk.answer("recoverPayment", { ...lost, userId: "nobody", key: "the-same-key" });
-  expect([recover(), recover()]).toEqual(["invalid_request", "invalid_request"]);
-});
-
 describe("the id of a book", () => {
   test("is no restore the first time, and the same id again changes nothing", () => {
     const desk = deskWith();

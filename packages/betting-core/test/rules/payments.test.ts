@@ -38,6 +38,22 @@ test("the audit of an entered payment names the admin who entered it", () => {
   });
 });
 
+test("a customer's last waiting deposit no longer counts against their limit once it is cancelled", () => {
+  const desk = cashier();
+  desk.accept("setLimits", { ...alice, limits: { ...NO_LIMITS, deposit: { day: 100 } } });
+  desk.accept("cancelPayment", { ...alice, paymentId: ask(desk, "deposit") });
+  expect(ask(desk, "deposit")).toBe(2);
+});
+
+test("a snapshot keeps the payments that wait apart from those in the archive", async () => {
+  const desk = cashier(new ArchivingDesk());
+  desk.policy = { rows: 1 };
+  desk.accept("cancelPayment", { ...alice, paymentId: ask(desk, "deposit") });
+  desk.age(40);
+  const waiting = ask(desk, "deposit");
+  expect(idsOf((await restored(desk)).payments({ state: "requested" }))).toEqual([waiting]);
+});
+
 describe("a request", () => {
   test("for a withdrawal takes the money at once, up to the last cent, and one for a deposit takes none", () => {
     const desk = cashier();

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { AMOUNT_MAX } from "../../src/base/units.ts";
 import { type Desk, deskWith, type Fields, GIFT, match, reason, RESULT } from "../contract/desk.ts";
+import { paced } from "../fixtures.ts";
 import { alice, bob, refused, told } from "./edges.ts";
 
 type Terms = Partial<Fields<"setTerms">>;
@@ -82,4 +83,18 @@ test("a write-off needs an account, and tells the customer and the house only if
   expect(refused(desk, "writeOff", { userId: "nobody", reason })).toMatchObject({ path: "userId" });
   const writeOff = () => told(desk, "writeOff", { userId: "alice", reason });
   expect([writeOff(), writeOff()]).toEqual([["balance adjustment", "bookChanged"], []]);
+});
+
+test("a write-off counts a win that is still being paid, and its repeat changes nothing", () => {
+  const desk = deskWith(match([RESULT]));
+  paced(desk.book, 1);
+  for (const actor of ["bob", "bob", "alice", "bob", "bob"]) desk.place(1, 1, 100, actor);
+  desk.accept("setRules", { payments: "cashier", reason });
+  desk.accept("enterPayment", { userId: "alice", kind: "chargeback", amount: GIFT + 500, reference: "back" });
+  desk.record({ state: "final", score: [1, 0] });
+  const writeOff = () => desk.accept("writeOff", { userId: "alice", reason });
+  expect([writeOff(), writeOff()]).toMatchObject([
+    { written: 400, balance: 0, changed: true },
+    { written: 0, changed: false },
+  ]);
 });

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createBackupKey } from "@quorumbook/server-kit";
-import { ENV_FILE, loadEnvFile } from "../config/env-file.ts";
+import { ENV_FILE, loadEnvFile, warningsOnNames } from "../config/env-file.ts";
 import { ADDRESS, type Placement } from "../config/placement.ts";
 import { readSettings } from "../config/settings.ts";
 import { readMarker } from "../data-folder/data-folder.ts";
@@ -35,6 +35,8 @@ export async function awaitBook(
       `${ADDRESS} is ${placement.host}, but ${dataDir} belongs to ${machine.host}. Mount this machine's own disk, or give that member the new address with: ${typedCommand("init")}`,
       exitCodes.config,
     );
+  // A misspelt name may be the reason for the wait.
+  for (const warning of warningsOnNames(env)) say(warning);
   const lastSaid = new Map<string, string>();
   const sayOnce = (about: string, line: string): void => {
     if (line !== lastSaid.get(about)) say(line);

@@ -4,13 +4,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { DataFolder, hasUnfinishedJoin, writeFileDurably } from "../data-folder/data-folder.ts";
 import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../config/env-file.ts";
 import { readHost } from "../config/host-name.ts";
-import { ADDRESS, type Placement, readPlacement } from "../config/placement.ts";
+import { ADDRESS, JOIN_SECRET, MACHINES, type Placement, readPlacement } from "../config/placement.ts";
 import { membersOf } from "../data-folder/members.ts";
 import { readSettings } from "../config/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { decodeText } from "@quorumbook/server-kit";
+import { decodeText, judgeSettings } from "@quorumbook/server-kit";
 import { joinAddress, requireOwnPorts } from "./addresses.ts";
 import { membersAmong } from "./ask-as-listed.ts";
 import { certify, createAuthority } from "./certificates.ts";
@@ -60,9 +60,14 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
   }
   if (machine !== undefined)
     throw new CommandError(
-      `this machine belongs to a cluster already. ${typedCommand("join-token")} lets another join`,
+      placement === undefined
+        ? `this machine belongs to a cluster already. ${typedCommand("join-token")} lets another join`
+        : "this machine has a book already, so no second one is founded",
     );
-  if (placement !== undefined) await refuseLivingCluster(placement, port);
+  if (placement !== undefined) {
+    refuseSlips(before);
+    await refuseLivingCluster(placement, port);
+  }
 
   const folder = DataFolder.open(dataDir, { nodes: undefined, nodesDefault: 1, log, fresh: false });
   try {
@@ -108,6 +113,18 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
   } finally {
     folder.release();
   }
+}
+
+/** A book keeps its first settings, and a container without its list of machines would not see that they have a book. */
+function refuseSlips(env: NodeJS.ProcessEnv): void {
+  const slips = judgeSettings(env).map(({ text }) => text);
+  if (env[JOIN_SECRET] && !env[MACHINES])
+    slips.push(`${JOIN_SECRET} is set, but ${MACHINES} lists no machines. Set both or neither.`);
+  if (slips.length > 0)
+    throw new CommandError(
+      `no book is founded until the settings are corrected:\n  ${slips.join("\n  ")}`,
+      exitCodes.config,
+    );
 }
 
 async function refuseLivingCluster({ others }: Placement, port: number): Promise<void> {

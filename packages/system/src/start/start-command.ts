@@ -336,6 +336,8 @@ async function createFirstAdmin(supervisor: Supervisor): Promise<AdminCredential
 }
 
 function printBanner(settings: Settings, folder: DataFolder, notes: readonly string[]): void {
+  // A machine of a cluster refuses that option.
+  const fresh = readMachine(folder.path) ? "" : ` (start with empty data: ${typedCommand("start --fresh")})`;
   print(
     [
       "",
@@ -349,7 +351,7 @@ function printBanner(settings: Settings, folder: DataFolder, notes: readonly str
       ...(membersOf(folder.marker).length > 1
         ? [`  break   ${typedCommand("cluster kill leader")}    (it says how to bring the node back)`]
         : []),
-      `  stop    Ctrl-C; the data stay (start with empty data: ${typedCommand("start --fresh")})`,
+      `  stop    Ctrl-C; the data stay${fresh}`,
       "",
     ].join("\n"),
   );

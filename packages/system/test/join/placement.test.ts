@@ -5,6 +5,7 @@ import { readPlacement } from "../../src/config/placement.ts";
 import { markJoined } from "../../src/data-folder/data-folder.ts";
 import { listenAt } from "../../src/join/addresses.ts";
 import { awaitBook } from "../../src/join/await-book.ts";
+import { foundCluster } from "../../src/join/found-cluster.ts";
 import { writeKeyPair, writeMachine } from "../../src/join/machine.ts";
 
 const secret = "s".repeat(32);
@@ -35,6 +36,30 @@ it("refuses a machine's name that leads to loopback", async () => {
   await expect(listenAt(createServer(), { host: "localhost", port: 0 })).rejects.toThrow(
     "no other can reach it",
   );
+});
+
+it.each([
+  ["QUORUMBOOK_MACHINE", "Did you mean QUORUMBOOK_MACHINES?"],
+  ["QUORUMBOOK_JOIN_SECRET", "Set both or neither"],
+])("founds no book in a container that has only %s", async (name, words) => {
+  const founding = foundCluster([], {
+    env: { QUORUMBOOK_ADDRESS: "127.0.0.1", QUORUMBOOK_DATA: newFolder(), [name]: secret },
+    init: async () => 1,
+    write: () => undefined,
+  });
+  await expect(founding).rejects.toThrow(words);
+});
+
+it("names a misspelt setting before it waits", async () => {
+  const said: string[] = [];
+  const given = { QUORUMBOOK_DATA: newFolder(), QUORUMBOOK_MACHINE: "book-0" };
+  await awaitBook(
+    { host: "book-0", others: [], secret },
+    given,
+    (line) => said.push(line),
+    AbortSignal.abort(),
+  );
+  expect(said.join()).toContain("Did you mean QUORUMBOOK_MACHINES?");
 });
 
 it("refuses the disk of another machine", async () => {

@@ -42,13 +42,15 @@ export function startBackgroundWork(
     }),
     onFatal,
   );
+  const hashing = hashingJob(
+    () => machine.book,
+    () => gateway.inFlight > 0,
+  );
   const all = [
     duties,
     vital(moneyWatch.job, onFatal),
-    hashingJob(
-      () => machine.book,
-      () => gateway.inFlight > 0,
-    ),
+    // An error can leave the tree half changed, and both receipts and draws depend on its root.
+    vital(hashing, onFatal),
     snapshotsJob(log, machine),
     bookTimeJob(services, (message) => logger.error(message)),
   ];

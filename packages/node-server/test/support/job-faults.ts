@@ -178,7 +178,11 @@ export const NODE_FAULTS: JobFaults<Parts> = {
     },
   },
   "receipts/hash-history.ts": {
-    hashing: ({ machine }) => vi.spyOn(machine.book.history, "hash").mockImplementation(broken),
+    // Any other error ends the node, as hashing-fails.test.ts shows.
+    hashing: ({ machine }) =>
+      vi.spyOn(machine.book.history, "hash").mockImplementation(() => {
+        throw new LogError("overloaded", "broken by the test");
+      }),
   },
   "replication/book/book-time.ts": {
     // No date can show such a time.

@@ -68,6 +68,8 @@ export interface TestNode {
 }
 
 export interface MemoryNodeOptions {
+  /** By default, a fatal error fails the test. */
+  readonly onFatal?: (error: unknown) => void;
   /** Where its clock begins. */
   readonly beginsAt?: number;
   readonly rateLimit?: number;
@@ -164,7 +166,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     clusterId: "memory",
     receiptKey: receiptKeyFor("memory", "hush"),
     logger,
-    onFatal: (error) => failures.push(error),
+    onFatal: options.onFatal ?? ((error) => failures.push(error)),
   });
   let listening: Promise<number> | undefined;
   // A node that listens logs its guards. That must not happen in the middle of a test.

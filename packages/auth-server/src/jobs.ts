@@ -30,6 +30,7 @@ export function jobsOf(
       purpose: "send the news",
       subject: "accounts",
       everyMs: newsEveryMs,
+      isLong: true,
       async run(signal) {
         const pass: Pass = { services, signal, warn: (facts, text) => log.warn(facts, text) };
         await sendNews(pass);

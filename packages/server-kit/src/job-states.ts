@@ -5,6 +5,9 @@ import { Finding, problemOf, spanOf } from "./findings.ts";
 /** An election, or the restart of a database, makes jobs fail for less than this. */
 const PATIENCE_MS = 60_000;
 
+/** The reason of a job whose run has outlasted its limit. */
+export const HANGS = "the work has begun, but does not end";
+
 export const JobStates = Type.Array(
   Type.Object({
     server: Type.String({ maxLength: 40 }),
@@ -30,7 +33,11 @@ export function judgeJobs(states: readonly JobState[]): Finding[] {
     const purposes = alike.map(({ purpose }) => purpose).join(" or to ");
     const span = spanOf(Math.min(...alike.map(({ failingMs }) => failingMs)));
     const text = `${server} has been unable to ${purposes} for ${span}: ${reason}`;
-    return problemOf(subject, `${name} fails`, text, "Remove the cause. It keeps trying by itself.");
+    const remedy =
+      reason === HANGS
+        ? "Check the disk and the services that it may wait for. If they answer, restart that server."
+        : "Remove the cause. It keeps trying by itself.";
+    return problemOf(subject, `${name} fails`, text, remedy);
   });
 }
 

@@ -2,13 +2,16 @@
 // line in the log, metrics and a finding of `quorumbook check`, so no failure goes unseen.
 import { backoffMs } from "./backoff.ts";
 import type { Finding } from "./findings.ts";
-import { type JobState, judgeJobs, metricsOfJobs } from "./job-states.ts";
+import { HANGS, type JobState, judgeJobs, metricsOfJobs } from "./job-states.ts";
 import { reasonOf } from "./reason-of.ts";
 
 /** What another process has said about its jobs counts for this long. */
 const HEARD_MS = 30_000;
 /** A reason that keeps changing is logged at most this often. */
 const LOG_PAUSE_MS = 60_000;
+/** A run that lasts longer counts as a failure until it ends. It is not cut off, because the next would overlap it. */
+const RUN_MS_MAX = 300_000;
+const LONG_RUN_MS_MAX = 6 * 3_600_000;
 
 export interface Job {
   /** Its label in the metrics. */
@@ -26,6 +29,8 @@ export interface Job {
   readonly retryMsMax?: number;
   /** A failure is logged only once it has lasted so long. */
   readonly quietMs?: number;
+  /** A run may rightly take hours, for example because its work grows with the book. */
+  readonly isLong?: boolean;
   /** A run that is not due is left out, and counts as neither a success nor a failure. */
   readonly isDue?: () => boolean;
   /** Subscribes to events after which the job should not wait out its pause. Returns how to unsubscribe. */
@@ -37,8 +42,10 @@ export interface Job {
 interface Running {
   readonly job: Job;
   readonly stopping: AbortController;
+  /** It ends the pause, or notices that the run hangs. */
   timer?: NodeJS.Timeout;
   isBusy?: boolean;
+  isWoken?: boolean;
   turn?: Promise<void>;
   /** Since 1970. */
   succeededAtMs?: number;
@@ -76,11 +83,16 @@ export class Jobs {
     }
   }
 
-  /** Ends the pause of a started job. Resolves when its present run is over, even if that has failed. */
+  /**
+   * Ends the pause of a started job. A run that has begun may have missed the cause, so another follows it at once.
+   * Resolves when the present run is over, even if that has failed.
+   */
   runNow(job: Job): Promise<void> {
     const running = this.#running.get(job);
-    if (running?.stopping.signal.aborted === false && running.isBusy !== true)
-      running.turn = this.#run(running);
+    if (running?.stopping.signal.aborted === false) {
+      if (running.isBusy === true) running.isWoken = true;
+      else running.turn = this.#run(running);
+    }
     return running?.turn ?? Promise.resolve();
   }
 
@@ -134,7 +146,8 @@ export class Jobs {
 
   #runAfter(running: Running, pauseMs: number): void {
     if (running.stopping.signal.aborted) return;
-    running.timer = setTimeout(() => void this.runNow(running.job), pauseMs).unref();
+    clearTimeout(running.timer);
+    running.timer = setTimeout(() => void this.runNow(running.job), running.isWoken ? 0 : pauseMs).unref();
   }
 
   async #run(running: Running): Promise<void> {
@@ -142,7 +155,9 @@ export class Jobs {
     const began = performance.now();
     let pauseMs: number | undefined;
     clearTimeout(running.timer);
-    running.isBusy = true;
+    const runMsMax = job.isLong ? LONG_RUN_MS_MAX : RUN_MS_MAX;
+    running.timer = setTimeout(() => this.#fail(running, HANGS, began), runMsMax).unref();
+    [running.isBusy, running.isWoken] = [true, false];
     try {
       if (job.isDue?.() !== false) {
         if ((await job.run(stopping.signal)) === true) pauseMs = job.busyMs;
@@ -150,15 +165,20 @@ export class Jobs {
       }
     } catch (error) {
       if (stopping.signal.aborted) return;
-      const failure = (running.failure ??= { since: performance.now(), count: 0, reason: "" });
-      failure.count += 1;
-      failure.reason = reasonOf(error);
-      this.#log(job, failure);
+      const failure = this.#fail(running, reasonOf(error), performance.now());
       if (job.retryMs !== undefined)
         pauseMs = backoffMs(failure.count, job.retryMs, job.retryMsMax ?? job.retryMs);
     }
     running.isBusy = false;
     this.#runAfter(running, pauseMs ?? Math.max(0, job.everyMs - Math.floor(performance.now() - began)));
+  }
+
+  #fail(running: Running, reason: string, since: number): Failure {
+    const failure = (running.failure ??= { since, count: 0, reason });
+    failure.count += 1;
+    failure.reason = reason;
+    this.#log(running.job, failure);
+    return failure;
   }
 
   #log({ purpose, quietMs = 0 }: Job, failure: Failure): void {
@@ -167,6 +187,6 @@ export class Jobs {
     if (at < (logged === undefined ? since + quietMs : logged.at + LOG_PAUSE_MS)) return;
     if ([...this.#running.values()].some((one) => one.failure?.logged?.reason === reason)) return;
     failure.logged = { reason, at };
-    this.#warn(`cannot ${purpose}, and will try again: ${reason}`);
+    this.#warn(`cannot ${purpose}${reason === HANGS ? "" : ", and will try again"}: ${reason}`);
   }
 }

@@ -71,17 +71,37 @@ it("keeps a failure while no run is due", async () => {
   expect([run.mock.calls.length, jobs.findings().length]).toEqual([1, 1]);
 });
 
-it("runs when it is woken, but not inside its own run, and not after its stop", async () => {
+it("runs when it is woken, once more for all wakes during a run, and not after its stop", async () => {
   let wake = (): void => undefined;
   const unsubscribe = vi.fn();
   const { jobs, run, pass } = start({ wakeOn: (given) => ((wake = given), unsubscribe) });
-  run.mockImplementation(() => wake());
+  run.mockImplementationOnce(() => (wake(), wake()));
   await pass(500);
   wake();
+  expect(run).toHaveBeenCalledOnce();
   await pass(999);
   await jobs.stop();
   wake();
-  expect([run.mock.calls.length, unsubscribe.mock.calls.length]).toEqual([1, 1]);
+  expect([run.mock.calls.length, unsubscribe.mock.calls.length]).toEqual([2, 1]);
+});
+
+it.each([
+  { isLong: false, limitMs: 300_000, span: "5 min" },
+  { isLong: true, limitMs: 21_600_000, span: "6 h" },
+])("reports a run that hangs for $span, until it ends", async ({ isLong, limitMs, span }) => {
+  const { jobs, run, warnings, pass } = start({ isLong, busyMs: 0 });
+  const slow = Promise.withResolvers<void>();
+  run.mockReturnValueOnce(slow.promise);
+  await pass(limitMs - 1);
+  expect(jobs.findings()).toEqual([]);
+  await pass(1);
+  expect(jobs.findings()).toMatchObject([
+    { text: `The node has been unable to sweep for ${span}: the work has begun, but does not end` },
+  ]);
+  expect([warnings.length, run.mock.calls.length]).toEqual([1, 1]);
+  slow.resolve();
+  await pass(400_000);
+  expect([warnings.length, jobs.findings()]).toEqual([1, []]);
 });
 
 it("tells of one outage once, however many jobs it stops", async () => {

@@ -101,6 +101,7 @@ export class Archivist {
       purpose,
       subject: "disk",
       everyMs: this.#pace.idleMs,
+      isLong: true,
       busyMs: 0,
       run: (signal) => {
         this.#stopping = signal;

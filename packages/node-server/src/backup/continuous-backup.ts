@@ -155,6 +155,7 @@ export class ContinuousBackup {
       purpose,
       subject: "backup",
       everyMs: ROUND_MS,
+      isLong: true,
       busyMs: 0,
       retryMs: 2 * ROUND_MS,
       retryMsMax: RETRY_MS_MAX,

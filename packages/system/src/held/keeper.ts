@@ -84,6 +84,8 @@ export class Keeper {
       subject: "settings",
       everyMs: IDLE_FACTOR * lookMs,
       busyMs: lookMs,
+      // A step may restart the node, which then loads the whole book.
+      isLong: true,
       run: () => this.step(),
     };
     this.#stopJob = () => void jobs.stop([job]);

@@ -32,6 +32,7 @@ export class MoneyWatch {
     purpose: "watch over the book's money",
     subject: "payments",
     everyMs: LOOK_EVERY_MS,
+    isLong: true,
     run: () => this.look(),
   };
 

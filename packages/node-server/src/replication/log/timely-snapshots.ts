@@ -42,6 +42,7 @@ export function snapshotsJob(
     purpose: "take a snapshot",
     subject: "disk",
     everyMs: LOOK_EVERY_MS,
+    isLong: true,
     retryMs: 30_000,
     retryMsMax: 600_000,
     async run() {

@@ -51,6 +51,7 @@ export class StoreWatch {
       purpose: "keep the snapshot on the NATS servers",
       subject: "members",
       everyMs: TICK_MS,
+      isLong: true,
       retryMs: RETRY_MS,
       retryMsMax: RETRY_MS_MAX,
       isDue: this.#host.isReady,

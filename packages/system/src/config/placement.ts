@@ -18,6 +18,8 @@ export interface Placement {
   /** The other listed machines. A book of one container has none, and needs no secret. */
   readonly others: readonly string[];
   readonly secret: string;
+  /** The first listed machine, unless it is this one. Only it founds a book, so that two cannot do so at once. */
+  readonly founder?: string | undefined;
 }
 
 /** Returns undefined on a machine that is set up by hand. @throws CommandError (exit 78) */
@@ -33,7 +35,8 @@ export function readPlacement(env: Environment): Placement | undefined {
     refuse(
       `${MACHINES} needs a ${JOIN_SECRET} of at least ${SECRET_LENGTH_MIN} random characters, but it has ${secret.length}`,
     );
-  return { host, others: hosts.filter((one) => one !== host), secret };
+  const founder = hosts[0] === host ? undefined : hosts[0];
+  return { host, others: hosts.filter((one) => one !== host), secret, founder };
 }
 
 function refuse(message: string): never {

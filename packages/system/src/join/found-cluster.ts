@@ -1,7 +1,7 @@
 // `quorumbook init --cluster ADDRESS`: makes this machine the first of a cluster. A book of one node grows the same way.
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { DataFolder, hasUnfinishedJoin, writeFileDurably } from "../data-folder/data-folder.ts";
+import { DataFolder, hasUnfinishedJoin, readMarker, writeFileDurably } from "../data-folder/data-folder.ts";
 import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../config/env-file.ts";
 import { readHost } from "../config/host-name.ts";
 import { ADDRESS, JOIN_SECRET, MACHINES, type Placement, readPlacement } from "../config/placement.ts";
@@ -67,6 +67,10 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
   if (placement !== undefined) {
     refuseSlips(before);
     await refuseLivingCluster(placement, port);
+    if (placement.founder !== undefined && readMarker(dataDir) === undefined)
+      throw new CommandError(
+        `only the first machine in ${MACHINES} founds a book. If there has never been one, run this at ${placement.founder}`,
+      );
   }
 
   const folder = DataFolder.open(dataDir, { nodes: undefined, nodesDefault: 1, log, fresh: false });

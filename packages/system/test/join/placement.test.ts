@@ -1,5 +1,5 @@
 import { createServer } from "node:net";
-import { newFolder } from "@quorumbook/test-support";
+import { freeEntryPort, newFolder } from "@quorumbook/test-support";
 import { expect, it } from "vitest";
 import { readPlacement } from "../../src/config/placement.ts";
 import { markJoined } from "../../src/data-folder/data-folder.ts";
@@ -48,6 +48,16 @@ it.each([
     write: () => undefined,
   });
   await expect(founding).rejects.toThrow(words);
+});
+
+it("founds a book only at the first listed machine", async () => {
+  const place = { QUORUMBOOK_ADDRESS: "127.0.0.2", QUORUMBOOK_MACHINES: "127.0.0.1,127.0.0.2" };
+  const founding = foundCluster([], {
+    env: { ...env, ...place, QUORUMBOOK_DATA: newFolder(), PORT: String(await freeEntryPort()) },
+    init: async () => 1,
+    write: () => undefined,
+  });
+  await expect(founding).rejects.toThrow("run this at 127.0.0.1");
 });
 
 it("names a misspelt setting before it waits", async () => {

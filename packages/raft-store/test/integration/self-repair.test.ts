@@ -309,3 +309,19 @@ test("a place that the kernel cannot read counts as damage, with file and offset
     offset: 16,
   });
 });
+
+test("the log stays bounded if each run ends with a snapshot before it has filled the trailing log", async () => {
+  const trailingLogBytes = 5_000;
+  const { cluster, segments, write, takeSnapshot, restarted } = await clusterOf(["a"], {
+    ...SMALL,
+    trailingLogBytes,
+  });
+  for (let last = 5; last <= 30; last += 5) {
+    await write("a", last - 4, last);
+    await takeSnapshot("a");
+    expect(await restarted("a")).toEqual(ids(last));
+  }
+  await cluster.stop("a");
+  const log = Buffer.concat(await Promise.all((await segments("a")).map((path) => readFile(path))));
+  expect([5, 25].map((command) => log.includes(padOf(command)))).toEqual([false, true]);
+});

@@ -126,13 +126,17 @@ export class Replica {
     return this.#trailingLog.compactThrough();
   }
 
-  /** Restores the machine from the latest snapshot, which `meta` describes. */
-  async load(meta: SnapshotMeta): Promise<void> {
+  /**
+   * Restores the machine from the latest snapshot, which `meta` describes.
+   *
+   * @param covered the entries up to the snapshot that the log still has
+   */
+  async load(meta: SnapshotMeta, covered: EntryList = []): Promise<void> {
     this.#version.restored(meta.machineVersion ?? FIRST_MACHINE_VERSION);
     if (this.#version.current !== FIRST_MACHINE_VERSION) this.#machine.onVersion?.(this.#version.current);
     await this.#machine.restore(this.#measured(this.#snapshots.read()));
     this.#position = { index: meta.index, term: meta.term, at: meta.at };
-    this.#trailingLog.restored();
+    this.#trailingLog.restored(runsOf(covered));
     this.#digests?.restored();
   }
 

@@ -44,9 +44,13 @@ export class TrailingLog {
     this.#snapshotBytes = this.#snapshotBytesBefore;
   }
 
-  /** A snapshot has replaced the log. */
-  restored(): void {
+  /**
+   * The machine was read from a snapshot. What the log still has before it counts as applied. Otherwise a node that
+   * restarts before it has applied `keepBytes` would never compact its log.
+   */
+  restored(covered: readonly { readonly lastIndex: LogIndex; readonly bytes: number }[] = []): void {
     this.#points = [];
+    for (const { lastIndex, bytes } of covered) this.applied(lastIndex, bytes);
     this.snapshotStarted();
   }
 

@@ -30,6 +30,8 @@ export const SEARCHES: Partial<Readonly<Record<Mutant, Search>>> = {
   "snapshot-keeps-conflict": { focus: "snapshots", seed: 7 },
   "snapshot-drops-suffix": { focus: "lost-answers", seed: 2 },
   "compact-before-snapshot": { focus: "compactions", seed: 2 },
+  "configuration-at-commit": { seed: 9 },
+  "only-configured-address": { seed: 2 },
   "snapshot-not-isolated": { focus: "snapshots", seed: 3 },
   "cut-configuration-kept": { focus: "members", seed: 11 },
   "change-before-own-commit": { focus: "members", seed: 4 },

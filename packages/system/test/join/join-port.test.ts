@@ -1,7 +1,7 @@
 // Both sides of a join, over TLS on loopback. A list stands for the log.
 import { freePort, newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
-import type { Admitter } from "../../src/join/admit.ts";
+import type { ListedAdmitter } from "../../src/join/admit-listed.ts";
 import { askToJoin, findMember } from "../../src/join/ask-to-join.ts";
 import { certify, createAuthority } from "../../src/join/certificates.ts";
 import { IssuedTokens } from "../../src/join/issued-tokens.ts";
@@ -19,7 +19,9 @@ async function startMember() {
   const issue = () => tokens.issue(address, 3_600_000);
   const members = [FIRST];
   const failures: Error[] = [];
-  const admitter: Admitter = {
+  const admitter: ListedAdmitter = {
+    placement: () => undefined,
+    joinSecret: { requireInForce: async () => undefined, noteEmptied: async () => undefined },
     node: {
       members: async () => ({ nodeId: "node1", leader: "node1", members: [...members] }),
       async change(change) {

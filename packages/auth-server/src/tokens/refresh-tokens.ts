@@ -1,5 +1,5 @@
 // Refresh tokens: opaque, used once, kept as hashes only.
-import { createHash, createHmac, randomBytes, randomUUID } from "node:crypto";
+import { createHash, createHmac, createSecretKey, randomBytes, randomUUID } from "node:crypto";
 import type { CookieSecrets } from "../rotation/cookie-secrets.ts";
 import type { Origin } from "../sessions/session.ts";
 import { type Clock, type UnixMillis, type UserId, unixMillis } from "../units.ts";
@@ -77,8 +77,9 @@ export function createRefreshTokens(
     },
     async rotate(used) {
       if (!TOKEN_FORM.test(used)) return undefined;
+      // Given plain bytes, Node throws and catches errors inside, which costs more than the hash.
       const successorBy = (secret: Buffer) =>
-        newToken(createHmac("sha256", secret).update(`renewal of ${used}`).digest());
+        newToken(createHmac("sha256", createSecretKey(secret)).update(`renewal of ${used}`).digest());
       const [signing, ...accepted] = secrets();
       const [{ token, ...stored }, others] = [successorBy(signing), accepted.map(successorBy)];
       const otherHashes = others.map(({ tokenHash }) => tokenHash);

@@ -1,5 +1,5 @@
 // One node's CPU time for a bet, with the log in memory: on Node's HTTP server or uWebSockets.js, and through the
-// fast route for bets or through fastify.
+// short way or through fastify.
 import { join } from "node:path";
 import { NodeProcess } from "../../packages/node-server/test/integration/support/cluster.ts";
 import { startChild } from "../lib/child.ts";
@@ -16,7 +16,7 @@ const MEASURE_MS = 2_000;
 const BETTORS = 500;
 const GAMES = 100;
 const BANKROLL = 100_000_000_000;
-/** The fast route leaves this spelling of the content type to fastify. */
+/** The short way leaves this spelling of the content type to fastify. */
 const FASTIFY_TYPE = "application/json; charset=utf-8";
 
 export async function benchCarriers(): Promise<Row[]> {

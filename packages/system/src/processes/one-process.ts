@@ -17,10 +17,10 @@ interface Tuning {
 }
 
 /**
- * A club's requests leave little garbage, and V8 would keep 48 MiB for it. The thread of the accounts collects its own
- * with `gc`. In a single arena, each thread can use what the others have freed.
+ * A club's requests leave little garbage, and V8 would keep 48 MiB for it. In a single arena, each thread can use
+ * what the others have freed. Most other flags of V8 would make Node compile its own modules again at each start.
  */
-const SMALL: Tuning = { flags: ["--max-semi-space-size=2", "--expose-gc"], env: { MALLOC_ARENA_MAX: "1" } };
+const SMALL: Tuning = { flags: ["--max-semi-space-size=2"], env: { MALLOC_ARENA_MAX: "1" } };
 
 /** How `start` was called. The process's own arguments may be those of `restore`, which must not run again. */
 export interface StartCall {

@@ -1,10 +1,11 @@
 // The program of the thread that has the SQLite file. It imports no package, so that it stays small.
+import { runInNewContext } from "node:vm";
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import type { FileOptions, Request } from "./messages.ts";
 import { SqliteFile } from "./sqlite-file.ts";
 import { Turns } from "./turns.ts";
 
-const AFTER_START_MS = 10_000;
+const AFTER_START_MS = 30_000;
 
 const port = parentPort;
 if (port === null) throw new Error("this program runs only as a thread of auth-server");
@@ -18,8 +19,7 @@ port.on("message", (first: Request) => {
   turns.serve(requests);
 });
 
-// A thread's start leaves 3 MiB that V8 would keep. The launcher of a small book offers `gc` for this.
-setTimeout(
-  () => globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" }),
-  AFTER_START_MS,
-);
+// A thread's start leaves 3 MiB that V8 would keep. Once the launcher gives memory back, a new context has `gc`.
+setTimeout(() => {
+  runInNewContext('globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" })');
+}, AFTER_START_MS);

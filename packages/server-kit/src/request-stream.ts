@@ -79,7 +79,7 @@ function listIn(line: string): readonly unknown[] {
 export interface StreamedAnswer {
   /** That of its request. 0 is the node's last word: it has answered each request that it began. */
   readonly number: number;
-  /** 0 hands the request back: the node has done nothing, and needs it by plain HTTP. */
+  /** 0 hands the request back: the node has changed nothing, and needs it by plain HTTP. */
   readonly status: number;
   /** The header lines, each with its line break. They include the body's length. */
   readonly lines: string;

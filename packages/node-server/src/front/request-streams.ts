@@ -13,6 +13,10 @@ import type { Exchange, ShortWay } from "./short-way.ts";
 
 /** After its last frame, a stream stays open this long at most, so that the frame arrives. */
 const LINGER_MS = 1_000;
+/** Answers are joined for one write up to this length. */
+const BATCH_BYTES = 1 << 18;
+/** With so much still to send, a stream hands new requests back, so that they do not queue behind it. */
+const BACKLOG_BYTES_MAX = 4 << 20;
 
 export class RequestStreams {
   readonly #shortWay: ShortWay;
@@ -89,9 +93,18 @@ class RequestStream {
       socket: this.#peer,
       bodyBytes: body.length,
       readBody: () => Buffer.from(body, "latin1"),
-      answer: (status, answerHeaders, text) => this.#send(answerFrame(number, status, answerHeaders, text)),
+      answer: (status, answerHeaders, text) => {
+        // Many reads can wait for one index and then end together. A read may be repeated, so it is handed back even now.
+        const isHandedBack = method === "GET" && this.#isFull;
+        this.#send(isHandedBack ? handBackFrame(number) : answerFrame(number, status, answerHeaders, text));
+      },
     };
-    if (this.#isStopping || this.#shortWay.serve(exchange) === undefined) this.#send(handBackFrame(number));
+    const isOpen = !this.#isStopping && !this.#isFull;
+    if (!isOpen || this.#shortWay.serve(exchange) === undefined) this.#send(handBackFrame(number));
+  }
+
+  get #isFull(): boolean {
+    return this.#socket.writableLength >= BACKLOG_BYTES_MAX;
   }
 
   /** The answers of one commit leave in one write. */
@@ -99,6 +112,7 @@ class RequestStream {
     this.#running -= 1;
     if (this.#unsentFrames === "") setImmediate(() => this.#flush());
     this.#unsentFrames += frame;
+    if (this.#unsentFrames.length >= BATCH_BYTES) this.#flush();
   }
 
   #flush(): void {

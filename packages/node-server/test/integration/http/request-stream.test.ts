@@ -216,3 +216,18 @@ it("the node is no tunnel, and its probe says whether it leads", async () => {
   node.log.lead(false);
   expect(await term()).toBe("0");
 });
+
+it.each(["mockReturnValue", "mockResolvedValue"] as const)(
+  "a rush of long answers (%s) is handed back once the stream is full",
+  async (answerWith) => {
+    const { node, stream } = await openBook();
+    const { route } = node.node.app.routeTable.find("GET", "/api/games")!;
+    vi.spyOn(route, "handle")[answerWith]("x".repeat(1 << 20));
+    const read = async () => (await stream.ask("GET", "/api/games", {})).status;
+    stream.socket.cork();
+    const rush = Promise.all(Array.from({ length: 600 }, read));
+    stream.socket.uncork();
+    const served = (await rush).filter((status) => status === 200).length;
+    expect([served > 0, served < 100, await read()]).toEqual([true, true, 200]);
+  },
+);

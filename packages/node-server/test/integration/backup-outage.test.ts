@@ -112,7 +112,7 @@ test.each([
 ])(
   "after an hour in which the store %s, the backup catches up, and has piled nothing up",
   async (_, failsAfterMs) => {
-    vi.useFakeTimers({ toFake: ["setTimeout", "Date", "performance"] });
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date", "performance"] });
     onTestFinished(() => void vi.useRealTimers());
     const [place, log, book, warnings] = [new MemoryPlace(), busyLog(), createBook(), [] as string[]];
     const copy = new BookCopy(place, "0123456789abcdef");
@@ -169,7 +169,7 @@ test.each([
 );
 
 test("once entries arrive again, the other jobs do not wait out their long pause", async () => {
-  vi.useFakeTimers({ toFake: ["setTimeout", "Date", "performance"] });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   const [place, book] = [new MemoryPlace(), createBook()];
   const accounts = vi.fn(async () => ({ data: ReadableStream.from([ACCOUNTS]), tag: undefined }));

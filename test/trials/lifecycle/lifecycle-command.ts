@@ -231,9 +231,14 @@ class Lifecycle {
     const said = this.#said.get("Restore into a new cluster") ?? "";
     const digestsBy = (form: RegExp) => [...said.matchAll(form)].map(([, digest]) => digest);
     const digests = digestsBy(/digest ([0-9a-f]{16}); epoch/g);
-    const running = digestsBy(/^b\d .*?([0-9a-f]{16}) at/gm);
-    if (running.length < 3 || new Set(running).size > 1)
-      throw new CommandError(`the restored members differ: ${running.join()}`);
+    // A member's report of the others can be a second old. So digests must agree at each index, and in the end.
+    const running = [...said.matchAll(/^b\d .*?([0-9a-f]{16}) at\D*(\d+)/gm)];
+    const conflicts = running.some((one) =>
+      running.some((other) => one[2] === other[2] && one[1] !== other[1]),
+    );
+    const last = new Set(running.slice(-3).map(([, digest]) => digest));
+    if (running.length < 3 || conflicts || last.size > 1)
+      throw new CommandError(`the restored members differ:\n${said}`);
     if (digests.length < 3 || digests.some((digest) => digest !== backup)) {
       throw new CommandError(`the restored books (${digests.join()}) are not the backup's (${backup})`);
     }

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { REQUEST_STREAM } from "@quorumbook/server-kit";
 import { expect, it, onTestFinished, vi } from "vitest";
+import type { RouteTable } from "../../../src/http/route-table.ts";
 import { openRequestStream } from "../../support/request-stream.ts";
 import { MatchDay } from "../../support/match-day.ts";
 import { freshKey, type MemoryNodeOptions, startMemoryNode } from "../../support/memory-node.ts";
@@ -221,7 +222,7 @@ it.each(["mockReturnValue", "mockResolvedValue"] as const)(
   "a rush of long answers (%s) is handed back once the stream is full",
   async (answerWith) => {
     const { node, stream } = await openBook();
-    const { route } = node.node.app.routeTable.find("GET", "/api/games")!;
+    const { route } = node.node.app.getDecorator<RouteTable>("routeTable").find("GET", "/api/games")!;
     vi.spyOn(route, "handle")[answerWith]("x".repeat(1 << 20));
     const read = async () => (await stream.ask("GET", "/api/games", {})).status;
     stream.socket.cork();

@@ -110,7 +110,7 @@ function afterResults(state: BookState, account: number, gift: number): Omit<Gif
     sold += sums.sold;
   };
   const standing = () => ({ unrisked: Math.max(0, locked), soldResult, sold, hasResults: locked < gift });
-  for (const day of results.days()) count(results.ofAccount(day, account));
+  count(results.totalOf(account));
   const pending = settlementsAffecting(state, account);
   const corrections = pending.filter(({ before }) => before !== null);
   for (const settlement of [...corrections, ...pending.filter(({ before }) => before === null)]) {

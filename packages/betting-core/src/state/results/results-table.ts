@@ -2,6 +2,7 @@
 // question about results reads a bet. A settlement changes them once for every bet, which is why rows are changed in
 // place and the digest is a weighted sum.
 
+import { ObjectColumn } from "../../base/columns/object-column.ts";
 import { type FrozenRows, RecordTable } from "../tables/record-table.ts";
 
 /** These are the sums of decided bets, from the customers' side. A void bet counts nowhere. */
@@ -13,6 +14,8 @@ export interface ResultSums {
   /** This part of `staked` belongs to sold bets. */
   readonly sold: number;
 }
+
+type Total = Record<keyof ResultSums, number>;
 
 /** Sums belong to an account or to a match. */
 type Holder = "accounts" | "matches";
@@ -52,6 +55,8 @@ export class ResultsTable extends RecordTable<Sheet> {
   /** Each row has the `#generation` in which its sheet was made or copied. A snapshot may still read an older one. */
   readonly #copiedIn: number[] = [];
   #generation = 1;
+  /** The answers of `totalOf`, which `add` keeps current. They are in no snapshot or digest. */
+  readonly #totals = new ObjectColumn<Total>();
 
   /**
    * Adds signed differences.
@@ -64,6 +69,8 @@ export class ResultsTable extends RecordTable<Sheet> {
     const day = isKnown || asked > this.#newestDay - SEPARATE_DAYS ? asked : EARLIER;
     this.#add(day, "accounts", account, change);
     if (day !== EARLIER) this.#add(day, "matches", match, change);
+    const total = this.#totals.get(account);
+    if (total !== undefined) addSums(total, change);
   }
 
   /** A table whose "days" are other groups of bets adds with this. It merges none of them. */
@@ -90,6 +97,19 @@ export class ResultsTable extends RecordTable<Sheet> {
     const place = this.#days.get(day)?.accounts.places.get(account);
     if (place === undefined) return undefined;
     return sumsIn((this.get(Math.floor(place / SHEET_CELLS)) as Sheet).cells, place % SHEET_CELLS);
+  }
+
+  /** Returns the account's sums of all days. Every payment asks for them, so only the first question walks the days. */
+  totalOf(account: number): ResultSums {
+    const known = this.#totals.get(account);
+    if (known !== undefined) return known;
+    const total = { result: 0, staked: 0, bets: 0, sold: 0 };
+    for (const day of this.days()) {
+      const sums = this.ofAccount(day, account);
+      if (sums !== undefined) addSums(total, sums);
+    }
+    this.#totals.set(account, total);
+    return total;
   }
 
   /** Returns the stakes of the account's sold bets on that day, or on all merged days if it is one of them. */
@@ -200,6 +220,13 @@ export class ResultsTable extends RecordTable<Sheet> {
       (digest.high + Math.imul(first, cells[at + 2] as number) + Math.imul(second, cells[at + 4] as number)) |
       0;
   }
+}
+
+function addSums(total: Total, { result, staked, bets, sold }: ResultSums): void {
+  total.result += result;
+  total.staked += staked;
+  total.bets += bets;
+  total.sold += sold;
 }
 
 function sumsIn(cells: readonly number[], at: number): ResultSums {

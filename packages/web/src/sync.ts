@@ -74,7 +74,9 @@ const stream = new EventStream(
     onShown: (message) => publicMessages.push(message),
     onPersonal: takePersonal,
     onState: takeState,
-    onAuthenticated: (_index, resumed) => {
+    onAuthenticated: (index, resumed) => {
+      // The stream does not replay the house's figures.
+      book.mayHaveChanged(index);
       if (!resumed) void readOwn();
     },
     onIndex: (index) => http.sawIndex(index),

@@ -28,7 +28,7 @@ export function HousePage() {
     value: read,
     problem,
     reload,
-  } = useAnswer(() => commands.book(), [useThrottled(pushed?.index, READ_EVERY_MS)]);
+  } = useAnswer(() => commands.book(), [useThrottled(book.changedAt.value, READ_EVERY_MS)]);
   const money = { ...read, ...(pushed && pushed.index > (read?.index ?? 0) && pushed) };
   return (
     <Screen

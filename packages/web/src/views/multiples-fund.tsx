@@ -19,7 +19,7 @@ const AMOUNTS = ["fund", "reserved", "free", "staked", "paid"] as const;
 
 /** The fund that pays multiples: how full it is, which results would cost it most, and who ties it up. */
 export function MultiplesFundPage() {
-  const index = useThrottled(book.book.value?.index, READ_EVERY_MS);
+  const index = useThrottled(book.changedAt.value, READ_EVERY_MS);
   const { value, problem, reload } = useAnswer(() => commands.book(), [index]);
   const { value: exposure } = useAnswer(
     () => commands.call("GET /api/admin/multiples/exposure", { query: {} }),

@@ -1,9 +1,9 @@
 // A match in play, as one trader runs it and a bettor follows it.
 import type { Fixture, Page as Listed } from "@quorumbook/client";
-import type { Page } from "playwright-core";
+import type { Page, WebSocketRoute } from "playwright-core";
 import { beforeEach, expect, test } from "vitest";
 import { inAllLooks, inFourLooks } from "./support/axe.ts";
-import { BLANK, bet, DESKTOP, PHONE, register } from "./support/browser.ts";
+import { BLANK, bet, DESKTOP, PHONE, register, signIn, untilConnection } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
 import { placesOf } from "./support/sight.ts";
 import { startSuite, step } from "./support/suite.ts";
@@ -167,6 +167,7 @@ test("a match is played from the form that adds it to the correction of its resu
       const paid = /(\d+\.\d\d) paid out/.exec(
         (await anna.getByText(/^Won: Leeds \(Leeds – Hull\)/).textContent()) ?? "",
       )?.[1];
+      await expect.poll(() => call("GET", "/api/admin/results")).toMatchObject({ bets: 1, staked: 1_000 });
       await expect.poll(() => desk.getByTestId("day-result").textContent()).toContain("1 settled bet10.00");
 
       await desk.goto(`/admin/matches/${match.id}`);
@@ -337,4 +338,29 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await dialog().getByLabel("Half-time").fill("1-0");
   await press(/^Settle 6/, dialog());
   await desk.getByText("6 markets wait").waitFor({ state: "detached" });
+});
+
+test("the desk shows a result that came while its socket was away", async () => {
+  const gameId = await suite.newGame();
+  const customer = suite.callAs(await register(anna));
+  await customer("POST", "/api/bets", { gameId, outcome: "opt1", stake: 500, odds: 1.01, accept: "any" });
+  const trader = await suite.open(BLANK, DESKTOP);
+  let socket: WebSocketRoute | undefined;
+  let isDeaf = false;
+  await trader.routeWebSocket("**/ws", (opened) => {
+    socket = opened;
+    opened.connectToServer().onMessage((message) => {
+      if (!isDeaf || !String(message).includes("bookChanged")) opened.send(message);
+    });
+  });
+  await signIn(trader, suite.system.admin.username, suite.system.admin.password);
+  await trader.goto("/admin");
+  await untilConnection(trader, "live");
+  await trader.getByTestId("day-result").locator(".figure").getByText(/\d/).waitFor();
+
+  isDeaf = true;
+  await call("POST", `/api/games/${gameId}/settle`, { winner: "opt2" });
+  await socket?.close();
+  const { bets } = await call<{ bets: number }>("GET", "/api/admin/results");
+  await trader.getByTestId("day-result").getByText(`${bets} settled bet`).waitFor();
 });

@@ -28,7 +28,7 @@ const { columns, customers: words } = strings;
 /** Everything about one customer. */
 export function CustomerFile({ userId, wanted }: { userId: string; wanted: string | undefined }) {
   const bookIndex = useThrottled(
-    `${book.book.value?.index} ${Math.floor(serverClock.now.value / AGE_MS_MAX)}`,
+    `${book.changedAt.value} ${Math.floor(serverClock.now.value / AGE_MS_MAX)}`,
     READ_EVERY_MS,
   );
   const { value: customer, problem, reload } = useAnswer(() => commands.customer(userId), [bookIndex]);

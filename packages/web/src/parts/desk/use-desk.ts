@@ -35,7 +35,7 @@ const riskRound = computed(() => Math.floor(serverClock.now.value / RISK_AGE_MS_
 
 /** Returns a value that changes whenever the risk should be read again. */
 export function useRiskChanges(): string {
-  return useThrottled(`${book.book.value?.index} ${scores.value} ${riskRound.value}`, RISK_EVERY_MS);
+  return useThrottled(`${book.changedAt.value} ${scores.value} ${riskRound.value}`, RISK_EVERY_MS);
 }
 
 /** @param query searches all days, whatever the view */

@@ -12,7 +12,7 @@ export function useExposure({ id, version, fixtureId }: LiveGame, everyMs: numbe
   const round = Math.floor(serverClock.now.value / AGE_MS_MAX);
   const { value: exposure, problem } = useAnswer(
     () => commands.exposure(id),
-    [id, useThrottled(`${version} ${book.book.value?.index} ${score} ${round}`, everyMs)],
+    [id, useThrottled(`${version} ${book.changedAt.value} ${score} ${round}`, everyMs)],
   );
   return { exposure, problem };
 }

@@ -32,6 +32,6 @@ export function useTickerFeed(minStake: number | null, userId: string | undefine
   useReading(async () => take(await commands.call("GET /api/admin/bets", { query })), [filter]);
   useReading(
     async () => take(await commands.call("GET /api/admin/multiples", { query })),
-    [filter, useThrottled(book.book.value?.index, MULTIPLES_EVERY_MS)],
+    [filter, useThrottled(book.changedAt.value, MULTIPLES_EVERY_MS)],
   );
 }

@@ -18,7 +18,7 @@ const FIGURES_AGE_MS_MAX = 30_000;
 /** Changes when the figures of an entry should be read again. */
 export function useFiguresRevision(): string {
   const round = Math.floor(serverClock.now.value / FIGURES_AGE_MS_MAX);
-  return useThrottled(`${book.book.value?.index} ${round}`, MONEY_EVERY_MS);
+  return useThrottled(`${book.changedAt.value} ${round}`, MONEY_EVERY_MS);
 }
 
 /** A request that needs two admins. If it cannot be approved as it stands, the press asks for it again in the reader's name. */

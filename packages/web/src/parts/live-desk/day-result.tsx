@@ -13,7 +13,7 @@ const READ_EVERY_MS = 3_000;
 export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
   const { value: day, problem } = useAnswer(
     () => commands.call("GET /api/admin/results", { query: {} }),
-    [useThrottled(book.book.value?.index, READ_EVERY_MS)],
+    [useThrottled(book.changedAt.value, READ_EVERY_MS)],
   );
   const open = useOpenRisk(matches);
   // An older book keeps no results by day.

@@ -22,7 +22,7 @@ export function accountRoutes(app: App, services: Services): void {
       pageAnswer(machine.book.transactions(actor, pageQuery(query)), transactionAnswer),
     "GET /api/limits": ({ query }, { actor }) => ({
       ...ownLimitsAnswer(machine.book, actor, machine.book.limits(actor, logTime(services))),
-      ...(query.remaining === "true" && remainingOf(machine.book, actor)),
+      ...(query.remaining === "true" && remainingOf(machine.book, actor, logTime(services))),
     }),
     async "PUT /api/limits"({ body }, { submit, actor }) {
       const { limits } = await submit("setLimits", { limits: limitsFromWire(body) });
@@ -31,8 +31,8 @@ export function accountRoutes(app: App, services: Services): void {
   });
 }
 
-function remainingOf(book: Book, user: UserId): Pick<LimitsAnswer, "remaining"> {
-  const tightest = book.tightestBetLimit(user, Date.now());
+function remainingOf(book: Book, user: UserId, now: number): Pick<LimitsAnswer, "remaining"> {
+  const tightest = book.tightestBetLimit(user, now);
   if (tightest === undefined || tightest.limit === "deposit") return {};
   return { remaining: { amount: tightest.remaining, limit: tightest.limit, window: tightest.window } };
 }

@@ -23,8 +23,8 @@ async function openBook() {
 }
 
 async function twins() {
-  // A leader's timers would write into the two books at different moments.
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] });
+  // A leader's timers would write into the two books at different moments, and a book that is idle reports another digest.
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   const [short, long] = [await openBook(), await openBook()];
   const stream = await openRequestStream(short);

@@ -6,7 +6,7 @@ import type { UserId } from "../../../src/index.ts";
 import { type Fields, type Market, reason } from "../../contract/desk.ts";
 import { DAY, HOUR } from "../../fixtures.ts";
 import { LAWS } from "./laws.ts";
-import { finalFacts, LATE_MOVES, MOVES, release } from "./moves.ts";
+import { finalFacts, LATE_MOVES, MOVES, proposeResults, release } from "./moves.ts";
 import { CUSTOMERS, FIXTURES, LISTED, MINUTE, type Stage } from "./stage.ts";
 
 const STEPS = 70;
@@ -170,6 +170,7 @@ function tellTheTruth(stage: Stage): void {
   stage.catchUp();
   for (const fixtureId of FIXTURES) {
     stage.send("recordStart", { fixtureId, startsAt: stage.dice.percent(60) ? LISTED : stage.pastTime() });
+    proposeResults(stage);
     stage.send("recordFacts", { fixtureId, facts: finalFacts(stage, fixtureId), reason });
     stage.catchUp();
   }

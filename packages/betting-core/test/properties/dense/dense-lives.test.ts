@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { COMMAND_LIST } from "../../../src/dispatch/command-list.ts";
 import { BOOK_VERSION } from "../../../src/index.ts";
 import { budget } from "../../support/budget.ts";
 import { RELEASED_VERSION } from "./as-released.ts";
@@ -25,11 +26,11 @@ const MUST_HAPPEN = [
   "a restart with an archive",
 ];
 const MUST_HAPPEN_FROM_5 = [
+  // Each new command is wanted here without being named.
+  ...COMMAND_LIST.flatMap((each) => (each !== "placeBet" && each.since >= 5 ? [each.type] : [])),
   "a raise",
-  "setGuards",
-  "putRecord",
   "a late pick",
-  "setJoker",
+  "a member's second proposal",
   "pending money",
   "a win that waits",
   "a single above a limit of risk",

@@ -3,6 +3,7 @@
 import { equal, ok } from "node:assert/strict";
 import { checkBook, checkConservation, type Page, type PageQuery } from "../../../src/index.ts";
 import { asReleased } from "./as-released.ts";
+import { disabledHaveNoRank, lastProposalsAreShown } from "./members.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
 import { withinRisk } from "./naive/within-risk.ts";
 import { picksInTime } from "./picks-in-time.ts";
@@ -14,6 +15,8 @@ export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   paidAsDue,
   withinRisk,
   picksInTime,
+  disabledHaveNoRank,
+  lastProposalsAreShown,
   asReleased,
   reportsAddUp,
   depositsAreFree,

@@ -82,12 +82,14 @@ const STAFFS_MOVES: Record<string, [weight: number, Move]> = {
   ],
   exposure: [3, lookAtExposure],
   season: [0.7, startSeason],
+  disable: [2, disableOrEnable],
 };
 
 const NODES_MOVES: Record<string, [weight: number, Move]> = {
   archive: [1.5, (stage) => stage.archive(0)],
   failedRequest: [0.7, failRequest],
   failedTick: [1.3, failTick],
+  stopPayouts: [0.5, (stage) => stage.send("stopPayouts", { actor: "system", reason })],
   release: [
     8,
     (stage) =>
@@ -278,6 +280,18 @@ function startSeason(stage: Stage): void {
   for (const betId of singles) stage.send("voidBet", { betId, ...FORCED });
   stage.catchUp();
   stage.send("startSeason", { season: stage.book.club.nextSeason().number });
+}
+
+function disableOrEnable(stage: Stage): void {
+  if (!stage.isClub) return;
+  stage.send("setMemberDisabled", { userId: stage.customer(), disabled: stage.dice.percent(60) });
+}
+
+/** This has no weight among the moves, because no match is overdue before they end. */
+export function proposeResults(stage: Stage): void {
+  if (!stage.isClub || stage.version < 5) return;
+  for (const { fixtureId } of stage.book.club.overdue(stage.now))
+    stage.send("proposeResult", { actor: stage.customer(), fixtureId, facts: finalFacts(stage, fixtureId) });
 }
 
 /** Up to half of a stake, so that a bet often has several parts, and the last one may be too large. */

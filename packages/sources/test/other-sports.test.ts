@@ -4,6 +4,7 @@ import { SPORT } from "@quorumbook/betting-core/internal";
 import { expect, test } from "vitest";
 import { type FileOptions, readSourceFile, resultInWords, tableAsText } from "../src/index.ts";
 import { readSport, sportInTitle } from "../src/sports/sport-words.ts";
+import { signOf } from "../src/sports/signs.ts";
 import { rowsOf, workbook } from "./workbook.ts";
 
 /** Each match in words, or its first fault. All rows are of one day. */
@@ -41,6 +42,18 @@ test.each([
   ["Triple Cup", undefined],
 ])("the title %s shows %s", (title, sport) => {
   expect(sportInTitle(title)).toBe(sport);
+});
+
+test.each([
+  ["Rugby Sunday League", "Hill;Vale;2;6;2.6", false],
+  ["Rugby Sunday League", "Hill;Vale;2;6.1;2.6", true],
+  ["Rugby Sunday League", "Hill;Vale;1.5;;2.6", true],
+  ["Pro League", "RFC Liège;RFC Seraing;2;3.4;3.6", false],
+  ["Pro League", "Hill RFC;Vale RFC;1.5;21;2.6", true],
+  ["NHL", "Hill;Vale;2;4;3", true],
+])("in the %s, the row %s speaks against football: %s", async (title, row, isAgainst) => {
+  const { matches } = await readSourceFile(`Home;Away;1;X;2\n${row}`);
+  expect(signOf(title, undefined, matches) !== undefined).toBe(isAgainst);
 });
 
 test.each([

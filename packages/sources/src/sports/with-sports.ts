@@ -6,7 +6,7 @@ import type { Shelf } from "../pairing/pair-rows.ts";
 import { keysOf, NO_COMPETITION } from "../pairing/row.ts";
 import { type Fixture, isOver } from "../sync/book.ts";
 import { inSport } from "./in-sport.ts";
-import { type Sign, signInFile, signInResults, signInSides, signInTitle } from "./signs.ts";
+import { type Sign, signInFile, signOf } from "./signs.ts";
 import { sportInWords } from "./sport-words.ts";
 
 /** The sport of competitions that neither the file nor the book gives one, or `ask`. Without it, they are football. */
@@ -23,7 +23,7 @@ export function withSports(listing: Listing, shelf: Shelf, version: number, answ
   for (const [title, all] of Map.groupBy(listing.origin === "own" ? [] : listing.matches, titleOf)) {
     const open = all.filter(isOpen);
     if (open.length === 0) continue;
-    const sign = signInTitle(title) ?? ofFile ?? signInResults(open) ?? signInSides(open);
+    const sign = signOf(title, ofFile, open);
     // Rows that name a sport are no guide to those that leave it empty.
     const known = all.some(({ sport }) => sport) ? undefined : remembered(title, open, sign);
     found.set(title, known ?? answered(title, sign, answer));

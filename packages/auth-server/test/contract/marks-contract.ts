@@ -93,6 +93,17 @@ export function marksContract(open: () => Promise<SqlDatabase>): void {
     expect(JSON.stringify(await rows())).not.toMatch(/example\.org|outside|123456/);
   });
 
+  it("keeps the other marks of a user whose reference is set or removed", async () => {
+    const { ids, marks, confirm, rows } = await opened();
+    const kinds = async () => (await rows()).map(({ kind }) => kind).toSorted();
+    await confirm(ids.ann, "ann@example.org");
+    await marks.addIdentity(ids.ann, "outside");
+    await marks.setReference("XY 999", { ...by, userId: ids.ann });
+    expect(await kinds()).toEqual(["address", "identity", "reference"]);
+    await marks.setReference(null, { ...by, userId: ids.ann });
+    expect(await kinds()).toEqual(["address", "identity"]);
+  });
+
   it("only suggests an address that was confirmed without the button, also after an erasure", async () => {
     const { database, ids, marks, book, confirm, erase, told } = await opened();
     const ann = database.queries.updateTable("users").where("id", "=", Number(ids.ann));

@@ -1,0 +1,40 @@
+// After a restore, the feeds' old keys end, and their next key needs an admin to act for.
+import { newFolder } from "@quorumbook/test-support";
+import { assert, expect, it, onTestFinished } from "vitest";
+import { endFeedKeys, makeKey } from "../../src/index.ts";
+import { openDatabase } from "../../src/storage/open-database.ts";
+import { sqlUserRepository } from "../../src/users/sql-user-repository.ts";
+import { START } from "../fixtures.ts";
+
+async function openAccounts() {
+  const store = { dataDir: newFolder(), databaseUrl: undefined, pageOrigin: undefined };
+  const database = await openDatabase(store);
+  onTestFinished(() => database.close());
+  const users = sqlUserRepository(database);
+  async function adminWithKey(username: string, name = "site", scope: "feed" | "cashier" = "feed") {
+    const user = await users.create({ username, role: "admin", passwordHash: "h", createdAt: START });
+    assert(user !== "username_taken");
+    await makeKey(store, { name, scope, admin: username });
+    return user.id;
+  }
+  const keysLeft = database.queries.selectFrom("program_keys").where("ended_at", "is", null);
+  return { store, users, adminWithKey, keysLeft: keysLeft.select(["name", "scope"]).orderBy("id") };
+}
+
+it("ends only the feeds' keys of that name, and names the newest owner who is still an active admin", async () => {
+  const { store, users, adminWithKey, keysLeft } = await openAccounts();
+  const [ann, bob] = [await adminWithKey("ann"), await adminWithKey("bob")];
+  await adminWithKey("cyd", "elsewhere");
+  await adminWithKey("dan", "site", "cashier");
+  expect(await endFeedKeys(store, "site")).toBe("bob");
+  expect(await keysLeft.execute()).toEqual([
+    { name: "elsewhere", scope: "feed" },
+    { name: "site", scope: "cashier" },
+  ]);
+
+  const by = { actor: undefined, at: START };
+  await users.update(bob, { disabled: true }, by);
+  expect(await endFeedKeys(store, "site")).toBe("ann");
+  await users.update(ann, { role: "bettor" }, by);
+  expect(await endFeedKeys(store, "site")).toBeUndefined();
+});

@@ -344,6 +344,7 @@ test("the desk shows a result that came while its socket was away", async () => 
   const gameId = await suite.newGame();
   const customer = suite.callAs(await register(anna));
   await customer("POST", "/api/bets", { gameId, outcome: "opt1", stake: 500, odds: 1.01, accept: "any" });
+  await call("POST", `/api/games/${gameId}/close`, {});
   const trader = await suite.open(BLANK, DESKTOP);
   let socket: WebSocketRoute | undefined;
   let isDeaf = false;

@@ -25,8 +25,6 @@ const ODDS = 5;
  */
 const NO_BALANCE = -1;
 const NUMBERS_MAX = ODDS + 3 * OUTCOMES_MAX;
-/** A bet on a game with three outcomes takes this many numbers. */
-const NUMBERS_USUAL = ODDS + 3 * 3;
 
 export class PersonalRows {
   readonly #max: number;
@@ -37,7 +35,7 @@ export class PersonalRows {
   readonly #owners: Int32Array;
   /** Where the numbers of each row begin. One more entry says where those of the next row will. */
   readonly #starts: Int32Array;
-  #numbers: Float64Array;
+  #numbers = new Float64Array(0);
   /** A bet's row has its key here, and any other row has its whole item. */
   #others: (PersonalItem | string | undefined)[] = [];
 
@@ -46,7 +44,6 @@ export class PersonalRows {
     this.#indexes = new Float64Array(max);
     this.#owners = new Int32Array(max);
     this.#starts = new Int32Array(max + 1);
-    this.#numbers = new Float64Array(NUMBERS_USUAL * max + NUMBERS_MAX);
   }
 
   get isFull(): boolean {

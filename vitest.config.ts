@@ -47,7 +47,8 @@ const unit = {
     // `npm test` sets it, unless it is given a filter.
     ...(process.env["WITHOUT_LONG_FILES"] === "1" ? LONG_FILES : []),
   ],
-  execArgv: ["--conditions=@quorumbook/source"],
+  // With room for a whole test's objects, few of them live to be copied.
+  execArgv: ["--conditions=@quorumbook/source", "--min-semi-space-size=64", "--max-semi-space-size=64"],
   experimental: LOADED_BY_NODE,
   // None of them leaves anything behind in a module, so that each is read once.
   isolate: false,

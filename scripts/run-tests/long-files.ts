@@ -1,7 +1,7 @@
 /**
- * Unit files that compute for a second or more even with their smallest budget: random searches, bulk data, and tests of
- * the project's tools. `npm test` leaves them to the thorough run. A test of a node in memory does not belong here,
- * unless it is a search.
+ * Unit files that take a second or more even with their smallest budget: random searches, bulk data, waits for real timers,
+ * and tests of the project's tools. `npm test` leaves them to the thorough run. A test of a node in memory does not belong
+ * here, unless it is a search.
  */
 export const LONG_FILES: readonly string[] = [
   "packages/auth-server/test/storage/sqlite-database.test.ts",
@@ -29,6 +29,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/properties/bettor-sums.test.ts",
   "packages/betting-core/test/properties/dense/dense-lives.test.ts",
   "packages/betting-core/test/properties/history.test.ts",
+  "packages/betting-core/test/properties/invariants.test.ts",
   "packages/betting-core/test/properties/limits.test.ts",
   "packages/betting-core/test/properties/reference-model.test.ts",
   "packages/betting-core/test/properties/replicas/replicas.test.ts",
@@ -50,6 +51,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/unit/sweeps.test.ts",
   "packages/betting-core/test/unit/verify-path.test.ts",
   "packages/betting-core/test/winners/sharp-customers.test.ts",
+  "packages/node-server/test/backup/continuous-backup.test.ts",
   "packages/node-server/test/backup/store-budget.test.ts",
   "packages/node-server/test/business/month.test.ts",
   "packages/node-server/test/receipts/privacy.test.ts",
@@ -71,6 +73,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/raft-store/test/storage/segment-reads.test.ts",
   "packages/server-kit/test/body-of.test.ts",
   "packages/sources/test/file-limits.test.ts",
+  "packages/system/test/demo/demo-load.test.ts",
   "packages/system/test/operator/online.test.ts",
   "packages/web/test/build.test.ts",
   "packages/web/test/library-size.test.ts",

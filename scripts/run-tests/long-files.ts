@@ -43,7 +43,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/unit/bounded-work.test.ts",
   "packages/betting-core/test/unit/command-codec.test.ts",
   "packages/betting-core/test/unit/dead-heats.test.ts",
-  "packages/betting-core/test/unit/draws.test.ts",
+  "packages/betting-core/test/unit/draw-chances.test.ts",
   "packages/betting-core/test/unit/extreme-commands.test.ts",
   "packages/betting-core/test/unit/hash-index.test.ts",
   "packages/betting-core/test/unit/limit-usage.test.ts",

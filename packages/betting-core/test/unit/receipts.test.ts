@@ -112,10 +112,16 @@ test("arbitrary input is reported as malformed, without an exception", async () 
     {},
     { leaf: 1 },
     { ...receipt, path: [7] },
+    { ...receipt, path: [null] },
+    { ...receipt, leafIndex: 0.5 },
     { ...receipt, leaf: "AQE=" },
   ]) {
     expect(await verifyReceipt(nothing as Receipt, house.key)).toEqual({ valid: false, fault: "malformed" });
   }
+});
+
+test("a missing key is the caller's mistake", async () => {
+  await expect(Reflect.apply(verifyReceipt, undefined, [receipt])).rejects.toThrow("verifierKey is missing");
 });
 
 test("there is no receipt for a bet that is not in the tree of the checkpoint", () => {

@@ -22,6 +22,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/freezes/every-failure.test.ts",
   "packages/betting-core/test/guards/guards.test.ts",
   "packages/betting-core/test/multiples/lives.test.ts",
+  "packages/betting-core/test/positions/span-bounds.test.ts",
   "packages/betting-core/test/positions/void-legs.test.ts",
   "packages/betting-core/test/pricing/strategies.test.ts",
   "packages/betting-core/test/properties/all-commands.test.ts",

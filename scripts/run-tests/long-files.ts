@@ -40,6 +40,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/restores/lives.test.ts",
   "packages/betting-core/test/risk/opponents.test.ts",
   "packages/betting-core/test/risk/spectator.test.ts",
+  "packages/betting-core/test/starts/large-starts.test.ts",
   "packages/betting-core/test/unit/bettor-sums.test.ts",
   "packages/betting-core/test/unit/bounded-work.test.ts",
   "packages/betting-core/test/unit/command-codec.test.ts",

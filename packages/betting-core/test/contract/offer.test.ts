@@ -3,6 +3,7 @@
 import { deepStrictEqual } from "node:assert/strict";
 import { expect, it } from "vitest";
 import { type Book, type FixtureView, type Page, restoreBook, unixMillis, userId } from "../../src/index.ts";
+import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { HOUR } from "../fixtures.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { Desk, deskWith, KICK_OFF, match, RESULT, TOTAL } from "./desk.ts";
@@ -31,6 +32,12 @@ it("a page of the outline has the 500 earliest matches, and counts the others by
   put(501, KICK_OFF + 900 * HOUR);
   expect(outlined(desk.book, { from: first.next })).toEqual([503, 501, 502]);
   expect(desk.book.offer({ from: first.next! }).next).toBeNull();
+});
+
+it("a page of the outline ends after 10 000 matches, even if none of them is on offer", () => {
+  const desk = new ArchivingDesk();
+  for (let n = 1; n <= 10_001; n++) desk.accept("putFixture", match([], { ref: `m${n}` }));
+  expect(desk.book.offer().next).toEqual({ id: 10_001, startsAt: KICK_OFF });
 });
 
 it("a result is outlined only for those who ask for results since its start", () => {

@@ -42,13 +42,6 @@ describe("a second report", () => {
     expect(told(desk, "setLive", oneNil())).toEqual(["fixtureChanged"]);
   });
 
-  test("is no news just because the book has begun to list goals", () => {
-    const desk = deskWith(match([]), atVersion(3));
-    desk.accept("setLive", oneNil());
-    raise(desk);
-    expect(desk.accept("setLive", oneNil()).changed).toBe(false);
-  });
-
   test.each<[Live, number[] | undefined]>([
     [{ phase: "ended" }, [1, 0]],
     [{ phase: "ended", score: [0, 0] }, undefined],

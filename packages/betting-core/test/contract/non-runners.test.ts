@@ -60,8 +60,8 @@ describe("a withdrawal beyond the margin", () => {
     const desk = withBets(
       deskWith(race(4, [WIN, market("outright", [1.5, 2, 2, 2.2], 2, 1_000)]), atVersion(2)),
     );
-    desk.place(2, 2, 300);
-    desk.place(2, 3, 600, "bob");
+    desk.place(2, 2, 500);
+    for (const runner of [1, 3]) desk.place(2, runner, 1_000);
     expect(desk.refusal("withdrawOutcome", { ...OUTCOME, key: "k" })).toEqual(exceeded(200));
     desk.accept("withdrawOutcome", { ...OUTCOME, force: true });
     raise(desk);
@@ -70,6 +70,13 @@ describe("a withdrawal beyond the margin", () => {
 });
 
 describe("a game without a fixture", () => {
+  test("tells a customer the public reason", () => {
+    const desk = withGame();
+    desk.place(1, 2, 100);
+    desk.accept("withdrawOutcome", { ...OUTCOME, publicReason: "Lame" });
+    expect(desk.bet(1).corrections).toMatchObject([{ amount: 100, reason: "Lame" }]);
+  });
+
   test.each([
     [ODDS, { outcome: "second" }, { code: "unknown_outcome", outcome: "second" }],
     [ODDS, { deduction: 7 }, { path: "deduction" }],

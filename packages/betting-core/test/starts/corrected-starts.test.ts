@@ -73,6 +73,8 @@ test("a multiple counts as voided when it loses a cash-out, and as restored when
   double(desk, 3_000);
   for (desk.now = REAL; desk.now <= REAL + 1; desk.now++)
     desk.accept("cashOutMultiple", { actor: "alice", multipleId: 1, price: 1, accept: "any", stake: 1_000 });
+  desk.place(1, 1, 100);
+  expect(start(desk, REAL + 2).voided).toBe(1);
   const effects = [REAL + 1, REAL, REAL + 1, REAL + 2].map((startsAt) => {
     const { voided, restored } = start(desk, startsAt);
     payAll(desk);

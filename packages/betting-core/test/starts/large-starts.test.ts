@@ -33,5 +33,9 @@ test("version 4 voids only the singles, and then refuses the rest", () => {
   const desk = withSoldDoubles(4);
   desk.place(1, 1, 100);
   expect(desk.accept("recordStart", ASKED)).toMatchObject({ voided: 1, isDone: false });
-  expect(desk.refusal("recordStart", ASKED)).toMatchObject({ path: "startsAt" });
+  expect(desk.refusal("recordStart", ASKED)).toEqual({
+    code: "invalid_request",
+    path: "startsAt",
+    message: expect.stringContaining("void shorter spans"),
+  });
 });

@@ -23,6 +23,7 @@ export const PASSWORD = "a fine long password";
 export const BLANK = "about:blank";
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 export const DESKTOP = { viewport: { width: 1440, height: 900 } };
+const SIGN_INS_MAX = 3;
 
 let users = 0;
 
@@ -102,8 +103,15 @@ export async function signIn(page: Page, username: string, password: string): Pr
   await page.goto("/login");
   await page.getByLabel("User name").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(password);
-  await page.getByRole("button", { name: "Sign in" }).click();
-  await page.getByTestId(/^(balance|console)$/).waitFor();
+  const inside = page.getByTestId(/^(balance|console)$/);
+  // The page gives a request up after ten seconds, which a busy machine can take.
+  const givenUp = page.getByRole("alert").filter({ hasText: "Try again in a moment." });
+  for (let tries = 0; tries < SIGN_INS_MAX; tries++) {
+    await page.getByRole("button", { name: "Sign in" }).click();
+    await inside.or(givenUp).first().waitFor();
+    if (!(await givenUp.isVisible())) return;
+  }
+  throw new Error(`${username} cannot sign in: ${await givenUp.textContent()}`);
 }
 
 /** Deposits 1 000.00 more than an account begins with, on the account page. */

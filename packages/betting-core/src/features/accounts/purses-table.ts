@@ -19,8 +19,6 @@ export interface SaleChange {
   /** The cash-out sold this much, of a bet that cost `wholeStake`. */
   readonly stake: number;
   readonly wholeStake: number;
-  /** The customer made it earlier, and a corrected start lets it count again. */
-  readonly isRestored: boolean;
   readonly games: readonly number[];
   readonly moved: MovedOdds | undefined;
   /** The price before and after the change. Null while the bet is not sold. */

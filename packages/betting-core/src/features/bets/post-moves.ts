@@ -189,6 +189,5 @@ function countCashOut(
     moved: reviewsWins(state) ? movedOddsOfBet(state, bet) : undefined,
     before: sign === 1 ? null : price,
     after: sign === 1 ? price : null,
-    isRestored: sign === 1 && cashOut.index < state.index,
   });
 }

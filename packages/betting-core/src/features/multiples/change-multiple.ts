@@ -177,7 +177,7 @@ function count(
 /** Takes a cash-out's new price to the bound on gains and to the purses. A partial one also counts on its own day. */
 function countCashOut(state: BookState, id: number, multiple: MultipleRecord, repriced: Repriced): void {
   const { account, cost } = multiple;
-  const { cashOut, isNew, before, after } = repriced;
+  const { cashOut, before, after } = repriced;
   const stake = (cost / multiple.stake) * cashOut.stake;
   if (stake < cost) {
     const staked = (Number(after !== null) - Number(before !== null)) * stake;
@@ -188,7 +188,6 @@ function countCashOut(state: BookState, id: number, multiple: MultipleRecord, re
   if (cashOut.fixedPrice === undefined && gainAt(before) + gainAt(after) > 0)
     countUnsettledGain(state, cashOut.lastGame, gainAt(after) - gainAt(before));
   const games = [...new Set(picksOf(multiple).map(({ game }) => game))];
-  const isRestored = !isNew && before === null;
   noteSale(state, {
     account,
     position: { multiple: id },
@@ -199,7 +198,6 @@ function countCashOut(state: BookState, id: number, multiple: MultipleRecord, re
     moved: movedLegsOf(state, multiple)[0],
     before,
     after,
-    isRestored,
   });
 }
 

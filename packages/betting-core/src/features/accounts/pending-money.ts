@@ -84,12 +84,10 @@ export function followStake(
 export function followCashOut(state: BookState, change: SaleChange, cash: number, toCash: number): void {
   const { account, position } = change;
   const row = state.pending.get(account) ?? NOTHING_PENDING;
-  const isOn = state.rules?.pendingMoney === true;
-  if (!isOn && row === NOTHING_PENDING) return;
   const paid = (change.after ?? 0) - (change.before ?? 0);
   const lasting = holdsAt(state, row, state.at);
   const gains = gainsAfter(state, row.gains, gainOfCashOut(change));
-  if (paid <= 0 || !isOn) {
+  if (paid <= 0 || state.rules?.pendingMoney !== true) {
     const holds = withoutPrice(lasting, position, Math.max(0, 0 - paid));
     return state.pending.store(account, { ...row, holds, gains });
   }

@@ -89,7 +89,10 @@ export function gainsNow(state: BookState, account: number): readonly Gain[] {
   return gains;
 }
 
-/** Spares most customers the walk along their bets. A history that has left out prices rules nothing out. */
+/**
+ * Spares most customers the walk along their bets. The history rules nothing out if it has left out prices, or if a bet
+ * has departed, whose stake may have been taken again at other odds.
+ */
 function mayBeUnusual(
   state: BookState,
   account: number,
@@ -101,6 +104,7 @@ function mayBeUnusual(
   return (
     isCorrection ||
     (state.games.get(settlement.game)!.quotes?.stride ?? 1) > 1 ||
+    state.departures.ofGame(settlement.game).length > 0 ||
     moveOfWinners(state, settlement) !== undefined ||
     streakOf(state, account, earlier + gain) !== null
   );

@@ -1,15 +1,11 @@
 // Whose money a freeze keeps in the book, and which waiting withdrawals it stops.
 
 import { describe, expect, it } from "vitest";
-import { type FailedWork, userId } from "../../src/index.ts";
-import { command, type Desk, deskWith, GIFT, KICK_OFF, match, reason, RESULT } from "../contract/desk.ts";
+import { userId } from "../../src/index.ts";
+import { type Desk, deskWith, GIFT, KICK_OFF, match, reason, RESULT } from "../contract/desk.ts";
 import { finish, fundedDesk, multiple, payAll, place } from "../multiples/multiples-desk.ts";
 import { ask, named } from "../restores/restore-desk.ts";
-import { entryAfter } from "./played-log.ts";
-
-function freeze(desk: Desk, work: object, sent = command("expire", { actor: "system" })): number {
-  return desk.book.setAside(sent, entryAfter(desk.book, desk.now), work as FailedWork).commandIndex;
-}
+import { freeze } from "./freeze.ts";
 
 const withdrawable = (desk: Desk, user = "alice") => desk.book.account(userId(user))?.withdrawable;
 const claim = (desk: Desk, paymentId: number) => desk.answer("claimPayment", { paymentId, by: "cashier" });

@@ -171,6 +171,8 @@ export const SINCE = {
   points: 5,
   /** The rule `risk`. */
   risk: 5,
+  /** A request about a market without a closing time waits until its start. Before, it waited for 15 minutes. */
+  requestsWaitForStart: 5,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -18,6 +18,7 @@ import {
   RESULT,
   TOTAL,
 } from "./desk.ts";
+import { firstHalf } from "./live-desk.ts";
 
 const QUALIFY = market("winner", [1.9, 1.9]);
 const HALF_TIME = { state: "halfTime", halfTime: [1, 0] } as const;
@@ -185,4 +186,13 @@ test.each<[string, (desk: Desk) => unknown]>([
   change(desk);
   desk.tick(desk.now + DAY);
   expect(desk.accept("proposeResult", proposal).changed).toBe(true);
+});
+
+test("a match in play cannot be postponed, and a repeat of that refusal names its phase too", () => {
+  const desk = deskWith(match([RESULT], { inPlay: true }));
+  desk.kickOff();
+  desk.accept("setLive", firstHalf([0, 0]));
+  const command = { fixtureId: 1, facts: POSTPONED, key: "postpone" };
+  for (const _time of [1, 2])
+    expect(desk.refusal("recordFacts", command)).toMatchObject({ code: "wrong_status", phase: "firstHalf" });
 });

@@ -93,6 +93,26 @@ describe("a request that may wait for a day", () => {
     expect(lifetimeIn(desk)).toBe(HOUR);
   });
 
+  test.each([
+    [HOUR, 5, { startsAt: START + HOUR }],
+    [HOUR / 4, 4, { startsAt: START + HOUR }],
+    [HOUR / 4, 5, {}],
+  ])("lasts %i ms at version %i, for a game without a closing time: %j", (lasts, version, times) => {
+    const desk = deskWith(undefined, { version });
+    desk.accept("createGame", {
+      question: "Rain?",
+      category: "real",
+      outcomes: ["Yes", "No"],
+      pricing: {},
+      ...times,
+    });
+    expect(lifetimeIn(desk)).toBe(lasts);
+  });
+
+  test("lasts until the kick-off of a match that takes bets in play", () => {
+    expect(lifetimeIn(open())).toBe(HOUR);
+  });
+
   test("lasts that day if the book has nothing of what it watches", () => {
     expect(lifetimeIn(deskWith(), { fixtureIds: [9], gameIds: [9] })).toBe(DAY);
   });

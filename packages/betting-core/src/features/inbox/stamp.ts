@@ -1,8 +1,10 @@
 // Says whether the matches of a request have changed. Prices, bets and the minute change all the time, so they do not count.
 
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import { NONE } from "../../state/tables/game-record.ts";
 import { APPROVALS, type ApprovalRecord, type Watched } from "./approvals-table.ts";
 
 export function stampOf(state: BookState, { fixtureIds, gameIds }: Watched): string {
@@ -23,12 +25,14 @@ export function firstStartOf(state: BookState, { fixtureIds, gameIds }: Watched)
   return [...ofFixtures, ...gameIds].reduce((first, id) => Math.min(first, startOf(state, id)), Infinity);
 }
 
-function startOf({ at, fixtures, games }: BookState, id: number): number {
+function startOf({ at, fixtures, games, version }: BookState, id: number): number {
   const game = games.isArchived(id) ? undefined : games.get(id);
   if (game === undefined || game.result !== null) return Infinity;
   const fixture = fixtures.of(game);
   if (game.status === "closed" || (fixture !== undefined && isReported(fixture))) return at;
-  return Math.min(fixture?.startsAt ?? game.text.startsAt ?? at, game.text.closesAt ?? Infinity);
+  const { startsAt, closesAt } = game.text;
+  const neverCloses = closesAt === NONE && version >= SINCE.requestsWaitForStart;
+  return Math.min(fixture?.startsAt ?? startsAt, neverCloses ? Infinity : closesAt);
 }
 
 /** `scoredAt` shows a red card, and a goal that was taken back again. */

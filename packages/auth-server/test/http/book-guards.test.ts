@@ -41,6 +41,7 @@ it.each([
 it("a report leaves an empty database empty, and never weakens the server's own settings", async () => {
   const { services, database } = await testServer({ adminsNeedSecondFactor: true });
   await services.guards.note("book", { ...NONE, secondPerson: ["settle"], revision: 1 });
+  await services.guards.note("book", { ...NONE, revision: 1 });
   const { staffPasskeys, adminsMayPromote, paymentsNeedTwo } = services.guards;
   expect([staffPasskeys, adminsMayPromote, paymentsNeedTwo]).toEqual([true, false, false]);
   expect(await database.queries.selectFrom("site").selectAll().execute()).toEqual([]);

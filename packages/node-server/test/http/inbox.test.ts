@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { INBOX_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";
 import { lifeOf } from "../../src/features/approvals/watched.ts";
 import { HOUR, MatchDay, RESULT } from "../support/match-day.ts";
@@ -146,6 +146,13 @@ it("each role sees the work that it may do, once, and its own requests", async (
     [3, 0, 0, 1, 0],
     [1, 0, 0, 1, 0],
   ]);
+  const barrier = vi.spyOn(node.node.services.gateway, "barrier");
+  for (const who of [TINA, BOB]) {
+    const [entry] = (await inbox(who)).approvals;
+    expect((await node.call("DELETE", `/api/admin/inbox/${entry?.id}`, who)).body).toEqual({ changed: true });
+  }
+  // Only a node that has caught up can tell whether the request is the trader's own.
+  expect(barrier).toHaveBeenCalledOnce();
 });
 
 it("a book of version 3 files nothing, and its approvals work in the header", async () => {

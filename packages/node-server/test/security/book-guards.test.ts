@@ -66,13 +66,15 @@ it("one admin tightens a guard, and only two weaken it", async () => {
 });
 
 it("a token that staff got without a passkey ends when the book asks for one, and cannot turn that off", async () => {
-  const { node, put } = await start();
+  const { node, services, startOther, put } = await start();
   const token = await node.issuer.token("admin", "admin", { unproved: true });
   const byPassword = { headers: { authorization: `Bearer ${token}` } };
   expect((await put({ staffPasskeys: true }, byPassword)).status).toBe(200);
   expectProblem(await node.get("/api/admin/book", byPassword), 401, "unauthenticated");
   expectProblem(await put({ staffPasskeys: false }, byPassword), 401, "unauthenticated");
   expect((await put({ staffPasskeys: false })).body).toMatchObject({ staffPasskeys: false });
+  vi.spyOn(services.gateway, "barrier").mockImplementationOnce(() => startOther({ staffPasskeys: true }));
+  expectProblem(await put({ staffPasskeys: false }, byPassword), 401, "unauthenticated");
 });
 
 it("a node that lags lets no admin past a guard that it has not applied yet", async () => {
@@ -87,10 +89,13 @@ it("a node that lags lets no admin past a guard that it has not applied yet", as
     await startOther(STRICT);
   });
   expectProblem(await addMoney(), 403, "second_person_required");
+  barrier.mockImplementationOnce(() => startOther({ saleGainMax: 7 }));
+  const headers = { authorization: `Bearer ${services.brakeKey}` };
+  expect((await node.get(GUARDS_PATH, { headers })).body).toMatchObject({ saleGainMax: 7 });
 });
 
 it("a command on the server weakens a guard alone, but not below the node's settings", async () => {
-  const { node, startOther, here, guards } = await start({ secondPerson: ["settle"] });
+  const { node, services, startOther, here, guards, put } = await start({ secondPerson: ["settle"] });
   await startOther(STRICT);
   expectProblem(
     await here({ staffPasskeys: false }, await node.token("admin", "admin")),
@@ -101,7 +106,16 @@ it("a command on the server weakens a guard alone, but not below the node's sett
   expect((await here({ secondPerson: [] })).body["detail"]).toContain("QUORUMBOOK_SECOND_PERSON");
   expectProblem(await here({ secondPerson: ["viod"] }), 400, "invalid_request");
   expect(await guards()).toEqual(STRICT);
+  const report = vi.spyOn(services, "reportToAccounts");
   expect((await here({ secondPerson: ["settle"] })).body).toEqual({ ...STRICT, secondPerson: ["settle"] });
+  const headers = { "book-approval": String((await put({ secondPerson: [] })).body["approval"]) };
+  expectProblem(
+    await put({ secondPerson: [] }, { as: "bob", role: "admin", headers }),
+    400,
+    "invalid_request",
+  );
+  await put({ saleGainMax: 400 });
+  expect(report).toHaveBeenCalledTimes(2);
 });
 
 it("a book of version 4 follows the node's settings, and the check says so", async () => {

@@ -10,6 +10,8 @@ import {
   race,
   reason,
 } from "../../../betting-core/test/contract/desk.ts";
+import { ProblemError } from "../../src/contract/problem-codes.ts";
+import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
 import { openingRisk, priceRisk } from "../../src/features/approvals/price-risks.ts";
 import { RISKS, type Risks } from "../../src/features/approvals/risks.ts";
 import { fixtureCommand } from "../../src/features/fixtures/fixture-command.ts";
@@ -74,6 +76,12 @@ describe("prices", () => {
     running.accept("withdrawOutcome", { gameId: 1, outcome: "opt1", reason });
     scoreGoal(playing);
     expect([isRisky(running, 50, 1.9, 1.9), isRisky(playing, 1.01, 50)]).toEqual([false, false]);
+  });
+
+  it("of a market with a model rise to one and a half times the model's", () => {
+    const desk = deskOf(market("total", [2, 1.8], 2.5));
+    desk.book.fairOdds = () => prices(3, 1.5) as never;
+    expect([isRisky(desk, 4.5, 1.1), isRisky(desk, 4.51, 1.1)]).toEqual([false, true]);
   });
 
   it("for a game that prices itself are left to the book's refusal", () => {
@@ -165,6 +173,31 @@ describe("an import", () => {
     expect([desk.statuses(), isRisky(desk, bare)]).toEqual([[], true]);
   });
 
+  it("adds a fixture alone unless that has a raised market", () => {
+    expect([DEFAULT, RAISED].map((limit) => isRisky(deskOf(), fixtureOf(limit)))).toEqual([false, true]);
+  });
+
+  it("may bring a new fixture's tie, repeat it, or leave out the tie and the numbers", () => {
+    const tied = fixtureOf(DEFAULT, { tie: { ref: "semi", leg: 1 } });
+    expect(risksOfImport(deskOf(), { ...tied, numbers: [2, 1] }).settle).toBeUndefined();
+    for (const again of [tied, fixtureOf(DEFAULT)])
+      expect(risksOfImport(imported(tied), again).settle).toBeUndefined();
+  });
+
+  it("of a feed must change nothing without its feed either, and asks for no standard markets", () => {
+    const desk = imported(fixtureOf(RAISED));
+    const isRiskyIf = (changes: (command: object) => boolean) => {
+      desk.book.previewFixtures = () => (command) =>
+        ({ status: "accepted", result: changes(command) ? "changed" : "same" }) as never;
+      return isRisky(
+        desk,
+        fixtureOf(RAISED, { feed: { name: "one" }, markets: [], model: { expectedGoals: [1.5, 1] } }),
+      );
+    };
+    expect(isRiskyIf((command) => !("feed" in command))).toBe(true);
+    expect(isRiskyIf((command) => "standardMarkets" in command)).toBe(false);
+  });
+
   it("fails if the book cannot say what it would change", () => {
     const desk = imported(fixtureOf(RAISED));
     desk.book.previewFixtures = () => {
@@ -173,12 +206,15 @@ describe("an import", () => {
     expect(() => isRisky(desk, fixtureOf(RAISED))).toThrow("The archive is away");
   });
 
-  it("of a postponed fixture brings no raised market alone, because its ref may name a new one by then", () => {
-    const desk = imported(fixtureOf(RAISED));
-    desk.accept("recordFacts", { fixtureId: 1, facts: { state: "postponed" } });
-    const found = [{}, { markets: [] }].map((more) => isRisky(desk, fixtureOf(RAISED, more)));
-    expect(found).toEqual([true, false]);
-  });
+  it.each(["postponed", "abandoned"] as const)(
+    "brings no raised market alone if its fixture is %s, because its ref may name a new one by then",
+    (state) => {
+      const desk = imported(fixtureOf(RAISED));
+      desk.accept("recordFacts", { fixtureId: 1, facts: { state } });
+      const found = [{}, { markets: [] }].map((more) => isRisky(desk, fixtureOf(RAISED, more)));
+      expect(found).toEqual([true, false]);
+    },
+  );
 
   it.each([[{ numbers: [2, 1] }], [{ tie: { ref: "semi", leg: 1 } }]])(
     "with %j needs two admins until the result is final",
@@ -189,5 +225,102 @@ describe("an import", () => {
       desk.record({ state: "final", score: [1, 0] });
       expect(needsTwo(change)).toBe(false);
     },
+  );
+});
+
+describe("the words under which a request needs two admins", () => {
+  const EVERY = GUARDED_ACTIONS.join(" ");
+  const wordsOf = (...asked: Parameters<typeof risksOf>) => {
+    const risks = risksOf(...asked);
+    return GUARDED_ACTIONS.filter((action) => typeof risks[action] === "string").join(" ");
+  };
+  const total = (limit = DEFAULT) => deskOf(market("total", [1.9, 1.9], 2.5, limit));
+
+  it.each<[keyof typeof RISKS, object, string]>([
+    ["PUT /api/admin/rules", {}, "bankroll"],
+    ["PUT /api/admin/rules", { confirmResults: null }, "settle bankroll"],
+    ["PUT /api/admin/rules", { linkAccounts: false }, "bankroll"],
+    ["POST /api/admin/users/:id/lift-break", {}, EVERY],
+    ["POST /api/games", {}, ""],
+    ["POST /api/games", { draw: {} }, "settle"],
+    ["POST /api/games", { pricing: { margin: RAISED } }, "bankroll"],
+    ["POST /api/games", { pricing: { odds: [2.1, 2] } }, "bankroll"],
+    ["PUT /api/games/:id/prices", { odds: [9, 1.01] }, ""],
+    ["PUT /api/games/:id/prices", { odds: [9, null] }, ""],
+    ["PUT /api/games/:id/prices", { odds: [9, 9, 9] }, ""],
+    ["PUT /api/prices", { prices: [{ gameId: 9, odds: [9, 9] }] }, ""],
+    ["PUT /api/prices", { prices: [9, 1].map((gameId) => ({ gameId, odds: [9, 9] })) }, "bankroll"],
+    ["POST /api/games/:id/reschedule", {}, ""],
+    ["PUT /api/competitions", { name: "Cup" }, ""],
+    ["PATCH /api/fixtures/:id", {}, ""],
+    ["PATCH /api/fixtures/:id", { participants: ["A", "B"] }, "settle"],
+  ])("%s with %j: %s", (route, body, words) => {
+    expect(wordsOf(total(), route, body)).toBe(words);
+  });
+
+  it.each([
+    [{}, ""],
+    [{ risk: {} }, "bankroll"],
+  ])(
+    "for the end of a customer's own share, which is the usual one, under the rules %j: %s",
+    (rules, words) => {
+      const book = { rules: () => ({ shareBp: 500, ...rules }), terms: () => ({ shareBp: 500 }) };
+      expect(wordsOf({ book } as unknown as Desk, "PUT /api/admin/users/:id/terms", {})).toBe(words);
+    },
+  );
+
+  it("are all of them if accounts would no longer be linked", () => {
+    const desk = deskOf();
+    desk.accept("setRules", { linkAccounts: true, reason });
+    const bodies = [{}, { linkAccounts: true }, { linkAccounts: false }];
+    expect(bodies.map((body) => wordsOf(desk, "PUT /api/admin/rules", body))).toEqual([
+      "bankroll",
+      "bankroll",
+      EVERY,
+    ]);
+  });
+
+  it("are bankroll for a new time of a closed or a raised game, and none for a limit that stays", () => {
+    const [closed, raised] = [total(), total(RAISED)];
+    closed.accept("closeGame", { gameId: 1 });
+    for (const desk of [closed, raised])
+      expect(wordsOf(desk, "POST /api/games/:id/reschedule", {})).toBe("bankroll");
+    expect(wordsOf(raised, "PUT /api/games/:id/limit", { marginMax: RAISED })).toBe("");
+    expect(wordsOf(raised, "PUT /api/fixtures/:id/model", { from: "prices" })).toBe("bankroll");
+  });
+
+  it.each([
+    [false, false, ""],
+    [true, false, "bankroll"],
+    [false, true, "bankroll"],
+  ])("for gains that are unusual (%s) or of the asker's making (%s): %s", (isUnusual, isOwn, words) => {
+    const book = { index: 5, gains: { hasUnusual: () => isUnusual, mayHaveCaused: () => isOwn } };
+    const upTo = (index: number) =>
+      wordsOf({ book } as unknown as Desk, "POST /api/admin/gains/approve", { upTo: index });
+    expect(upTo(5)).toBe(words);
+    expect(() => upTo(6)).toThrow("an earlier entry");
+  });
+});
+
+it.each(["POST /api/games/:id/resume", "POST /api/fixtures/:id/resume"] as const)(
+  "%s is refused for an unknown id, which two admins could open meanwhile",
+  (route) => {
+    expect(() => risksOf(deskOf(), route, { keepPrices: true })).toThrow(ProblemError);
+  },
+);
+
+it("the second admin reads the name that would be joined, and the freeze that would end", () => {
+  const desk = deskOf(market("total", [1.9, 1.9], 2.5));
+  expect(risksOf(desk, "POST /api/teams/:id/join", { name: "Gunners" }).settle).toMatch(
+    /^Gunners would be Arsenal/,
+  );
+  expect(risksOf(desk, "PUT /api/competitions", { name: "EPL", sameAs: 1 }).settle).toMatch(
+    /^EPL would be Premier League/,
+  );
+  const book = {
+    freezes: () => [2, 1].map((index) => ({ index, at: 0, subject: { kind: "market", id: index } })),
+  };
+  expect(risksOf({ book } as unknown as Desk, "POST /api/admin/freezes/:id/unfreeze", {}).void).toContain(
+    "Market 1 is frozen.",
   );
 });

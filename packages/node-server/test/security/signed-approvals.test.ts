@@ -4,7 +4,7 @@ import { readApproval } from "@quorumbook/client";
 import { expect, it } from "vitest";
 import type { GuardedAction } from "../../src/contract/route.ts";
 import type { Identity } from "../../src/security/identity.ts";
-import { SecondPerson } from "../../src/security/second-person.ts";
+import { fingerprintOf, SecondPerson } from "../../src/security/second-person.ts";
 
 const { privateKey } = generateKeyPairSync("ed25519");
 const [ANN, BOB] = ["ann", "bob"].map((userId) => ({ userId, role: "admin" })) as [Identity, Identity];
@@ -64,6 +64,12 @@ it("the order of fields does not count, but that of a list does", () => {
 it("an approval holds neither with a mistyped signature nor for a program's key", () => {
   const { approval } = ask({});
   const mistyped = approval.slice(0, -1) + (approval.endsWith("A") ? "B" : "A");
-  expect(approve({}, mistyped)).toMatch(/is not valid/);
+  for (const text of [mistyped, approval.slice(0, -1)]) expect(approve({}, text)).toMatch(/is not valid/);
   expect(approve({}, approval, { ...BOB, scope: "prices" })).toMatch(/^A key cannot/);
+});
+
+it("requests that differ only in their previews have one fingerprint", () => {
+  const bodies = [{ winner: 1 }, { winner: 1, previewHash: "a" }, { winner: 2 }];
+  const prints = bodies.map((body) => fingerprintOf(requestOf(body)));
+  expect(prints.map((print) => print === prints[0])).toEqual([true, true, false]);
 });

@@ -1,9 +1,10 @@
 // A member's decision on a join, over a list that stands for the log.
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { rootCertificates } from "node:tls";
-import { afterAll, beforeEach, describe, expect, it } from "vitest";
+import { createBackupKey } from "@quorumbook/server-kit";
+import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { admit } from "../../src/join/admit.ts";
 import { IssuedTokens } from "../../src/join/issued-tokens.ts";
 import { type Machine, writeKeyPair } from "../../src/join/machine.ts";
@@ -45,7 +46,12 @@ function apply(change: MemberChange): ChangeRefusal | undefined {
 
 function ask(
   token: Token,
-  { address = "10.0.0.4:8101", replaces = undefined as string | undefined, patienceMs = 0 } = {},
+  {
+    address = "10.0.0.4:8101",
+    replaces = undefined as string | undefined,
+    patienceMs = 0,
+    memberKey = "",
+  } = {},
 ) {
   const node = {
     members: async () => ({ nodeId: "node1", leader: "node1", members }),
@@ -64,8 +70,15 @@ function ask(
     accountsAt: "node3",
   });
   return admit(
-    { node, tokens, address: "10.0.0.1:8101", secrets, patienceMs },
-    { token: tokenText(token), address, replaces },
+    {
+      node,
+      tokens,
+      address: "10.0.0.1:8101",
+      secrets,
+      patienceMs,
+      enrol: async (nodeId) => `sealed to ${nodeId}`,
+    },
+    { token: tokenText(token), address, replaces, ...(memberKey !== "" && { memberKey }) },
   );
 }
 
@@ -96,7 +109,11 @@ describe("a token", () => {
   });
 
   it("gets nothing from the millisecond of its end, and is forgotten a day later", async () => {
+    const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now());
+    onTestFinished(() => clock.mockRestore());
+    const yesterdays = issue(0, Date.now() - 86_400_000);
     const token = issue(0);
+    await expect(ask(yesterdays)).rejects.toThrow("ended at");
     await expect(ask(token)).rejects.toThrow(/ended at .* UTC/);
     const old = issue(0, Date.now() - 86_400_001);
     issue();
@@ -107,6 +124,7 @@ describe("a token", () => {
   it.each<Partial<Token>>([
     { nodeId: "node-000000" },
     { secret: "A".repeat(43) },
+    { secret: "short" },
     { authority: "A".repeat(43) },
     { address: { host: "10.0.0.2", port: 8100 } },
   ])("gets nothing if it is changed, although its check fits: %j", async (change) => {
@@ -136,6 +154,37 @@ describe("a token", () => {
     expect(Object.keys((await granted).peers)).toEqual(["node1", "node2", "node3"]);
   });
 
+  it("gets the cluster's values only with a sound key", async () => {
+    const [token, { publicKey }] = [issue(), await createBackupKey()];
+    await expect(ask(token, { memberKey: "none" })).rejects.toThrow("key is malformed");
+    expect(await ask(token, { memberKey: publicKey })).toMatchObject({ sealed: `sealed to ${token.nodeId}` });
+    expect(await ask(issue())).not.toHaveProperty("sealed");
+  });
+
+  it("gets the member's present address, although the log has the one on loopback", async () => {
+    members = [member(1, { address: "127.0.0.1:8101" })];
+    expect((await ask(issue())).peers).toEqual({ node1: "10.0.0.1:8101" });
+  });
+
+  it("is printed beside a half-written file, and is spent although a rotation has removed its folder", () => {
+    const stored = join(folder, "machine/tokens");
+    issue();
+    writeFileSync(join(stored, "torn.tmp"), "{");
+    const token = issue();
+    rmSync(stored, { recursive: true });
+    tokens.markUsed(token, { endsAt: 1 });
+    expect(tokens.find(token)).toEqual({ endsAt: 1, isUsed: true });
+  });
+
+  it.each([
+    ["membership_invalid", 10_000, "used already"],
+    ["not_found", 10_000, "used already"],
+    ["outcome_unknown", 0, "a majority must run"],
+  ])("gets nothing if the log's last answer is %s", async (code, patienceMs, words) => {
+    nextAnswers = [{ refusal: { code, detail: "" }, takesEffect: false }];
+    await expect(ask(issue(), { patienceMs })).rejects.toThrow(words);
+  });
+
   it("works if the log's first answer is lost", async () => {
     nextAnswers = [{ refusal: { code: "outcome_unknown", detail: "" }, takesEffect: true }];
     await expect(ask(issue(), { patienceMs: 10_000 })).resolves.toBeDefined();
@@ -154,6 +203,16 @@ describe("a token's text", () => {
     expect(await read(Buffer.from(`\uFEFF${text}\r\n`, "utf16le"))).toEqual(token);
     await expect(read(text.slice(0, -1))).rejects.toThrow("incomplete or was changed");
     await expect(read()).rejects.toThrow("there is no token");
+  });
+
+  it("is not waited for after a changed one, or after 16384 other characters", async () => {
+    expect(await read("-".repeat(16_384), text)).toEqual(token);
+    await expect(read("-".repeat(16_385), text)).rejects.toThrow("there is no token");
+    const stillOpen = (async function* () {
+      yield text.replace("8100", "8101");
+      throw new Error("It has read on");
+    })();
+    await expect(readToken(stillOpen)).rejects.toThrow("was changed");
   });
 
   it("may name its member by a host name", async () => {
@@ -201,8 +260,35 @@ describe("a replacement", () => {
   it("removes the learner of a join that was never finished", async () => {
     await ask(issue());
     const second = issue();
-    await ask(second);
+    expect(Object.keys((await ask(second)).peers)).toEqual(["node1", "node2", "node3"]);
     expect(members.map(({ nodeId }) => nodeId)).toEqual(["node1", "node2", "node3", second.nodeId]);
+  });
+
+  it("does not take the address of a learner that answers, or that the log does not remove", async () => {
+    members[3] = member(4, { voter: false });
+    await expect(ask(issue())).rejects.toThrow("--replace node4");
+    members[3] = member(4, { voter: false, reachable: false });
+    nextAnswers = [{ refusal: { code: "membership_invalid", detail: "" }, takesEffect: false }];
+    await expect(ask(issue())).rejects.toThrow("cannot take a member now");
+  });
+
+  it("by its host means the one voter there, else the one learner", async () => {
+    const replaced = async (...voters: boolean[]) => {
+      members = [
+        member(1),
+        ...voters.map((voter, at) => member(at + 2, { address: `twin:${at + 1}`, voter, reachable: false })),
+      ];
+      return (await ask(issue(), { replaces: "twin" })).replaces;
+    };
+    expect([await replaced(false, true), await replaced(false)]).toEqual(["node3", "node2"]);
+    await expect(replaced(true, true)).rejects.toThrow("must name one member");
+  });
+
+  it("waits for a death no longer than its patience", async () => {
+    const asked = ask(issue(), { replaces: "node2" });
+    const death = setImmediate(() => members.splice(1, 1));
+    await expect(asked).rejects.toThrow("still answers");
+    clearImmediate(death);
   });
 
   it("votes before it removes the old member, and trusts no list that it reads as a learner", () => {

@@ -15,6 +15,8 @@ it("hands over the book's settings, and nothing of the machine or its operator",
   };
   const own = {
     PORT: "9000",
+    QUORUMBOOK_ADDRESS: "10.0.0.1",
+    QUORUMBOOK_HSTS: "",
     QUORUMBOOK_DATA: "/srv",
     QUORUMBOOK_PASSWORD: "mine",
     QUORUMBOOK_ADMIN: "a:b",
@@ -35,4 +37,11 @@ it("brings the files that settings name, and points the settings at the copies",
   expect(copy.startsWith(to)).toBe(true);
   expect(readFileSync(copy)).toEqual(bytes);
   expect(readFileSync(join(to, "receipts.key"), "utf8")).toBe("a restored key");
+});
+
+it("brings a file that a variable names", () => {
+  const file = join(folder, "credentials");
+  writeFileSync(file, "a login");
+  const { variables, files } = sharedSettings({ AWS_SHARED_CREDENTIALS_FILE: file }, folder);
+  expect(files[variables["AWS_SHARED_CREDENTIALS_FILE"] ?? ""]).toBe("a login");
 });

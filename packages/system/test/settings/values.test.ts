@@ -1,11 +1,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
+import { createBackupKey } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
+import { seal } from "../../src/held/seal.ts";
 import { withChanges, withHeld } from "../../src/settings/held-settings.ts";
 import { readChanges } from "../../src/settings/read-changes.ts";
-import { digestsOf, shownValue } from "../../src/settings/secret-parts.ts";
+import { digestsOf, shownValue, withoutSecrets } from "../../src/settings/secret-parts.ts";
 
 const set = (words: string, input = "") =>
   readChanges("set", words.split(" "), { input: Readable.from([input]), write: () => undefined });
@@ -40,6 +42,7 @@ test.each([
   ["QUORUMBOOK_LOG", "nats://hush@server", "nats://***@server"],
   ["QUORUMBOOK_ODDS_API_KEY", "hush", "***"],
   ["QUORUMBOOK_ODS_API_KEY", "hush", "***"],
+  ["AWS_DEFAULT_REGION", "eu", "eu"],
   ["AWS_SESSION_TOKEN", "hush", "***"],
   ["QUORUMBOOK_PASSWORD_LENGTH", "12", "12"],
 ])("a listing shows %s=%s as %s", (name, value, shown) => {
@@ -73,4 +76,35 @@ test("another login is the same database, and another spelling the same password
   expect(of("a:x@db/book").settings).not.toEqual(of("a:x@db/other").settings);
   expect(of("a:x@db/book").passwords).toEqual(of("a:%78@db/book?tls=off").passwords);
   expect(of("a:x@db/book").passwords).not.toEqual(of("a:x@db/book", "pepper").passwords);
+});
+
+test("a quoted refusal loses each password in each spelling, and nothing else", () => {
+  const env = {
+    DATABASE_URL: "mysql://a:p%40ss@db",
+    AWS_SECRET_ACCESS_KEY: "hush",
+    AWS_SESSION_TOKEN: "",
+    AWS_REGION: "eu",
+  };
+  expect(withoutSecrets("mysql://a:p%40ss@db p%40ss p@ss hush eu", env)).toBe("*** *** *** *** eu");
+});
+
+test("any other address counts as a whole", () => {
+  const of = (region: string) => digestsOf({ QUORUMBOOK_BACKUP_URL: `s3://book?region=${region}` }, "salt");
+  expect(of("eu")).not.toEqual(of("us"));
+});
+
+test("a file of credentials counts as a password if it exists, and no key overrules it", () => {
+  const file = join(newFolder(), "credentials");
+  const namesWith = (more = {}) =>
+    Object.keys(digestsOf({ AWS_SHARED_CREDENTIALS_FILE: file, ...more }, "salt").passwords ?? {});
+  expect(namesWith()).toEqual([]);
+  writeFileSync(file, "a login");
+  expect([namesWith(), namesWith({ AWS_ACCESS_KEY_ID: "id" })]).toEqual([["AWS_SECRET_ACCESS_KEY"], []]);
+});
+
+test("a cluster seals up to 36864 bytes", async () => {
+  const { publicKey } = await createBackupKey();
+  const sealed = (bytes: number) => seal({ a: "x".repeat(bytes - '{"a":""}'.length) }, [publicKey]);
+  await expect(sealed(36_864)).resolves.toBeTypeOf("string");
+  await expect(sealed(36_865)).rejects.toThrow("not 36865");
 });

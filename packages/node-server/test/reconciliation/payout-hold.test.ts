@@ -1,0 +1,85 @@
+// When withdrawals wait, and which of them a cashier's key sees. These examples need no node.
+import type { PaymentView } from "@quorumbook/betting-core";
+import { expect, it, vi } from "vitest";
+import {
+  isForAnyCashier,
+  isHiddenFromCashiers,
+  needsLease,
+  payoutHold,
+  reportedHold,
+  requireNoHold,
+} from "../../src/features/payments/payout-hold.ts";
+import type { Services } from "../../src/services.ts";
+
+function start({
+  holdsPayouts = false,
+  isNamed = true,
+  fault = "",
+  store = "",
+  isResting = false,
+  isFrozen = false,
+  rules = {},
+} = {}) {
+  const renewLease = vi.fn();
+  const book = {
+    holdsPayouts,
+    isPayoutFrozen: (id?: number) => isFrozen || id === 13,
+    rules: () => ({ payments: "cashier", ...rules }),
+  };
+  const services = {
+    machine: { book },
+    isNamed: () => isNamed,
+    moneyFault: () => fault || undefined,
+    storeHold: () => store || undefined,
+    succession: { isResting, renewLease },
+  } as unknown as Services;
+  return { services, renewLease };
+}
+
+const payout = (more = {}) => ({ id: 1, kind: "withdrawal", state: "requested", ...more }) as PaymentView;
+
+it.each<[object, string]>([
+  [{ holdsPayouts: true }, "restore"],
+  [{ isNamed: false }, "restore"],
+  [{ fault: "A cent is missing" }, "freeze"],
+  [{ isFrozen: true }, "freeze"],
+  [{ store: "It is away" }, "store"],
+  [{ store: "It is away", isResting: true }, "rest"],
+])("with %j, payouts wait for the cause %s", async (state, cause) => {
+  const { services } = start(state);
+  expect(payoutHold(services)?.cause).toBe(cause);
+  expect(reportedHold(services)).toEqual(cause === "rest" ? null : expect.any(String));
+  expect(isHiddenFromCashiers(services, payout())).toBe(true);
+  await expect(requireNoHold(services)).rejects.toMatchObject({ refusal: { code: "payouts_held" } });
+});
+
+it("only a book with a cashier renews the lease, or waits for the store", async () => {
+  const books = [start(), start({ store: "It is away", rules: { payments: "none" } })];
+  for (const { services } of books) await requireNoHold(services);
+  expect(
+    books.map(({ services, renewLease }) => [reportedHold(services), renewLease.mock.calls.length]),
+  ).toEqual([
+    [null, 1],
+    [null, 0],
+  ]);
+});
+
+it.each<[object, object, boolean, boolean, boolean]>([
+  [{}, {}, true, false, true],
+  [{ kind: "deposit" }, {}, false, false, false],
+  [{ state: "confirmed" }, {}, false, false, false],
+  [{ claim: {} }, {}, false, true, true],
+  [{ claim: { reference: "sent" } }, {}, false, true, false],
+  [{ id: 13 }, {}, false, true, true],
+  [{}, { payoutsByClaim: true }, false, true, true],
+])(
+  "a payout %j under the rules %j: for any cashier %s, hidden %s, needs the lease %s",
+  (more, rules, ...expected) => {
+    const [{ services }, payment] = [start({ rules }), payout(more)];
+    expect([
+      isForAnyCashier(services, payment),
+      isHiddenFromCashiers(services, payment),
+      needsLease(payment),
+    ]).toEqual(expected);
+  },
+);

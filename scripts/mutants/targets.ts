@@ -23,6 +23,7 @@ export const RULES = [
   "packages/node-server/src/features/reconciliation",
   "packages/node-server/src/features/starts",
   "packages/node-server/src/http/authorize.ts",
+  "packages/node-server/src/security/approval-limits.ts",
   "packages/node-server/src/security/roles.ts",
   "packages/node-server/src/security/scopes.ts",
   "packages/node-server/src/security/second-person.ts",

@@ -193,6 +193,6 @@ test("a match in play cannot be postponed, and a repeat of that refusal names it
   desk.kickOff();
   desk.accept("setLive", firstHalf([0, 0]));
   const command = { fixtureId: 1, facts: POSTPONED, key: "postpone" };
-  for (const _time of [1, 2])
+  for (let time = 0; time < 2; time++)
     expect(desk.refusal("recordFacts", command)).toMatchObject({ code: "wrong_status", phase: "firstHalf" });
 });

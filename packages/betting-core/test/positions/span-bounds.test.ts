@@ -55,7 +55,7 @@ test("beyond 4096 legs, the fund must cover all that the market's lost multiples
   const desk = atVersion(5);
   for (let count = 0; count < 4_097; count++) double(desk, 10);
   finish(desk, 1, 0, 1);
-  desk.accept("fundMultiples", { amount: -desk.book.multiples.totals().free, reason });
+  desk.accept("fundMultiples", { amount: 0 - desk.book.multiples.totals().free, reason });
   // They are lost in the other match, so the 256 that the entry itself reaches cost nothing.
   expect(previewVoids(desk, { gameId: 4, from: START })).toMatchObject({ legs: 4_097, excess: 4_097 * 40 });
 });

@@ -36,8 +36,12 @@ function shownBy(book: Book): Map<string, string> {
   for (let id = 1; book.multiples.get(id) !== undefined; id++)
     show(`multiple ${id}`, book.multiples.get(id)?.status);
   // A fixture's state follows from the time and from its games.
-  for (const { main: _main, state: _state, ...fixture } of book.fixtures().items)
-    show(`fixture ${fixture.id}`, fixture, book.club.points.openedIn(fixture.id));
+  for (const fixture of book.fixtures().items)
+    show(
+      `fixture ${fixture.id}`,
+      { ...fixture, main: null, state: null },
+      book.club.points.openedIn(fixture.id),
+    );
   for (const { id, status, version, outcomes, pricesOutOfDate } of book.games().items) {
     show(`game ${id}`, status);
     show(`version ${id}`, version);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Hasher } from "../../src/base/hash/hasher.ts";
 import { ResultsTable } from "../../src/state/results/results-table.ts";

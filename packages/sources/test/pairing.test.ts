@@ -543,7 +543,7 @@ test.for<Case>([
   ],
   [
     "so it is with guessed prices",
-    [has(AB, 1, { model: { guessed: true } as never })],
+    [has(AB, 1, { model: { guessed: true } })],
     [row(AB, 1, { sport: "tennis" })],
     "1 by day",
   ],

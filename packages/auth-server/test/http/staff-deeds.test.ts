@@ -24,7 +24,7 @@ async function start() {
   }
   const needTwo = () =>
     server.services.guards.note("book", { secondPerson: ["payments"], staffPasskeys: false, revision: 1 });
-  return { ...server, lines, boss, ann, call, deed, needTwo };
+  return { ...server, server, lines, boss, ann, call, deed, needTwo };
 }
 
 it("an admin's keys: a cashier's finds users, and two kinds are the server's once payments need two", async () => {
@@ -100,9 +100,9 @@ it("where actions need two admins, one alone may change only what gives no new p
 });
 
 it("an account gets a reset link until it is disabled, and its erasure says how long its break is kept", async () => {
-  const { services, join, lines, boss, ann, call, deed } = await start();
+  const { services, server, lines, boss, ann, call, deed } = await start();
   const link = (id: string, by = boss) => [by, "POST", `users/${id}/reset-link`] as const;
-  expect(await deed(...link(boss.id, await join("sam", "support")))).toBe("403 refused");
+  expect(await deed(...link(boss.id, await server.join("sam", "support")))).toBe("403 refused");
   for (const id of ["7", "nobody"]) expect(await deed(...link(id))).toBe("404");
   expect(await deed(...link(ann.id))).toMatch(/^20. reset_link_made$/);
   const { token } = (await call(...link(ann.id))).json();
@@ -125,11 +125,11 @@ it("an account gets a reset link until it is disabled, and its erasure says how 
 });
 
 it("staff get a link by mail only while one admin is enough, and failures are logged", async () => {
-  const { services, post, lines, boss, ann, needTwo } = await start();
+  const { services, server, lines, boss, ann, needTwo } = await start();
   const mailed: string[] = [];
   const outbox = {
     close: () => undefined,
-    post({ to }: { to: string }, onFailure: (reason: string) => void) {
+    server.post({ to }: { to: string }, onFailure: (reason: string) => void) {
       mailed.push(to);
       if (to.startsWith("ann")) onFailure("The server is away");
     },
@@ -149,7 +149,7 @@ it("staff get a link by mail only while one admin is enough, and failures are lo
         },
       });
       answers.push(
-        post(
+        server.post(
           "/api/auth/forgot",
           { email: `${name}@example.org` },
           { remoteAddress: `192.0.2.${answers.length}` },

@@ -80,7 +80,7 @@ describe("prices", () => {
 
   it("of a market with a model rise to one and a half times the model's", () => {
     const desk = deskOf(market("total", [2, 1.8], 2.5));
-    desk.book.fairOdds = () => prices(3, 1.5) as never;
+    desk.book.fairOdds = () => prices(3, 1.5);
     expect([isRisky(desk, 4.5, 1.1), isRisky(desk, 4.51, 1.1)]).toEqual([false, true]);
   });
 

@@ -129,7 +129,7 @@ it("staff get a link by mail only while one admin is enough, and failures are lo
   const mailed: string[] = [];
   const outbox = {
     close: () => undefined,
-    server.post({ to }: { to: string }, onFailure: (reason: string) => void) {
+    post({ to }: { to: string }, onFailure: (reason: string) => void) {
       mailed.push(to);
       if (to.startsWith("ann")) onFailure("The server is away");
     },
@@ -149,11 +149,13 @@ it("staff get a link by mail only while one admin is enough, and failures are lo
         },
       });
       answers.push(
-        server.post(
-          "/api/auth/forgot",
-          { email: `${name}@example.org` },
-          { remoteAddress: `192.0.2.${answers.length}` },
-        ).then(String),
+        server
+          .post(
+            "/api/auth/forgot",
+            { email: `${name}@example.org` },
+            { remoteAddress: `192.0.2.${answers.length}` },
+          )
+          .then(String),
       );
     });
     await setImmediate();

@@ -44,8 +44,8 @@ test("the nodes' figures and the chart of commits update without a request", asy
       await expect.poll(() => card.textContent()).toContain(word);
     }
   }
-  // The stream brought all changes. Only the session and the console around the page have asked for anything.
-  expect(asked.filter((path) => !/\/(refresh|inbox|restore)$/.test(path))).toEqual([]);
+  // The stream brought all changes. Only the session, the console and the findings ask by their own timers.
+  expect(asked.filter((path) => !/\/(refresh|inbox|restore|check)$/.test(path))).toEqual([]);
   await admin.getByRole("button", { name: "Take snapshot" }).click();
   await expect
     .poll(async () => {

@@ -173,7 +173,7 @@ test.each(["leader", "follower"])(
     });
     log.committedAfter = async (index) => (index < 2 ? [entry(index + 1)] : []);
     run(copy, from);
-    await expect.poll(() => copy.endAfter(NO_SNAPSHOT), { timeout: 20_000 }).toMatchObject({ index: 2 });
+    await expect.poll(() => copy.endAfter(NO_SNAPSHOT)).toMatchObject({ index: 2 });
   },
 );
 
@@ -183,9 +183,9 @@ test("accounts that cannot be stored are not fetched again every second", async 
   const accounts = vi.spyOn(from.secrets, "accounts").mockRejectedValue(new Error("refused"));
   run(copy, from);
   await sleep(2_500);
-  await expect.poll(() => accounts.mock.calls.length, { timeout: 10_000 }).toBeGreaterThan(0);
+  await expect.poll(() => accounts.mock.calls.length).toBeGreaterThan(0);
   expect(accounts.mock.calls.length).toBeLessThan(3);
-}, 20_000);
+});
 
 test("a web page is not taken for the accounts", async () => {
   const secretsWith = (type: string) =>
@@ -243,14 +243,14 @@ test("a leader fills a place again that somebody has emptied", async () => {
   run(copy, from);
   const names = [copy.keysName, copy.entriesName(1, { index: 1, at: HOUR })].toSorted();
   const stored = () => Array.fromAsync(copy.place.list(""));
-  await expect.poll(stored, { timeout: 10_000 }).toEqual(names);
+  await expect.poll(stored).toEqual(names);
   await sleep(200);
   await copy.place.remove(names);
   const now = performance.now.bind(performance);
   const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + HOUR);
   onTestFinished(() => clock.mockRestore());
-  await expect.poll(stored, { timeout: 10_000 }).toEqual(names);
-}, 30_000);
+  await expect.poll(stored).toEqual(names);
+});
 
 test("pruning keeps what a restore to any time in the window needs", async () => {
   const { copy } = await newCopy();

@@ -79,7 +79,8 @@ class MemoryPlace implements Place {
 function busyLog() {
   const began = Date.now();
   const commitIndex = () => Date.now() - began;
-  const snapshotIndex = () => commitIndex() - (commitIndex() % SNAPSHOT_ENTRIES);
+  // An entry always follows the snapshot. Without one, a round would have nothing to send, and succeed during the outage.
+  const snapshotIndex = () => commitIndex() - 1 - ((commitIndex() - 1) % SNAPSHOT_ENTRIES);
   return {
     now: () => Date.now(),
     status: () => ({

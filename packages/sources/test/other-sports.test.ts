@@ -51,9 +51,25 @@ test.each([
   ["Pro League", "RFC Liège;RFC Seraing;2;3.4;3.6", false],
   ["Pro League", "Hill RFC;Vale RFC;1.5;21;2.6", true],
   ["NHL", "Hill;Vale;2;4;3", true],
+  ["Rugby Sunday League", "Hill;Vale;2;3.4;3.6\nDale;Moor;1.1;9;21", false],
+  ["Pro League", "Hill CC;Vale CC;2;3.4;3.6", true],
+  ["Pro League", "Hill CC;Vale;2;3.4;3.6", false],
+  ["Pro League", "Hill Handball;Vale Handball;2;3.4;3.6", true],
+  ["Pro League", "Hill Football;Vale Football;1.5;21;2.6", false],
 ])("in the %s, the row %s speaks against football: %s", async (title, row, isAgainst) => {
   const { matches } = await readSourceFile(`Home;Away;1;X;2\n${row}`);
   expect(signOf(title, undefined, matches) !== undefined).toBe(isAgainst);
+});
+
+test.each([
+  [{ type: "1x2", odds: [2, 3.4, 3.6] }, undefined],
+  [{ type: "1x2", period: "firstHalf", odds: [2, 3.4, 3.6] }, "rugby"],
+  [{ type: "1x2", odds: [1.5, 2.6] }, "rugby"],
+  [{ type: "doubleChance", odds: [1.3, 1.3, 1.7] }, "rugby"],
+])("only a draw of the whole match overrules the word rugby: %j leaves %s", (market, sport) => {
+  const markets = [{ type: "total", odds: [1.9, 1.9] }, market];
+  const match = { participants: ["Hill", "Vale"], markets };
+  expect(signOf("Rugby Sunday League", undefined, [match as never])?.sport).toBe(sport);
 });
 
 test.each([

@@ -97,7 +97,8 @@ describe("a request that may wait for a day", () => {
     [HOUR, 5, { startsAt: START + HOUR }],
     [HOUR / 4, 4, { startsAt: START + HOUR }],
     [HOUR / 4, 5, {}],
-  ])("lasts %i ms at version %i, for a game without a closing time: %j", (lasts, version, times) => {
+    [HOUR, 5, { startsAt: START + 2 * HOUR, closesAt: START + HOUR }],
+  ])("lasts %i ms at version %i, for a game with the times %j", (lasts, version, times) => {
     const desk = deskWith(undefined, { version });
     desk.accept("createGame", {
       question: "Rain?",

@@ -327,8 +327,9 @@ describe("a bettor", () => {
     );
     await bet(anna, gameId, "opt2", "6");
     await anna.getByText(/Checking what happened to your bet/).waitFor();
-    await anna.unroute("**/api/bets");
+    // In the other order, the old page might still get its answer.
     await anna.reload();
+    await anna.unroute("**/api/bets");
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await expect.poll(() => balance(anna).textContent()).toBe("94.00");
   });

@@ -93,8 +93,8 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await anna.route("**/api/multiples", (route) => route.abort("connectionreset"));
   await press(anna, "Place 11 bets for 11.00");
   await anna.getByText("No answer yet.").waitFor();
-  await anna.unroute("**/api/multiples");
   await anna.reload();
+  await anna.unroute("**/api/multiples");
   await anna.getByText("Yankee placed").waitFor();
   await expect.poll(() => balance(anna)).toBe("89.00");
 });

@@ -48,13 +48,16 @@ describe("two bettors and an admin", () => {
     await suite.admin.getByRole("button", { name: "Settle" }).click();
     await suite.admin.getByRole("dialog").getByLabel("Draw").check();
     await expect.poll(() => suite.admin.getByTestId("settle-preview").textContent()).toContain(promised);
-    await suite.admin.getByRole("button", { name: "Settle now" }).click();
+    // A notice stays for six seconds, so the wait for it begins before the press.
+    await Promise.all([
+      anna.getByText(/^Lost: .* \(Match \d+\)/).waitFor(),
+      bert.getByText(/^Won: Draw \(Match \d+\)/).waitFor(),
+      suite.admin.getByRole("button", { name: "Settle now" }).click(),
+    ]);
 
     const expected = (90 + Number(promised)).toFixed(2);
     await expect.poll(() => balance(bert).textContent()).toBe(expected);
     await expect.poll(() => balance(anna).textContent()).toBe("80.00");
-    await anna.getByText(/^Lost: .* \(Match \d+\)/).waitFor();
-    await bert.getByText(/^Won: Draw \(Match \d+\)/).waitFor();
     await bert.getByRole("link", { name: "My bets" }).click();
     await expect.poll(() => bert.getByTestId("bets").textContent()).toContain("Won");
   });
@@ -116,15 +119,19 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
   await act("Close betting", () => dialog.getByRole("button", { name: "Close betting" }).click());
   await act("Settle", async () => {
     await dialog.getByLabel("No").check();
-    await dialog.getByRole("button", { name: "Settle now" }).click();
+    await Promise.all([
+      anna.getByText(/^Lost: .* \(Match \d+\)/).waitFor(),
+      dialog.getByRole("button", { name: "Settle now" }).click(),
+    ]);
   });
-  await anna.getByText(/^Lost: .* \(Match \d+\)/).waitFor();
   await act("Correct the result", async () => {
     await dialog.getByLabel("Yes").check();
     await dialog.getByLabel("Reason").fill("typing error");
-    await dialog.getByRole("button", { name: "Settle now" }).click();
+    await Promise.all([
+      anna.getByText(/^We made a correction\. Won: Yes/).waitFor(),
+      dialog.getByRole("button", { name: "Settle now" }).click(),
+    ]);
   });
-  await anna.getByText(/^We made a correction\. Won: Yes/).waitFor();
   const balanceAfter = (90 + Number(returns)).toFixed(2);
   await expect.poll(() => balance(anna).textContent()).toBe(balanceAfter);
 
@@ -137,9 +144,11 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
   await suite.admin.goto(`/admin/games/${voided}`);
   await act("Void", async () => {
     await dialog.getByLabel("Reason").fill("abandoned");
-    await dialog.getByRole("button", { name: "Void" }).click();
+    await Promise.all([
+      anna.getByText(/^Void: No \(Match \d+\)\. 20\.00 returned/).waitFor(),
+      dialog.getByRole("button", { name: "Void" }).click(),
+    ]);
   });
-  await anna.getByText(/^Void: No \(Match \d+\)\. 20\.00 returned/).waitFor();
   await expect.poll(() => balance(anna).textContent()).toBe(balanceAfter);
   await suite.admin.goto("/admin/audit");
   await expect.poll(() => suite.admin.getByTestId("audit").textContent()).toContain("typing error");

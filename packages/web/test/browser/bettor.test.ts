@@ -134,7 +134,7 @@ describe("a bettor", () => {
     await save(other, "Stakes", "20");
     await other.getByText("Until then 50.00").waitFor();
     expect(await limit(other, "Deposits").inputValue()).toBe("90.00");
-    expect(await limit(other, "Stakes").inputValue()).toBe("20.00");
+    await expect.poll(() => limit(other, "Stakes").inputValue()).toBe("20.00");
   });
 
   test("verifies a bet in the browser and downloads the receipt", async () => {

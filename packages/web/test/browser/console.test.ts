@@ -74,9 +74,11 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
     await expect.poll(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
   }
   await dialog.getByLabel("Reason").fill("a typing error of ours");
-  await dialog.getByRole("button", { name: "Void this bet" }).click();
+  await Promise.all([
+    bert.getByText(/Void: .* 8\.00 returned/).waitFor(),
+    dialog.getByRole("button", { name: "Void this bet" }).click(),
+  ]);
   await expect.poll(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
-  await bert.getByText(/Void: .* 8\.00 returned/).waitFor();
   await expect.poll(() => bert.getByTestId("balance").textContent()).toBe("88.00");
   await admin.getByRole("heading", { name: "Trading desk" }).click();
   await expect.poll(() => lines.count()).toBe(3);
@@ -136,9 +138,8 @@ test("a bet that covers another is voided only once the admin says that the marg
   expect(await confirm.isDisabled()).toBe(true);
   expect(await anna.getByText(/Void: /).count()).toBe(0);
   await force.check();
-  await confirm.click();
+  await Promise.all([anna.getByText(/Void: .* 200\.00 returned/).waitFor(), confirm.click()]);
   await dialog.waitFor({ state: "detached" });
-  await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
   await expect.poll(() => admin.getByTestId(`ticker-${id}`).getAttribute("class")).toBe("void");
   await admin.goto(`/admin/games/${gameId}`);
   // What was forced is on the page: the worst case is beyond the margin of 500.
@@ -373,7 +374,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await dialog.getByText(/the house could lose more on the market than its reserve/).waitFor();
   expect(await confirm.isDisabled()).toBe(true);
   await dialog.getByLabel(/Do it anyway/).check();
-  await confirm.click();
+  await Promise.all([anna.getByText(/Void: .* 200\.00 returned/).waitFor(), confirm.click()]);
   await dialog.waitFor({ state: "detached" });
 
   for (const page of [anna, guest]) {
@@ -384,7 +385,6 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await guest.getByTestId(`outcome-${gameId}-opt3`).click();
   await guest.reload();
   await guest.getByTestId(`outcome-${gameId}-opt1`).getByText("Withdrawn").waitFor();
-  await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
   // The last two outcomes cannot be withdrawn.
   await expect.poll(() => withdraw.count()).toBe(0);
   await expect.poll(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");

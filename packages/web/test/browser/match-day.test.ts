@@ -208,7 +208,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   expect(Number(await countdown)).toBeGreaterThan(0);
   await anna.getByText("Betting was suspended or closed. No money was taken.").waitFor();
   await anna.getByTestId("match-state").getByText("Suspended: Goal").waitFor();
-  expect(await balance(anna)).toBe("100.00");
+  await expect.poll(() => balance(anna)).toBe("100.00");
   await expectAccessible(anna);
 
   await call("POST", `${api}/resume`, {});

@@ -83,18 +83,24 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
     });
     return { code, out: output };
   };
+  // A node that stalls for a second counts as silent, so a single check may lack its findings or have one more.
+  const checkSays = (code: number, ...texts: RegExp[]) =>
+    expect
+      .poll(async () => {
+        const check = await run(["check"]);
+        return check.code === code && texts.every((text) => text.test(check.out)) ? "as expected" : check;
+      }, SLOWLY)
+      .toBe("as expected");
   const isTold = async (code: number, ...texts: RegExp[]) => {
     await waitFor(`a mail says ${texts.join(" and ")}`, () =>
       texts.every((text) => text.test(smtp.mails.at(-1)?.text ?? "")),
     );
-    const check = await run(["check"]);
-    for (const text of texts) expect(check.out).toMatch(text);
-    expect(check.code, check.out).toBe(code);
+    await checkSays(code, ...texts);
   };
 
-  expect((await run(["check"])).out).toContain("No alarm can reach an admin, because none has a confirmed");
+  await checkSays(0, /No alarm can reach an admin, because none has a confirmed/);
   accounts.exec("update users set email = 'chief@example.org' where username = 'chief'");
-  expect(await run(["check"])).toEqual({ code: 0, out: expect.stringMatching(/^All is well/) });
+  await checkSays(0, /^All is well/);
   const ann = new QuorumbookClient({ url: system.origin });
   await ann.register("ann", "a long phrase for a check");
   const closesAt = new Date(Date.now() + HOUR_MS).toISOString();

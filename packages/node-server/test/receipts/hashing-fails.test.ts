@@ -11,5 +11,6 @@ it("ends a node that fails to hash its history", async () => {
     throw error;
   });
   for (const job of jobs.started) if (job.name === "hashing") await jobs.runNow(job);
-  expect(onFatal.mock.calls).toEqual([[error]]);
+  // A turn that stalls at its start hashes nothing, and leaves the failure to the next.
+  await expect.poll(() => onFatal.mock.calls).toEqual([[error]]);
 });

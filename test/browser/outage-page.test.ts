@@ -1,6 +1,6 @@
 // An entry point runs while no server behind it does. A visitor on a phone waits on its page, and touches nothing.
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { freePort, Program } from "@quorumbook/test-support";
+import { freePort, Program, WAIT_MS } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { onPhone } from "../../packages/web/test/browser/support/axe.ts";
 import { launchChromium, PHONE } from "../../packages/web/test/browser/support/browser.ts";
@@ -10,6 +10,7 @@ test("the page of an outage fits a phone, and gives way to the page that was ask
   const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ ...PHONE, locale: "en-GB" });
+  page.setDefaultTimeout(WAIT_MS);
   const port = await freePort();
   const url = `http://127.0.0.1:${port}/login?from=mail`;
 

@@ -165,9 +165,11 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
   await suite.admin.getByRole("dialog").getByRole("button", { name: "Close betting" }).click();
   await suite.admin.getByRole("button", { name: "Settle" }).click();
   await suite.admin.getByRole("dialog").getByLabel("Bravo").check();
-  await suite.admin.getByRole("button", { name: "Settle now" }).click();
-  await expect.poll(() => show.getAttribute("data-reveal")).toBe("running");
-  expect(await show.textContent()).not.toContain("Bravo wins.");
+  const [whileRunning] = await Promise.all([
+    show.and(watcher.locator("[data-reveal=running]")).textContent(),
+    suite.admin.getByRole("button", { name: "Settle now" }).click(),
+  ]);
+  expect(whileRunning).not.toContain("Bravo wins.");
   await show.getByText("Bravo wins.").waitFor();
   const later = await open(`/games/${gameId}`);
   await later.getByTestId("virtual-show").getByText("Bravo wins.").waitFor();

@@ -53,10 +53,11 @@ test("a match is played from the form that adds it to the correction of its resu
       Fixture,
     ];
     expect(match.gameIds.length).toBeGreaterThan(10);
-    await call("PUT", `/api/fixtures/${match.id}/model`, { ...MODEL, expectedGoals: [1, 1] });
+    // The buttons that follow a goal exist only during this pause.
+    await call("PUT", `/api/fixtures/${match.id}/model`, { expectedGoals: [1, 1], pauseMs: 20_000 });
     const { ref, competition, participants, startsAt } = match;
     await call("POST", "/api/fixtures", {
-      fixtures: [{ ref, competition, participants, startsAt, inPlay: true, delayMs: 3_000 }],
+      fixtures: [{ ref, competition, participants, startsAt, inPlay: true, delayMs: 8_000 }],
     });
 
     await desk.getByRole("button", { name: "Live", exact: true }).click();
@@ -269,8 +270,8 @@ test("a live bet counts down while its stake is held", async () => {
   await anna.getByText("Your stake is held").waitFor();
   const seconds = async () => Number(await anna.getByTestId("countdown").textContent());
   const first = await seconds();
-  expect(await inAllLooks(anna)).toEqual([]);
   await expect.poll(seconds).toBeLessThan(first);
+  expect(await inAllLooks(anna)).toEqual([]);
 });
 
 test("the desk gives the added time, voids a goal's late bets, and completes a result", async () => {

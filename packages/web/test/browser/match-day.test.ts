@@ -193,11 +193,11 @@ test("one button places several picks, within the limits that the slip names", a
 
 test("a bet in play counts down, is refused after a goal, and is graded by the score", async () => {
   const live = { ref: "live", startsAt: inHours(-0.5), inPlay: true };
-  const { path, api, total } = await newMatch("Wigan", "Bolton", { ...live, delayMs: 4_000 });
+  const { path, api, total } = await newMatch("Wigan", "Bolton", { ...live, delayMs: 8_000 });
   const anna = await open(BLANK, DESKTOP);
   await register(anna);
   await anna.goto(path);
-  await anna.getByText("Live bets wait 4 s").waitFor();
+  await anna.getByText("Live bets wait 8 s").waitFor();
   expect(await anna.getByText(/^Over/).allTextContents()).toEqual(["Over 1.5", "Over 2.25", "Over 3.5"]);
   // The goal falls as soon as the bet is in.
   const goal = anna

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "@quorumbook/system/command";
 import type { History, Row } from "../consistency/history.ts";
+import { keepDetails } from "../consistency/keep-details.ts";
 import { readLedgers } from "../consistency/read-ledgers.ts";
 import { ENTRY, RecordedCrowd } from "../consistency/recorded-crowd.ts";
 import { type Random, seededRandom } from "../crowd/random.ts";
@@ -96,12 +97,14 @@ export async function runChaos(
       );
       break;
     }
-    const { history, faults: found, ...concluded } = await crowd.conclude();
+    const concluded = await crowd.conclude();
+    const { history, faults: found } = concluded;
     felt.push(...measureImpact(events, history.operations, ENTRY));
     count(total, history);
     violations.push(...found.map((fault) => `round ${total.rounds}: ${fault}`));
     digestsEqual &&= concluded.digestsEqual;
     for (const fault of found) say(`VIOLATION: ${fault}`);
+    if (found.length > 0) say(`all that the clients saw is kept in ${await keepDetails(concluded, events)}`);
     kept.push(...keep(crowd.sessions, history));
   } while (performance.now() < endsAt - SHORTEST_ROUND_MS);
   if (total.rounds > 1 && !gone) {

@@ -10,6 +10,8 @@ const EVERY_MS = 250;
 export class BusyHouse {
   /** Games that take bets, mostly. */
   readonly games: number[] = [];
+  /** Games that have a result, and may be archived by now. */
+  readonly ended: number[] = [];
   readonly #admin: Session;
   readonly #random: Random;
 
@@ -48,6 +50,7 @@ export class BusyHouse {
       await this.#write(`/api/games/${id}/close`, {}, over);
       if (dice === 5) await this.#write(`/api/games/${id}/void`, {}, over);
       else await this.#write(`/api/games/${id}/settle`, { winner: "opt1" }, over);
+      this.ended.push(id);
     }
   }
 

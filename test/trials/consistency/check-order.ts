@@ -1,5 +1,5 @@
 // Checks real-time order: a request that starts after an answer comes later in the log.
-import type { Operation, Write } from "./history.ts";
+import type { Operation, Outcome, Write } from "./history.ts";
 
 /**
  * An answer with index N proves that N was committed. A later write must get a higher index, and a later linearizable
@@ -43,7 +43,7 @@ function checkRealTime(operations: readonly Operation[]): string[] {
 /** One key has one outcome, and one index has one key. */
 function checkKeys(operations: readonly Operation[]): string[] {
   const faults: string[] = [];
-  const outcomes = new Map<string, string>();
+  const outcomes = new Map<string, Outcome>();
   const keys = new Map<number, string>();
   for (const operation of operations) {
     if (operation.type !== "write") continue;
@@ -51,13 +51,10 @@ function checkKeys(operations: readonly Operation[]): string[] {
     const decided = decidedAt(operation);
     if (decided === undefined) continue;
     const key = keyOf(operation);
-    // A repeated refusal has the current facts, which `checkRefusals` checks.
-    const same =
-      outcome.type === "accepted" ? { ...outcome, index: 0 } : { code: outcome.code, commandIndex: decided };
-    const text = JSON.stringify(same);
-    const before = outcomes.get(key) ?? text;
-    if (before !== text) faults.push(`${key} was answered ${before} and ${text}`);
-    outcomes.set(key, text);
+    const before = outcomes.get(key) ?? outcome;
+    if (decisionOf(before) !== decisionOf(outcome) && ![before, outcome].every(mayComeFromArchive))
+      faults.push(`${key} was answered ${decisionOf(before)} and ${decisionOf(outcome)}`);
+    outcomes.set(key, outcome);
     const other = keys.get(decided) ?? key;
     if (other !== key) faults.push(`${other} and ${key} were both decided at ${decided}`);
     keys.set(decided, key);
@@ -66,6 +63,17 @@ function checkKeys(operations: readonly Operation[]): string[] {
     }
   }
   return faults;
+}
+
+/** What every repeat must say. A repeated refusal has the current facts, which `checkRefusals` checks. */
+function decisionOf(outcome: Outcome): string {
+  if (outcome.type !== "refused") return JSON.stringify({ ...outcome, index: 0 });
+  return JSON.stringify({ code: outcome.code, commandIndex: outcome.commandIndex });
+}
+
+/** A new bet on an archived game does not use up its key, so each attempt is refused by an entry of its own. */
+function mayComeFromArchive(outcome: Outcome): boolean {
+  return outcome.type === "refused" && outcome.isAfterResult === true && outcome.isReplay !== true;
 }
 
 function firstAttempts(operations: readonly Operation[]): ReadonlyMap<string, Write> {

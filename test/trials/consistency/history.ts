@@ -13,6 +13,8 @@ export interface Refused {
   readonly commandIndex: number;
   /** Whether the answer was marked as a repeat. */
   readonly isReplay?: boolean;
+  /** Whether a bet was refused because its game has a result. */
+  readonly isAfterResult?: boolean;
   readonly facts?: Readonly<Partial<Record<"balance" | "version" | "currentOdds", number | null>>>;
 }
 

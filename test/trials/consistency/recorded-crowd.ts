@@ -74,6 +74,7 @@ export class RecordedCrowd {
         origins: atEntry && (at % 2 === 0 || at < ARRIVING) ? entry : origins,
         betsOverSocket: atEntry && at % 4 === 0,
         games: this.#house.games,
+        ended: this.#house.ended,
         told: (index) => {
           this.#newest = Math.max(this.#newest, index);
         },

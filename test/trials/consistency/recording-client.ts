@@ -16,10 +16,11 @@ import { TOO_LONG_ODDS } from "./check-refusals.ts";
 import type { Move, Operation, Outcome, Read, Write } from "./history.ts";
 import { refusalOf } from "./refusal-of.ts";
 
-/** The nodes and open games that a client can use. */
+/** The nodes and games that a client can use. */
 export interface ClientContext {
   readonly origins: ReadonlyMap<string, string>;
   readonly games: readonly number[];
+  readonly ended: readonly number[];
   /** Whether bets go over a WebSocket to the entry point, while that is connected. */
   readonly betsOverSocket: boolean;
   /** Reports a log index that this client has seen. */
@@ -34,6 +35,8 @@ const REMEMBERED = 20;
 const RESOLVE_TRIES = 60;
 /** This share of bets and withdrawals asks for too much, so that there are refusals to check. */
 const GREEDY_PERCENT = 20;
+/** This share of bets is on a game that has ended, as happens when a node holds a bet back for long. */
+const LATE_PERCENT = 5;
 const ABOVE_ANY_BALANCE = 1e10;
 
 type Booked = Pick<MoneyMoved, "balance" | "seq">;
@@ -123,7 +126,7 @@ export class RecordingClient {
   }
 
   async #bet(): Promise<void> {
-    const { games } = this.#context;
+    const games = this.#random.chance(LATE_PERCENT) ? this.#context.ended : this.#context.games;
     if (games.length === 0) return;
     const gameId = this.#random.pick(games);
     const isGreedy = this.#random.chance(GREEDY_PERCENT);

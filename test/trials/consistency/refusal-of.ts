@@ -10,5 +10,7 @@ export function refusalOf(problem: Problem): Refused | undefined {
     version: factNumber(problem, "version"),
     currentOdds: factNumber(problem, "currentOdds"),
   };
-  return { type: "refused", code, commandIndex, isReplay, facts };
+  const { gameStatus } = problem.facts;
+  const isAfterResult = code === "betting_closed" && (gameStatus === "settled" || gameStatus === "voided");
+  return { type: "refused", code, commandIndex, isReplay, isAfterResult, facts };
 }

@@ -161,6 +161,32 @@ it("an undecided write may have happened once", () => {
   ]);
 });
 
+it.each([
+  ["may be refused anew if its game had a result", {}, {}, 0],
+  ["keeps its refusal from before the result", { isAfterResult: false }, {}, 1],
+  ["keeps a refusal that the book has remembered", { isReplay: true }, {}, 1],
+  ["names the first entry if it is marked as a repeat", {}, { isReplay: true }, 1],
+  ["gets no other refusal after the result", {}, { code: "excluded", isAfterResult: false }, 1],
+])("a repeated bet %s", (_name, first, second, faults) => {
+  const attempts = [first, second].map(
+    (differences, at): Write => ({
+      ...stake,
+      key: "k7",
+      amount: 101,
+      invokedAt: 70 + at,
+      returnedAt: 70.5 + at,
+      outcome: {
+        type: "refused",
+        code: "betting_closed",
+        commandIndex: 9 + at,
+        isAfterResult: true,
+        ...differences,
+      },
+    }),
+  );
+  expect(checkHistory({ ...truth, operations: [...truth.operations, ...attempts] })).toHaveLength(faults);
+});
+
 describe("the facts of a refusal", () => {
   /** Ann is refused at 6. Her bet at 7 then raises the game to version 2. */
   const faultsOf = (code: string, facts: NonNullable<Refused["facts"]>, isReplay = false): string => {

@@ -120,6 +120,18 @@ it("repeats get their first answers, and a new bet is refused", async () => {
   expect((await node.get("/api/balance", ann)).body).toMatchObject({ balance });
 });
 
+it("a bet that an archived game has refused stays refused, also after a correction", async () => {
+  const { node } = await afterAMonth();
+  await allArchived(node);
+  const bet = () => node.post("/api/bets", BET, { ...ann, key: "too-late-1" });
+  const refusals = [await bet(), await bet()];
+  const correction = { winner: "opt2", reason: "The appeal" };
+  expect((await node.post("/api/games/1/resettle", correction, admin)).status).toBe(200);
+  refusals.push(await bet());
+  for (const refusal of refusals) expectProblem(refusal, 409, "betting_closed");
+  expect(new Set(refusals.map(({ commandIndex }) => commandIndex)).size).toBe(3);
+});
+
 it.each([true, false])(
   "an old result is corrected by the usual route, with a preview: %s",
   async (withPreview) => {

@@ -129,7 +129,9 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
     });
     return { status: answer.status, ...((await answer.json()) as object) };
   };
-  expect(await bet()).not.toHaveProperty("code");
+  // A bet may meet an election.
+  const takesBets = () => expect.poll(bet, SLOWLY).toHaveProperty("status", 201);
+  await takesBets();
 
   await system.control.act("kill", "node3");
   await isTold(1, /members: node3 does not answer/);
@@ -146,7 +148,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   page.setSecureContext(authority.issueUntil(Date.now() + 300_000, "localhost"));
   renameSync(store, `${store}-away`);
   writeFileSync(store, "");
-  expect(await bet()).not.toHaveProperty("code");
+  await takesBets();
   await isTold(
     1,
     /disk: The disk of node1, node2, node3 has 500 MiB free/,
@@ -179,12 +181,12 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   rmSync(store);
   renameSync(`${store}-away`, store);
   await isTold(0, /All is well/);
-  expect(await bet()).not.toHaveProperty("code");
+  await takesBets();
 
   clock.set(40_000);
   await expect.poll(bet, SLOWLY).toHaveProperty("code", "overloaded");
   await expect.poll(async () => (await run(["confirm-clock", "--yes"])).code, SLOWLY).toBe(0);
-  await bet();
+  await takesBets();
   const { items } = await call("GET", "/api/bets?limit=1", undefined, annsToken);
   expect(Date.parse(items[0].placedAt) - Date.now()).toBeGreaterThan(20_000);
 });

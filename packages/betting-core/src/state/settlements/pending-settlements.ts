@@ -69,9 +69,9 @@ export interface Step {
  * stands still while a new leader's clock is behind.
  */
 const BETS_AT_ONCE = 256;
-/** Bets processed for each millisecond of log time: about 5 % of a core. */
+/** Bets processed for each millisecond of log time. That can take a third of a slow core. */
 const BETS_PER_MS = 128;
-/** One entry processes at most this many bets, which is about 2 ms of work. */
+/** One entry processes at most this many bets, which can take 10 ms. */
 const BETS_PER_ENTRY_MAX = 4_096;
 
 /** The sums of a game with so many bets take memory for every account of the book. */

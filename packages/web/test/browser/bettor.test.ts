@@ -400,6 +400,21 @@ describe("a bettor", () => {
     await expect.poll(hasFocus).toBe(true);
   });
 
+  test("gets to the stake by a key, even if the slip's form arrives late", async () => {
+    const anna = await open(BLANK);
+    const arrived = Promise.withResolvers<void>();
+    await anna.route("**/assets/slip-form-*", (route) => arrived.promise.then(() => route.fallback()));
+    await register(anna);
+    await anna
+      .getByTestId(`outcome-${await newGame()}-opt1`)
+      .and(anna.locator(":enabled"))
+      .press("Enter");
+    await anna.getByTestId("slip").and(anna.locator(":focus")).waitFor();
+    arrived.resolve();
+    await stakeField(anna).waitFor();
+    expect(await stakeField(anna).and(anna.locator(":focus")).count()).toBe(1);
+  });
+
   test("reads texts, amounts, odds and shares in their own language", async () => {
     const anna = await open("/", { locale: "de-DE" });
     const gameId = await newGame(["Ja", "Nein"]);

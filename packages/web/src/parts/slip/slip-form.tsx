@@ -1,4 +1,4 @@
-import { useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { account, limits, notices, session, slip } from "../../client.ts";
 import { isOpenDemo, joinAsGuest } from "../../demonstration.ts";
 import { router } from "../../routing.ts";
@@ -14,6 +14,7 @@ import { checkedPicks } from "./checked-picks.ts";
 import { singlesPlan } from "./singles-plan.ts";
 import { readinessOf, SlipFoot } from "./slip-foot.tsx";
 import { SlipRow } from "./slip-row.tsx";
+import { afterFormArrives } from "./slip-view.ts";
 import { useCaps } from "./use-caps.ts";
 
 /** The picks, one stake and one button. */
@@ -25,6 +26,7 @@ export function SlipForm() {
   useQuote(chosen);
   const isSingles = chosen.kind === "singles";
   useCaps(isSingles && !chosen.isEachWay ? picks : []);
+  useLayoutEffect(afterFormArrives, []);
   const isJoining = useRef(false);
   const plan = isSingles && !chosen.isEachWay ? singlesPlan(picks) : multiplePlan(chosen);
   const row = (entry: SlipEntry, isPart = false) => (

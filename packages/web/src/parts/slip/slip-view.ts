@@ -8,6 +8,7 @@ export const slipTab = signal<"slip" | "bets">("slip");
 export const SLIP_ID = "slip";
 
 let cameFrom: Element | null = null;
+let isStakeAwaited = false;
 
 export function showSlip(): void {
   slipTab.value = "slip";
@@ -27,8 +28,16 @@ export function focusStake(): void {
   showSlip();
   queueMicrotask(() => {
     const panel = document.getElementById(SLIP_ID);
-    (panel?.querySelector<HTMLElement>(".stake input") ?? panel)?.focus();
+    const stake = panel?.querySelector<HTMLElement>(".stake input");
+    isStakeAwaited = !stake;
+    (stake ?? panel)?.focus();
   });
+}
+
+/** On a slow line the form arrives after the pick. It takes the focus if that still waits on the slip. */
+export function afterFormArrives(): void {
+  if (isStakeAwaited && document.activeElement?.id === SLIP_ID) focusStake();
+  isStakeAwaited = false;
 }
 
 /** Closes the sheet, and returns the focus to where it was before the slip. */

@@ -35,6 +35,8 @@ export function marksContract(open: () => Promise<SqlDatabase>): void {
       until: 0,
       needsLink: false,
       links: [] as string[],
+      /** Each link finds these accounts in the person already. */
+      together: [] as UserId[],
     };
     const linker = createLinker(
       database,
@@ -43,7 +45,7 @@ export function marksContract(open: () => Promise<SqlDatabase>): void {
         breakUntil: async () => (book.needsLink && book.links.length === 0 ? 0 : book.until),
         async link(userId, other) {
           book.links.push(`${names.get(userId)} ${names.get(other.userId)} ${other.by}`);
-          return [other.userId];
+          return [other.userId, ...book.together];
         },
       },
       clock,
@@ -193,5 +195,79 @@ export function marksContract(open: () => Promise<SqlDatabase>): void {
       refusal: { code: "forbidden" },
     });
     expect(await sqlRecovery(database).addressOf(ids.ann)).toBeNull();
+  });
+
+  it("links a user at once if the book has the rule, with one call for each other person", async () => {
+    const { ids, book, linker, confirm } = await opened();
+    for (const id of Object.values(ids)) await confirm(id, "ann@example.org");
+    Object.assign(book, { id: undefined, together: [ids.bob] });
+    await linker.link(ids.cyd);
+    expect(book.links).toEqual([]);
+    book.id = "first";
+    await linker.link(ids.cyd);
+    expect(book.links).toEqual(["cyd ann address"]);
+    expect([await linker.catchUp(), await linker.catchUp()]).toEqual([true, false]);
+  });
+
+  it("needs no book while there are no marks", async () => {
+    const { ids, marks, book, linker } = await opened();
+    book.isAway = true;
+    await linker.link(ids.ann);
+    expect([await linker.review(ids.ann), await linker.catchUp()]).toEqual([undefined, false]);
+    expect(await marks.of("7" as UserId)).toBeUndefined();
+  });
+
+  it("counts a break until its end, and only in a book that links accounts", async () => {
+    const { ids, book, linker, confirm, erase, rows } = await opened();
+    book.until = START;
+    expect(await linker.isOnBreak(ids.ann)).toBe(false);
+    book.until = START + 1;
+    expect(await linker.isOnBreak(ids.ann)).toBe(true);
+    book.id = undefined;
+    expect(await linker.isOnBreak(ids.ann)).toBe(false);
+    await confirm(ids.ann, "ann@example.org");
+    await erase(ids.ann);
+    expect([await linker.catchUp(), await rows()]).toEqual([true, []]);
+  });
+
+  it("tells the book again of a reference that is entered again, and audits each change", async () => {
+    const { database, ids, marks, told } = await opened();
+    const ann = { ...by, userId: ids.ann };
+    await marks.setReference("XY 999", { ...by, userId: ids.bob });
+    await marks.addReference("XY 999", ann);
+    for (let count = 1; count < MARKS_MAX; count++)
+      expect(await marks.addIdentity(ids.ann, `outside ${count}`)).toBe(true);
+    await told();
+    expect(await marks.addIdentity(ids.ann, "outside 1")).toBe(false);
+    await marks.addReference("xy999", ann);
+    expect([await told(), await marks.of(ids.ann)]).toEqual([
+      ["ann bob reference"],
+      { hasReference: true, shared: [{ userId: ids.bob, by: "reference" }] },
+    ]);
+    await marks.setReference(null, ann);
+    expect(await marks.of(ids.ann)).toEqual({ hasReference: false, shared: [] });
+    const changes = database.queries.selectFrom("user_audit").where("action", "=", "reference_changed");
+    const audited = await changes.select("after_value").orderBy("id").execute();
+    expect(audited.flatMap(Object.values)).toEqual(["set", "added", "added", "removed"]);
+  });
+
+  it("lists links before suggestions, and links an older address once it is confirmed", async () => {
+    const { database, ids, marks, confirm, told } = await opened();
+    const shared = async () => (await marks.of(ids.ann))?.shared;
+    const ann = database.queries.updateTable("users").where("id", "=", Number(ids.ann));
+    await ann.set({ email: "ann@example.org" }).execute();
+    expect(await shared()).toEqual([]);
+    await confirm(ids.bob, "ann@example.org");
+    await confirm(ids.bob, "bob@example.org");
+    // An identity that reads like the address is another mark.
+    await marks.addIdentity(ids.cyd, "ann@example.org");
+    const suggestion = { userId: ids.bob, by: "olderAddress" };
+    expect(await shared()).toEqual([suggestion]);
+    await marks.keepPresent(ids.ann);
+    await marks.addIdentity(ids.ann, "ann@example.org");
+    expect(await shared()).toEqual([{ userId: ids.cyd, by: "identity" }, suggestion]);
+    await told();
+    await confirm(ids.ann, "ann@example.org");
+    expect(await told()).toEqual(["ann bob address"]);
   });
 }

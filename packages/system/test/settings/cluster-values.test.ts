@@ -111,6 +111,12 @@ test("a change whose answer is lost is made once, and a lasting refusal of it is
   await expect(append()).rejects.toThrow("Too large.");
 });
 
+test("a confirmed change succeeds, even if the majority is lost right after it", async () => {
+  const { cluster, log } = await newMachine();
+  log.onLook = () => (log.looks > 1 ? { code: "no_leader", detail: "" } : undefined);
+  expect(await cluster.change(() => ({ NAME: "new" }))).toBe(2);
+});
+
 test("a record is removed only if it has not changed since the view", async () => {
   const { cluster, look, put } = await newMachine();
   const stale = await look();

@@ -53,12 +53,10 @@ function isCupPlan(meetings: readonly Meeting[]): boolean {
   const opening = meetings.slice(0, Math.floor((meetings.length + 1) / 2));
   // In one club's calendar, each match brings one new side too.
   if (last === undefined || meetings.length < 3 || sidesOf(meetings.slice(0, 2)).size < 4) return false;
-  const isToBeNamed = last.match.participants.every((name) => slotPatternOf(name) !== undefined);
   const patterns = new Set(opening.flatMap(({ match }) => match.participants.map(slotPatternOf)));
   const isTeam = (name: string): boolean =>
     slotPatternOf(name) === undefined || patterns.has(slotPatternOf(name));
   const teams = new Set(meetings.flatMap(({ match }) => match.participants.filter(isTeam)));
-  const hasFinal =
-    namedStageOf(last.match) === "knockOut" || (isToBeNamed && !last.match.participants.some(isTeam));
+  const hasFinal = namedStageOf(last.match) === "knockOut" || !last.match.participants.some(isTeam);
   return hasFinal && [0, 1].includes(teams.size - pairsOf(meetings));
 }

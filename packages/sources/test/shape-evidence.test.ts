@@ -154,7 +154,7 @@ test.each<[string, Row[], boolean, boolean]>([
   ["early in a list of as many matches as sides", [...Array(4).fill(EARLIER[0]), ...QUARTERS], false, true],
   ["early in a list of more matches", [...Array(5).fill(EARLIER[0]), ...QUARTERS], false, false],
 ])("whether sides that meet %s play a whole tie", (_, rows, inSheet, published) => {
-  const at = rows.findIndex((row) => String(row).startsWith("Ash,Bay"));
+  const at = rows.findIndex((row) => typeof row === "string" && row.startsWith("Ash,Bay"));
   expect([shaped(rows)[at]?.stage, shaped(rows, -1, "published")[at]?.stage]).toEqual(
     [inSheet, published].map((isWhole) => (isWhole ? "knockOut" : "cup")),
   );

@@ -22,13 +22,14 @@ async function newMachine() {
     down: [] as string[],
     index: 0,
     looks: 0,
+    wakes: 0,
     onLook: (): Refusal | void => undefined,
     onWrite: (): Refusal | void => undefined,
   };
   const put = (name: string, record: object) =>
     void records.set(name, { name, index: ++log.index, text: JSON.stringify(record) });
   const store = {
-    wake: vi.fn(async () => undefined),
+    wake: async () => void log.wakes++,
     async read() {
       vi.advanceTimersByTime(1_000);
       if (++log.looks > 100) throw new Error("this wait does not end");
@@ -51,7 +52,7 @@ async function newMachine() {
   put("trial", {});
   await cluster.sealFor(await look(), { NAME: "old" });
   log.looks = 0;
-  return { cluster, dataDir, store, log, look, put, report };
+  return { cluster, dataDir, log, look, put, report };
 }
 
 test("a member keeps its first key, and a report with another key does not count", async () => {
@@ -102,11 +103,11 @@ test.for([
 });
 
 test("a change whose answer is lost is made once, and a lasting refusal of it is reported", async () => {
-  const { cluster, store, log } = await newMachine();
+  const { cluster, log } = await newMachine();
   const append = () => cluster.change(({ NAME }) => ({ NAME: `${NAME}er` }));
   log.onWrite = () => ({ code: "outcome_unknown", detail: "" });
   expect([await append(), (await cluster.require()).values]).toEqual([2, { NAME: "older" }]);
-  expect(store.wake).toHaveBeenCalledTimes(2);
+  expect(log.wakes).toBe(2);
   log.onWrite = () => ({ code: "invalid_request", detail: "Too large." });
   await expect(append()).rejects.toThrow("Too large.");
 });

@@ -272,7 +272,8 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
       DATABASE_URL: await sqlServer.newDatabase(),
     });
     expect((await server.get("/readyz")).status).toBe(200);
-    sqlServer.pause();
+    onTestFinished(() => sqlServer.resume());
+    await sqlServer.pause();
     expect((await server.get("/readyz")).status).toBe(503);
     sqlServer.resume();
     await waitFor(async () => (await server.get("/readyz")).status === 200);

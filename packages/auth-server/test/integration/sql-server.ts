@@ -27,7 +27,7 @@ export interface SqlServer {
   start(...options: string[]): Promise<void>;
   stop(signal: "SIGTERM" | "SIGKILL"): Promise<void>;
   connect(url: string): Promise<Connection>;
-  pause(): void;
+  pause(): Promise<void>;
   resume(): void;
   /** Serves TLS with these from now on; without them it does not. */
   useCertificate(credentials: { readonly key: Pem; readonly cert: Pem; readonly ca: Pem }): Promise<void>;
@@ -97,8 +97,8 @@ export async function installSqlServer(product: "MariaDB" | "MySQL" = "MariaDB")
       return `${isMysql ? root.replace("root", "book:a-password") : root}/${name}`;
     },
     connect: (uri) => createConnection({ uri, allowPublicKeyRetrieval: true }),
-    pause: () => void server?.child.kill("SIGSTOP"),
-    resume: () => void server?.child.kill("SIGCONT"),
+    pause: async () => await server?.pause(),
+    resume: () => server?.resume(),
     authorityFile: tls.ca,
     serverKeyFile: join(data, "public_key.pem"),
     async useCertificate(credentials) {

@@ -124,6 +124,18 @@ export class Program {
     return this.ended;
   }
 
+  /** Waits until SIGSTOP has reached every thread. On a busy machine, some go on answering for a while. */
+  async pause(): Promise<void> {
+    this.child.kill("SIGSTOP");
+    await this.waitFor("stands still", () =>
+      readdirSync(`/proc/${this.pid}/task`).every((thread) => statOf(Number(thread))?.[0] === "T"),
+    );
+  }
+
+  resume(): void {
+    this.child.kill("SIGCONT");
+  }
+
   /** As Ctrl-C in a terminal does. */
   signalGroup(signal: NodeJS.Signals): void {
     if (!this.hasEnded && this.child.pid !== undefined) signalIfThere(-this.child.pid, signal);

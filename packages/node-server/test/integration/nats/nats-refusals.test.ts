@@ -1,5 +1,5 @@
 // What a node does with servers and streams that are not as they should be. One server is enough for that.
-import { mkdir, readdir, readFile, rmdir } from "node:fs/promises";
+import { mkdir, rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageType } from "@nats-io/jetstream";
 import { waitFor } from "@quorumbook/test-support";
@@ -20,17 +20,6 @@ import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
 import { HEARTBEAT_MS } from "../../../src/replication/log/nats/roster.ts";
-
-/** A signal stops a process thread by thread: on a busy machine some go on for a while. */
-async function standsStill(): Promise<boolean> {
-  const tasks = `/proc/${server?.pid}/task`;
-  const states = await Promise.all(
-    (await readdir(tasks)).map(
-      async (id) => /^State:\s+(\w)/m.exec(await readFile(`${tasks}/${id}/status`, "utf8"))?.[1],
-    ),
-  );
-  return states.every((state) => state === "T");
-}
 
 describe.skipIf(!hasNats)("a node on NATS", () => {
   beforeAll(startServer);
@@ -81,11 +70,10 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     const { log } = await open("node2");
     await log.barrier(5_000);
     try {
-      server?.child.kill("SIGSTOP");
-      await waitFor("every thread of the server stands still", standsStill);
+      await server?.pause();
       await expect(log.submit(opening, 300)).rejects.toMatchObject({ code: "outcome_unknown" });
     } finally {
-      server?.child.kill("SIGCONT");
+      server?.resume();
     }
     await waitFor("it goes on", async () => (await log.barrier(1_000)) > 0);
     await log.close();

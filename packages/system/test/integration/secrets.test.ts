@@ -37,8 +37,9 @@ function valueOf<Value>(answer: Answer<Value>): Value {
 }
 
 const idOf = (system: System) => readMachine(system.dataDir)?.nodeId ?? "";
-const keyAt = async ({ origin }: System) =>
-  ((await httpJson(`${origin}/api/receipt-key`)).json as { key: string }).key;
+/** After a lifted mark, the nodes refuse even this read until the leader has logged the gap. */
+const keyAt = ({ origin }: System) =>
+  waitFor(async () => ((await httpJson(`${origin}/api/receipt-key`)).json as { key?: string }).key);
 const nodeOf = ({ port }: System, dataDir: string) =>
   new OwnNode(portsFrom(port).nodeHttp(1), readMarker(dataDir)?.clusterSecret ?? "");
 const membersBy = (dataDir: string) => nodeOf(first, dataDir).members();

@@ -54,6 +54,19 @@ take_steps() {
   done
 }
 
+# Runs a command with its temporary files in memory, where there is room and programs may run. Steps that share a disk
+# wait for each other's syncs.
+in_memory() (
+  local needed_kib=4000000 free_kib
+  free_kib=$(df -k --output=avail /dev/shm 2>/dev/null | tail -n 1) || true
+  if ((free_kib < needed_kib)) || grep -q ' /dev/shm .*noexec' /proc/mounts; then exec "$@"; fi
+  TMPDIR=$(mktemp -d /dev/shm/XXXX) || exit
+  trap 'rm -rf "$TMPDIR"' EXIT
+  chmod 1777 "$TMPDIR" # Some servers give up root.
+  export TMPDIR
+  "$@"
+)
+
 in_background() {
   set -m # It gets a process group, so that it can be stopped as a whole.
   "$@" &

@@ -33,7 +33,7 @@ it("starts in spite of a wrong balancer, holds its order back, and then serves a
   await program.says(/Warning: QUORUMBOOK_GATEWAY_BALANCERS.*"cdn.example".* is ignored/);
   expect(read("caddy/Caddyfile")).toMatch(/idle 620s\n.*trusted_proxies 10\.0\.0\.0\/8\n/s);
   expect(await check()).toContain("Caddy shows no certificate");
-  expect(read("logs/caddy.log")).toContain("acquiring lock");
+  await expect.poll(() => read("logs/caddy.log")).toContain("acquiring lock");
   expect(read("logs/caddy.log")).not.toContain("lock acquired");
 
   const { cert, key } = new Authority().issueUntil(Date.now() + 86_400_000, NAME);

@@ -14,7 +14,6 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import type { GatewaySettings } from "@quorumbook/entry-point";
 import { httpJson } from "../../src/lib/http-json.ts";
-import { until } from "../../src/lib/until.ts";
 import { freePort, statusesAfterBody, waitFor } from "@quorumbook/test-support";
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
@@ -141,12 +140,16 @@ export function describeEntryPoint(
       const c = await new Upstream("c").listen();
       onTestFinished(() => c.close());
       const answerNow = Promise.withResolvers<void>();
-      a.handler = (_, response) => void answerNow.promise.then(() => response.end('{"from":"a"}'));
+      const arrived = Promise.withResolvers<true>();
+      a.handler = (_, response) => {
+        arrived.resolve(true);
+        void answerNow.promise.then(() => response.end('{"from":"a"}'));
+      };
       // A write, so that it is not retried on another node.
       const write = () => httpJson(`${url}/api/bets`, { method: "POST", body: {} });
       let underWay = write();
       for (let asked = 0; asked < 100; asked += 1) {
-        const answered = await Promise.race([underWay, until(() => a.seen.length > 0, 1_000)]);
+        const answered = await Promise.race([underWay, arrived.promise]);
         if (answered === true) break;
         underWay = write();
       }

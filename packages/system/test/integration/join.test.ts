@@ -17,7 +17,8 @@ describe("a node that joins", () => {
     const roles = async () =>
       (await system.nodes()).map(({ role }) => (role === "leader" ? "follower" : role));
     const expected = ["follower", "follower", "follower", "learner", "follower"];
-    expect(await roles()).toEqual(expected);
+    // The promotion can be committed before node5 has it.
+    await expect.poll(roles).toEqual(expected);
     await answersAtEntry("node4");
     await answersAtEntry("node5");
     await system.stop();

@@ -197,9 +197,9 @@ describe("machines that join", () => {
     expect(
       (await client.placeBet({ gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" })).type,
     ).toBe("accepted");
-    expect(
-      (await httpJson(`http://127.0.0.1:${third.port}/`, { headers: { accept: "text/html" } })).text,
-    ).toContain("Harbour");
+    // While the way to the accounts is slow, the page comes from the node, and lacks the name.
+    const page = () => httpJson(`http://127.0.0.1:${third.port}/`, { headers: { accept: "text/html" } });
+    await expect.poll(async () => (await page()).text).toContain("Harbour");
     expect((await third.run("create-admin eve")).err).toContain("on the machine of node1");
     expect(existsSync(join(third.data, "auth", "keys"))).toBe(false);
   });

@@ -1,17 +1,36 @@
 import { once } from "node:events";
+import { existsSync, readFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
+import { join } from "node:path";
+import { newFolder, waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { findNginx, Nginx, requireNginx } from "../../src/nginx/nginx.ts";
 import { describeEntryPoint, from, systemBehind } from "./entry-point-contract.ts";
 
 const path = process.env["PATH"] ?? "";
+const pidFile = join(newFolder(), "nginx.json");
+
+function workers(): string[] {
+  const { pid } = JSON.parse(readFileSync(pidFile, "utf8")) as { pid: number };
+  return readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g) ?? [];
+}
+
+function hasRetired(worker: string): boolean {
+  const title = `/proc/${worker}/cmdline`;
+  return !existsSync(title) || readFileSync(title, "utf8").includes("is shutting down");
+}
 
 async function open(settings: Parameters<typeof Nginx.open>[0]) {
-  const nginx = await Nginx.open(settings, path);
+  const nginx = await Nginx.open(settings, path, pidFile);
   return {
     port: settings.port,
-    setNodes: (nodes: typeof settings.nodes) => nginx.setNodes(nodes),
+    async setNodes(nodes: typeof settings.nodes) {
+      const old = workers();
+      await nginx.setNodes(nodes);
+      // For at least 100 ms, the old workers take connections next to the new ones.
+      await waitFor("the old workers take no connections", () => old.every(hasRetired));
+    },
     close: () => nginx.close(),
   };
 }

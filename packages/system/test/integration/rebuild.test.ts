@@ -8,7 +8,9 @@ import { newMachine } from "./support/machine.ts";
 type Machine = Awaited<ReturnType<typeof newMachine>>;
 
 async function voters(machine: Machine): Promise<string[]> {
-  const { nodes } = (await machine.asAdmin("cluster")) as { nodes: { nodeId: string; role: string }[] };
+  const { nodes } = (await machine.asAdmin("cluster?consistency=linearizable")) as {
+    nodes: { nodeId: string; role: string }[];
+  };
   return nodes.flatMap(({ nodeId, role }) => (role === "learner" ? [] : [nodeId])).toSorted();
 }
 

@@ -99,7 +99,9 @@ describe("a cluster", () => {
     await machine.command(["join"], { input: await first.command(["join-token"]) });
     appendFileSync(join(machine.folder, "quorumbook.env"), line);
     await machine.start();
-    await waitFor("it votes", async () => (await machine.nodes())[0]?.role === "follower");
+    await waitFor("it votes", async () =>
+      ["follower", "leader"].includes((await machine.nodes())[0]?.role ?? ""),
+    );
     return machine;
   }
 

@@ -250,6 +250,7 @@ describe("npm start", () => {
   it("waits for a system that is stopping on its data folder", async () => {
     const first = await start([], { STAND_IN_STOP: join(folder, "may-stop") });
     first.child.kill("SIGTERM");
+    await first.says("stopping …");
     const second = run(startStandIns);
     await expect.poll(() => second.output).toContain(`(process ${first.child.pid}), which is stopping`);
     writeFileSync(join(folder, "may-stop"), "");

@@ -74,8 +74,9 @@ test("an ended site changes no account, and carry-over repeats only what took ri
     await there.call("DELETE", `auth/users/${cyd.id}`, chief),
     await there.call("PATCH", `auth/users/${fay.id}`, chief, { disabled: true }),
     await there.call("DELETE", `auth/users/${fay.id}`, chief),
-    await there.call("DELETE", `auth/keys/${key.id}`, chief),
     await there.signIn("register", "dan"),
+    // This comes last, so a copy of the accounts that has it has everything.
+    await there.call("DELETE", `auth/keys/${key.id}`, chief),
   ];
   expect(decisions.filter(({ status }) => status >= 300)).toEqual([]);
   await started.stop();

@@ -55,8 +55,14 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   await expect.poll(() => digestIn(address, "--key", key), PATIENTLY).toBeDefined();
   const absent = (await cluster()).leader === "node3" ? "node2" : "node3";
   await site.run("cluster", "pause", absent);
+  // Each of the other two is needed now, so a stall of either causes an election.
+  const answerTo = (path: string, body?: object, requestKey = randomUUID()) =>
+    waitFor(`${path} is answered`, async () => {
+      const { status, json } = await site.ask(path, ann, body, requestKey);
+      return status <= 500 && json;
+    });
   // The backup's next round comes after the failure.
-  const { json: before } = await site.ask("deposits", ann, { amount: 500 });
+  const before = await answerTo("deposits", { amount: 500 });
   const unluckyKey = randomUUID();
   // The entry point says in plain text that an outcome is unknown.
   const unlucky = () => site.ask("deposits", ann, { amount: 13 }, unluckyKey).catch(() => undefined);
@@ -64,12 +70,12 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
 
   await expect
     .poll(async () => (await run("check")).out, PATIENTLY)
-    .toMatch(/Entry \d+ cannot be applied on node1/);
+    .toMatch(/Entry \d+ cannot be applied on node1, node[23]/);
   const asked = await run("set-aside");
   expect(asked.out).toContain(`${absent} has not reported the failure`);
   expect(asked.out).toContain("The risk");
   const index = Number(/set-aside (\d+) --accept-risk/.exec(String(asked.error))?.[1]);
-  expect((await site.ask("balance", ann)).json["balance"]).toBe(before["balance"]);
+  expect((await answerTo("balance"))["balance"]).toBe(before["balance"]);
 
   // The fire: the store and a node's folder, as they are between the entry and the decision.
   await cp(join(site.data, "node1"), join(burnt, "node1"), {
@@ -80,6 +86,8 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   expect((await run("verify", join(burnt, "node1"))).out).toContain(`entry ${index} waits for a decision`);
   await expect.poll(() => digestIn(address, "--key", key), PATIENTLY).toBe(digestBefore);
 
+  // Until the entry point gives the paused node up, it prefers it to the halted ones, and it never repeats an order.
+  await expect.poll(async () => (await fetch(`${env.QUORUMBOOK_URL}/api/ready`)).text()).toBe("no\n");
   expect(String((await run("set-aside", `${index - 1}`, "--accept-risk")).error)).toContain(
     "has passed entry",
   );

@@ -41,6 +41,7 @@ export function examplesSuite(world: () => World): void {
       const [traded, closing] = imported.body.items[0].gameIds;
       const created = await http.post<{ key: string }>("/api/auth/keys", { name: "Feed", scope: "prices" });
 
+      await world().catchUp();
       const feed = run("price-feed", ["--competition", competition], created.body.key);
       await expect.poll(async () => (await world().read(closing)).version).toBeGreaterThan(2);
       expect(await commands.setPrices(traded, { odds: [1.5, 2.5] })).toMatchObject({ ok: true });

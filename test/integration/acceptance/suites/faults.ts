@@ -256,6 +256,7 @@ export function faultsSuite(world: () => World): void {
         const bettor = await world().bettor();
         const game = await world().game();
         await place(bettor, betOn(game, "opt2", 10));
+        await world().catchUp();
         const nodes = await world().system.status();
         const [alone, ...others] = nodes as [NodeStatus, NodeStatus, NodeStatus];
         for (const { nodeId } of others) await cluster("kill", nodeId);

@@ -260,7 +260,9 @@ export function gamesSuite(world: () => World): void {
           expect(expectRefusal(await tryBet(bettor, above), 422, "stake_above_cap")["cap"]).toBe(cap);
           if (payout(cap, odds) > cap) await stakeOn(outcome, cap);
         }
-        const exposure = await admin().get<{ worstCase: number }>(`/api/admin/games/${created.id}/exposure`);
+        const exposure = await admin().get<{ worstCase: number }>(
+          `/api/admin/games/${created.id}/exposure?consistency=linearizable`,
+        );
         expect(exposure.body.worstCase).toBeLessThanOrEqual(game.margin);
       });
     }
@@ -343,6 +345,7 @@ export function gamesSuite(world: () => World): void {
       expect(expectRefusal(early, 409, "wrong_status")["gameStatus"]).toBe("open");
       const before = await world().read(game.id);
 
+      await world().catchUp();
       const preview = await world().act<Preview>(game.id, "settle/preview", { winner: "opt1" });
       expectForm(preview.body, form.preview);
       expect(preview.body).toMatchObject({ winners: 3, accounts: 2, paid, bookResult: 4_200 - paid });
@@ -356,6 +359,7 @@ export function gamesSuite(world: () => World): void {
         409,
         "preview_stale",
       );
+      await world().catchUp();
       const fresh = await world().act<Preview>(game.id, "settle/preview", { winner: "opt1" });
       expectRefusal(
         await admin().post(`${path}/settle`, { winner: "opt2", previewHash: fresh.body.previewHash }),
@@ -382,6 +386,7 @@ export function gamesSuite(world: () => World): void {
         openStake: 0,
       });
       expect(await balanceOf(cleo!)).toMatchObject({ balance: 100_000 - 2_100, openStake: 0 });
+      await world().catchUp();
       const read = await anna!.http.get<Bet>(`/api/bets/${wins[0]!.bet.id}`);
       expectForm(read.body, form.betDetail);
       expect(read.body).toMatchObject({
@@ -443,6 +448,7 @@ export function gamesSuite(world: () => World): void {
       const below = -first.bet.potentialPayout;
       expect(await balanceOf(anna!)).toMatchObject({ balance: below, openStake: 0 });
       expect(await balanceOf(ben!)).toMatchObject({ balance: 10_000 - 2_000 + paid });
+      await world().catchUp();
       expect((await anna!.http.get<Bet>(`/api/bets/${first.bet.id}`)).body).toMatchObject({
         status: "lost",
         payout: 0,
@@ -460,8 +466,9 @@ export function gamesSuite(world: () => World): void {
       }
       await deposit(anna!, -below + 100);
       await place(anna!, betOn(open, "opt1", 100));
-      const ledger =
-        await anna!.http.get<Page<{ cause: string; amount: number; balance: number }>>("/api/transactions");
+      const ledger = await anna!.http.get<Page<{ cause: string; amount: number; balance: number }>>(
+        "/api/transactions?consistency=linearizable",
+      );
       expect(
         ledger.body.items.some(({ cause, balance }) => cause === "adjustment" && balance === below),
       ).toBe(true);
@@ -479,6 +486,7 @@ export function gamesSuite(world: () => World): void {
         expectForm(voided.body, form.game);
         expect(voided.body.status).toBe("voided");
         expect(await balanceOf(bettor)).toMatchObject({ balance: 10_000, openStake: 0 });
+        await world().catchUp();
         expect((await bettor.http.get<Bet>(`/api/bets/${bet.id}`)).body).toMatchObject({
           status: "void",
           payout: 4_000,
@@ -500,15 +508,14 @@ export function gamesSuite(world: () => World): void {
     });
 
     it("ends by itself at closesAt", async () => {
-      const closesAt = new Date(Date.now() + 1_500).toISOString();
-      const game = await world().game({ closesAt });
+      const game = await world().gameClosingIn(1_500);
       const bettor = await world().bettor();
       const closed = await waitFor("the game is closed", async () => {
         const now = await world().read(game.id);
         return now.status === "closed" && now;
       });
       expect(closed.version).toBe(game.version + 1);
-      expect(Date.parse(closed.closedAt!)).toBeGreaterThanOrEqual(Date.parse(closesAt));
+      expect(Date.parse(closed.closedAt!)).toBeGreaterThanOrEqual(Date.parse(game.closesAt!));
       const problem = expectRefusal(await tryBet(bettor, betOn(game, "opt1", 1)), 409, "betting_closed");
       expect(problem["gameStatus"]).toBe("closed");
     });

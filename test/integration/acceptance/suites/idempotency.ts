@@ -89,6 +89,8 @@ export function idempotencySuite(world: () => World): void {
       expect(overSocket.replay).not.toBe(true);
       const again = await tryBet(bettor, body, socketKey);
       expect(outcomeOf(again)).toEqual(outcomeOfMessage(overSocket));
+      // The two connections may be at different nodes.
+      await world().catchUp();
       await other.settle();
       await socket.settle();
       expect(other.all("betConfirmed")).toHaveLength(2);

@@ -1,4 +1,5 @@
 // Accounts, their ledgers and limits, and the house's book, which must balance to the cent.
+import { waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { bookIndex, commandIndex, expectRefusal, expectStatus, Http } from "../support/http.ts";
@@ -279,17 +280,20 @@ export function moneySuite(world: () => World): void {
     });
 
     it("show the cluster", async () => {
-      const answer = await world().anyone.get<{
-        nodeId: string;
-        leader: string;
-        nodes: { nodeId: string; role: string; reachable: boolean }[];
-      }>("/api/cluster");
-      expectStatus(answer, 200);
-      expectForm(answer.body, form.cluster);
-      const { leader, nodes } = answer.body;
+      // A node that has stalled counts as unreachable until its next report, and may have caused an election.
+      const { leader, nodes } = await waitFor("there is a leader, and all nodes are reachable", async () => {
+        const answer = await world().anyone.get<{
+          nodeId: string;
+          leader: string | null;
+          nodes: { nodeId: string; role: string; reachable: boolean }[];
+        }>("/api/cluster");
+        expectStatus(answer, 200);
+        expectForm(answer.body, form.cluster);
+        const { body } = answer;
+        return body.leader !== null && body.nodes.every(({ reachable }) => reachable) && body;
+      });
       expect(nodes.map(({ nodeId }) => nodeId).toSorted()).toEqual(["node1", "node2", "node3"]);
       expect(nodes.filter(({ role }) => role === "leader").map(({ nodeId }) => nodeId)).toEqual([leader]);
-      expect(nodes.every(({ reachable }) => reachable)).toBe(true);
     });
   });
 

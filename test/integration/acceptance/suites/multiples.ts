@@ -87,7 +87,9 @@ export function multiplesSuite(world: () => World): void {
       await Promise.all(example.legs.map((leg, at) => giveResults(admin, leg, games[at]!)));
       await expect.poll(async () => valueOf(await admin.book()).multiples?.pending).toBe(0);
       const params = { id: multiple.id };
-      expect(valueOf(await admin.call("GET /api/admin/multiples/:id", { params, query: {} }))).toMatchObject({
+      // If no leg has a result, the admin has seen no entry since the bet.
+      const query = { consistency: "linearizable" } as const;
+      expect(valueOf(await admin.call("GET /api/admin/multiples/:id", { params, query }))).toMatchObject({
         status,
         payout,
       });

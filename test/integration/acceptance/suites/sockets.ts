@@ -163,7 +163,11 @@ export function socketsSuite(world: () => World): void {
     ports = (await world().system.status()).map(({ wsPort }) => wsPort);
   });
 
-  const open = (port = world().system.port): Promise<Socket> => Socket.open(port);
+  /** A node that is behind would leave earlier writes out of a snapshot or a replay, and send them as news. */
+  const open = async (port = world().system.port): Promise<Socket> => {
+    await world().catchUp();
+    return Socket.open(port);
+  };
   const enter = async (person: Person, port?: number): Promise<Socket> => {
     const socket = await open(port);
     await socket.ask({ type: "authenticate", token: person.token }, "authenticated");
@@ -389,7 +393,7 @@ export function socketsSuite(world: () => World): void {
     it("sends the close of a game at closesAt", async () => {
       await using socket = await open();
       await socket.ask({ type: "subscribe", games: "all" }, "snapshot");
-      const game = await world().game({ closesAt: new Date(Date.now() + 1_000).toISOString() });
+      const game = await world().gameClosingIn(1_000);
       const closed = await socket.next((one) => one.type === "gameClosed" && one["gameId"] === game.id);
       expect(closed).toMatchObject({ gameId: game.id, version: game.version + 1 });
       expect(await world().read(game.id)).toMatchObject({ status: "closed", version: closed["version"] });
@@ -412,20 +416,23 @@ export function socketsSuite(world: () => World): void {
       const bettors = await Promise.all(Array.from({ length: 4 }, () => world().richBettor()));
       await using socket = await open();
       await socket.ask({ type: "subscribe", games: [game.id, calm.id] }, "snapshot");
-      const until = performance.now() + 2_500;
-      let bets = 0;
+      const began = performance.now();
+      const placedAt: number[] = [];
+      // Merging shows only if more than 60 bets come within 2.5 s. After a stall, that takes longer.
+      let wasBusy = false;
       const bettingOn = async (bettor: Person): Promise<void> => {
-        while (performance.now() < until) {
+        while (performance.now() - began < (wasBusy ? 2_500 : 30_000)) {
           await place(bettor, betOn(game, "opt1", 10));
-          bets += 1;
+          placedAt.push(performance.now());
+          wasBusy ||= placedAt.length > 60 && performance.now() - placedAt.at(-61)! < 2_500;
         }
       };
       await Promise.all(bettors.map(bettingOn));
       await world().act(calm.id, "suspend");
       await socket.next("gameSuspended");
       // What was held back came before it.
-      expect(socket.all("oddsChanged").at(-1)!["totalStaked"]).toBe(bets * 10);
-      expect(bets).toBeGreaterThan(60);
+      expect(socket.all("oddsChanged").at(-1)!["totalStaked"]).toBe(placedAt.length * 10);
+      expect(wasBusy).toBe(true);
       const times = socket.inbox.flatMap((one, at) =>
         one.type === "oddsChanged" ? [socket.cameAt[at]!] : [],
       );

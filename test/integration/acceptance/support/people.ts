@@ -1,5 +1,6 @@
 // The test users and their common actions.
 import { randomUUID } from "node:crypto";
+import { waitFor } from "@quorumbook/test-support";
 import { type System } from "@quorumbook/test-support/system";
 import { type Answer, expectStatus, Http } from "./http.ts";
 import { defaults } from "./odds-oracle.ts";
@@ -111,15 +112,37 @@ export class World {
 
   /** A game whose terms give round odds, unless `fields` has others. */
   async game(fields: Readonly<Record<string, unknown>> = {}): Promise<Game> {
-    const created = await this.admin.http.post<Game>("/api/games", {
+    const created = await this.#tryGame(fields);
+    expectStatus(created, 201);
+    return created.body;
+  }
+
+  /** A game that closes soon. The book refuses it if a stall outlasts that time, so it is then asked for again. */
+  gameClosingIn(ms: number): Promise<Game> {
+    return waitFor("a game is created before it closes", async () => {
+      const closesAt = Date.now() + ms;
+      const created = await this.#tryGame({ closesAt: new Date(closesAt).toISOString() });
+      if (created.text.includes("/closesAt has passed") && Date.now() >= closesAt) return undefined;
+      expectStatus(created, 201);
+      return created.body;
+    });
+  }
+
+  #tryGame(fields: Readonly<Record<string, unknown>>): Promise<Answer<Game>> {
+    return this.admin.http.post<Game>("/api/games", {
       question: "Will it hold?",
       category: "real",
       outcomes: ["Yes", "No"],
       ...fields,
       pricing: { ...defaults, ...(fields["pricing"] as object | undefined) },
     });
-    expectStatus(created, 201);
-    return created.body;
+  }
+
+  /** Waits until every node has applied all that was acknowledged. The entry point may send a plain read to any. */
+  async catchUp(): Promise<void> {
+    const { nodes } = await this.system.control.report();
+    const reads = nodes.map(({ httpPort }) => new Http(httpPort).get("/api/rules?consistency=linearizable"));
+    for (const answer of await Promise.all(reads)) expectStatus(answer, 200);
   }
 
   async read(gameId: number): Promise<Game> {

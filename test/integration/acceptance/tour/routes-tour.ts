@@ -2,8 +2,16 @@
 import { createHash } from "node:crypto";
 import { expect } from "vitest";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
+import { waitFor } from "@quorumbook/test-support";
 import * as form from "../support/forms.ts";
-import { type Answer, bookIndex, commandIndex, expectRefusal, expectStatus } from "../support/http.ts";
+import {
+  type Answer,
+  bookIndex,
+  commandIndex,
+  expectRefusal,
+  expectStatus,
+  type Http,
+} from "../support/http.ts";
 import { betOn, type Game, newKey, type Placed } from "../support/people.ts";
 import { expectForm, type Form, object, text } from "../support/shape.ts";
 import type { Stop } from "./stop.ts";
@@ -16,6 +24,14 @@ export async function tourRoutes(stop: Stop): Promise<void> {
   await drawn(stop);
   await anyone(stop, gameId);
   await operator(stop);
+}
+
+/** Retries until the node leads, because an election or membership change may be running. */
+export async function makeLeader(http: Http, nodeId: string): Promise<void> {
+  await waitFor(`${nodeId} leads`, async () => {
+    const answer = await http.post<{ leader: string | null }>("/api/cluster/leader", { nodeId });
+    return answer.status === 200 && answer.body.leader === nodeId;
+  });
 }
 
 export function holds(answer: Answer<unknown>, status: number, of: Form): void {
@@ -119,13 +135,15 @@ async function drawn({ admin, bettor, anyone: http, name }: Stop): Promise<void>
   expect(shown.body.winner).toMatch(/^opt[12]$/);
 }
 
-async function anyone({ anyone: http, node, leader }: Stop, id: number): Promise<void> {
+async function anyone({ anyone: http, operator: asOperator, node, leader }: Stop, id: number): Promise<void> {
   holds(await http.get("/api/games?status=settled&category=virtual&q=tour"), 200, form.page(form.game));
   holds(await http.get(`/api/games/${id}`), 200, form.game);
   holds(await http.get(`/api/games/${id}/odds-history?since=1`), 200, form.oddsHistory);
   holds(await http.get("/api/receipt-key"), 200, form.receiptKey);
   holds(await http.get("/api/checkpoint"), 200, form.checkpoint);
   holds(await http.get("/api/checkpoint/consistency"), 200, form.consistency);
+  // A leader that has stalled for half a second since the tour began may have lost its place.
+  await makeLeader(asOperator, leader);
   const cluster = await http.get<{ nodeId: string; leader: string }>("/api/cluster?consistency=linearizable");
   holds(cluster, 200, form.cluster);
   expect(cluster.body).toMatchObject({ nodeId: node.nodeId, leader });

@@ -2,7 +2,6 @@
 // in depth.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { waitFor } from "@quorumbook/test-support";
 import { type NodeStatus } from "@quorumbook/system";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeExamples } from "../support/examples.ts";
@@ -19,7 +18,7 @@ import { tourMultiples } from "./multiples-tour.ts";
 import { onlookersAt } from "./onlookers.ts";
 import { tourPersons } from "./persons-tour.ts";
 import { refuseFutureIndex, tourRefusals } from "./refusals-tour.ts";
-import { tourRoutes } from "./routes-tour.ts";
+import { makeLeader, tourRoutes } from "./routes-tour.ts";
 import {
   ANSWER_HEADERS,
   AUTH_ROUTES,
@@ -55,7 +54,7 @@ export function tourSuite(world: () => World): void {
 
     for (const leader of NODES) {
       it(`is the same at every node while ${leader} leads`, { timeout: 90_000 }, async () => {
-        await makeLeader(operator, leader);
+        await makeLeader(operator.http, leader);
         const waits: Promise<void>[] = [];
         for (const asked of NODES) {
           const node = status.find(({ nodeId }) => nodeId === asked)!;
@@ -143,12 +142,4 @@ async function createOperator(world: World): Promise<Person> {
   const credentials = { username: person.username, password: PASSWORD };
   const login = await world.anyone.post<Session>("/api/auth/login", credentials);
   return personOf(world.anyone, login.body);
-}
-
-/** Retries until the node leads, because an election or membership change may be running. */
-async function makeLeader(operator: Person, nodeId: string): Promise<void> {
-  await waitFor(`${nodeId} leads`, async () => {
-    const answer = await operator.http.post<{ leader: string | null }>("/api/cluster/leader", { nodeId });
-    return answer.status === 200 && answer.body.leader === nodeId;
-  });
 }

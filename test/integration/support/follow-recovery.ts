@@ -5,7 +5,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { verifyReceipt } from "@quorumbook/betting-core";
 import { projectRoot } from "@quorumbook/system/command";
-import { freeEntryPort, outputOf, Program, startS3 } from "@quorumbook/test-support";
+import { freeEntryPort, outputOf, Program, startS3, waitFor } from "@quorumbook/test-support";
 import { expect, onTestFinished } from "vitest";
 
 const PASSWORD = "a password for tests";
@@ -96,12 +96,16 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
   const ownDigest = async () => {
     const view = (await call("/api/cluster?consistency=linearizable")).body as unknown as {
       nodeId: string;
-      nodes: { nodeId: string; digest: { index: number; value: string } }[];
+      nodes: { nodeId: string; appliedIndex: number; digest: { index: number; value: string } }[];
     };
-    return view.nodes.find(({ nodeId }) => nodeId === view.nodeId)?.digest;
+    const own = view.nodes.find(({ nodeId }) => nodeId === view.nodeId);
+    // A node reports an older digest until it has been idle for a moment.
+    return own !== undefined && own.digest.index === own.appliedIndex ? own.digest : undefined;
   };
-  await expect.poll(async () => (await ownDigest())?.index).toBeGreaterThan(0);
-  const point = { ...(await ownDigest()), time: new Date().toISOString() };
+  const point = {
+    ...(await waitFor("a node reports the digest of its whole book", ownDigest)),
+    time: new Date().toISOString(),
+  };
   await shell(snapshot);
   await bet();
   const verified = async (more = "") =>
@@ -113,7 +117,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
     .poll(() => verified())
     .toMatchObject({
       accounts: { users: 3 },
-      index: expect.toSatisfy((index: number) => index > (point.index ?? 0)) as number,
+      index: expect.toSatisfy((index: number) => index > point.index) as number,
     });
   expect(await shell(rehearse)).toMatch(/age of the continuous backup: book \d+ s.*sound: cluster/s);
   expect(await verified(`--time ${point.time}`)).toMatchObject({ digest: point.value });

@@ -66,10 +66,17 @@ async function removeMachine(
 ): Promise<void> {
   const [, member, removed] = pods;
   const id = await nodeIdAt(removed.address);
-  await site.exec(
-    member.host,
-    `QUORUMBOOK_USER=${username} QUORUMBOOK_PASSWORD='${password}' quorumbook members remove ${id}`,
-  );
+  const remove = () =>
+    site.exec(
+      member.host,
+      `QUORUMBOOK_USER=${username} QUORUMBOOK_PASSWORD='${password}' quorumbook members remove ${id}`,
+    );
+  // For four seconds after new secrets, the members replace their connections. The command does not repeat a request
+  // whose answer was lost.
+  await remove().catch(async (error: unknown) => {
+    if (!/outcome_unknown|outcome of the request is unknown/.test(String(error))) throw error;
+    await eventually(`the removal of ${id}`, () => assert.rejects(remove, /There is no member/));
+  });
   await removed.loseDisk();
   await removed.start();
   // The id shows that the loss of the first disk had not ended the secret already.

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { CommandError, exitCodes, projectRoot, table } from "@quorumbook/system/command";
+import { CommandError, exitCodes, projectRoot, table, until } from "@quorumbook/system/command";
 import { auditNodes } from "../crowd/audit.ts";
 import { noFindings } from "../crowd/checks.ts";
 import { House } from "../crowd/house.ts";
@@ -40,6 +40,11 @@ const PAGES = [
 const BLOCK_MS = 300_000;
 /** How long two programs are watched side by side, in ms. */
 const SIDE_BY_SIDE_MS = 2_000;
+/** How long a bet or a member's report is waited for, in ms. */
+const WAIT_MS = 60_000;
+const RESTORE = "Restore into a new cluster";
+/** A restored member's row in `quorumbook status`, with its digest and the index of that. */
+const RESTORED_ROW = /^b\d .*?([0-9a-f]{16}) at\D*(\d+)/gm;
 
 interface PageCommands extends DocCommands {
   readonly page: string;
@@ -112,6 +117,7 @@ class Lifecycle {
       if (isFirstOf) await this.#before(block.heading);
       steps.push(await this.#step(block));
       if (isFirstOf && block.heading === "Upgrade") await this.#expectTwoPrograms();
+      if (isFirstOf && block.heading === RESTORE) await this.#awaitRestoredReports();
       if (blocks[at + 1]?.heading !== block.heading) await this.#after(block.heading);
     }
     return { steps, bets: await this.#stopAndAudit(4, 7, 8), lost: 0, doubled: 0 };
@@ -155,7 +161,7 @@ class Lifecycle {
         return;
       case "Upgrade":
         return this.#expectOldProgramToStop();
-      case "Restore into a new cluster":
+      case RESTORE:
         this.#compareDigests();
         return;
       case "Recover from a lost majority":
@@ -202,9 +208,10 @@ class Lifecycle {
   async #expectTwoPrograms(): Promise<void> {
     this.#bets?.take();
     await pause(SIDE_BY_SIDE_MS);
-    const { acknowledged = 0 } = this.#bets?.take() ?? {};
-    if (acknowledged === 0) throw new CommandError("no bet was taken by two programs side by side");
-    this.#say(`two programs side by side: ${acknowledged} bets in ${SIDE_BY_SIDE_MS / 1000} s`);
+    // An election after the last restart, and the bettors' pause before a repeat, can fill that time.
+    const acknowledged = await until(() => this.#bets?.take().acknowledged || undefined, WAIT_MS);
+    if (acknowledged === undefined) throw new CommandError("no bet was taken by two programs side by side");
+    this.#say(`two programs side by side: ${acknowledged} bets`);
     const { code, complaints } = await this.#shell("quorumbook raise-version");
     if (code === 0 || !complaints.includes("membership_invalid")) {
       throw new CommandError(`the version was raised before all knew it: ${code} ${complaints}`);
@@ -225,14 +232,26 @@ class Lifecycle {
     await this.#shell("systemctl start quorumbook-node@node6; quorumbook ready http://10.0.0.6:8090");
   }
 
+  /** Repeats the page's last command until it shows all three digests at one index, where they can be compared. */
+  async #awaitRestoredReports(): Promise<void> {
+    await until(async () => {
+      const said = this.#said.get(RESTORE) ?? "";
+      const indexes = [...said.matchAll(RESTORED_ROW)].slice(-3).map((row) => row[2]);
+      if (indexes.length === 3 && new Set(indexes).size === 1) return true;
+      const { output } = await this.#shell("quorumbook status --url http://10.0.0.23:8090");
+      this.#said.set(RESTORE, said + output);
+      return false;
+    }, WAIT_MS);
+  }
+
   /** Each member is made from the book in the backup. Once they run, they have noted the restore, and still agree. */
   #compareDigests(): void {
     const backup = /digest ([0-9a-f]{16})/.exec(this.#said.get("Back up") ?? "")?.[1];
-    const said = this.#said.get("Restore into a new cluster") ?? "";
+    const said = this.#said.get(RESTORE) ?? "";
     const digestsBy = (form: RegExp) => [...said.matchAll(form)].map(([, digest]) => digest);
     const digests = digestsBy(/digest ([0-9a-f]{16}); epoch/g);
     // A member's report of the others can be a second old. So digests must agree at each index, and in the end.
-    const running = [...said.matchAll(/^b\d .*?([0-9a-f]{16}) at\D*(\d+)/gm)];
+    const running = [...said.matchAll(RESTORED_ROW)];
     const conflicts = running.some((one) =>
       running.some((other) => one[2] === other[2] && one[1] !== other[1]),
     );

@@ -7,16 +7,24 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { createBook } from "@quorumbook/betting-core";
 import { createBackupKey, decrypt, encrypt } from "@quorumbook/server-kit";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
 import { ContinuousBackup } from "../../src/backup/continuous-backup.ts";
 import { decodeEntries } from "../../src/backup/entries-codec.ts";
 import type { Place } from "../../src/backup/places/port.ts";
 import { testJobs } from "../support/test-jobs.ts";
 
+const realSleep = timers.setTimeout;
+
+function sleepWith(sleep: (ms: number) => Promise<unknown>): void {
+  Object.assign(timers, { setTimeout: sleep });
+  syncBuiltinESMExports();
+}
+
 // Fake timers replace only the global functions.
-Object.assign(timers, { setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)) });
-syncBuiltinESMExports();
+beforeAll(() => sleepWith((ms) => new Promise((resolve) => setTimeout(resolve, ms))));
+// Later files run in this process, and need a sleep that a signal can end.
+afterAll(() => sleepWith(realSleep));
 
 const HOUR = 3_600_000;
 /** About 64 MiB of bets. */

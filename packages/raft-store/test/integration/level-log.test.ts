@@ -109,6 +109,7 @@ test("a cluster on level keeps its commands over a snapshot, a restart and a rec
   const levels = { a: newPlace(), b: newPlace(), c: newPlace() };
   await Promise.all(Object.entries(levels).map(([id, level]) => cluster.start(id, { level })));
   await cluster.write(1, 5);
+  await cluster.store("a").readBarrier();
   await cluster.store("a").takeSnapshot();
   await cluster.write(6, 10);
   const index = await cluster.store("a").readBarrier();

@@ -75,8 +75,9 @@ describe("a store", () => {
     const leader = stores.find((store) => store.status().role === "leader") as Store;
     const { index } = await leader.submit({ id: 1, pad: "" });
     await waitFor(async () => {
-      const { members: seen } = leader.status();
-      return seen.every((member) => member.reachable && member.matchIndex === index && member.lagMs === 0)
+      // The entry that binds the members may follow the command.
+      const { members: seen, lastIndex } = leader.status();
+      return seen.every((member) => member.reachable && member.matchIndex === lastIndex && member.lagMs === 0)
         ? true
         : undefined;
     });
@@ -172,7 +173,9 @@ describe("a store", () => {
   test("refuses a node that has lost its disk and reuses its id", async () => {
     await startAll();
     await (open.get("a") as Store).submit({ id: 1, pad: "" });
-    await waitFor(() => (open.get("a") as Store).status().members.every((member) => member.reachable));
+    await waitFor(() =>
+      [...open.values()].every((store) => store.status().members.every((member) => member.reachable)),
+    );
     await stop("c");
     await rm(join(directory, "c"), { recursive: true });
     const warnings: string[] = [];

@@ -199,17 +199,20 @@ describe("the TCP transport", () => {
   });
 
   test("limits the frame size and handshake time of unauthenticated peers", async () => {
-    const one = await end(a, await freeAddress(), { silenceMsMax: 100 });
+    // After a stall, a short deadline would pass before the frame is read.
+    const patient = await end(a, await freeAddress(), { silenceMsMax: 600_000 });
     const body = [Buffer.alloc(5000)];
-    await stranger(one.transport.address(), (socket) =>
+    await stranger(patient.transport.address(), (socket) =>
       socket.write(encodeFrameHeader(FrameKind.handshake, body)),
     );
-    expect(one.warnings[0]).toContain("longer than the 4096 allowed");
+    expect(patient.warnings[0]).toContain("longer than the 4096 allowed");
+
+    const one = await end(a, await freeAddress(), { silenceMsMax: 100 });
     await stranger(one.transport.address(), (socket) => {
       const chatter = setInterval(() => socket.write(encodeFrameHeader(FrameKind.ping, [])), 10);
       socket.once("close", () => clearInterval(chatter));
     });
-    expect(one.warnings[1]).toMatch(/^127\.0\.0\.1: .*the handshake timed out/);
+    expect(one.warnings[0]).toMatch(/^127\.0\.0\.1: .*the handshake timed out/);
   });
 
   test("disconnects a peer that sends malformed messages, and lets it reconnect", async () => {
@@ -250,7 +253,8 @@ describe("the TCP transport", () => {
       [a, await freeAddress()],
       [b, await freeAddress()],
     ]);
-    const one = await end(a, addresses.get(a) as string, { silenceMsMax: 200 });
+    // The sender's pings are swallowed too. It must not give up before the receiver does.
+    const one = await end(a, addresses.get(a) as string, { silenceMsMax: 600_000 });
     const other = await end(b, addresses.get(b) as string, { silenceMsMax: 200 });
     let damage = false;
     const relay = createServer((near) => {

@@ -43,8 +43,14 @@ function depositing(node: NodeProcess) {
   };
 }
 
+/** A member that stalls for an election time-out causes these refusals. They change nothing. */
+const PASSING_REFUSALS = new Set<unknown>(["transfer_failed", "change_in_progress", "not_caught_up"]);
+
 async function asked(node: NodeProcess, method: string, path: string, body?: object): Promise<void> {
-  const reply = await node.ask(method, path, { as: "admin", ...(body === undefined ? {} : { body }) });
+  const reply = await waitFor(`${method} ${path} is decided`, async () => {
+    const answer = await node.ask(method, path, { as: "admin", ...(body === undefined ? {} : { body }) });
+    return PASSING_REFUSALS.has(answer.body["code"]) ? undefined : answer;
+  });
   expect([200, 201], JSON.stringify(reply.body)).toContain(reply.status);
 }
 

@@ -47,7 +47,6 @@ async function flood(
 describe("three overloaded nodes", () => {
   it("refuse early, keep their leader, and take each repeated bet once", async () => {
     const { leader } = await cluster.roles();
-    const { term } = await leader.cluster();
     const pricing = { margin: 100_000_000, virtualStake: 1_000_000_000 };
     const body = { question: "Too many?", category: "real", outcomes: ["yes", "no"], pricing };
     const opened = await leader.ask("POST", "/api/games", { as: "admin", key: freshKey(), body });
@@ -70,6 +69,8 @@ describe("three overloaded nodes", () => {
       client,
       ids: Array.from({ length: BETS_EACH }, () => freshKey()),
     }));
+    // An election before the flood says nothing about overload.
+    const { term } = await (await cluster.roles()).leader.cluster();
     let left = asked;
     let refusedAtFirst: number | undefined;
     const codes = new Set<unknown>();

@@ -42,11 +42,11 @@ it.each([
 ])("a leader whose clock is %s stamps the others' time", { timeout: 120_000 }, async (_what, offMs) => {
   const leader = await leadBy(offMs);
   const later = new Date(Date.now() + 60_000).toISOString();
-  const soon = new Date(Date.now() + 4_000).toISOString();
   const game = { question: "When?", category: "real", outcomes: ["now", "later"] };
   const open = await post(leader, "/api/games", { ...game, closesAt: later });
-  const closing = await post(leader, "/api/games", { ...game, closesAt: soon });
   expect(Math.abs(Date.parse(open.body["createdAt"] as string) - Date.now())).toBeLessThan(NEAR_MS);
+  const soon = new Date(Date.now() + 4_000).toISOString();
+  const closing = await post(leader, "/api/games", { ...game, closesAt: soon });
 
   await waitFor("the one is closed at its time", async () => {
     const { body } = await leader.ask("GET", `/api/games/${String(closing.body["id"])}`);

@@ -79,7 +79,8 @@ describe("a large answer", () => {
       bytes += data.length;
     });
     socket.resume();
-    await expect.poll(() => bytes).toBeGreaterThanOrEqual(BYTES);
+    const headBytes = () => (heard[0]?.indexOf("\r\n\r\n") ?? 0) + 4;
+    await expect.poll(() => bytes - headBytes()).toBeGreaterThanOrEqual(BYTES);
     socket.destroy();
     const answer = Buffer.concat(heard);
     const body = answer.subarray(answer.indexOf("\r\n\r\n") + 4);

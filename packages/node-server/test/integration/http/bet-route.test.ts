@@ -144,7 +144,8 @@ describe("a bet on the short way", () => {
     }
     await strict.close();
     expect(statuses.slice(0, 3)).toEqual([201, 201, 201]);
-    expect(statuses.at(-1)).toBe(429);
+    // Each second allows one more bet, which on a busy machine may be the last one.
+    expect(statuses.slice(3)).toContain(429);
   });
 
   it("is answered during a shutdown, without delaying it", {

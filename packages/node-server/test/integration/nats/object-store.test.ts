@@ -91,8 +91,10 @@ describe.skipIf(!hasNats)("the object store", { timeout: 120_000 }, () => {
 
   it("is made again, with a snapshot, after it was deleted", async () => {
     await asOperator(({ streams }) => streams.delete(BUCKET));
-    const { warnings } = await leading("keeper");
+    const { log, warnings } = await leading("keeper");
     await waitFor("it has a snapshot", async () => (await stored("snapshot/")).length === 1);
+    // The cut follows the upload. If the node closed before it, its next start would repeat it during the next test.
+    await waitFor("the repair is over", () => log.status().objectStore?.lacksSnapshot === false);
     expect(warnings).toContainEqual(expect.stringContaining("snapshot on the NATS servers is missing"));
   });
 

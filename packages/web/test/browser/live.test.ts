@@ -341,28 +341,34 @@ test("the desk gives the added time, voids a goal's late bets, and completes a r
   await desk.getByText("6 markets wait").waitFor({ state: "detached" });
 });
 
-test("the desk shows a result that came while its socket was away", async () => {
-  const gameId = await suite.newGame();
-  const customer = suite.callAs(await register(anna));
-  await customer("POST", "/api/bets", { gameId, outcome: "opt1", stake: 500, odds: 1.01, accept: "any" });
-  await call("POST", `/api/games/${gameId}/close`, {});
-  const trader = await suite.open(BLANK, DESKTOP);
-  let socket: WebSocketRoute | undefined;
-  let isDeaf = false;
-  await trader.routeWebSocket("**/ws", (opened) => {
-    socket = opened;
-    opened.connectToServer().onMessage((message) => {
-      if (!isDeaf || !String(message).includes("bookChanged")) opened.send(message);
+test.for(["its socket is back", "ten seconds have passed"])(
+  "the desk shows a result that it was not told of, when %s",
+  async (when) => {
+    const gameId = await suite.newGame();
+    const customer = suite.callAs(await register(anna));
+    await customer("POST", "/api/bets", { gameId, outcome: "opt1", stake: 500, odds: 1.01, accept: "any" });
+    await call("POST", `/api/games/${gameId}/close`, {});
+    const trader = await suite.open(BLANK, DESKTOP);
+    await trader.addInitScript("globalThis.stoppedAt = Date.now(); Date.now = () => stoppedAt");
+    let socket: WebSocketRoute | undefined;
+    let isDeaf = false;
+    // A renewed token would make the desk read again too.
+    const unheard = when === "its socket is back" ? /bookChanged/ : /bookChanged|"authenticated"/;
+    await trader.routeWebSocket("**/ws", (opened) => {
+      socket = opened;
+      opened.connectToServer().onMessage((message) => {
+        if (!isDeaf || !unheard.test(String(message))) opened.send(message);
+      });
     });
-  });
-  await signIn(trader, suite.system.admin.username, suite.system.admin.password);
-  await trader.goto("/admin");
-  await untilConnection(trader, "live");
-  await trader.getByTestId("day-result").locator(".figure").getByText(/\d/).waitFor();
+    await signIn(trader, suite.system.admin.username, suite.system.admin.password);
+    await trader.goto("/admin");
+    await untilConnection(trader, "live");
+    await trader.getByTestId("day-result").locator(".figure").getByText(/\d/).waitFor();
 
-  isDeaf = true;
-  await call("POST", `/api/games/${gameId}/settle`, { winner: "opt2" });
-  await socket?.close();
-  const { bets } = await call<{ bets: number }>("GET", "/api/admin/results");
-  await trader.getByTestId("day-result").getByText(`${bets} settled bet`).waitFor();
-});
+    isDeaf = true;
+    await call("POST", `/api/games/${gameId}/settle`, { winner: "opt2" });
+    await (when === "its socket is back" ? socket?.close() : trader.evaluate("stoppedAt += 10_000"));
+    const { bets } = await call<{ bets: number }>("GET", "/api/admin/results");
+    await trader.getByTestId("day-result").getByText(`${bets} settled bet`).waitFor();
+  },
+);

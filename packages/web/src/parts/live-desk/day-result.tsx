@@ -1,19 +1,18 @@
 import type { ExposedFixture } from "@quorumbook/client";
-import { book, commands } from "../../client.ts";
+import { commands } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { liveDesk as words } from "../../strings/live-desk.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { useThrottled } from "../controls/use-throttled.ts";
+import { useRiskChanges } from "../desk/use-desk.ts";
 import { useOpenRisk } from "../desk/use-open-risk.ts";
 import { Signed } from "../staff/panel.tsx";
-
-const READ_EVERY_MS = 3_000;
 
 /** What settled bets have brought the house today, and what the open ones of the matches shown could cost it. */
 export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
   const { value: day, problem } = useAnswer(
     () => commands.call("GET /api/admin/results", { query: {} }),
-    [useThrottled(book.changedAt.value, READ_EVERY_MS)],
+    // The rest of a large settlement, and midnight, change it without moving money.
+    [useRiskChanges()],
   );
   const open = useOpenRisk(matches);
   // An older book keeps no results by day.

@@ -207,12 +207,14 @@ function winnerFault(
   if (SPORT[sport].score.decidedBy === "winner") return undefined;
   const [home, away] = lastScore(facts) ?? [0, 0];
   const hasLost = winner === 1 ? home < away : away < home;
-  return state === "final" && hasLost && !namesQualifier
-    ? fault(
-        "winner",
-        `Side ${winner} cannot have won a match that ended ${home}-${away}. For a second leg, import the fixture with its tie first.`,
-      )
-    : undefined;
+  if (state !== "final" || !hasLost || namesQualifier) return undefined;
+  // Without the sets, tables and points would go by the games.
+  if (SPORT[sport].score.decidedBy === "sets" && facts.sets === undefined)
+    return fault("winner", `Side ${winner} has won fewer games, at ${home}-${away}. Give the sets too.`);
+  return fault(
+    "winner",
+    `Side ${winner} cannot have won a match that ended ${home}-${away}. For a second leg, import the fixture with its tie first.`,
+  );
 }
 
 function orderFault(order: NonNullable<Facts["order"]>, participants: number): FieldFault | undefined {

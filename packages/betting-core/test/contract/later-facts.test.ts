@@ -93,6 +93,21 @@ describe("a score alone", () => {
   });
 });
 
+test("a tennis player who has won with fewer games needs the sets, and the refusal says so", () => {
+  const facts = { state: "final", score: [16, 14], winner: 2 } as const;
+  const desk = deskWith(match([QUALIFY], { sport: "tennis" }));
+  const refusalAt = (at: Desk, more = {}) =>
+    refused(at, "recordFacts", { fixtureId: 1, facts: { ...facts, ...more } });
+  const impossible = { message: expect.stringContaining("cannot have won") };
+  expect(refusalAt(desk)).toMatchObject({
+    message: "Side 2 has won fewer games, at 16-14. Give the sets too.",
+  });
+  expect(refusalAt(desk, { sets: [2, 1] })).toMatchObject(impossible);
+  expect(refusalAt(deskWith(match([QUALIFY])))).toMatchObject(impossible);
+  desk.record({ ...facts, sets: [1, 2] });
+  expect(grades(desk)).toBe("lost,won");
+});
+
 test("a correction must fill the places that were paid, also in a race with a non-runner", () => {
   const desk = deskWith(race(4, [market("outright", [1.5, 2, 2, 2.2], 2)]));
   desk.accept("withdrawRunner", { fixtureId: 1, participant: 4, reason });

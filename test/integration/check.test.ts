@@ -16,19 +16,15 @@ import { Authority } from "../../packages/raft-store/test/integration/certificat
 const SLOWLY = { interval: 200 };
 const HOUR_MS = 3_600_000;
 
-/**
- * Lets the test fill the nodes' disk and move their clock, by a file. It is read at every use, so that all clocks jump
- * at once: a node that still sees the old time at the other two dismisses its jump for good.
- */
+/** Lets the test fill the nodes' disk, by a file. */
 const FALSE_MACHINE = `
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-const file = process.env.QUORUMBOOK_NODE_ID && process.env.FALSE_MACHINE;
-const machine = () => (file ? JSON.parse(fs.readFileSync(file, "utf8")) : {});
-const { now } = Date;
-Date.now = () => (machine().aheadMs ?? 0) + now();
+let machine = {};
+const read = () => (machine = JSON.parse(fs.readFileSync(process.env.FALSE_MACHINE, "utf8")));
+if (process.env.QUORUMBOOK_NODE_ID) setInterval(read, 100).unref();
 const { statfs } = fs.promises;
-fs.promises.statfs = async (path) => ({ ...(await statfs(path)), frsize: 2 ** 20, bavail: machine().freeMiB ?? 9000 });
+fs.promises.statfs = async (path) => ({ ...(await statfs(path)), frsize: 2 ** 20, bavail: machine.freeMiB ?? 9000 });
 syncBuiltinESMExports();`;
 
 it("check tells of each fault by its finding, its exit code and a mail", { timeout: 400_000 }, async () => {
@@ -59,6 +55,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
       QUORUMBOOK_BACKUP_KEY: (await createBackupKey()).publicKey,
     },
   });
+  const clock = system.falseClock(true);
   await system.start();
   onTestFinished(() => void page.close());
   const { username, password } = await system.createAdmin("chief");
@@ -170,13 +167,14 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   await isTold(1, /accounts: auth-server does not know 1 of/);
   renumber(9_999, annsRow);
 
-  setMachine({ aheadMs: 9_000 * HOUR_MS });
+  setMachine({});
+  clock.set(9_000 * HOUR_MS);
   await isTold(1, /clock: The clock of node1 has jumped 375 days ahead/);
   expect(await bet()).toMatchObject({ code: "overloaded", detail: expect.stringContaining("clock") });
   // The operator's own clock shows another time, so their word does not reach these nodes.
   expect((await run(["confirm-clock", "--yes"])).out).toMatch(/has jumped/);
 
-  setMachine({});
+  clock.set(0);
   await call("DELETE", "/api/feeds/league");
   await call("DELETE", `/api/auth/keys/${key.id}`);
   page.setSecureContext(authority.issue("localhost"));
@@ -185,7 +183,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   await isTold(0, /All is well/);
   await takesBets();
 
-  setMachine({ aheadMs: 40_000 });
+  clock.set(40_000);
   await expect.poll(bet, SLOWLY).toHaveProperty("code", "overloaded");
   await expect.poll(async () => (await run(["confirm-clock", "--yes"])).code, SLOWLY).toBe(0);
   await takesBets();

@@ -14,15 +14,13 @@ export class Clock {
       import { readFileSync } from "node:fs";
       if (${!isOfNodes} || process.env.QUORUMBOOK_NODE_ID) {
         const read = () => Number(readFileSync(${JSON.stringify(this.#file)}, "utf8"));
-        let aheadMs = read();
-        setInterval(() => (aheadMs = read()), 100).unref();
         const { now } = Date;
-        Date.now = () => now() + aheadMs;
+        Date.now = () => read() + now();
       }`;
     this.flag = `--import=data:text/javascript,${encodeURIComponent(preload)}`;
   }
 
-  /** Running programs follow within a tenth of a second. @param aheadMs of the real time; behind it if negative */
+  /** All running programs jump at once, as on one machine. @param aheadMs of the real time; behind it if negative */
   set(aheadMs: number): void {
     writeFileSync(`${this.#file}.new`, String(aheadMs));
     renameSync(`${this.#file}.new`, this.#file);

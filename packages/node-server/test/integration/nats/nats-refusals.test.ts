@@ -2,7 +2,7 @@
 import { mkdir, rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageType } from "@nats-io/jetstream";
-import { waitFor } from "@quorumbook/test-support";
+import { WAIT_MS, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { requireNats } from "@quorumbook/system";
 import {
@@ -96,8 +96,8 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
       const client = manager.jetstream();
       for (let i = 0; i < 70; i += 1) await client.publish("quorumbook.book.log", Buffer.alloc(1_000_000));
     });
-    expect(await log.barrier(5_000)).toBe(before);
-    expect(warnings.filter((warning) => warning.startsWith("no snapshot"))).toHaveLength(1);
+    expect(await log.barrier(WAIT_MS)).toBe(before);
+    await expect.poll(() => warnings.filter((warning) => warning.startsWith("no snapshot"))).toHaveLength(1);
     await rmdir(draft);
     expect(await log.takeSnapshot()).toBe(before);
     await log.close();

@@ -64,8 +64,9 @@ export class SocketClient {
       if (found !== undefined) return found;
       const left = deadline - performance.now();
       if (left <= 0 || this.#isClosed) {
+        const when = this.#isClosed ? "before the close" : "within 10 s";
         throw new Error(
-          `no ${type} ${JSON.stringify(fields)} among ${JSON.stringify(this.heard.slice(-20))}`,
+          `no ${type} ${JSON.stringify(fields)} ${when}, among ${JSON.stringify(this.heard.slice(-20))}`,
         );
       }
       await new Promise<void>((resolve) => {

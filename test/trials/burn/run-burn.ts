@@ -79,7 +79,7 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
   // The new leader continues the backup, and has its first whole copy of the accounts before the last changes come.
   const nodeId = (await entry.read("/api/cluster"))["leader"] === "node1" ? "node2" : "node1";
   const handedOverAt = Date.now();
-  await entry.accepted("/api/cluster/leader", { token: admin, body: { nodeId } });
+  await handOver(entry, admin, nodeId);
   const copy = site.copyOf(game.bookId);
   await need(
     "the new leader copies the accounts",
@@ -100,6 +100,16 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
     lateBalance: paid.body["balance"],
     decisions,
   };
+}
+
+/** A leader gives its successor only one election time-out to catch up, and then asks for a repeat. */
+function handOver(entry: Entry, admin: string, nodeId: string): Promise<void> {
+  return need(`${nodeId} takes over`, async () => {
+    const { status, body } = await entry.decided("/api/cluster/leader", { token: admin, body: { nodeId } });
+    if (body["code"] === "transfer_failed" || body["code"] === "change_in_progress") return false;
+    if (status >= 300) throw new Error(`the hand-over was refused: ${JSON.stringify(body)}`);
+    return true;
+  });
 }
 
 async function* claims(entry: Entry, past: Past, output: string): AsyncGenerator<[boolean, string]> {

@@ -30,20 +30,13 @@ const VICTIM = "10.0.0.4";
 /** @returns the leader's machine, which has lost its power in the second rotation */
 export async function rotateUnderLoad({ network, crowd, admin, isPatient, say }: Scene): Promise<string> {
   const member = network.hosts.find((host) => host !== VICTIM) ?? "";
-  const keysNow = () =>
-    Promise.all(
-      network.hosts.map(async (host) => (await admin.json<{ key: string }>(host, "/api/receipt-key")).key),
-    );
   const rotate = async (what: string, onOutput?: (said: string) => void): Promise<void> => {
-    const before = await keysNow();
+    const before = await receiptKeys(network, admin);
     const { pauseMs, refusedTokens } = await crowd.watch(async () => {
       await network.runOn(member, "quorumbook rotate-secrets", onOutput);
       await pause(GRACE_MS);
     });
-    await eventually("one new key of receipts", async () => {
-      const [key = "", ...others] = new Set(await keysNow());
-      assert.ok(!before.includes(key) && others.length === 0);
-    });
+    await expectNewReceiptKey(network, admin, before);
     assert.equal(refusedTokens, 0);
     await admin.enter(member, "refresh");
     const figures = `${what}: no token was refused, and bets paused for ${Math.round(pauseMs)} ms at most`;
@@ -59,6 +52,24 @@ export async function rotateUnderLoad({ network, crowd, admin, isPatient, say }:
   });
   await (cut ?? assert.fail("the leader was not killed"));
   return VICTIM;
+}
+
+export function receiptKeys({ hosts }: Network, visitor: Visitor): Promise<string[]> {
+  return Promise.all(
+    hosts.map(async (host) => (await visitor.json<{ key: string }>(host, "/api/receipt-key")).key),
+  );
+}
+
+/** A node shows the new key once it has loaded the secrets of a rotation. */
+export function expectNewReceiptKey(
+  network: Network,
+  visitor: Visitor,
+  before: readonly string[],
+): Promise<void> {
+  return eventually("one new key of receipts", async () => {
+    const [key = "", ...others] = new Set(await receiptKeys(network, visitor));
+    assert.ok(!before.includes(key) && others.length === 0);
+  });
 }
 
 /** The hub stays open to the database, so the old files meet the product's guards, and not a firewall. */

@@ -10,7 +10,7 @@ import { betOn, Crowd, newCustomer } from "./crowd.ts";
 import { HUB, Network } from "./network.ts";
 import { nodeIdAt } from "./node-id.ts";
 import { ACME_URL, rootFileIn, type Source, startAuthority, startDatabase, startSource } from "./services.ts";
-import { handleTheft, rotateUnderLoad } from "./rotations.ts";
+import { expectNewReceiptKey, handleTheft, receiptKeys, rotateUnderLoad } from "./rotations.ts";
 import { trySickMachines } from "./sick-machines.ts";
 import { Visitor } from "./visitor.ts";
 
@@ -98,6 +98,7 @@ export async function runCluster(
     await giveAllDuties(stage, dead);
     const team = source.addMatch();
     const keysBefore = await keyIdsAt(member, admin);
+    const receiptKeysBefore = await receiptKeys(network, admin);
     const began = performance.now();
     await network.cutPower(dead);
     const since = (): number => performance.now() - began;
@@ -124,6 +125,8 @@ export async function runCluster(
     await eventually("a new signing key", async () => {
       assert.ok((await keyIdsAt(successor, admin)).some((id) => !keysBefore.includes(id)));
     });
+    // The removal also rotates the certificates. Machines can connect again only once both have the new ones.
+    await expectNewReceiptKey(network, admin, receiptKeysBefore);
     records.splice(records.indexOf(dead), 1, successor);
     say(`${successor} has replaced it after ${seconds(since())}`);
   }
@@ -169,8 +172,11 @@ async function expectOneCertificate(network: Network, visitor: Visitor): Promise
 /** The worst machine to lose leads, and so has the feeds and the backup. */
 async function giveAllDuties({ admin, source }: Stage, host: string): Promise<void> {
   const nodeId = await nodeIdAt(host);
-  await eventually(`${host} leads`, () => admin.json(host, "/api/cluster/leader", { body: { nodeId } }));
-  await eventually(`${host} runs the feeds`, async () => assert.equal(source.lastAsker, host));
+  await eventually(`${host} leads, and runs the feeds`, async () => {
+    // The feeds take seconds to follow, and an election may move the lead meanwhile.
+    await admin.json(host, "/api/cluster/leader", { body: { nodeId } });
+    assert.equal(source.lastAsker, host);
+  });
 }
 
 async function expectService(host: string, visitor: Visitor, gameId: number): Promise<void> {

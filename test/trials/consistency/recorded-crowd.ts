@@ -122,6 +122,8 @@ export class RecordedCrowd {
     const [last] = this.#listeners;
     for (const [node, url] of this.#sockets) await last?.listen(node, url, undefined, 0, 500);
     await sleep(500);
+    // The house may have settled a game after the last answer to a client.
+    this.#newest = Math.max(this.#newest, this.#admin.client.http.seenIndex);
     const ledgers = await readLedgers(this.sessions, this.#origins, this.#newest);
     const findings = noFindings();
     await auditBooks(this.#system, this.#admin, this.#newest, findings);

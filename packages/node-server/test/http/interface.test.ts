@@ -1,6 +1,6 @@
 // What holds for every route: order of checks, headers, consistency, forms of refusal.
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { PROBLEMS } from "../../src/contract/problem-codes.ts";
 import type { Route } from "../../src/contract/route.ts";
@@ -360,9 +360,18 @@ describe("a node's own routes", () => {
   });
 });
 
+/** The monotonic clock stands still for the rest of the test, so that no bucket refills between two requests. */
+async function startStrictNode(rateLimit: number) {
+  const strict = await startMemoryNode({ rateLimit });
+  const now = performance.now();
+  const clock = vi.spyOn(performance, "now").mockReturnValue(now);
+  onTestFinished(() => clock.mockRestore());
+  return strict;
+}
+
 describe("a user who asks too much", () => {
   it("is rate-limited before the book", async () => {
-    const strict = await startMemoryNode({ rateLimit: 0.002 });
+    const strict = await startStrictNode(0.002);
     for (let asked = 0; asked < 4; asked += 1) {
       expect((await strict.get("/api/balance", { as: "ann" })).status).toBe(200);
     }
@@ -380,7 +389,7 @@ describe("strangers at one address", () => {
   const from = (address: string) => ({ headers: { "x-forwarded-for": address } });
 
   it("share a limit on public reads that does not affect other addresses or users", async () => {
-    const strict = await startMemoryNode({ rateLimit: 0.01 });
+    const strict = await startStrictNode(0.01);
     await strict.get("/api/balance", { as: "ann" });
     const statuses: number[] = [];
     for (let asked = 0; asked < 20; asked += 1) {
@@ -397,7 +406,7 @@ describe("strangers at one address", () => {
   });
 
   it("have a limit on signature checks", async () => {
-    const strict = await startMemoryNode({ rateLimit: 0.01 });
+    const strict = await startStrictNode(0.01);
     const [header, claims] = (await strict.token("ann")).split(".");
     const codes: unknown[] = [];
     for (let asked = 0; asked < 30; asked += 1) {

@@ -1,5 +1,5 @@
 import { userId } from "@quorumbook/betting-core";
-import { beforeEach, expect, it, vi } from "vitest";
+import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
 import { CommandGateway } from "../../src/replication/book/command-gateway.ts";
@@ -35,10 +35,12 @@ async function codeOf(asked: Promise<unknown> | undefined): Promise<string> {
 }
 
 it("all waits of one request share one deadline", async () => {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
   const asked: number[] = [];
   const slowly = async (waitMs: number): Promise<void> => {
     asked.push(waitMs);
-    await new Promise((resolve) => setTimeout(resolve, 40));
+    vi.advanceTimersByTime(40);
   };
   vi.spyOn(log, "barrier").mockImplementation(async (waitMs = 0) => slowly(waitMs).then(() => 1));
   vi.spyOn(log, "appliedAtLeast").mockImplementation(async (_index, waitMs = 0) => slowly(waitMs));
@@ -52,11 +54,7 @@ it("all waits of one request share one deadline", async () => {
   await gateway.reach(100, deadline);
   await gateway.ensureAccount(ann, deadline);
   await gateway.submit({ type: "openAccount", actor: ann }, deadline);
-  expect(asked).toHaveLength(4);
-  expect(asked[0]).toBe(2_000);
-  expect(asked[1]).toBe(2_000);
-  expect(asked[2]).toBeLessThanOrEqual(2_930);
-  expect(asked[3]).toBeLessThanOrEqual((asked[2] ?? 0) - 30);
+  expect(asked).toEqual([2_000, 2_000, 2_920, 2_880]);
 });
 
 it("a request without time left is refused in a way that is safe to repeat, and nothing is logged", async () => {

@@ -2,7 +2,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { Readable } from "node:stream";
 import { BookCopy, BookNotes, endBook } from "@quorumbook/node-server/operations";
 import { createBackupKey } from "@quorumbook/server-kit";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryPlace } from "../../../node-server/test/support/memory-place.ts";
 import { simulateTime } from "../../../node-server/test/support/simulated-site.ts";
 import { booksIn, booksTable, chooseBook } from "../../src/operator/backup/choose-book.ts";
@@ -99,6 +99,9 @@ test("a restore that starts nothing succeeds next to a living book, warns of it,
 });
 
 test("a living book of the release before, which reads no mark, is not replaced", async () => {
+  // Only 300 ms of its watch are left, and they must not pass before it begins.
+  vi.useFakeTimers({ toFake: ["Date"] });
+  onTestFinished(() => void vi.useRealTimers());
   const { place, takeover, a } = await site();
   // Its sign of life is from before the operator went back to that release.
   const copyAccounts = (at: number) => place.put(new BookCopy(place, A).accountsName(at), Readable.from([]));

@@ -13,6 +13,10 @@ test("the demonstration shows live matches, takes a guest's bet, and loses none 
   await demo.launch(["demo"]).ready();
   const guest = new QuorumbookClient({ url: demo.origin });
   const fixtures = () => listFixtures(guest.commands, {});
+  // The banner does not wait for the followers. After this read, the client takes no older answer from any node.
+  await expect
+    .poll(async () => (await guest.http.get("/api/games?limit=1&consistency=linearizable")).ok)
+    .toBe(true);
   const opening = await fixtures();
   expect(
     new Set(opening.map(({ state, live }) => (state === "final" ? "ended" : live ? "live" : "to come"))).size,

@@ -23,7 +23,8 @@ const bytes = () => Readable.from([Buffer.from("x")]);
 
 async function newCopy() {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-place-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  // A backup that stops does not wait for its uploads.
+  onTestFinished(() => rm(folder, { recursive: true, maxRetries: 5 }));
   return { folder, copy: new BookCopy(new FolderPlace(folder), "0123456789abcdef") };
 }
 

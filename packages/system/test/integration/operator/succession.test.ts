@@ -4,6 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { waitFor } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
 
@@ -66,9 +67,12 @@ test("a trial leaves a living book alone, --replace ends it without a loss, and 
         expect.objectContaining({ id: bookId, restoredFrom: oldId }),
       ]),
     );
-  expect((await next.run("verify", ...source)).text).toMatch(
-    new RegExp(`reading book ${bookId}[^]*^sound`, "m"),
-  );
+  // The takeover does not wait for the first uploads.
+  const verified = await waitFor("the backup has the new book and its accounts", async () => {
+    const { text } = await next.run("verify", ...source);
+    return text.includes(`reading book ${bookId}`) && !text.includes("it has no accounts") && text;
+  });
+  expect(verified).toMatch(new RegExp(`reading book ${bookId}[^]*^sound`, "m"));
 
   await started.stop();
   expect((await old.run("start")).text).toContain("a restore has replaced this book");

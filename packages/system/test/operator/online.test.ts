@@ -254,6 +254,25 @@ describe("a snapshot that takes longer than an entry point waits", () => {
     };
   }
 
+  it.each([
+    [
+      "all that the leader confirms, although the reports lag",
+      { body: THREE_NODES, headers: { "book-index": "101" } },
+      101,
+      false,
+    ],
+    ["what the nodes report if they have no leader, with a warning", problem(503, "no_leader"), 100, true],
+  ])("includes %s", async (_what, confirmation, index, warns) => {
+    const made = await service({
+      "GET /api/cluster?consistency=linearizable": () => confirmation,
+      [SNAPSHOT]: () => gatewayPage(504),
+      "GET /api/cluster/figures": figures([99, 100, 101]),
+    });
+    const { json, err } = await runProgram(["snapshot", "--json", "--url", made.url], OPERATOR);
+    expect(json).toMatchObject([{ index }]);
+    expect(err.includes("the last writes may be missing")).toBe(warns);
+  });
+
   it.each([502, 504])("is waited for after a %i, and asked for once", async (status) => {
     const made = await service({
       [SNAPSHOT]: () => gatewayPage(status),

@@ -12,7 +12,7 @@ export interface TakenSnapshot {
 }
 
 /**
- * Asks a node for a snapshot of everything applied so far. If the request times out, polls until a node has one.
+ * Asks a node for a snapshot of all acknowledged writes. If the request times out, polls until a node has one.
  *
  * @throws CommandError if no node has one in time
  */
@@ -23,8 +23,7 @@ export async function takeSnapshot(
 ): Promise<TakenSnapshot> {
   const deadline = performance.now() + timeoutMs;
   await api.signIn();
-  const { nodes } = await api.cluster();
-  const applied = Math.max(0, ...nodes.map(({ appliedIndex }) => appliedIndex ?? 0));
+  const applied = await newestIndex(api, progress);
   try {
     // The node answers when the snapshot is durable. For a large book, the entry point times out first.
     return await api.ask((_, http) =>
@@ -47,4 +46,13 @@ export async function takeSnapshot(
       await pause(PAUSE_MS);
     }
   }
+}
+
+/** Without a leader, the nodes' reports must do, although they can be a second old. A backup matters most then. */
+async function newestIndex(api: Connection, progress: (line: string) => void): Promise<number> {
+  const confirmed = await api.client().get("/api/cluster?consistency=linearizable", { retries: 0 });
+  if (confirmed.ok) return confirmed.index;
+  const { nodes } = await api.cluster();
+  progress("no leader has confirmed the newest entry, so the last writes may be missing");
+  return Math.max(0, ...nodes.map(({ appliedIndex }) => appliedIndex ?? 0));
 }

@@ -15,9 +15,11 @@ export async function until<T>(
 ): Promise<T | undefined> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
+    // The last look begins after the deadline, so a process that was held up still sees what has happened meanwhile.
+    const isLast = performance.now() >= deadline;
     const value = await condition();
     if (value !== undefined && value !== false) return value;
-    if (performance.now() >= deadline) return undefined;
+    if (isLast) return undefined;
     await sleep(pollMs);
   }
 }

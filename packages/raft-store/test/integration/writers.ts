@@ -10,6 +10,7 @@ export class Writers {
   readonly #cluster: Cluster;
   readonly #pad: string;
   readonly #running: Promise<void>[] = [];
+  readonly #unanswered = new Set<Promise<unknown>>();
   #nextId = 1;
   #stopping = false;
   #unexpectedError: unknown;
@@ -41,6 +42,8 @@ export class Writers {
   async stop(): Promise<void> {
     this.#stopping = true;
     await Promise.all(this.#running);
+    // A node that has stalled may still commit a write that its client has given up.
+    await Promise.allSettled(this.#unanswered);
     if (this.#unexpectedError !== undefined) throw this.#unexpectedError;
   }
 
@@ -50,8 +53,11 @@ export class Writers {
       const nodes = [...this.#cluster.nodes.values()];
       const node = nodes[turn % nodes.length];
       try {
-        if (node !== undefined)
-          await withTimeout(node.ask({ type: "submit", id, pad: this.#pad, timeoutMs: 3000 }));
+        if (node !== undefined) {
+          const answer = node.ask({ type: "submit", id, pad: this.#pad, timeoutMs: 3000 });
+          this.#unanswered.add(answer);
+          await withTimeout(answer.finally(() => this.#unanswered.delete(answer)));
+        }
         this.#noteAcknowledged(id);
         id = this.#nextId++;
       } catch (error) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Pacer } from "../../src/driver/snapshots/pacer.ts";
-import { SnapshotInbox } from "../../src/driver/snapshots/snapshot-inbox.ts";
-import type { SnapshotSpace } from "../../src/driver/snapshots/snapshot-space.ts";
+import { type InboxRoom, SnapshotInbox } from "../../src/driver/snapshots/snapshot-inbox.ts";
+import { SnapshotSpace } from "../../src/driver/snapshots/snapshot-space.ts";
 import { SnapshotSender, type SnapshotSenderContext } from "../../src/driver/snapshots/snapshot-sender.ts";
 import { FileSnapshotStore } from "../../src/storage/file-snapshot-store.ts";
 import type { File } from "../../src/storage/file-system.ts";
@@ -39,9 +39,13 @@ async function storeWith(
   return store;
 }
 
-type Room = Pick<SnapshotSpace, "has" | "ranOut">;
 /** Unlimited disk space. */
-const SPACIOUS: Room = { has: () => true, ranOut: () => undefined };
+const SPACIOUS: InboxRoom = {
+  has: () => true,
+  recheck: async () => undefined,
+  ranOut: () => undefined,
+  succeeded: () => undefined,
+};
 
 function contextOf(runtime: ManualRuntime): SnapshotSenderContext {
   let streams = 0;
@@ -272,7 +276,7 @@ class Follower {
   readonly ended: boolean[] = [];
   streams = 0;
 
-  constructor(store: FileSnapshotStore, room: Room = SPACIOUS) {
+  constructor(store: FileSnapshotStore, room: InboxRoom = SPACIOUS) {
     this.inbox = new SnapshotInbox(store, room, {
       send: (to, ack) => this.senders.get(to)?.take(ack),
       received: (from, _term, staged) => this.received.push({ from, staged }),
@@ -461,11 +465,12 @@ describe("the files of a snapshot's stream", () => {
 
   test("a partial file is removed when the disk is full", async () => {
     const disk = new BusyFileSystem();
+    let shortages = 0;
     const room = {
+      ...SPACIOUS,
       has: (bytes: number) => bytes < 10_000_000,
-      ranOut: (bytes: number) => void ranOut.push(bytes),
+      ranOut: () => void shortages++,
     };
-    const ranOut: number[] = [];
     const at = new Follower(await storeWith(undefined, disk), room);
     await at.stream(leader, await storeWith("x".repeat(10_000_000)));
     await at.settle();
@@ -475,9 +480,45 @@ describe("the files of a snapshot's stream", () => {
     };
     await at.stream(leader, await storeWith(STATE));
     await at.settle();
-    expect([ranOut, disk.openFiles, disk.files.size]).toEqual([[0], 0, 0]);
+    expect([shortages, disk.openFiles, disk.files.size]).toEqual([1, 0, 0]);
     expect(at.received).toEqual([]);
   });
+
+  test.each([1000, 60_000])(
+    "a snapshot that just fits is taken %i ms after each one that ran out",
+    async (pauseMs) => {
+      const disk = new MemoryFileSystem();
+      const usedBytes = (): number =>
+        [...disk.files.values()].reduce((sum, { bytes }) => sum + bytes.length, 0);
+      const space = {
+        get snapshotBytesMax(): number {
+          return STATE.length + 1000 - usedBytes();
+        },
+        measureSnapshotBytesMax: async (): Promise<number> => space.snapshotBytesMax,
+      };
+      const time = new ManualRuntime();
+      const at = new Follower(
+        await storeWith(undefined, disk),
+        new SnapshotSpace(space, time.clock, () => {}),
+      );
+      const source = await storeWith(STATE);
+      for (const round of [1, 2]) {
+        disk.onWrite = () => {
+          if (usedBytes() > STATE.length / 2) throw Object.assign(new Error("no space"), { code: "ENOSPC" });
+        };
+        await at.stream(leader, source);
+        await at.settle();
+        expect(at.received).toHaveLength(round - 1);
+
+        disk.onWrite = () => {};
+        time.advance(pauseMs);
+        await at.stream(leader, source);
+        await at.settle();
+        expect(at.received).toHaveLength(round);
+        at.inbox.settle(false);
+      }
+    },
+  );
 
   test("a partial file is closed and removed when the node stops or catches up", async () => {
     const disk = new BusyFileSystem();

@@ -8,7 +8,12 @@ import { snapshotMeta } from "../storage/fixtures.ts";
 import { MemoryFileSystem } from "../storage/memory-file-system.ts";
 import { ManualRuntime } from "./manual-runtime.ts";
 
-const ROOM = { has: () => true, ranOut: () => undefined };
+const ROOM = {
+  has: () => true,
+  recheck: async () => undefined,
+  ranOut: () => undefined,
+  succeeded: () => undefined,
+};
 const MEGABYTE = new Uint8Array(1 << 20);
 
 function noSpace(): Error {

@@ -59,3 +59,12 @@ test("a failed space check is a storage failure", async () => {
   await check(-1);
   expect(failures).toHaveLength(1);
 });
+
+test("the room for a snapshot can be measured without a reserve, and a failure of that stops nothing", async () => {
+  expect(await watched(50).watch.measureSnapshotBytesMax()).toBe(75);
+  const { watch, it, failures } = watched(0);
+  expect(await watch.measureSnapshotBytesMax()).toBe(100);
+  it.free = -1;
+  expect(await watch.measureSnapshotBytesMax()).toBeUndefined();
+  expect(failures).toEqual([]);
+});

@@ -27,6 +27,10 @@ test("a new member that receives one entry per round trip gets the time that it 
   expect((await simulate(431_079_694_568)).failure).toBeUndefined();
 });
 
+test("a follower whose disk was full catches up in time", async () => {
+  expect((await simulate(2270)).failure).toBeUndefined();
+});
+
 test.each<[Mutant, Focus]>([
   ["ack-before-sync", "conflicts"],
   ["truncate-on-shorter-append", "conflicts"],

@@ -45,6 +45,16 @@ export class SpaceWatch {
     return this.#free - this.#reserveBytes / 2;
   }
 
+  /** Measures the space available for a snapshot now, even without a reserve. It is undefined if that fails. */
+  async measureSnapshotBytesMax(): Promise<number | undefined> {
+    try {
+      return (await this.#fileSystem.freeBytes(this.#directory)) - this.#reserveBytes / 2;
+    } catch {
+      // A node without a reserve must keep running on a file system that cannot report its free space.
+      return undefined;
+    }
+  }
+
   /** Resolves after the first check. */
   async start(): Promise<void> {
     if (this.#reserveBytes > 0) await this.#watch();

@@ -126,7 +126,10 @@ export class Compaction {
     // The core takes a snapshot as proof that commands have begun.
     if (!core.hasBegun)
       return new RaftError("RAFT_CONFIG_IN_PROGRESS", "the new cluster still waits for its first members");
-    return this.#room.has(replica.snapshotBytes, this.requests.any) ? undefined : noRoomError();
+    if (this.#room.has(replica.snapshotBytes, this.requests.any)) return undefined;
+    // The snapshot stays due, so it begins after the next entry if room has returned.
+    void this.#room.recheck(replica.snapshotBytes);
+    return noRoomError();
   }
 
   #abort(error: RaftError): void {
@@ -136,6 +139,7 @@ export class Compaction {
 
   #onTaken(meta: SnapshotMeta): void {
     const { core, replica, listeners, step } = this.#host;
+    this.#room.succeeded();
     this.snapshots.cancelSlowTransfers(replica.appliedBytes, 2 * this.#options.tuning.snapshotAfterBytes);
     const { neededFrom } = this.snapshots;
     const compactThrough = logIndex(Math.min(meta.index, replica.compactThrough));

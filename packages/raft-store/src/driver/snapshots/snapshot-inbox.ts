@@ -9,6 +9,8 @@ import type { SnapshotSpace } from "./snapshot-space.ts";
 /** The limit on queued chunks: twice the sender's window. Further chunks are dropped, and the sender repeats them. */
 const WAITING_MAX = 32;
 
+export type InboxRoom = Pick<SnapshotSpace, "has" | "recheck" | "ranOut" | "succeeded">;
+
 export interface SnapshotInboxHandler {
   send(to: NodeId, ack: SnapshotAck): void;
   /** A whole snapshot is staged. `settle` must be called once it is installed or refused. */
@@ -24,7 +26,7 @@ export interface SnapshotInboxHandler {
 export class SnapshotInbox {
   readonly #snapshots: SnapshotStore;
 
-  readonly #room: Pick<SnapshotSpace, "has" | "ranOut">;
+  readonly #room: InboxRoom;
   readonly #handler: SnapshotInboxHandler;
   #current:
     | { readonly from: NodeId; readonly chunk: SnapshotChunk; readonly receiver: SnapshotReceiver }
@@ -42,7 +44,7 @@ export class SnapshotInbox {
   constructor(
     snapshots: SnapshotStore,
 
-    room: Pick<SnapshotSpace, "has" | "ranOut">,
+    room: InboxRoom,
     handler: SnapshotInboxHandler,
   ) {
     this.#snapshots = snapshots;
@@ -127,6 +129,7 @@ export class SnapshotInbox {
       await this.#drop();
       // The discarded file has the same name as the next one.
       await this.#discarding;
+      await this.#room.recheck(chunk.bytes);
     }
     if (!this.#room.has(chunk.bytes - (continues ? current.receiver.received : 0), false)) {
       await this.#drop();
@@ -143,16 +146,16 @@ export class SnapshotInbox {
       await receiver.write(chunk.data);
       if (!chunk.last) return true;
       const snapshot = await receiver.finish();
+      this.#room.succeeded();
       this.#current = undefined;
       this.#staged = { from, chunk, snapshot };
     } catch (error) {
       const isDamaged = error instanceof RaftError && error.code === "RAFT_STORAGE_CORRUPT";
       if (!isDamaged && !isNoSpace(error)) throw error;
-      const { received } = receiver;
       await this.#drop();
       // The received data is corrupt; our disk is fine.
       if (isDamaged) this.#handler.warn(`the snapshot from ${from} is damaged: ${error.message}`);
-      else this.#room.ranOut(received);
+      else this.#room.ranOut();
       this.#acknowledge(from, chunk, 0, "failed");
       return false;
     }

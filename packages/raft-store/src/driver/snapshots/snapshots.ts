@@ -8,8 +8,7 @@ import type { SnapshotAck, SnapshotChunk } from "../../transport/snapshot-messag
 import type { LogIndex, NodeId, Term } from "../../units.ts";
 import { isDamage, isNoSpace } from "../disk/failures.ts";
 import { checkSnapshot } from "./check-snapshot.ts";
-import { SnapshotInbox } from "./snapshot-inbox.ts";
-import type { SnapshotSpace } from "./snapshot-space.ts";
+import { type InboxRoom, SnapshotInbox } from "./snapshot-inbox.ts";
 import { SnapshotSender } from "./snapshot-sender.ts";
 import { Pacer } from "./pacer.ts";
 import type { StorageQueue } from "../disk/storage-queue.ts";
@@ -68,7 +67,7 @@ export class Snapshots {
     storage: StorageQueue,
     runtime: Runtime,
     bytesPerSecond: number,
-    roomForReceived: Pick<SnapshotSpace, "has" | "ranOut">,
+    roomForReceived: InboxRoom,
     handler: SnapshotsHandler,
   ) {
     this.#store = store;

@@ -1,7 +1,17 @@
 export { Clock } from "./kit/clock.ts";
 export { Folder, newFolder } from "./kit/folder.ts";
+export { forgetIndexes, noteAnswer, testFetch, type TestRequest } from "./kit/http.ts";
 export { freeAddress, freeEntryPort, freePort, freePorts } from "./kit/ports.ts";
 export { type Ended, type Environment, fromSource, outputOf, Program, runToEnd } from "./kit/program.ts";
+export {
+  assertDenied,
+  assertNo,
+  EXIT_NO_SECOND_TRY,
+  noteViolation,
+  SafetyViolation,
+  takeViolations,
+  type ViolationKind,
+} from "./kit/safety.ts";
 export { WAIT_MS, waitFor } from "./kit/wait-for.ts";
 export { type S3Server, startS3 } from "./s3-server.ts";
 export { statusesAfterBody } from "./write-then-read.ts";

@@ -1,7 +1,9 @@
 // The setup file that ties the kit to vitest. It runs before each test file.
-import { afterAll, afterEach, beforeEach, onTestFinished, TestRunner, vi } from "vitest";
+import { afterAll, afterEach, aroundAll, beforeEach, onTestFinished, TestRunner, vi } from "vitest";
 import { useFreshConnections } from "./fresh-connections.ts";
+import { forgetIndexes } from "./http.ts";
 import { runUnder } from "./lifetime.ts";
+import { takeViolations } from "./safety.ts";
 
 /** A failure shows what was started first, as a system is, and what was started last. */
 const [FIRST_SHOWN, LAST_SHOWN] = [5, 8];
@@ -28,7 +30,13 @@ function showOutput(): void {
 
 beforeEach(() => {
   isInTest = true;
-  onTestFinished(() => void (isInTest = false));
+  onTestFinished(({ task }) => {
+    isInTest = false;
+    const [violation] = takeViolations();
+    if (violation === undefined || task.result?.errors?.some(({ name }) => name === violation.name)) return;
+    if (task.result?.state !== "fail") showOutput();
+    throw violation;
+  });
 });
 
 // This runs before the test's programs are ended and their logs removed.
@@ -36,10 +44,18 @@ afterEach(({ task }) => {
   if (task.result?.state === "fail") showOutput();
 });
 
+// Unlike an `afterAll`, this also runs when one of the file's own has failed.
+aroundAll(async (runFile) => {
+  await runFile();
+  const [violation] = takeViolations();
+  if (violation !== undefined) throw violation;
+});
+
 afterAll(async () => {
   if (hasFailedHook(file)) showOutput();
   // The next file runs in the same process.
   vi.useRealTimers().restoreAllMocks().unstubAllEnvs();
+  forgetIndexes();
   for (const end of endsOfFile.toReversed()) await end();
 });
 

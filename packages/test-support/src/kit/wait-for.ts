@@ -1,9 +1,14 @@
 // Both are imported, so that a test's fake timers do not stop them.
 import { performance } from "node:perf_hooks";
 import { setTimeout as sleep } from "node:timers/promises";
+import { SafetyViolation } from "./safety.ts";
 
 /** How long anything is waited for. Only a failure takes this long, so it can be far above what a busy machine needs. */
 export const WAIT_MS = 120_000;
+
+class TimeoutError extends Error {
+  override readonly name = "TimeoutError";
+}
 
 type NotYet = undefined | null | false;
 type Condition<Value> = () => Value | NotYet | Promise<Value | NotYet>;
@@ -33,6 +38,7 @@ export async function waitFor<Value>(
       const value = await condition();
       if (value !== undefined && value !== null && value !== false) return value;
     } catch (error) {
+      if (error instanceof SafetyViolation) throw error;
       if (error instanceof Error && error.name === "AssertionError") throw error;
       failure = error;
     }
@@ -40,7 +46,9 @@ export async function waitFor<Value>(
     if (lookedAt >= deadline) {
       const last = failure instanceof Error ? `; the last error was: ${failure.message}` : "";
       const words = String(what).replaceAll(/\s+/g, " ");
-      throw new Error(`waited ${withinMs} ms without success until ${words}${last}`, { cause: failure });
+      throw new TimeoutError(`waited ${withinMs} ms without success until ${words}${last}`, {
+        cause: failure,
+      });
     }
     // A look into memory is repeated sooner than a request. A long wait leaves the cores to what it waits for.
     const longest = Math.min(250, 25 + (lookedAt - beganAt) / 10);

@@ -1,6 +1,7 @@
 // Any node may answer a read, and it may lack a write that another has just acknowledged. So tests ask as the client
 // does: with the newest log index that they have seen of that book.
 import { performance } from "node:perf_hooks";
+import { setTimeout as sleep } from "node:timers/promises";
 import { WAIT_MS } from "./wait-for.ts";
 
 export interface TestRequest extends RequestInit {
@@ -10,42 +11,58 @@ export interface TestRequest extends RequestInit {
   readonly transport?: (url: string, init: RequestInit & { headers: Headers }) => Promise<Response>;
 }
 
+/** A node in memory refuses at once, where others wait for the index. */
+const PAUSE_MS = 20;
+
 const bookByOrigin = new Map<string, string>();
 const newestByBook = new Map<string, number>();
 
 /**
  * `fetch` for tests. Its answer includes every write that an earlier answer of the same book has shown, and it waits for
  * a node that is behind. A request with a `Book-Min-Index` of its own is sent once, as it is.
+ *
+ * Only an answer tells which book is behind an address, so the first request there has no index. A read is then repeated
+ * if need be, but a write is not. To make the first POST to a node wait, such as a preview, read from that node before.
  */
 export async function testFetch(url: string | URL, request: TestRequest = {}): Promise<Response> {
-  const { mayLag = false, transport = fetch, ...init } = request;
-  const { origin, pathname } = new URL(url);
+  const { mayLag = false, transport = globalThis.fetch, ...init } = request;
+  const { origin, pathname, searchParams } = new URL(url);
   const headers = new Headers(init.headers);
   const send = async (): Promise<Response> => {
-    const answer = await transport(String(url), { ...init, headers });
+    const answer = await transport(String(url), { ...init, headers: new Headers(headers) });
     noteAnswer(origin, answer.headers);
     return answer;
   };
   if (mayLag || headers.has("book-min-index") || !/^\/api\/(?!auth\/)/.test(pathname)) return send();
 
   const seen = new Map(newestByBook);
-  const neededIndex = (): number => seen.get(bookByOrigin.get(origin) ?? "") ?? 0;
-  const isRead = ["GET", "HEAD"].includes(init.method ?? "GET");
+  const neededIndex = (): number => {
+    const book = bookByOrigin.get(origin) ?? "";
+    // The second is lower if the test has called `forgetIndexes` meanwhile.
+    return Math.min(seen.get(book) ?? 0, newestByBook.get(book) ?? 0);
+  };
+  // These promise every acknowledged write by themselves. An index would hide a broken promise, and turn a lost write
+  // into a time-out.
+  const isCurrent = searchParams.get("consistency") === "linearizable" || pathname === "/api/cluster/backup";
+  const method = init.method?.toUpperCase() ?? "GET";
+  const isPlainRead = !isCurrent && (method === "GET" || method === "HEAD");
   const deadline = performance.now() + WAIT_MS;
   for (;;) {
-    const sent = neededIndex();
-    if (sent > 0) headers.set("book-min-index", String(sent));
+    const [wanted, askedAt] = [neededIndex(), performance.now()];
+    if (wanted > 0 && !isCurrent) headers.set("book-min-index", String(wanted));
     else headers.delete("book-min-index");
     const answer = await send();
     const index = Number(answer.headers.get("book-index") ?? Infinity);
-    // Only an answer tells which book is behind an address, so the first read there may have asked for too little.
-    const isStale = isRead && sent < neededIndex() && index < neededIndex();
-    if (!isStale && !(index < sent && (await isBehind(answer)))) return answer;
+    const needed = Math.max(wanted, neededIndex());
+    const hasAskedTooLittle = isPlainRead && wanted < needed;
+    if (!(index < needed && (hasAskedTooLittle || (await isBehind(answer, method))))) return answer;
     await answer.body?.cancel();
-    if (performance.now() > deadline)
+    // The last request begins after the deadline, so a stall cannot use up the wait.
+    if (askedAt > deadline)
       throw new Error(
-        `${origin} stays at index ${index}, but the test has seen ${sent}. If that is meant, use mayLag or forgetIndexes`,
+        `${origin} stays at index ${index}, but the test has seen ${needed}. If that is meant, use mayLag or forgetIndexes`,
       );
+    await sleep(PAUSE_MS);
   }
 }
 
@@ -64,6 +81,8 @@ export function forgetIndexes(): void {
 }
 
 /** After this refusal a node has done nothing, so any request may be sent again. */
-async function isBehind(answer: Response): Promise<boolean> {
-  return answer.status === 503 && (await answer.clone().text()).includes('"replica_behind"');
+async function isBehind(answer: Response, method: string): Promise<boolean> {
+  if (answer.status !== 503) return false;
+  // The answer to HEAD has no body that could name the refusal.
+  return method === "HEAD" || (await answer.clone().text()).includes('"replica_behind"');
 }

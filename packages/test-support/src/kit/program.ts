@@ -2,6 +2,7 @@ import { fail } from "node:assert";
 import { type ChildProcess, spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
+import { watchExit, watchLine } from "./crashes.ts";
 import { afterDeath, endLater, showOnFailure } from "./lifetime.ts";
 import { waitFor } from "./wait-for.ts";
 
@@ -42,7 +43,7 @@ const END_GROUP =
 
 /**
  * A running program, in a process group of its own. The group ends with the test that started it, or else with the file,
- * and at the latest with this process. A test that fails shows its output.
+ * and at the latest with this process. A test that fails shows its output, and a crash fails the test.
  */
 export class Program {
   readonly child: ChildProcess;
@@ -54,6 +55,9 @@ export class Program {
   /** Both streams, in the order of their arrival. */
   output = "";
   hasEnded = false;
+  /** Its test is over, and may have taken its folder or its database away. */
+  #isDiscarded = false;
+  readonly #openLine = { out: "", err: "" };
 
   constructor([file = "", ...words]: readonly string[], options: ProgramOptions = {}) {
     const inherited = Object.fromEntries(INHERITED.map((name) => [name, process.env[name]]));
@@ -73,8 +77,9 @@ export class Program {
     child.stdin?.on("error", () => undefined);
     if (options.input !== undefined) child.stdin?.end(options.input);
     this.ended = new Promise((resolve) => {
-      child.once("close", (code) => {
+      child.once("close", (code, signal) => {
         this.hasEnded = true;
+        if (!this.#isDiscarded) watchExit(this.name, [file, ...words], signal ?? code, this.err);
         callOff?.();
         resolve(code);
       });
@@ -144,6 +149,7 @@ export class Program {
   /** Ends it and its group, even if they are paused or do not listen. */
   async end(): Promise<void> {
     if (this.hasEnded) return;
+    this.#isDiscarded = true;
     this.signalGroup("SIGTERM");
     this.signalGroup("SIGCONT");
     const force = setTimeout(() => {
@@ -167,6 +173,9 @@ export class Program {
   #hear(stream: "out" | "err", text: string): void {
     this[stream] += text;
     this.output += text;
+    const lines = (this.#openLine[stream] + text).split("\n");
+    this.#openLine[stream] = lines.pop() ?? "";
+    if (!this.#isDiscarded) for (const line of lines) watchLine(line);
   }
 
   #state(): string {

@@ -9,8 +9,7 @@ import { CUSTOMERS, FIXTURES, type Stage, type Watcher } from "./stage.ts";
 const RELEASE = releasesWith("commands.json").at(-1)!;
 const released = await releasedLibrary<typeof Core>(RELEASE, "betting-core");
 
-export const RELEASED_VERSION = (JSON.parse(storedText(RELEASE, "commands.json")) as { version: number })
-  .version;
+const RELEASED_VERSION = (JSON.parse(storedText(RELEASE, "commands.json")) as { version: number }).version;
 
 export function asReleased(stage: Stage): Watcher {
   let twin =

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { COMMAND_LIST } from "../../../src/dispatch/command-list.ts";
 import { BOOK_VERSION } from "../../../src/index.ts";
 import { budget } from "../../support/budget.ts";
-import { RELEASED_VERSION } from "./as-released.ts";
 import { liveDensely } from "./dense-life.ts";
 import { Stage } from "./stage.ts";
 
@@ -46,16 +45,13 @@ const MUST_HAPPEN_FROM_5 = [
   "the release of a frozen multiple",
 ];
 
-test.each([...new Set([RELEASED_VERSION, BOOK_VERSION])])(
-  "dense lives of version %i keep all laws",
-  async (version) => {
-    const met = new Set<string>();
-    for (let seed = 1; seed <= LIVES; seed++) {
-      const stage = new Stage(seed, version);
-      await liveDensely(stage);
-      for (const name of stage.met) met.add(name);
-    }
-    const wanted = [...MUST_HAPPEN, ...(version >= 5 ? MUST_HAPPEN_FROM_5 : [])];
-    expect(wanted.filter((name) => LIVES >= COUNTED_FROM && !met.has(name))).toEqual([]);
-  },
-);
+test.each([BOOK_VERSION - 1, BOOK_VERSION])("dense lives of version %i keep all laws", async (version) => {
+  const met = new Set<string>();
+  for (let seed = 1; seed <= LIVES; seed++) {
+    const stage = new Stage(seed, version);
+    await liveDensely(stage);
+    for (const name of stage.met) met.add(name);
+  }
+  const wanted = [...MUST_HAPPEN, ...(version >= 5 ? MUST_HAPPEN_FROM_5 : [])];
+  expect(wanted.filter((name) => LIVES >= COUNTED_FROM && !met.has(name))).toEqual([]);
+});

@@ -10,32 +10,69 @@ core_seconds() {
 }
 cores_before=$(core_seconds)
 
+is_among() {
+  [[ " ${*:2} " == *" $1 "* ]]
+}
+
 # Takes the script's arguments. A step that is not chosen counts as taken.
 choose_steps() {
-  local all=("${alone[@]}" "${systems[@]}" "${computing[@]}") name
+  local all=("${alone[@]}" "${systems[@]}" "${computing[@]}") chosen=() name
   local names=("${all[@]%% *}")
-  case "${1-}" in
-    --list) printf '%s\n' "${all[@]}" && exit ;;
-    --help) sed -n '2,/^set /s/^# \?//p' .ci/run && exit ;;
+  lanes=1
+  case "$*" in
+    --list) list_steps "${all[@]}" && exit ;;
+    --help | -h) sed -n '2,/^set /s/^# \?//p' .ci/run && exit ;;
+    --all)
+      lanes=2
+      for name in "${names[@]}"; do is_among "$name" "${excerpts[@]}" || chosen+=("$name"); done
+      ;;
+    '') chosen=("${gate[@]}") limit_minutes=$gate_minutes ;;
+    *) chosen=("$@") ;;
   esac
-  for name; do
-    [[ " ${names[*]} " == *" $name "* ]] && continue
-    echo "There is no step \"$name\". The steps are: ${names[*]}" >&2
+  for name in "${chosen[@]}"; do
+    is_among "$name" "${names[@]}" && continue
+    echo "There is no step \"$name\". Give one of --all, --list and --help, or any of these steps: ${names[*]}" >&2
     exit 2
   done
   for name in "${names[@]}"; do
-    (($# == 0)) || [[ " $* " == *" $name "* ]] || mkdir "$work/$name.taken"
+    is_among "$name" "${chosen[@]}" || mkdir "$work/$name.taken"
+  done
+}
+
+list_steps() {
+  local step
+  echo 'The gate:'
+  for step; do ! is_among "${step%% *}" "${gate[@]}" || echo "  $step"; done
+  echo 'With --all, or by name:'
+  for step; do is_among "${step%% *}" "${gate[@]}" || echo "  $step"; done
+}
+
+# Runs the chosen steps, and then gives the failed ones their second try.
+run_steps() {
+  local lane step
+  take_steps "${alone[@]}"
+  for ((lane = 0; lane < lanes; lane++)); do in_background take_steps "${systems[@]}" "${computing[@]}"; done
+  in_background take_steps "${computing[@]}"
+  wait_for_background
+
+  for step in "${alone[@]}" "${systems[@]}"; do repeat_if_allowed "$step"; done
+  # Of the steps that only compute, a stall can fail just those with test files, by a time-out.
+  for step in "${computing[@]}"; do
+    if [[ -e $work/${step%% *}.passed ]]; then repeat_if_allowed "$step"; fi
   done
 }
 
 # Runs a step, and then prints its log in one piece.
 run_step() {
-  local name command result=ok wall user system TIMEFORMAT='%0R %0U %0S'
+  local name command code=0 result=ok wall user system TIMEFORMAT='%0R %0U %0S'
   read -r name command <<<"$1"
+  local -x PASSED_FILES="$work/${name%-again}.passed"
   flock "$work" echo "== $name begins at $SECONDS s"
-  { time { (eval "$command") >"$work/$name.log" 2>&1; }; } 2>"$work/$name.time" || result=FAILED
-  # A test that did not run is as bad as one that failed.
-  if grep -q '^skipped: ' "$work/$name.log"; then result=FAILED; fi
+  { time { (eval "$command") >"$work/$name.log" 2>&1; }; } 2>"$work/$name.time" || code=$?
+  # A test that did not run is as bad as one that failed, and no stall explains it.
+  if grep -q '^skipped: ' "$work/$name.log"; then code=2; fi
+  if ((code != 0)); then result=FAILED; fi
+  if ((code == 1)); then touch "$work/$name.may-repeat"; fi
   read -r wall user system < <(tail -n 1 "$work/$name.time")
   echo "$name $result $wall $((user + system))" >>"$work/results"
   {
@@ -92,26 +129,19 @@ has_failed() {
   grep -q "^$1 FAILED " "$work/results"
 }
 
-# Sharing two cores can stall a process for seconds. Up to three test files whose only failures were time-outs must then
-# pass alone, and the log shows both runs. A wrong balance, digest or answer gets no second run, and neither does a trial.
-repeat_if_timed_out() {
-  local name command files
+# A machine can stall for seconds, so a step that exited with 1 runs once more, without its files that have passed. Tests
+# and trials exit with another code after a SafetyViolation, such as a lost bet.
+repeat_if_allowed() {
+  local name command
   read -r name command <<<"$1"
-  has_failed "$name" && [[ $command =~ ^.*--project\ [a-z]+ ]] || return 0
-  command=${BASH_REMATCH[0]}
-  mapfile -t files < <(sed -n 's/^only timed out: //p' "$work/$name.log" | sort -u)
-  if ((${#files[@]} == 0 || ${#files[@]} > 3)) || grep -q 'Unhandled Error' "$work/$name.log"; then return; fi
-  run_step "$name-again $command ${files[*]@Q}"
-  if has_failed "$name-again"; then return; fi
-  echo "UNSTEADY, timed out next to other work and passed alone: ${files[*]}"
-  sed -i "s/^$name FAILED /$name UNSTEADY /" "$work/results"
+  [[ -e $work/$name.may-repeat ]] || return 0
+  run_step "$name-again $command"
+  has_failed "$name-again" || sed -i "s/^$name FAILED /$name UNSTEADY /" "$work/results"
 }
 
-# Names each failed or skipped test of a step, with the first line of its error and its place. Without one, the step's
-# last words have to do.
+# Prints the errors that a step has named. If it has named none, its last words have to do.
 say_why() {
-  grep -E -A1 -m10 --no-group-separator '^ FAIL |^ ❯ [^ ]+\.test\.ts:|^skipped: |Unhandled (Rejection|Error) ' "$work/$1.log" ||
-    tail -n 8 "$work/$1.log"
+  grep -E -m10 '^(no second try|first error|skipped): ' "$work/$1.log" || tail -n 12 "$work/$1.log"
 }
 
 # Prints the table of steps and the count of tests, and exits. A step's CPU time lacks the processes whose parents were
@@ -128,9 +158,15 @@ finish() {
       split(cores, at); busy = at[3] - at[1]; idle = at[4] - at[2]
       printf "The run took %.1f minutes. The cores were busy for %d s (%.0f %%), of which the steps account for %d s.\n", whole / 60, busy, share(busy, busy + idle), all
     }'
+  if [[ -n ${limit_minutes-} ]] && ((SECONDS > 60 * limit_minutes)); then
+    echo "The gate took more than its $limit_minutes minutes. Unless the machine was busy, move something to --all."
+  fi
   while read -r name result _; do
+    if [[ $result != ok ]]; then
+      echo "$result: $name"
+      say_why "$name" | cut -c1-400 | sed 's/^/  /' || true
+    fi
     [[ $name == *-again ]] && continue
-    if [[ $result == FAILED ]]; then say_why "$name" | cut -c1-200 || true; fi
     read -r passed_here failed_here < <(
       sed -nE 's/^([0-9]+) passed, ([0-9]+) failed$/\1 \2/p' "$work/$name.log" 2>/dev/null | tail -n 1 | grep . || echo 0 0
     )

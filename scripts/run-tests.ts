@@ -1,19 +1,21 @@
 // `npm test` and `npm run test:all`: runs the test groups one after another, and says what is left out.
 // `--budgeted` stands for the long files, and those that have a budget of random cases. Other arguments are passed to
-// vitest. The last line is "N passed, N failed".
+// vitest. The last line is "N passed, N failed". It exits with 1 only after failures that a stall could explain.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CommandError, projectRoot, runCommand } from "@quorumbook/system/command";
+import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
 import { budgetedFiles } from "./run-tests/budgeted-files.ts";
-import { countResults, type TestCounts } from "./run-tests/count-results.ts";
+import { judgeRun, type RunReport, type Verdict } from "./run-tests/judge-run.ts";
 import { LONG_FILES } from "./run-tests/long-files.ts";
+import { notePassed, passedEarlier } from "./run-tests/passed-files.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
 
-/** How many skipped tests are listed by name. A filter skips hundreds. */
-const SKIPPED_SHOWN = 10;
+/** How many skipped tests or errors are listed. A filter skips hundreds. */
+const SHOWN = 10;
 
 const path = process.env["PATH"] ?? "";
 
@@ -26,26 +28,28 @@ await runCommand("test", async () => {
       argument === "--budgeted" ? [...new Set([...budgetedFiles(projectRoot), ...LONG_FILES])] : argument,
     );
   if (all) requirePrograms();
-  const results: TestCounts[] = [];
-  for (const { project } of groupsToRun(all, passedOn)) results.push(await runGroup(project, passedOn, all));
-  const passed = sum(results.map((counts) => counts.passed));
-  const failed = sum(results.map((counts) => counts.failed));
-  const skipped = results.flatMap((counts) => counts.skipped);
-  for (const name of skipped.slice(0, SKIPPED_SHOWN)) tell(`skipped: ${name}`);
-  if (skipped.length > SKIPPED_SHOWN) tell(`skipped: ${skipped.length} tests in all`);
+  const results: Verdict[] = [];
+  for (const group of groupsToRun(all, passedOn)) results.push(await runGroup(group, passedOn, all));
+  const passed = sum(results.map((verdict) => verdict.passed));
+  const failed = sum(results.map((verdict) => verdict.failed));
+  const skipped = results.flatMap((verdict) => verdict.skipped);
+  for (const name of skipped.slice(0, SHOWN)) tell(`skipped: ${name}`);
+  if (skipped.length > SHOWN) tell(`skipped: ${skipped.length} tests in all`);
   if (!all && passedOn.length === 0)
     tell(
       `left out: ${leftOut()}, ${LONG_FILES.length} long unit files, and most random cases; npm run test:all runs everything`,
     );
-  // CI may repeat these files. It repeats nothing after a wrong answer.
-  if (results.every((counts) => counts.failed === 0 || counts.timedOut.length > 0))
-    for (const file of results.flatMap((counts) => counts.timedOut)) tell(`only timed out: ${file}`);
+  const fatal = results.flatMap((verdict) => verdict.fatal);
+  for (const error of fatal.slice(0, SHOWN)) tell(`no second try: ${error}`);
+  const others = results.flatMap((verdict) => verdict.firstErrors).filter((error) => !fatal.includes(error));
+  for (const error of others.slice(0, SHOWN)) tell(`first error: ${error}`);
   // A complete run fails if it skipped tests. Any run fails if it found none.
   const incomplete = (all && filtersOf(passedOn).length === 0 && skipped.length > 0) || passed + failed === 0;
   if (incomplete)
     tell(passed + failed === 0 ? "no test was run" : "tests were skipped, so the run has failed");
   const failures = failed + (incomplete ? Math.max(1, skipped.length) : 0);
   tell(`${passed} passed, ${failures} failed`);
+  if (fatal.length > 0 || incomplete) return EXIT_NO_SECOND_TRY;
   return failures === 0 ? 0 : 1;
 });
 
@@ -65,10 +69,10 @@ function filtersOf(passedOn: readonly string[]): string[] {
 
 /** Each group has its own vitest run, so that it does not slow the others. */
 async function runGroup(
-  project: string,
+  { project, isPure }: TestGroup,
   passedOn: readonly string[],
   thorough: boolean,
-): Promise<TestCounts> {
+): Promise<Verdict> {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-tests-"));
   try {
     const reportFile = join(folder, "report.json");
@@ -80,8 +84,9 @@ async function runGroup(
         "run",
         `--project=${project}`,
         "--reporter=default",
-        "--reporter=json",
-        `--outputFile.json=${reportFile}`,
+        `--reporter=${join(import.meta.dirname, "run-tests/reporter.ts")}`,
+        `--outputFile=${reportFile}`,
+        ...passedEarlier(project).map((file) => `--exclude=${file}`),
         "--passWithNoTests",
         ...own,
       ],
@@ -90,6 +95,7 @@ async function runGroup(
         stdio: "inherit",
         env: {
           ...process.env,
+          PASSED_FILES: undefined,
           ...(thorough && { QUORUMBOOK_THOROUGH: "1" }),
           ...(!thorough && passedOn.length === 0 && { WITHOUT_LONG_FILES: "1" }),
         },
@@ -101,9 +107,14 @@ async function runGroup(
     for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, end);
     const [code, signal] = (await once(child, "exit")) as [number | null, NodeJS.Signals | null];
     for (const one of ["SIGINT", "SIGTERM"] as const) process.off(one, end);
-    if (signal !== null) throw new CommandError(`the ${project} tests were ended by ${signal}`);
-    const json = existsSync(reportFile) ? readFileSync(reportFile, "utf8") : undefined;
-    return countResults(json, code ?? 1);
+    if (signal !== null)
+      throw new CommandError(`the ${project} tests were ended by ${signal}`, EXIT_NO_SECOND_TRY);
+    const report = existsSync(reportFile)
+      ? (JSON.parse(readFileSync(reportFile, "utf8")) as RunReport)
+      : undefined;
+    const verdict = judgeRun(report, code ?? 1, !isPure);
+    notePassed(project, verdict.passedFiles);
+    return verdict;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -7,13 +7,19 @@ export interface TestGroup {
   readonly what: string;
   /** Whether `npm test` runs it too. */
   readonly isQuick?: true;
+  /** Whether its tests only compute, and start no servers. */
+  readonly isPure?: true;
   /** A program that must be installed under one of these names. */
   readonly needs?: { readonly name: string; readonly programs: readonly string[] };
 }
 
 export const testGroups: readonly TestGroup[] = [
-  { project: "unit", what: "the pure parts", isQuick: true },
-  { project: "archived", what: "the book and the node once more, with all rows in the archive" },
+  { project: "unit", what: "the pure parts", isQuick: true, isPure: true },
+  {
+    project: "archived",
+    what: "the book and the node once more, with all rows in the archive",
+    isPure: true,
+  },
   {
     project: "smoke",
     what: "a bet after npm start, and one on three nodes of which one is killed",

@@ -1,57 +1,60 @@
-// Runs the machinery of .ci/run on steps that only print.
-import { spawnSync } from "node:child_process";
+// Runs the machinery of .ci/run on steps that only print. second-try.test.ts gives it real tests and trials.
+import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
-import { projectRoot } from "@quorumbook/system/command";
+import { runSteps } from "./run-steps.ts";
 
-/** `tests` stands for a test run. It prints $first and fails, and when it is given files it prints $second. */
-const SCRIPT = `
-  set -euo pipefail
-  tests() { if (($# == 2)); then printf "$first"; return 1; fi; printf "$second"; [[ $second == *" 0 failed"* ]]; }
-  alone=() computing=()
-  mapfile -t systems <<<"$STEPS"
-  source .ci/steps.sh
-  choose_steps "$@"
-  for lane in 1 2; do in_background take_steps "\${systems[@]}"; done
-  wait_for_background
-  for step in "\${systems[@]}"; do repeat_if_timed_out "$step"; done
-  finish`;
+const systems = ["broken  echo why; exit 3", "a  echo 2 passed, 0 failed", "b  echo 5 passed, 0 failed"];
 
-function run(steps: readonly string[], names: readonly string[] = [], env = {}) {
-  const { status, stdout, stderr } = spawnSync("bash", ["-c", SCRIPT, "run", ...names], {
-    cwd: projectRoot,
-    env: { PATH: process.env["PATH"], STEPS: steps.join("\n"), ...env },
-    encoding: "utf8",
-  });
-  return { status, stdout, stderr, last: stdout.trimEnd().split("\n").at(-1) };
-}
-
-const STEPS = ["broken  exit 3", "a  echo 2 passed, 0 failed", "b  echo 5 passed, 0 failed"];
+/** A step that ends with this code the first time, and passes afterwards. */
+const failsOnce = (code: number, words = "too late") =>
+  `shaky  if mkdir $work/tried; then echo ${words}; exit ${code}; fi`;
 
 test("a failed step fails the run and hides no other, and each step runs once", () => {
-  const { status, stdout, last } = run(STEPS);
-  expect([status, last]).toEqual([1, "7 passed, 1 failed"]);
+  const { status, stdout, summary } = runSteps({ systems }, "--all");
+  expect([status, summary]).toEqual([1, ["FAILED: broken", "  why", "7 passed, 1 failed"]]);
   expect(stdout).toMatch(/^broken +FAILED +\d+ +\d+ % +\d+ +\d+ %$/m);
 });
 
-test("only the named steps run, and an unknown name is refused", () => {
-  expect(run(STEPS, ["b"])).toMatchObject({ status: 0, last: "5 passed, 0 failed" });
-  expect(run(STEPS, ["c"])).toMatchObject({ status: 2, stderr: expect.stringContaining("broken a b") });
+test("the gate runs its own steps, and --all runs whole steps in the place of their excerpts", () => {
+  const lists = {
+    alone: ["both true", "excerpt true", "whole true"],
+    gate: ["both", "excerpt"],
+    excerpts: ["excerpt"],
+  };
+  expect(runSteps(lists).begun).toEqual(["both", "excerpt"]);
+  expect(runSteps(lists, "--all").begun).toEqual(["both", "whole"]);
+  expect(runSteps(lists, "--list").stdout).toMatch(/gate:\n.*both.*\n.*excerpt.*\n.*--all.*\n.*whole/);
 });
 
-test("a skipped test fails the run, and is named at its end", () => {
-  const steps = [String.raw`a  printf 'skipped: x\n1 passed, 0 failed\n'`];
-  const stdout = expect.stringMatching(/The run took .*\nskipped: x/);
-  expect(run(steps)).toMatchObject({ status: 1, stdout, last: "1 passed, 1 failed" });
+test("only the named steps run, and an unknown name is refused", () => {
+  expect(runSteps({ systems, gate: ["a"] }, "b")).toMatchObject({ status: 0, begun: ["b"] });
+  expect(runSteps({ systems }, "c")).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining("broken a b"),
+  });
+});
+
+test.each(["alone", "systems"])("a failed step of the list %s runs again after all others", (list) => {
+  expect(runSteps({ [list]: [failsOnce(1), "other true"] })).toMatchObject({
+    status: 0,
+    begun: ["shaky", "other", "shaky-again"],
+    summary: ["UNSTEADY: shaky", "  too late", "0 passed, 0 failed"],
+  });
+});
+
+test("a step that fails twice fails the run, and both errors are shown", () => {
+  expect(runSteps({ systems: ["a  echo in $name; false"] })).toMatchObject({
+    status: 1,
+    summary: ["FAILED: a", "  in a", "FAILED: a-again", "  in a-again", "0 passed, 1 failed"],
+  });
 });
 
 test.each([
-  ["a time-out that passes alone is forgiven", "only timed out: x.test.ts\n", 0, 0],
-  ["a time-out that fails alone too counts", "only timed out: x.test.ts\n", 1, 2],
-  ["a wrong answer gets no second run", "", 0, 2],
-  ["an unhandled error gets no second run", "Unhandled Error\nonly timed out: x.test.ts\n", 0, 2],
-])("%s", (_title, words, failedAlone, failed) => {
-  const env = { first: `${words}8 passed, 2 failed\n`, second: `3 passed, ${failedAlone} failed\n` };
-  const { status, stdout, last } = run(["a  tests --project browser"], [], env);
-  expect([status, last]).toEqual([Math.sign(failed), `8 passed, ${failed} failed`]);
-  expect(stdout.includes("UNSTEADY")).toBe(failed === 0);
+  ["a safety violation", { systems: [failsOnce(EXIT_NO_SECOND_TRY)] }],
+  ["a step that a signal has ended", { systems: [failsOnce(128 + 11)] }],
+  ["a skipped test", { systems: [failsOnce(0, "skipped: x")] }],
+  ["a skipped test next to a failed one", { systems: [failsOnce(1, "skipped: x")] }],
+  ["a step that only computes", { computing: [failsOnce(1)] }],
+])("%s gets no second try", (_what, lists) => {
+  expect(runSteps(lists)).toMatchObject({ status: 1, begun: ["shaky"] });
 });

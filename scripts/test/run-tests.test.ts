@@ -3,68 +3,68 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { budgetedFiles } from "../run-tests/budgeted-files.ts";
-import { countResults } from "../run-tests/count-results.ts";
+import { type Failure, type FileReport, judgeRun } from "../run-tests/judge-run.ts";
 import { isInstalled } from "../run-tests/test-groups.ts";
 
-function report(...files: { status: string; tests: string[] }[]): string {
-  return JSON.stringify({
-    testResults: files.map(({ status, tests }, at) => ({
-      name: `file-${at}`,
-      status,
-      assertionResults: tests.map((test, number) => ({ status: test, fullName: `test ${number}` })),
-    })),
-  });
+const failure = (name: string, message = "no"): Failure => ({ where: "a test", name, message });
+
+function file(path: string, more: Partial<FileReport> = {}): FileReport {
+  return { path, passed: 1, failed: 0, skipped: [], failures: [], ...more };
 }
 
 describe("the count of a test run", () => {
+  const judge = (...files: FileReport[]) => judgeRun({ files, unhandled: [] }, 1, true);
+
   it("tells passed, failed and skipped tests apart", () => {
-    const json = report(
-      { status: "failed", tests: ["passed", "failed", "pending"] },
-      { status: "passed", tests: ["passed"] },
-    );
-    expect(countResults(json, 1)).toEqual({
+    const failures = [failure("Error", "first\nin two lines"), failure("Error", "second")];
+    expect(judge(file("a", { failed: 2, failures }), file("b", { skipped: ["later"] }))).toEqual({
       passed: 2,
-      failed: 1,
-      skipped: ["file-0: test 2"],
-      timedOut: [],
+      failed: 2,
+      skipped: ["b: later"],
+      passedFiles: ["b"],
+      firstErrors: ["a test: Error: first"],
+      fatal: [],
     });
   });
 
-  it("counts a file that cannot be loaded as a failure", () => {
-    expect(countResults(report({ status: "failed", tests: [] }), 1)).toMatchObject({ passed: 0, failed: 1 });
+  it("counts a failed hook as one failure, and not the tests behind it as skipped", () => {
+    const verdict = judge(file("a", { passed: 0, skipped: ["x", "y"], failures: [failure("Error")] }));
+    expect(verdict).toMatchObject({ failed: 1, skipped: [], passedFiles: [] });
   });
 
   it("never reports 0 failures for a failed run", () => {
-    expect(countResults(report({ status: "passed", tests: ["passed"] }), 1)).toMatchObject({ failed: 1 });
-    expect(countResults(undefined, 137)).toMatchObject({ passed: 0, failed: 1 });
+    expect(judge(file("a"))).toMatchObject({ failed: 1, fatal: [expect.any(String)] });
+    expect(judgeRun(undefined, 137, true)).toMatchObject({
+      failed: 1,
+      fatal: [expect.stringContaining("137")],
+    });
   });
 });
 
-describe("a second run", () => {
-  const timedOut = (...files: string[][]) => {
-    const testResults = files.map((failureMessages, at) => ({
-      name: `file-${at}`,
-      status: "failed",
-      assertionResults: [{ status: "failed", fullName: "a test", failureMessages }],
-    }));
-    return countResults(JSON.stringify({ testResults }), 1).timedOut;
-  };
-  const slow = "Error: Test timed out in 120000ms.";
+describe("a second try", () => {
+  const isAllowed = (hasProcesses: boolean, ...failures: Failure[]) =>
+    judgeRun({ files: [file("a", { failed: 1, failures })], unhandled: [] }, 1, hasProcesses).fatal.length ===
+    0;
+  const slow = failure("Error", "Test timed out in 120000ms.");
 
-  it("is allowed for files that only ran out of time", () => {
-    expect(timedOut([slow], ["TimeoutError: locator.click: Timeout 20000ms exceeded."])).toEqual([
-      "file-0",
-      "file-1",
-    ]);
+  it("of a test with processes depends on the types of its errors, and not on their words", () => {
+    expect(isAllowed(true, slow, failure("AssertionError", "SafetyViolation: a lost bet"))).toBe(true);
+    expect(isAllowed(true, slow, failure("SafetyViolation", "timed out"))).toBe(false);
+  });
+
+  it("of a unit test needs a time-out", () => {
+    expect(isAllowed(false, slow, failure("TimeoutError"))).toBe(true);
+    expect(isAllowed(false, slow, failure("AssertionError", slow.message))).toBe(false);
   });
 
   it.each([
-    "AssertionError: expected 9900 to be 10000",
-    "AssertionError: expected 'timed out' to be 'accepted'",
-    "Error: the digests differ\n    at timed out",
-  ])("is allowed for no file after a wrong answer: %j", (wrong) => {
-    expect(timedOut([slow], [wrong])).toEqual([]);
-    expect(timedOut([slow, wrong])).toEqual([]);
+    ["is allowed after a test's own unhandled error", "a", "/packages/test-support/src/kit/http.ts", 0],
+    ["is refused after an unhandled error of the product", "a", "/packages/raft-store/src/raft-node.ts", 1],
+    ["is refused if the tests' process has died", undefined, "/node_modules/vitest/pool.js", 1],
+  ])("%s", (_title, running, stack, fatal) => {
+    const unhandled = [{ ...failure("TypeError"), file: running, stack }];
+    const verdict = judgeRun({ files: [file("a")], unhandled }, 1, true);
+    expect([verdict.failed, verdict.fatal.length]).toEqual([1, fatal]);
   });
 });
 

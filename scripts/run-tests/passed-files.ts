@@ -1,0 +1,15 @@
+// CI repeats a step by running the same command again. In between, the file that PASSED_FILES names keeps the test files
+// that have passed, so that only the others run twice.
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
+
+const list = process.env["PASSED_FILES"];
+
+export function passedEarlier(project: string): string[] {
+  if (list === undefined || !existsSync(list)) return [];
+  const lines = readFileSync(list, "utf8").split("\n");
+  return lines.filter((line) => line.startsWith(`${project} `)).map((line) => line.slice(project.length + 1));
+}
+
+export function notePassed(project: string, files: readonly string[]): void {
+  if (list !== undefined) appendFileSync(list, files.map((file) => `${project} ${file}\n`).join(""));
+}

@@ -1,4 +1,5 @@
 // The other tests start the bundled programs. This one starts the servers from source, as a fresh clone does.
+import { testFetch } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
 import { expect, it } from "vitest";
 import { betOn, place, World } from "../integration/acceptance/support/people.ts";
@@ -9,7 +10,7 @@ it("npm start serves the page, takes a bet, and ends all its processes on SIGTER
   const system = await newSystem({ settings });
   await system.startByNpm(["--fresh"]);
 
-  expect(await (await fetch(system.origin)).text()).toContain('<script type="module"');
+  expect(await (await testFetch(system.origin)).text()).toContain('<script type="module"');
   const world = await World.of(system);
   const bet = await place(await world.bettor(), betOn(await world.game(), "opt1", 100));
   expect(bet).toMatchObject({ bet: { stake: 100 } });

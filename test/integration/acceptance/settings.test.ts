@@ -1,12 +1,14 @@
 // Settings from the environment (token lifetime, rate limits, bankroll, node count, first admin), and what survives a
 // restart.
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { newSystem, startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { bookIndex, expectRefusal, expectStatus, Http, type Problem } from "./support/http.ts";
 import {
   type Balance,
+  balanceOf,
   betOn,
+  expectAccount,
   newKey,
   PASSWORD,
   type Person,
@@ -18,6 +20,7 @@ import {
 import { Socket } from "./support/socket.ts";
 import { WITH_ADMIN } from "./support/system.ts";
 import { without } from "./support/without.ts";
+import { inSequence } from "../support/in-sequence.ts";
 
 const TTL_S = 3;
 
@@ -65,9 +68,9 @@ describe("a system with other settings", () => {
     const again = personOf(world.anyone, login.body);
     expectStatus(await again.http.post("/api/deposits", { amount: 1 }, { key: newKey() }), 201);
     await socket.settle();
-    expect(socket.all("balanceChanged")).toHaveLength(1);
+    assertNo("wrongly granted access", () => expect(socket.all("balanceChanged")).toHaveLength(1));
     const late = { type: "placeBet", requestId: newKey(), ...betOn({ id: 1 }, "opt1", 10) };
-    const refused = await socket.ask(late, (one) => one.type === "betRejected" || one.type === "error");
+    const refused = await socket.refusalOf(late);
     expect(refused["code"]).toBe("unauthenticated");
     await socket.ask({ type: "authenticate", token: again.token }, "authenticated");
     expectStatus(await again.http.post("/api/deposits", { amount: 1 }, { key: newKey() }), 201);
@@ -101,6 +104,7 @@ describe("a system with other settings", () => {
 });
 
 describe("a system without a configured admin", () => {
+  const assertStillNo = inSequence();
   let system: System;
   let first: { readonly username: string; readonly password: string };
   let bettor: Person;
@@ -128,7 +132,7 @@ describe("a system without a configured admin", () => {
     bettor = await world.bettor();
     const game = await world.game();
     await place(bettor, betOn(game, "opt1", 100));
-    before = (await bettor.http.get<Balance>("/api/balance?consistency=linearizable")).body;
+    before = await balanceOf(bettor);
   });
 
   it("ends cleanly when Ctrl-C is pressed twice", async () => {
@@ -141,15 +145,11 @@ describe("a system without a configured admin", () => {
     await system.startByNpm();
     expect(printedAdmin()).toBeUndefined();
     const http = new Http(system.port);
-    expectStatus(await http.post("/api/auth/login", first), 200);
-    const login = await http.post<Session>("/api/auth/login", {
-      username: bettor.username,
-      password: PASSWORD,
-    });
-    expectStatus(login, 200);
-    const token = login.body.accessToken;
+    await expectAccount(http, first.username, first.password);
+    const token = (await expectAccount(http, bettor.username)).accessToken;
     const balance = await http.get<Balance>("/api/balance?consistency=linearizable", { token });
-    expect(balance.body).toEqual(before);
+    expectStatus(balance, 200);
+    assertStillNo("lost or doubled write", () => expect(balance.body).toEqual(before));
     expect(bookIndex(balance)).toBeGreaterThan(0);
     const { exitCode, leftBehind } = await system.stop("SIGINT");
     expect({ exitCode, leftBehind }).toEqual({ exitCode: 0, leftBehind: [] });

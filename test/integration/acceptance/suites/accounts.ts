@@ -1,6 +1,6 @@
 // auth-server: registering, logging in, sessions and roles; and the tokens that game nodes accept or refuse.
 import { createHmac, generateKeyPairSync, type KeyObject, randomUUID, sign } from "node:crypto";
-import { waitFor } from "@quorumbook/test-support";
+import { assertDenied, waitFor } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { type Answer, expectRefusal, expectStatus, type Http, type Problem } from "../support/http.ts";
@@ -114,7 +114,7 @@ export function accountsSuite(world: () => World): void {
       }
       expect(answers[1]).toEqual(answers[0]);
       expect(answers[2]).toEqual(answers[0]);
-      expectStatus(await refresh(disabled.cookie), 401);
+      assertDenied((await refresh(disabled.cookie)).status, 401, "the cookie of a disabled user");
     });
 
     it("revokes a disabled user's tokens at the nodes too, within seconds", async () => {
@@ -268,11 +268,8 @@ export function accountsSuite(world: () => World): void {
         const answers = new Set<string>();
         for (const [what, authorization] of Object.entries(bad)) {
           const answer = await http().get<Problem>(path, { headers: { authorization } });
-          expect({ what, status: answer.status, code: answer.body?.code }).toEqual({
-            what,
-            status: 401,
-            code: "unauthenticated",
-          });
+          assertDenied(answer.status, 401, `${path} with the token "${what}"`);
+          expectRefusal(answer, 401, "unauthenticated");
           answers.add(
             JSON.stringify([withoutInstance(answer.body), answer.headers["www-authenticate"] ?? null]),
           );
@@ -302,7 +299,7 @@ export function accountsSuite(world: () => World): void {
       for (const [method, path] of routes) {
         const body = method === "GET" ? undefined : {};
         const answer = await http().send(method, path, body, { key: randomUUID() });
-        expect({ path, status: answer.status }).toEqual({ path, status: 401 });
+        assertDenied(answer.status, 401, `${method} ${path}`);
         expectRefusal(answer, 401, "unauthenticated");
       }
     });

@@ -1,5 +1,5 @@
 // Requests that never get as far as the book: each is refused as documented, by every route, and leaves no trace.
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, it } from "vitest";
 import { expectRefusal, expectStatus, type Answer } from "../support/http.ts";
 import { type Game, newKey, type Person, type World } from "../support/people.ts";
@@ -415,15 +415,15 @@ interface ClusterAnswer {
   readonly nodes: readonly { readonly digest: { readonly index: number; readonly value: string } | null }[];
 }
 
-/** Waits until all nodes report the same digest. */
+/** Waits until all nodes report a digest at the newest index, and then compares the digests. */
 async function digestOnAllNodes(world: World): Promise<unknown> {
-  return waitFor("all nodes report one digest", async () => {
+  return waitFor("all nodes report a digest at the newest index", async () => {
     const cluster = await world.anyone.get<ClusterAnswer>("/api/cluster?consistency=linearizable");
     expectStatus(cluster, 200);
     const digests = cluster.body.nodes.map(({ digest }) => digest);
     const applied = Number(cluster.headers["book-index"]);
-    return digests.every((one) => one !== null && one.index === applied && one.value === digests[0]?.value)
-      ? digests[0]
-      : undefined;
+    if (!digests.every((one) => one?.index === applied)) return undefined;
+    assertNo("differing digests", () => expect(digests).toEqual(digests.map(() => digests[0])));
+    return digests[0];
   });
 }

@@ -1,4 +1,5 @@
 // Bets: the accepted bet's fields, each refusal with its facts and precedence, and the odds policies.
+import { assertDenied, assertNo } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { commandIndex, expectRefusal, expectStatus } from "../support/http.ts";
@@ -7,6 +8,7 @@ import {
   type Bet,
   betOn,
   deposit,
+  expectBalance,
   type Game,
   newKey,
   type Page,
@@ -37,15 +39,18 @@ export function betsSuite(world: () => World): void {
         payout: null,
         index: commandIndex(answer),
       });
-      expect(answer.body.balance).toBe(10_000 - 1_251);
+      assertNo("lost or doubled write", () => expect(answer.body.balance).toBe(10_000 - 1_251));
       expect(answer.body.game.outcomes[1]!.staked).toBe(1_251);
-      expect(await balanceOf(bettor)).toEqual({
-        userId: bettor.id,
-        withdrawable: 10_000 - 1_251,
-        balance: 10_000 - 1_251,
-        openStake: 1_251,
-        seq: answer.body.seq,
-      });
+      const balance = await balanceOf(bettor);
+      assertNo("lost or doubled write", () =>
+        expect(balance).toEqual({
+          userId: bettor.id,
+          withdrawable: 10_000 - 1_251,
+          balance: 10_000 - 1_251,
+          openStake: 1_251,
+          seq: answer.body.seq,
+        }),
+      );
       const read = await bettor.http.get(`/api/bets/${bet.id}?consistency=linearizable`);
       expectStatus(read, 200);
       expectForm(read.body, form.betDetail);
@@ -69,7 +74,8 @@ export function betsSuite(world: () => World): void {
       };
       const all = bets.map(({ id }) => id);
       const ofGame = (game: Game) => bets.filter(({ gameId }) => gameId === game.id).map(({ id }) => id);
-      expect(await ids("")).toEqual(all);
+      const listed = await ids("");
+      assertNo("lost or doubled write", () => expect(listed).toEqual(all));
       expect(await ids(`gameId=${one.id}`)).toEqual(ofGame(one));
       expect(await ids("status=won")).toEqual(ofGame(two));
       expect(await ids(`status=open&gameId=${two.id}`)).toEqual([]);
@@ -77,8 +83,11 @@ export function betsSuite(world: () => World): void {
 
       const stranger = await world().bettor();
       const others = await stranger.http.get<Page<Bet>>("/api/bets?consistency=linearizable");
-      expect(others.body).toEqual({ items: [], nextCursor: null });
-      expectRefusal(await stranger.http.get(`/api/bets/${all[0]}`), 404, "bet_not_found");
+      expectStatus(others, 200);
+      assertNo("wrongly granted access", () => expect(others.body).toEqual({ items: [], nextCursor: null }));
+      const foreign = await stranger.http.get(`/api/bets/${all[0]}`);
+      assertDenied(foreign.status, 404, "a read of another customer's bet");
+      expectRefusal(foreign, 404, "bet_not_found");
 
       const seen: number[] = [];
       let cursor: string | null = null;
@@ -91,7 +100,7 @@ export function betsSuite(world: () => World): void {
         cursor = page.nextCursor;
         await place(bettor, betOn(one, "opt2", 10));
       } while (cursor !== null);
-      expect(seen).toEqual(all);
+      assertNo("lost or doubled write", () => expect(seen).toEqual(all));
     });
 
     it("lock the odds: exactly those sent, unless the bettor takes better ones, or any", async () => {
@@ -138,11 +147,13 @@ export function betsSuite(world: () => World): void {
       const answers = await Promise.all(
         Array.from({ length: 12 }, () => tryBet(bettor, betOn(game, "opt1", 3_000))),
       );
-      expect(answers.filter(({ status }) => status === 201)).toHaveLength(3);
+      const accepted = answers.filter(({ status }) => status === 201);
+      assertNo("lost or doubled write", () => expect(accepted.length).toBeLessThanOrEqual(3));
+      expect(accepted).toHaveLength(3);
       for (const refused of answers.filter(({ status }) => status !== 201)) {
         expectRefusal(refused, 422, "insufficient_balance");
       }
-      expect(await balanceOf(bettor)).toMatchObject({ balance: 1_000, openStake: 9_000 });
+      await expectBalance(bettor, { balance: 1_000, openStake: 9_000 });
     });
   });
 
@@ -248,7 +259,7 @@ export function betsSuite(world: () => World): void {
       commandIndex(await tryBet(poor, { ...betOn(game, "opt1", 100), odds: 1.855 }));
       commandIndex(await tryBet(poor, { ...betOn(game, "opt1", 100), gameId: 4_000_000 }));
       expect(await world().read(game.id)).toEqual(before);
-      expect(await balanceOf(poor)).toMatchObject({ balance: 0, openStake: 0 });
+      await expectBalance(poor, { balance: 0, openStake: 0 });
       await deposit(poor, 100);
       await place(poor, betOn(game, "opt1", 100));
     });

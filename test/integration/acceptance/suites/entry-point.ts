@@ -1,4 +1,5 @@
 // What the entry point lets through, and what it does not.
+import { assertDenied } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { expectRefusal, expectStatus } from "../support/http.ts";
 import type { World } from "../support/people.ts";
@@ -61,7 +62,7 @@ export function entryPointSuite(world: () => World): void {
       ];
       for (const path of paths) {
         const answer = await world().anyone.get(path);
-        expect({ path, status: answer.status }).toEqual({ path, status: 404 });
+        assertDenied(answer.status, 404, path);
         expectRefusal(answer, 404, "not_found");
       }
     });

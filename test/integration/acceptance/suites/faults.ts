@@ -1,10 +1,10 @@
 // Kills, pauses and restarts nodes during betting. Each acknowledged bet must exist exactly once.
 import { randomUUID } from "node:crypto";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, testFetch, waitFor } from "@quorumbook/test-support";
 import { type NodeStatus } from "@quorumbook/system";
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
-import { type Answer, commandIndex, expectStatus, Http, type Problem } from "../support/http.ts";
+import { type Answer, expectRepeat, expectStatus, Http, type Problem } from "../support/http.ts";
 import { without } from "../support/without.ts";
 import {
   betOn,
@@ -19,7 +19,7 @@ import {
 } from "../support/people.ts";
 import { expectForm, list, object, orNull, text } from "../support/shape.ts";
 import { Socket } from "../support/socket.ts";
-import { ON_NATS } from "../support/system.ts";
+import { expectOneDigest, ON_NATS } from "../support/system.ts";
 
 const statusForm = list(
   object({
@@ -58,7 +58,7 @@ class RetryingBettor {
     while (!this.#stopped) {
       const key = randomUUID();
       const answer = await this.#untilDecided(key);
-      expect(this.acknowledged.has(answer.body.bet.id)).toBe(false);
+      assertNo("lost or doubled write", () => expect(this.acknowledged.has(answer.body.bet.id)).toBe(false));
       this.acknowledged.set(answer.body.bet.id, answer.body);
       this.answers.set(key, answer);
     }
@@ -100,13 +100,9 @@ export function faultsSuite(world: () => World): void {
 
   describe("faults", () => {
     it("status lists all nodes, which agree when idle", async () => {
-      const nodes = await waitFor("all nodes report one digest", async () => {
-        const all = await world().system.status();
-        return all.every(({ digest }) => digest !== null && digest.index === all[0]!.digest!.index) && all;
-      });
+      const nodes = await expectOneDigest(world().system);
       expectForm(nodes, statusForm);
       expect(nodes.map(({ nodeId }) => nodeId)).toEqual(["node1", "node2", "node3"]);
-      expect(new Set(nodes.map(({ digest }) => digest!.value)).size).toBe(1);
       expect(nodes.filter(({ role }) => role === "leader")).toHaveLength(1);
       for (const { httpPort } of nodes) expectStatus(await new Http(httpPort).get("/api/cluster"), 200);
       const forPeople = await cluster("status");
@@ -186,12 +182,7 @@ export function faultsSuite(world: () => World): void {
       }
       const ends = await going;
       expect(ends.filter(({ status }) => status === "rejected")).toEqual([]);
-      const nodes = await waitFor("all nodes agree", async () => {
-        const now = await world().system.status();
-        const [one] = now;
-        return now.every(({ digest }) => digest !== null && digest.index === one!.digest?.index) && now;
-      });
-      expect(new Set(nodes.map(({ digest }) => digest!.value)).size).toBe(1);
+      const nodes = await expectOneDigest(world().system);
       let total = 0;
       for (const [at, punter] of punters.entries()) {
         const acknowledged = [...punter.acknowledged.values()];
@@ -199,11 +190,14 @@ export function faultsSuite(world: () => World): void {
         for (const { httpPort } of nodes) {
           const found = await allBets(new Http(httpPort, people[at]!.token));
           const byId = (bets: readonly Bet[]) => bets.toSorted((a, b) => a.id - b.id);
-          expect(byId(found)).toMatchObject(byId(acknowledged.map(({ bet }) => bet)));
-          expect(found).toHaveLength(acknowledged.length);
+          assertNo("lost or doubled write", () => {
+            expect(byId(found)).toMatchObject(byId(acknowledged.map(({ bet }) => bet)));
+            expect(found).toHaveLength(acknowledged.length);
+          });
         }
       }
-      expect((await world().read(game.id)).totalStaked).toBe(total * 10);
+      const staked = (await world().read(game.id)).totalStaked;
+      assertNo("lost or doubled write", () => expect(staked).toBe(total * 10));
 
       // After any number of fail-overs, the same key gives the same outcome on every node.
       for (const [at, punter] of punters.entries()) {
@@ -215,13 +209,16 @@ export function faultsSuite(world: () => World): void {
               betOn(game, "opt1", 10),
               { key },
             );
+            expectRepeat(again, first);
             expectStatus(again, 201);
-            expect(without(again.body, "game")).toEqual(without(first.body, "game"));
-            expect(commandIndex(again)).toBe(commandIndex(first));
+            assertNo("lost or doubled write", () =>
+              expect(without(again.body, "game")).toEqual(without(first.body, "game")),
+            );
           }
         }
       }
-      expect((await world().read(game.id)).totalStaked).toBe(total * 10);
+      const stakedAfterRepeats = (await world().read(game.id)).totalStaked;
+      assertNo("lost or doubled write", () => expect(stakedAfterRepeats).toBe(total * 10));
 
       const last = Math.max(
         ...punters.flatMap(({ acknowledged }) => [...acknowledged.values()].map(({ bet }) => bet.index)),
@@ -243,7 +240,13 @@ export function faultsSuite(world: () => World): void {
         const [snapshot] = socket.all("snapshot");
         if (snapshot === undefined) {
           const newest = socket.all("oddsChanged").at(-1);
-          expect(newest).toMatchObject({ replay: true, version: now.version, totalStaked: now.totalStaked });
+          assertNo("gap in a stream", () =>
+            expect(newest).toMatchObject({
+              replay: true,
+              version: now.version,
+              totalStaked: now.totalStaked,
+            }),
+          );
         } else expect(snapshot["games"]).toEqual([now]);
       }
     });
@@ -263,17 +266,22 @@ export function faultsSuite(world: () => World): void {
         const node = new Http(alone.httpPort, bettor.token);
         const key = newKey();
         const from = performance.now();
-        const refused = await node.post<Problem>("/api/bets", betOn(game, "opt1", 10), { key });
+        const refused = await node.post<Problem>("/api/bets", betOn(game, "opt1", 10), { key, mayLag: true });
         expect(performance.now() - from).toBeLessThan(6_500);
+        assertNo("lost or doubled write", () =>
+          expect(refused.status, "a bet without a majority").not.toBe(201),
+        );
         expectStatus(refused, 503);
         expect(["no_leader", "outcome_unknown"]).toContain(refused.body.code);
         const linearizable = await node.send<Problem>(
           "GET",
           `/api/games/${game.id}?consistency=linearizable`,
+          undefined,
+          { mayLag: true },
         );
         expectStatus(linearizable, 503);
         expect(["no_leader", "replica_behind"]).toContain(linearizable.body.code);
-        expectStatus(await node.get(`/api/games/${game.id}`), 200);
+        expectStatus(await node.get(`/api/games/${game.id}`, { mayLag: true }), 200);
         await using socket = await Socket.open(alone.wsPort);
         await socket.ask({ type: "authenticate", token: bettor.token }, "authenticated");
         const rejected = await socket.ask(
@@ -289,11 +297,13 @@ export function faultsSuite(world: () => World): void {
           return answer.status === 201 && answer;
         });
         const mine = await allBets(bettor.http);
-        expect(mine.filter(({ stake, outcome }) => stake === 10 && outcome === "opt1")).toMatchObject([
-          resolved.body.bet,
-        ]);
-        // A no_leader refusal wrote nothing, so the bet must not appear now.
-        if (rejected["code"] === "no_leader") expect(mine.filter(({ stake }) => stake === 20)).toEqual([]);
+        assertNo("lost or doubled write", () => {
+          expect(mine.filter(({ stake, outcome }) => stake === 10 && outcome === "opt1")).toMatchObject([
+            resolved.body.bet,
+          ]);
+          // A no_leader refusal wrote nothing, so the bet must not appear now.
+          if (rejected["code"] === "no_leader") expect(mine.filter(({ stake }) => stake === 20)).toEqual([]);
+        });
       });
 
     it("commands refuse unknown targets", async () => {
@@ -315,7 +325,8 @@ const portsOf = ({ httpPort, wsPort, raftPort }: NodeStatus) => ({ httpPort, wsP
 /** The node's own report; undefined if it does not answer. */
 async function roleOf({ nodeId, httpPort }: NodeStatus): Promise<Role | undefined> {
   try {
-    const answer = await fetch(`http://127.0.0.1:${httpPort}/api/cluster`, {
+    const answer = await testFetch(`http://127.0.0.1:${httpPort}/api/cluster`, {
+      mayLag: true,
       signal: AbortSignal.timeout(500),
     });
     const { term, nodes } = (await answer.json()) as { term: number; nodes: readonly Role[] };
@@ -331,7 +342,9 @@ async function allBets(http: Http): Promise<readonly Bet[]> {
   let cursor: string | null = null;
   do {
     const query = `limit=200${cursor === null ? "" : `&cursor=${encodeURIComponent(cursor)}`}`;
-    const page: Page<Bet> = (await http.get<Page<Bet>>(`/api/bets?consistency=linearizable&${query}`)).body;
+    const answer: Answer<Page<Bet>> = await http.get(`/api/bets?consistency=linearizable&${query}`);
+    expectStatus(answer, 200);
+    const page = answer.body;
     bets.push(...page.items);
     cursor = page.nextCursor;
   } while (cursor !== null);

@@ -1,5 +1,5 @@
 // Games: creation, display, lifecycle, and odds and caps compared with an independent calculation.
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { commandIndex, expectRefusal, expectStatus } from "../support/http.ts";
@@ -7,8 +7,8 @@ import { defaults, type OracleBet, type OracleGame, payout, quotes } from "../su
 import {
   type Bet,
   betOn,
-  balanceOf,
   deposit,
+  expectBalance,
   type Game,
   newKey,
   type Page,
@@ -119,7 +119,7 @@ export function gamesSuite(world: () => World): void {
         cursor = page.nextCursor;
         await world().game({ question: `${word} meanwhile` });
       } while (cursor !== null);
-      expect(seen).toEqual(made);
+      assertNo("lost or doubled write", () => expect(seen).toEqual(made));
     });
 
     it("refuse a margin that the house cannot cover", async () => {
@@ -249,7 +249,9 @@ export function gamesSuite(world: () => World): void {
           now = await world().read(created.id);
           expect(placed.game).toEqual({ id: now.id, version: now.version, outcomes: now.outcomes });
           expect(shown(now)).toEqual(quotes(game, taken));
-          expect(now.totalStaked).toBe(taken.reduce((sum, bet) => sum + bet.stake, 0));
+          assertNo("lost or doubled write", () =>
+            expect(now.totalStaked).toBe(taken.reduce((sum, bet) => sum + bet.stake, 0)),
+          );
         };
         for (const [outcome, stake] of bets) await stakeOn(outcome, stake);
         // On each outcome, a stake at the cap is accepted and one cent more is refused.
@@ -345,7 +347,6 @@ export function gamesSuite(world: () => World): void {
       expect(expectRefusal(early, 409, "wrong_status")["gameStatus"]).toBe("open");
       const before = await world().read(game.id);
 
-      await world().catchUp();
       const preview = await world().act<Preview>(game.id, "settle/preview", { winner: "opt1" });
       expectForm(preview.body, form.preview);
       expect(preview.body).toMatchObject({ winners: 3, accounts: 2, paid, bookResult: 4_200 - paid });
@@ -359,7 +360,6 @@ export function gamesSuite(world: () => World): void {
         409,
         "preview_stale",
       );
-      await world().catchUp();
       const fresh = await world().act<Preview>(game.id, "settle/preview", { winner: "opt1" });
       expectRefusal(
         await admin().post(`${path}/settle`, { winner: "opt2", previewHash: fresh.body.previewHash }),
@@ -377,16 +377,17 @@ export function gamesSuite(world: () => World): void {
       });
       commandIndex(settled);
       expectForm(settled.body, form.settled);
-      expect(settled.body).toMatchObject({ winners: 3, paid, bookResult: 4_300 - paid });
+      assertNo("lost or doubled write", () =>
+        expect(settled.body).toMatchObject({ winners: 3, paid, bookResult: 4_300 - paid }),
+      );
       expect(settled.body.game).toMatchObject({ status: "settled", winner: "opt1" });
       expect(settled.body.game.settledAt).toBeDefined();
       expect(settled.body.game.version).toBe(before.version + 3);
-      expect(await balanceOf(anna!)).toMatchObject({
+      await expectBalance(anna!, {
         balance: 100_000 - 1_500 + wins[0]!.bet.potentialPayout + wins[1]!.bet.potentialPayout,
         openStake: 0,
       });
-      expect(await balanceOf(cleo!)).toMatchObject({ balance: 100_000 - 2_100, openStake: 0 });
-      await world().catchUp();
+      await expectBalance(cleo!, { balance: 100_000 - 2_100, openStake: 0 });
       const read = await anna!.http.get<Bet>(`/api/bets/${wins[0]!.bet.id}`);
       expectForm(read.body, form.betDetail);
       expect(read.body).toMatchObject({
@@ -400,7 +401,7 @@ export function gamesSuite(world: () => World): void {
       }
 
       const again = await world().act<Settled>(game.id, "settle", { winner: "opt1" });
-      expect(again.body).toEqual(settled.body);
+      assertNo("lost or doubled write", () => expect(again.body).toEqual(settled.body));
       const other = await admin().post(`${path}/settle`, { winner: "opt2" });
       commandIndex(other);
       expect(expectRefusal(other, 409, "already_settled")["winner"]).toBe("opt1");
@@ -440,15 +441,16 @@ export function gamesSuite(world: () => World): void {
       const resettled = await world().act<Settled>(game.id, "resettle", body);
       expectForm(resettled.body, form.settled);
       const paid = second.bet.potentialPayout;
-      expect(resettled.body).toMatchObject({ winners: 1, paid, bookResult: 5_000 - paid });
+      assertNo("lost or doubled write", () =>
+        expect(resettled.body).toMatchObject({ winners: 1, paid, bookResult: 5_000 - paid }),
+      );
       expect(resettled.body.game).toMatchObject({ status: "settled", winner: "opt2" });
       const again = await world().act<Settled>(game.id, "resettle", body);
-      expect(again.body).toEqual(resettled.body);
+      assertNo("lost or doubled write", () => expect(again.body).toEqual(resettled.body));
 
       const below = -first.bet.potentialPayout;
-      expect(await balanceOf(anna!)).toMatchObject({ balance: below, openStake: 0 });
-      expect(await balanceOf(ben!)).toMatchObject({ balance: 10_000 - 2_000 + paid });
-      await world().catchUp();
+      await expectBalance(anna!, { balance: below, openStake: 0 });
+      await expectBalance(ben!, { balance: 10_000 - 2_000 + paid });
       expect((await anna!.http.get<Bet>(`/api/bets/${first.bet.id}`)).body).toMatchObject({
         status: "lost",
         payout: 0,
@@ -485,8 +487,7 @@ export function gamesSuite(world: () => World): void {
         const voided = await world().act(game.id, "void", { reason: "rain" });
         expectForm(voided.body, form.game);
         expect(voided.body.status).toBe("voided");
-        expect(await balanceOf(bettor)).toMatchObject({ balance: 10_000, openStake: 0 });
-        await world().catchUp();
+        await expectBalance(bettor, { balance: 10_000, openStake: 0 });
         expect((await bettor.http.get<Bet>(`/api/bets/${bet.id}`)).body).toMatchObject({
           status: "void",
           payout: 4_000,

@@ -4,6 +4,7 @@ import { gradedBets } from "@quorumbook/test-support/graded-bets";
 import { beforeAll, describe, expect, it } from "vitest";
 import { PASSWORD, type World } from "../support/people.ts";
 import { ADMIN } from "../support/system.ts";
+import { inSequence } from "../../support/in-sequence.ts";
 
 type Row = ReturnType<typeof gradedBets>[number];
 
@@ -13,6 +14,7 @@ const RUNNERS = 20;
 
 export function gradesSuite(world: () => World): void {
   describe("a graded bet", () => {
+    const assertStillNo = inSequence();
     let admin: Commands;
     let bettor: Commands;
 
@@ -49,13 +51,16 @@ export function gradesSuite(world: () => World): void {
           paid,
         ]);
         const cause = row.grade === "void" || row.grade === "halfLost" ? "refund" : "payout";
-        expect(valueOf(await admin.customerTransactions(settled.userId, { limit: 1 })).items).toMatchObject([
-          {
-            betId: bet.id,
-            balance: balance + paid,
-            ...(paid === 0 ? { cause: "stake" } : { cause, amount: paid }),
-          },
-        ]);
+        const statement = valueOf(await admin.customerTransactions(settled.userId, { limit: 1 })).items;
+        assertStillNo("lost or doubled write", () =>
+          expect(statement).toMatchObject([
+            {
+              betId: bet.id,
+              balance: balance + paid,
+              ...(paid === 0 ? { cause: "stake" } : { cause, amount: paid }),
+            },
+          ]),
+        );
       },
     );
   });

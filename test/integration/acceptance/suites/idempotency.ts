@@ -1,21 +1,30 @@
 // The same key gives the first outcome again, on every node, over REST and WebSocket, whatever happened since.
+import { assertNo } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, it } from "vitest";
-import { type Answer, commandIndex, expectRefusal, expectStatus, Http } from "../support/http.ts";
+import {
+  type Answer,
+  commandIndex,
+  expectRefusal,
+  expectRepeat,
+  expectStatus,
+  Http,
+} from "../support/http.ts";
 import {
   balanceOf,
   betOn,
   deposit,
+  expectBalance,
   type Game,
   newKey,
   type Person,
-  type Placed,
   place,
+  type Placed,
   tryBet,
   type World,
 } from "../support/people.ts";
 import { type Message, Socket } from "../support/socket.ts";
 
-/** The part that a retry must repeat exactly. The game in the answer may be newer. */
+/** The part that a retry must repeat exactly. The game in the answer may be newer. It fails if nothing was decided. */
 function outcomeOf(answer: Answer<Placed>): object {
   const { bet, balance, seq } = answer.body;
   return { status: answer.status, command: commandIndex(answer), bet, balance, seq };
@@ -24,6 +33,10 @@ function outcomeOf(answer: Answer<Placed>): object {
 function outcomeOfMessage(message: Message): object {
   const { bet, balance, seq } = message;
   return { status: 201, command: message.index, bet, balance, seq };
+}
+
+function expectSameOutcome(again: object, first: object): void {
+  assertNo("lost or doubled write", () => expect(again).toEqual(first));
 }
 
 export function idempotencySuite(world: () => World): void {
@@ -59,10 +72,10 @@ export function idempotencySuite(world: () => World): void {
         const node = new Http(port, bettor.token);
         for (const raw of spellings) {
           const again = await node.post<Placed>("/api/bets", undefined, { raw, key });
-          expect(outcomeOf(again)).toEqual(outcomeOf(first));
+          expectSameOutcome(outcomeOf(again), outcomeOf(first));
         }
       }
-      expect(await balanceOf(bettor)).toMatchObject({ balance: 9_850, openStake: 150 });
+      await expectBalance(bettor, { balance: 9_850, openStake: 150 });
     });
 
     it("is the same over REST and WebSocket, both ways", async () => {
@@ -77,9 +90,9 @@ export function idempotencySuite(world: () => World): void {
       await socket.next((one) => one.type === "betConfirmed" && one.index === commandIndex(overRest));
       await other.next("betConfirmed");
       const repeated = await socket.ask({ type: "placeBet", requestId: restKey, ...body }, "betConfirmed");
-      expect(repeated.replay).toBe(true);
+      expectSameOutcome(outcomeOfMessage(repeated), outcomeOf(overRest));
       expect(repeated["requestId"]).toBe(restKey);
-      expect(outcomeOfMessage(repeated)).toEqual(outcomeOf(overRest));
+      expect(repeated.replay).toBe(true);
 
       const socketKey = newKey();
       const overSocket = await socket.ask(
@@ -88,13 +101,15 @@ export function idempotencySuite(world: () => World): void {
       );
       expect(overSocket.replay).not.toBe(true);
       const again = await tryBet(bettor, body, socketKey);
-      expect(outcomeOf(again)).toEqual(outcomeOfMessage(overSocket));
+      expectSameOutcome(outcomeOf(again), outcomeOfMessage(overSocket));
       // The two connections may be at different nodes.
       await world().catchUp();
       await other.settle();
       await socket.settle();
-      expect(other.all("betConfirmed")).toHaveLength(2);
-      expect(socket.all("betConfirmed")).toHaveLength(3);
+      assertNo("gap in a stream", () => {
+        expect(other.all("betConfirmed")).toHaveLength(2);
+        expect(socket.all("betConfirmed")).toHaveLength(3);
+      });
     });
 
     it("refuses the key for another body or another route", async () => {
@@ -134,7 +149,7 @@ export function idempotencySuite(world: () => World): void {
       expectStatus(await tryBet(bettor, body, key), 201);
       const stranger = await world().bettor();
       expectStatus(await tryBet(stranger, betOn(game, "opt2", 10), key), 201);
-      expect(await balanceOf(bettor)).toMatchObject({ balance: 9_905, openStake: 100 });
+      await expectBalance(bettor, { balance: 9_905, openStake: 100 });
     });
 
     it("remembers refusals", async () => {
@@ -173,11 +188,11 @@ export function idempotencySuite(world: () => World): void {
         const answer = await ask();
         again.push([answer.status, (answer.body as { code?: string }).code, commandIndex(answer)]);
       }
-      expect(again).toEqual(first);
+      expectSameOutcome(again, first);
       const key = newKey();
       const excluded = await tryBet(bettor, betOn(game, "opt1", 10), key);
       expectRefusal(excluded, 403, "excluded");
-      expect(commandIndex(await tryBet(bettor, betOn(game, "opt1", 10), key))).toBe(commandIndex(excluded));
+      expectRepeat(await tryBet(bettor, betOn(game, "opt1", 10), key), excluded);
     });
 
     it("does not remember requests refused before the log", async () => {
@@ -192,6 +207,7 @@ export function idempotencySuite(world: () => World): void {
       expectStatus(await tryBet(bettor, body, key), 201);
       const shared = newKey();
       const forbidden = await bettor.http.post("/api/games", {}, { key: shared });
+      assertNo("wrongly granted access", () => expect(forbidden.status).toBeGreaterThanOrEqual(400));
       expect([400, 403]).toContain(forbidden.status);
       expectStatus(await tryBet(bettor, body, shared), 201);
     });
@@ -202,16 +218,17 @@ export function idempotencySuite(world: () => World): void {
       const keys = [newKey(), newKey()];
       const bodies = [betOn(other, "opt1", 100), betOn(other, "opt2", 200)];
       const first = [await tryBet(bettor, bodies[0]!, keys[0]), await tryBet(bettor, bodies[1]!, keys[1])];
+      for (const answer of first) expectStatus(answer, 201);
       await world().act(other.id, "close");
       await world().act(other.id, "settle", { winner: "opt1" });
       await deposit(bettor, 77);
       const balance = await balanceOf(bettor);
       for (const [at, body] of bodies.entries()) {
         const again = await tryBet(bettor, body, keys[at]);
-        expect(outcomeOf(again)).toEqual(outcomeOf(first[at]!));
+        expectSameOutcome(outcomeOf(again), outcomeOf(first[at]!));
         expect(again.body.bet).toMatchObject({ status: "open", payout: null });
       }
-      expect(await balanceOf(bettor)).toEqual(balance);
+      await expectBalance(bettor, balance);
     });
 
     it("applies concurrent requests with one key once", async () => {
@@ -225,8 +242,9 @@ export function idempotencySuite(world: () => World): void {
         ),
       );
       const outcomes = new Set(answers.map((answer) => JSON.stringify(outcomeOf(answer))));
-      expect([...outcomes]).toHaveLength(1);
-      expect(await balanceOf(bettor)).toMatchObject({ balance: 9_900, openStake: 100 });
+      assertNo("lost or doubled write", () => expect([...outcomes]).toHaveLength(1));
+      expectStatus(answers[0]!, 201);
+      await expectBalance(bettor, { balance: 9_900, openStake: 100 });
     });
 
     it("holds for deposits, withdrawals and limits", async () => {
@@ -241,13 +259,10 @@ export function idempotencySuite(world: () => World): void {
         const first = await bettor.http.send<object>(method, path, body, { key });
         await deposit(bettor, 1);
         const again = await bettor.http.send<object>(method, path, body, { key });
-        expect([again.status, again.body, commandIndex(again)]).toEqual([
-          first.status,
-          first.body,
-          commandIndex(first),
-        ]);
+        expectRepeat(again, first);
+        expectSameOutcome([again.status, again.body], [first.status, first.body]);
       }
-      expect(await balanceOf(bettor)).toMatchObject({ balance: 10_203 });
+      await expectBalance(bettor, { balance: 10_203 });
     });
 
     it("holds for admin commands", async () => {
@@ -262,17 +277,18 @@ export function idempotencySuite(world: () => World): void {
       expectStatus(suspended, 200);
       const resumed = await world().act(made.body.id, "resume");
       const again = await http.post<Game>("/api/games", body, { key });
-      expect([again.status, again.body.id, commandIndex(again)]).toEqual([
-        201,
-        made.body.id,
-        commandIndex(made),
-      ]);
+      expectRepeat(again, made);
+      expectSameOutcome([again.status, again.body.id], [201, made.body.id]);
       const still = await http.post<Game>(`${path}/suspend`, {}, { key: suspendKey });
-      expect([still.status, commandIndex(still)]).toEqual([200, commandIndex(suspended)]);
-      expect(await world().read(made.body.id)).toMatchObject({
-        status: "open",
-        version: resumed.body.version,
-      });
+      expectRepeat(still, suspended);
+      expectStatus(still, 200);
+      const now = await world().read(made.body.id);
+      assertNo("lost or doubled write", () =>
+        expect(now).toMatchObject({
+          status: "open",
+          version: resumed.body.version,
+        }),
+      );
       expectRefusal(
         await http.post("/api/games", { ...body, question: "Twice?" }, { key }),
         409,
@@ -292,7 +308,9 @@ export function idempotencySuite(world: () => World): void {
           tick: 100,
         },
       };
-      expect((await http.post<Game>("/api/games", spelledOut, { key })).body.id).toBe(made.body.id);
+      const spelled = await http.post<Game>("/api/games", spelledOut, { key });
+      expectRepeat(spelled, made);
+      expect(spelled.body.id).toBe(made.body.id);
       const bankrollKey = newKey();
       const more = { amount: 1_000, reason: "for the tests" };
       const first = await http.post<{ openingBankroll: number }>("/api/admin/bankroll", more, {
@@ -302,8 +320,10 @@ export function idempotencySuite(world: () => World): void {
       const second = await http.post<{ openingBankroll: number }>("/api/admin/bankroll", more, {
         key: bankrollKey,
       });
-      expect(second.body.openingBankroll).toBe(first.body.openingBankroll);
-      expect(commandIndex(second)).toBe(commandIndex(first));
+      expectRepeat(second, first);
+      assertNo("lost or doubled write", () =>
+        expect(second.body.openingBankroll).toBe(first.body.openingBankroll),
+      );
     });
   });
 }

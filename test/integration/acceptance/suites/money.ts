@@ -1,5 +1,5 @@
 // Accounts, their ledgers and limits, and the house's book, which must balance to the cent.
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { bookIndex, commandIndex, expectRefusal, expectStatus, Http } from "../support/http.ts";
@@ -49,7 +49,9 @@ export function moneySuite(world: () => World): void {
       const balance = await first.http.get<Balance>("/api/balance");
       expectStatus(balance, 200);
       expectForm(balance.body, form.balance);
-      expect(balance.body).toMatchObject({ userId: first.id, balance: 10_000, openStake: 0 });
+      assertNo("lost or doubled write", () =>
+        expect(balance.body).toMatchObject({ userId: first.id, balance: 10_000, openStake: 0 }),
+      );
       // Whatever the first request is, even one that is refused.
       const second = await world().bettor();
       expectStatus(await second.http.get("/api/bets"), 200);
@@ -57,7 +59,10 @@ export function moneySuite(world: () => World): void {
       expectRefusal(await tryBet(third, betOn({ id: 4_000_000 }, "opt1", 10)), 404, "game_not_found");
       for (const person of [second, third]) {
         const ledger = await person.http.get<Page<Transaction>>("/api/transactions?consistency=linearizable");
-        expect(ledger.body.items).toMatchObject([{ cause: "welcome", amount: 10_000, balance: 10_000 }]);
+        expectStatus(ledger, 200);
+        assertNo("lost or doubled write", () =>
+          expect(ledger.body.items).toMatchObject([{ cause: "welcome", amount: 10_000, balance: 10_000 }]),
+        );
       }
     });
 
@@ -68,9 +73,11 @@ export function moneySuite(world: () => World): void {
       );
       for (const answer of answers) {
         expectStatus(answer, 200);
-        expect(answer.body.balance).toBe(10_000);
+        assertNo("lost or doubled write", () => expect(answer.body.balance).toBe(10_000));
       }
-      expect(new Set(answers.map(({ body }) => body.seq)).size).toBe(1);
+      assertNo("lost or doubled write", () =>
+        expect(new Set(answers.map(({ body }) => body.seq)).size).toBe(1),
+      );
     });
 
     it("must stake its welcome gift first, if the rules said so when it opened", async () => {
@@ -109,7 +116,9 @@ export function moneySuite(world: () => World): void {
       );
       expectStatus(put, 201);
       expectForm(put.body, form.booked);
-      expect(put.body).toMatchObject({ balance: 12_345, index: commandIndex(put) });
+      assertNo("lost or doubled write", () =>
+        expect(put.body).toMatchObject({ balance: 12_345, index: commandIndex(put) }),
+      );
       expect(put.body.seq).toBeGreaterThan(before.seq);
       const taken = await bettor.http.post<{ balance: number; seq: number; index: number }>(
         "/api/withdrawals",
@@ -118,7 +127,9 @@ export function moneySuite(world: () => World): void {
       );
       expectStatus(taken, 201);
       expectForm(taken.body, form.booked);
-      expect(taken.body).toMatchObject({ balance: 0, index: commandIndex(taken) });
+      assertNo("lost or doubled write", () =>
+        expect(taken.body).toMatchObject({ balance: 0, index: commandIndex(taken) }),
+      );
       expect(taken.body.seq).toBeGreaterThan(put.body.seq);
       const more = await bettor.http.post("/api/withdrawals", { amount: 1 }, { key: newKey() });
       expect(expectRefusal(more, 422, "insufficient_balance")["balance"]).toBe(0);
@@ -162,24 +173,26 @@ export function moneySuite(world: () => World): void {
       } while (cursor !== null);
       const payout = bets[0]!.potentialPayout;
       const rows = seen.toReversed();
-      expect(rows.map(({ cause, amount }) => [cause, amount])).toEqual([
-        ["welcome", 10_000],
-        ["deposit", 500],
-        ["stake", -1_000],
-        ["stake", -1_000],
-        ["stake", -1_000],
-        ["payout", payout],
-        ["refund", 1_000],
-        ["withdrawal", -700],
-      ]);
-      let balance = 0;
-      let seq = -1;
-      for (const row of rows) {
-        balance += row.amount;
-        expect(row.balance).toBe(balance);
-        expect(row.seq).toBeGreaterThan(seq);
-        seq = row.seq;
-      }
+      assertNo("lost or doubled write", () => {
+        expect(rows.map(({ cause, amount }) => [cause, amount])).toEqual([
+          ["welcome", 10_000],
+          ["deposit", 500],
+          ["stake", -1_000],
+          ["stake", -1_000],
+          ["stake", -1_000],
+          ["payout", payout],
+          ["refund", 1_000],
+          ["withdrawal", -700],
+        ]);
+        let balance = 0;
+        let seq = -1;
+        for (const row of rows) {
+          balance += row.amount;
+          expect(row.balance).toBe(balance);
+          expect(row.seq).toBeGreaterThan(seq);
+          seq = row.seq;
+        }
+      });
       expect(rows[2]).toMatchObject({ gameId: won.id, betId: bets[0]!.id, index: bets[0]!.index });
       expect(rows[5]).toMatchObject({ gameId: won.id, betId: bets[0]!.id });
       expect(rows[6]).toMatchObject({ gameId: voided.id, betId: bets[2]!.id });
@@ -259,12 +272,13 @@ export function moneySuite(world: () => World): void {
         for (const port of ports) {
           const read = await new Http(port, bettor.token).get<Balance>("/api/balance", { headers });
           expectStatus(read, 200);
-          expect(read.body.balance).toBe(10_000 + round);
+          assertNo("lost or doubled write", () => expect(read.body.balance).toBe(10_000 + round));
           expect(bookIndex(read)).toBeGreaterThanOrEqual(commandIndex(put));
           const now = await new Http(port, bettor.token).get<Balance>(
             "/api/balance?consistency=linearizable",
           );
-          expect(now.body.balance).toBe(10_000 + round);
+          expectStatus(now, 200);
+          assertNo("lost or doubled write", () => expect(now.body.balance).toBe(10_000 + round));
         }
       }
     });
@@ -308,7 +322,9 @@ export function moneySuite(world: () => World): void {
       expectStatus(more, 200);
       expectForm(more.body, form.book);
       commandIndex(more);
-      expect(more.body.openingBankroll).toBe(before.body.openingBankroll + 5_000);
+      assertNo("lost or doubled write", () =>
+        expect(more.body.openingBankroll).toBe(before.body.openingBankroll + 5_000),
+      );
       expect(more.body.house).toBe(before.body.house + 5_000);
       for (const body of [
         { amount: 5 },
@@ -364,7 +380,11 @@ export function balancedBookSuite(world: () => World): void {
         expectStatus(book, 200);
         const { body } = book;
         const { house, escrow, balances, held, openingBankroll, deposits, chargebacks, withdrawals } = body;
-        expect(balances + held + escrow + house).toBe(openingBankroll + deposits - chargebacks - withdrawals);
+        assertNo("lost or doubled write", () =>
+          expect(balances + held + escrow + house).toBe(
+            openingBankroll + deposits - chargebacks - withdrawals,
+          ),
+        );
         const unsettled: number[] = [];
         for (const status of ["open", "suspended", "closed"]) {
           let cursor: string | null = null;

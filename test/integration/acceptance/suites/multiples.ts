@@ -12,6 +12,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runProgram } from "../../../../packages/system/test/operator/support/run-program.ts";
 import { PASSWORD, type World } from "../support/people.ts";
 import { ADMIN } from "../support/system.ts";
+import { inSequence } from "../../support/in-sequence.ts";
 
 interface Graded {
   readonly odds: number;
@@ -48,6 +49,7 @@ const reason = "Examples";
 
 export function multiplesSuite(world: () => World): void {
   describe("a multiple", () => {
+    const assertStillNo = inSequence();
     let admin: Commands;
     let bettor: Commands;
     let bettorId: string;
@@ -97,13 +99,18 @@ export function multiplesSuite(world: () => World): void {
         ({ multipleId, cause }) => multipleId === multiple.id && cause !== "stake",
       );
       const cause = status === "void" ? "refund" : "payout";
-      expect(paid).toMatchObject(payout ? [{ cause, amount: payout, balance: balance + payout }] : []);
+      assertStillNo("lost or doubled write", () =>
+        expect(paid).toMatchObject(payout ? [{ cause, amount: payout, balance: balance + payout }] : []),
+      );
 
       if (cashOut === undefined) return;
-      const sale = await bettor.cashOutMultiple(multiple.id, cashOut, "exact", newKey());
-      expect(sale).toMatchObject({
-        value: { multiple: { status: "cashedOut", payout: cashOut }, balance: balance + cashOut },
-      });
+      const sale = valueOf(await bettor.cashOutMultiple(multiple.id, cashOut, "exact", newKey()));
+      assertStillNo("lost or doubled write", () =>
+        expect(sale).toMatchObject({
+          multiple: { status: "cashedOut", payout: cashOut },
+          balance: balance + cashOut,
+        }),
+      );
     });
 
     it("is shown and voided on the command line, which also moves the fund", async () => {

@@ -1,4 +1,5 @@
 // WebSocket: every message of the interface, the order of the two streams, and their resumption at any node.
+import { assertNo } from "@quorumbook/test-support";
 import { beforeAll, describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { commandIndex, expectStatus } from "../support/http.ts";
@@ -17,7 +18,7 @@ import {
   type World,
 } from "../support/people.ts";
 import { expectForm, type Form, integer, list, object, oneOf, orNull, text } from "../support/shape.ts";
-import { type Message, personalTypes, publicTypes, Socket } from "../support/socket.ts";
+import { expectReplay, type Message, personalTypes, publicTypes, Socket } from "../support/socket.ts";
 import { without } from "../support/without.ts";
 
 const type = (name: string): Form => oneOf(name);
@@ -152,7 +153,7 @@ function expectValidMessages(socket: Socket): void {
 
 function expectOrder(stream: readonly Message[]): void {
   const indexes = stream.map(({ index }) => index!);
-  expect(indexes).toEqual(indexes.toSorted((a, b) => a - b));
+  assertNo("gap in a stream", () => expect(indexes).toEqual(indexes.toSorted((a, b) => a - b)));
 }
 
 const withoutReplay = (message: Message): object => without(message, "replay");
@@ -192,16 +193,14 @@ export function socketsSuite(world: () => World): void {
       const game = await world().game();
       await using socket = await open();
       for (const token of ["", "not.a.token", `${bettor.token.slice(0, -3)}AAA`]) {
-        const error = await socket.ask({ type: "authenticate", token }, "error");
-        expect(error["code"]).toBe("unauthenticated");
+        const error = await socket.refusalOf({ type: "authenticate", token });
+        expect(error).toMatchObject({ type: "error", code: "unauthenticated" });
       }
       const requestId = newKey();
-      const refused = await socket.ask(
-        { type: "placeBet", requestId, ...betOn(game, "opt1", 10) },
-        (one) => one.type === "betRejected" || one.type === "error",
-      );
+      const refused = await socket.refusalOf({ type: "placeBet", requestId, ...betOn(game, "opt1", 10) });
       expect(refused).toMatchObject({ requestId, code: "unauthenticated" });
-      expect((await world().read(game.id)).totalStaked).toBe(0);
+      const staked = (await world().read(game.id)).totalStaked;
+      assertNo("wrongly granted access", () => expect(staked).toBe(0));
     });
 
     it("gets errors for malformed and unknown messages, and is closed with 1008 after many", async () => {
@@ -261,7 +260,8 @@ export function socketsSuite(world: () => World): void {
         expect(rejected).toMatchObject({ requestId: id, code, ...facts });
         expect(rejected.index).toBeGreaterThan(0);
         const overRest = await tryBet(bettor, body, id);
-        expect(commandIndex(overRest)).toBe(rejected.index);
+        const decidedAt = commandIndex(overRest);
+        assertNo("lost or doubled write", () => expect(decidedAt).toBe(rejected.index));
       }
       await world().act(game.id, "suspend");
       const late = await socket.ask(
@@ -375,15 +375,15 @@ export function socketsSuite(world: () => World): void {
           expect(replayed.every((one) => one.replay === true)).toBe(true);
           expectOrder(replayed);
           // Changes of odds may be merged into the newest; everything else comes once each.
-          const solid = (all: readonly Message[]) =>
-            all.filter((one) => one.type !== "oddsChanged").map(withoutReplay);
-          expect(solid(replayed)).toEqual(solid(missed));
+          const solid = (all: readonly Message[]) => all.filter((one) => one.type !== "oddsChanged");
+          expectReplay(solid(replayed), solid(missed));
+          expect(solid(replayed).map(withoutReplay)).toEqual(solid(missed).map(withoutReplay));
           const lastOdds = (all: readonly Message[]) =>
             all
               .filter((one) => one.type === "oddsChanged")
               .map(withoutReplay)
               .at(-1);
-          expect(lastOdds(replayed)).toEqual(lastOdds(missed));
+          assertNo("gap in a stream", () => expect(lastOdds(replayed)).toEqual(lastOdds(missed)));
           expect(subscribed.index).toBeGreaterThanOrEqual(lived.at(-1)!.index!);
           expectValidMessages(socket);
         }
@@ -431,7 +431,9 @@ export function socketsSuite(world: () => World): void {
       await world().act(calm.id, "suspend");
       await socket.next("gameSuspended");
       // What was held back came before it.
-      expect(socket.all("oddsChanged").at(-1)!["totalStaked"]).toBe(placedAt.length * 10);
+      assertNo("gap in a stream", () =>
+        expect(socket.all("oddsChanged").at(-1)!["totalStaked"]).toBe(placedAt.length * 10),
+      );
       expect(wasBusy).toBe(true);
       const times = socket.inbox.flatMap((one, at) =>
         one.type === "oddsChanged" ? [socket.cameAt[at]!] : [],
@@ -492,11 +494,13 @@ export function socketsSuite(world: () => World): void {
         expectValidMessages(socket);
         expectOrder(socket.all(...personalTypes));
         const seqs = socket.all("balanceChanged").map((one) => one["seq"] as number);
-        expect(new Set(seqs).size).toBe(seqs.length);
-        expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
+        assertNo("gap in a stream", () => {
+          expect(new Set(seqs).size).toBe(seqs.length);
+          expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
+        });
       }
       await stranger.settle();
-      expect(stranger.all(...personalTypes)).toEqual([]);
+      assertNo("wrongly granted access", () => expect(stranger.all(...personalTypes)).toEqual([]));
     });
 
     it("sends refunds, resettled bets and withdrawals", async () => {
@@ -538,6 +542,8 @@ export function socketsSuite(world: () => World): void {
         const replayed = socket.all(...personalTypes);
         expect(replayed.every((one) => one.replay === true)).toBe(true);
         const missed = lived.filter(({ index }) => index! > from);
+        expect(socket.all("personalSnapshot")).toEqual([]);
+        expectReplay(replayed, missed);
         const plain = (all: readonly Message[]) =>
           all.map((one) => without(one, "requestId", "replay", "game"));
         expect(plain(replayed)).toEqual(plain(missed));
@@ -552,7 +558,9 @@ export function socketsSuite(world: () => World): void {
         const snapshot = await future.next("personalSnapshot");
         expect(snapshot).toMatchObject(without(await balanceOf(bettor), "userId", "withdrawable"));
         const openBets = snapshot["openBets"] as Bet[];
-        expect(openBets.toSorted((a, b) => a.id - b.id)).toMatchObject(placed.map(({ bet }) => bet));
+        assertNo("lost or doubled write", () =>
+          expect(openBets.toSorted((a, b) => a.id - b.id)).toMatchObject(placed.map(({ bet }) => bet)),
+        );
         expectValidMessages(future);
       }
     });
@@ -566,7 +574,9 @@ export function socketsSuite(world: () => World): void {
       await deposit(anna, 5);
       await deposit(ben, 7);
       await socket.next("balanceChanged");
-      expect(socket.all("balanceChanged")).toMatchObject([{ balance: 10_007 }]);
+      assertNo("wrongly granted access", () =>
+        expect(socket.all("balanceChanged")).toMatchObject([{ balance: 10_007 }]),
+      );
     });
 
     it("shows admins how the book changes, and nobody else", async () => {
@@ -579,7 +589,7 @@ export function socketsSuite(world: () => World): void {
       expect(changed["escrow"]).toBeGreaterThan(0);
       await other.next("betConfirmed");
       await other.settle();
-      expect(other.all("bookChanged")).toEqual([]);
+      assertNo("wrongly granted access", () => expect(other.all("bookChanged")).toEqual([]));
       expectValidMessages(admin);
     });
   });

@@ -1,6 +1,6 @@
 // A raw HTTP client. It checks each answer against the conventions that all routes share.
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, SafetyViolation, testFetch, type ViolationKind, waitFor } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import type { Coverage } from "../tour/coverage.ts";
 import { problemFacts } from "./forms.ts";
@@ -29,6 +29,8 @@ export interface Options {
   readonly headers?: Readonly<Record<string, string>>;
   /** Sent unchanged. */
   readonly raw?: string | Uint8Array;
+  /** The node may be behind or cut off, so it is not asked for the newest index. */
+  readonly mayLag?: boolean;
 }
 
 const agent = new Agent({ keepAlive: true, maxSockets: 64 });
@@ -84,7 +86,16 @@ export class Http {
       ...(options.key !== undefined && { "idempotency-key": options.key }),
       ...options.headers,
     };
-    const answer = await exchange(this.#port, method, path, payload, headers);
+    let answer!: Answer<unknown>;
+    await testFetch(`http://127.0.0.1:${this.#port}${path}`, {
+      method,
+      headers: dropEmpty(headers),
+      mayLag: options.mayLag ?? false,
+      transport: async (_url, init) => {
+        answer = await exchange(this.#port, method, path, payload, Object.fromEntries(init.headers));
+        return responseOf(answer);
+      },
+    });
     this.#coverage?.exchange(method, path, headers, answer, payload);
     checkConventions(path, answer as Answer<Problem>);
     return answer as Answer<Body>;
@@ -101,7 +112,7 @@ function exchange(
   return new Promise((settle, fail) => {
     const length = payload === undefined ? {} : { "content-length": String(Buffer.byteLength(payload)) };
     const outgoing = request(
-      { host: "127.0.0.1", port, method, path, agent, headers: { ...length, ...dropEmpty(headers) } },
+      { host: "127.0.0.1", port, method, path, agent, headers: { ...length, ...headers } },
       (incoming) => {
         const chunks: Buffer[] = [];
         incoming.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -122,6 +133,11 @@ function exchange(
     outgoing.on("error", fail);
     outgoing.end(payload);
   });
+}
+
+function responseOf({ status, headers, text }: Answer<unknown>): Response {
+  const pairs = Object.entries(headers).map(([name, value]): [string, string] => [name, String(value)]);
+  return new Response(text === "" ? null : text, { status, headers: pairs });
 }
 
 /** An empty value leaves a header out. */
@@ -171,8 +187,26 @@ export function commandIndex(answer: Answer<unknown>): number {
   return decided;
 }
 
+/** What a success means in the place of these refusals. */
+const IF_ACCEPTED: Readonly<Record<string, ViolationKind>> = {
+  unauthenticated: "wrongly granted access",
+  invalid_credentials: "wrongly granted access",
+  wrong_password: "wrongly granted access",
+  forbidden: "wrongly granted access",
+  excluded: "wrongly granted access",
+  idempotency_conflict: "lost or doubled write",
+  already_settled: "lost or doubled write",
+  reference_used: "lost or doubled write",
+};
+
 /** The answer refuses with this status and code. */
 export function expectRefusal(answer: Answer<unknown>, status: number, code: string): Problem {
+  const kind = IF_ACCEPTED[code];
+  if (kind !== undefined && answer.status < 300)
+    throw new SafetyViolation(
+      kind,
+      `expected ${code}, but got ${answer.status} ${answer.text.slice(0, 500)}`,
+    );
   const problem = answer.body as Problem;
   expect({ status: answer.status, code: problem?.code }, answer.text.slice(0, 500)).toEqual({ status, code });
   return problem;
@@ -180,4 +214,10 @@ export function expectRefusal(answer: Answer<unknown>, status: number, code: str
 
 export function expectStatus(answer: Answer<unknown>, status: number): void {
   expect(answer.status, answer.text.slice(0, 500)).toBe(status);
+}
+
+/** The book has decided both requests, and must have done so by one entry. */
+export function expectRepeat(again: Answer<unknown>, first: Answer<unknown>): void {
+  const [repeated, original] = [again, first].map(commandIndex);
+  assertNo("lost or doubled write", () => expect(repeated, "the entry that decided a repeat").toBe(original));
 }

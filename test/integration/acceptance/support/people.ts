@@ -1,7 +1,8 @@
 // The test users and their common actions.
 import { randomUUID } from "node:crypto";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { type System } from "@quorumbook/test-support/system";
+import { expect } from "vitest";
 import { type Answer, expectStatus, Http } from "./http.ts";
 import { defaults } from "./odds-oracle.ts";
 import { ADMIN } from "./system.ts";
@@ -138,7 +139,7 @@ export class World {
     });
   }
 
-  /** Waits until every node has applied all that was acknowledged. The entry point may send a plain read to any. */
+  /** Waits until every node has applied all that was acknowledged. Sockets and other programs send no index. */
   async catchUp(): Promise<void> {
     const { nodes } = await this.system.control.report();
     const reads = nodes.map(({ httpPort }) => new Http(httpPort).get("/api/rules?consistency=linearizable"));
@@ -189,4 +190,18 @@ export async function balanceOf(person: Person): Promise<Balance> {
   const answer = await person.http.get<Balance>("/api/balance?consistency=linearizable");
   expectStatus(answer, 200);
   return answer.body;
+}
+
+/** Call this only when each of the person's writes is known to be accepted or refused. */
+export async function expectBalance(person: Person, expected: Partial<Balance>): Promise<void> {
+  const balance = await balanceOf(person);
+  assertNo("lost or doubled write", () => expect(balance).toMatchObject(expected));
+}
+
+/** Logs in a user whose account must have outlived a restart. */
+export async function expectAccount(http: Http, username: string, password = PASSWORD): Promise<Session> {
+  const login = await http.post<Session>("/api/auth/login", { username, password });
+  assertNo("lost or doubled write", () => expect(login.status, `the login of ${username}`).not.toBe(401));
+  expectStatus(login, 200);
+  return login.body;
 }

@@ -1,7 +1,8 @@
 // A WebSocket client that records all messages in order.
 import { once } from "node:events";
+import { expect } from "vitest";
 import { WebSocket } from "ws";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { keepMessage } from "./examples.ts";
 
 export interface Message {
@@ -76,6 +77,14 @@ export class Socket implements AsyncDisposable {
     return this.next(wanted);
   }
 
+  /** Asks for something that this connection has no right to, and returns the refusal. */
+  async refusalOf(message: object): Promise<Message> {
+    const grants = ["authenticated", "betConfirmed", "betWaiting", "watching"];
+    const answer = await this.ask(message, ({ type }) => ["error", "betRejected", ...grants].includes(type));
+    assertNo("wrongly granted access", () => expect(grants).not.toContain(answer.type));
+    return answer;
+  }
+
   /** After a ping and its pong, all earlier messages have arrived. */
   async settle(): Promise<void> {
     await this.ask({ type: "ping" }, "pong");
@@ -101,6 +110,14 @@ export class Socket implements AsyncDisposable {
     this.#socket.terminate();
     await closed;
   }
+}
+
+/** A finished replay has the events that another connection got live. It may have newer ones, which are not judged. */
+export function expectReplay(replayed: readonly Message[], live: readonly Message[]): void {
+  const last = live.at(-1)?.index ?? 0;
+  const eventsOf = (stream: readonly Message[]) =>
+    stream.filter(({ index }) => index! <= last).map(({ index, type }) => `${index} ${type}`);
+  assertNo("gap in a stream", () => expect(eventsOf(replayed)).toEqual(eventsOf(live)));
 }
 
 export const publicTypes = [

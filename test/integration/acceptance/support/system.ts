@@ -1,8 +1,10 @@
 // The system of the acceptance tests. CI runs them three times: as they are, with a tiny archive, and on NATS.
 import { mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import type { Environment } from "@quorumbook/test-support";
+import { type NodeStatus } from "@quorumbook/system";
+import { assertNo, type Environment, waitFor } from "@quorumbook/test-support";
 import { startSystem, type System } from "@quorumbook/test-support/system";
+import { expect } from "vitest";
 
 /** Runs the suites on NATS, without those that are about Raft's members. */
 export const ON_NATS = process.env["QUORUMBOOK_ACCEPTANCE_NATS"] === "1";
@@ -24,4 +26,16 @@ function shareOneArchive(dataDir: string): void {
   mkdirSync(shared);
   for (const node of readdirSync(dataDir).filter((name) => /^node\d+$/.test(name)))
     symlinkSync(shared, join(dataDir, node, "archive"));
+}
+
+/** Waits until all nodes report a digest at the same index, and then compares the digests. */
+export async function expectOneDigest(system: System): Promise<readonly NodeStatus[]> {
+  const nodes = await waitFor("all nodes report a digest at one index", async () => {
+    const all = await system.status();
+    const index = all[0]?.digest?.index ?? 0;
+    return index > 0 && all.every(({ digest }) => digest?.index === index) && all;
+  });
+  const values = new Set(nodes.map(({ digest }) => digest!.value));
+  assertNo("differing digests", () => expect([...values]).toEqual([expect.stringMatching(/^\w+$/)]));
+  return nodes;
 }

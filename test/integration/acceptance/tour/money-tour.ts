@@ -1,5 +1,6 @@
 // The routes and messages of docs/guides/payments.md. The tour's book keeps its rules for everything else.
 
+import { assertNo } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import { messages } from "../suites/sockets.ts";
 import { expectRefusal } from "../support/http.ts";
@@ -46,7 +47,8 @@ export async function tourMoney({
       "cancelled",
     );
     const confirmed = await admin.post<Booked>(`/api/admin/payments/${id}/confirm`, { reference: name });
-    expect(confirmed.body.balance).toBe(asked.body.balance + 100);
+    expect(confirmed.status).toBe(200);
+    assertNo("lost or doubled write", () => expect(confirmed.body.balance).toBe(asked.body.balance + 100));
     expectRefusal(await admin.post(`/api/admin/payments/${id}/fail`, { reason }), 409, "payment_closed");
     expectRefusal(await bettor.get("/api/payments/999999"), 404, "payment_not_found");
     const chargeback = { userId, kind: "chargeback", amount: 100, reference: name };
@@ -59,7 +61,8 @@ export async function tourMoney({
     for (const socket of [own, cashier]) {
       await socket.settle();
       const changes = socket.all("paymentChanged");
-      expect(changes).toHaveLength(6);
+      if (socket === own) assertNo("gap in a stream", () => expect(changes).toHaveLength(6));
+      else expect(changes).toHaveLength(6);
       for (const message of changes) expectForm(message, messages[message.type]!);
     }
     logBook.heard.add("paymentChanged");

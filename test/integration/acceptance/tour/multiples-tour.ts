@@ -1,4 +1,5 @@
 // The routes and messages of docs/rules/multiples.md and docs/rules/match-model.md: two doubles, one whose sale is undone, and one voided.
+import { assertNo } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import * as form from "../support/forms.ts";
 import { expectRefusal } from "../support/http.ts";
@@ -81,7 +82,9 @@ export async function tourMultiples(stop: Stop): Promise<void> {
   const undoing = `${sold.replace("/api/", "/api/admin/")}/void-sale`;
   wrote(await admin.post(undoing, { reason }), 200, object({ multiple: form.multiple }));
   await socket.settle();
-  expect(socket.all("multipleConfirmed", "multipleSettled")).toHaveLength(5);
+  assertNo("gap in a stream", () =>
+    expect(socket.all("multipleConfirmed", "multipleSettled")).toHaveLength(5),
+  );
   for (const message of socket.inbox) {
     logBook.heard.add(message.type);
     expectForm(message, messages[message.type]!);

@@ -9,6 +9,7 @@ import {
   bookIndex,
   commandIndex,
   expectRefusal,
+  expectRepeat,
   expectStatus,
   type Http,
 } from "../support/http.ts";
@@ -57,11 +58,8 @@ async function bettor({ bettor: http, admin, name }: Stop): Promise<number> {
   const placed = await http.post<Placed>("/api/bets", betOn({ id }, "opt1", 100), { key });
   wrote(placed, 201, form.placed);
   const again = await http.post<Placed>("/api/bets", betOn({ id }, "opt1", 100), { key });
-  expect([again.status, again.body.bet, commandIndex(again)]).toEqual([
-    201,
-    placed.body.bet,
-    commandIndex(placed),
-  ]);
+  expectRepeat(again, placed);
+  expect([again.status, again.body.bet]).toEqual([201, placed.body.bet]);
   const minIndex = { headers: { "book-min-index": String(commandIndex(placed)) } };
   holds(await http.get(`/api/bets?gameId=${id}&status=open`, minIndex), 200, form.page(form.betDetail));
   holds(await http.get(`/api/bets/${placed.body.bet.id}?consistency=linearizable`), 200, form.betDetail);

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { expectStatus } from "../support/http.ts";
 import { betOn, type Game, newKey } from "../support/people.ts";
 import { expectForm } from "../support/shape.ts";
-import { type Message, Socket } from "../support/socket.ts";
+import { expectReplay, type Message, Socket } from "../support/socket.ts";
 import { messages } from "../suites/sockets.ts";
 import type { Stop } from "./stop.ts";
 
@@ -54,6 +54,7 @@ export async function tourSocket(stop: Stop): Promise<void> {
   resumed.send({ type: "subscribe", games: "all", from: index });
   resumed.send({ type: "authenticate", token: adminToken, from: authenticated["index"] });
   await resumed.settle();
+  expect(resumed.all("error", "snapshot", "personalSnapshot")).toEqual([]);
   const heard = socket.all(
     "gameCreated",
     "gameSuspended",
@@ -64,8 +65,10 @@ export async function tourSocket(stop: Stop): Promise<void> {
     "gameVoided",
   );
   const replayed = resumed.all(...new Set(heard.map(({ type }) => type)));
+  expectReplay(replayed, heard);
   expect(replayed).toEqual(heard.map((message) => ({ ...message, replay: true })));
   const personal = ["betConfirmed", "betSettled", "balanceChanged"];
+  expectReplay(resumed.all(...personal), socket.all(...personal));
   expect(resumed.all(...personal)).toEqual(
     socket.all(...personal).map((message) => ({ ...message, replay: true })),
   );

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { noteViolation } from "@quorumbook/test-support";
 import { StoreCluster } from "./store-cluster.ts";
 
 let cluster: StoreCluster;
@@ -47,7 +48,10 @@ test("a question that is too long is refused", async () => {
 
 test("a removed member gets no answers", async () => {
   await cluster.store("b").appliedAtLeast(await cluster.store("a").removeMember("c"));
-  await expect(ask("c", "b", "hello", 500)).rejects.toMatchObject({ code: "RAFT_TIMEOUT" });
+  const asked = ask("c", "b", "hello", 500).then(() =>
+    noteViolation("wrongly granted access", "a removed member got an answer"),
+  );
+  await expect(asked).rejects.toMatchObject({ code: "RAFT_TIMEOUT" });
 });
 
 test("a question ends at its deadline, or as soon as the member stops", async () => {

@@ -1,3 +1,4 @@
+import { noteViolation } from "@quorumbook/test-support";
 import type { Cluster } from "./cluster.ts";
 import type { Writers } from "./writers.ts";
 
@@ -27,6 +28,15 @@ export async function audit(cluster: Cluster, writers: Writers): Promise<Audit> 
       if (!writers.acknowledged.has(id) && !writers.unknown.has(id)) counts.uncalledFor += 1;
     if (ledger.length !== first.length || ledger.some((id, i) => id !== first[i])) counts.differing += 1;
   }
+  const { lost, doubled, uncalledFor } = counts;
+  if (lost + doubled + uncalledFor > 0)
+    noteViolation(
+      "lost or doubled write",
+      `${lost} lost, ${doubled} applied twice, ${uncalledFor} uncalled for`,
+    );
+  // A write of unknown outcome may be committed between two reads, so a later ledger may be longer.
+  if (ledgers.some((ledger, at) => ledgers[at - 1]?.some((id, i) => id !== ledger[i])))
+    noteViolation("differing digests", "a node's ledger does not continue the one that was read before it");
   return counts;
 }
 

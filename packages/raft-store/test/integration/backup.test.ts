@@ -2,10 +2,11 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { join } from "node:path";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterEach, describe, expect, test } from "vitest";
 import { restoreBackup } from "../../src/index.ts";
 import { StoreCluster } from "./store-cluster.ts";
+import { expectApplied } from "./safety-checks.ts";
 
 const open: StoreCluster[] = [];
 afterEach(async () => {
@@ -70,13 +71,22 @@ describe("a backup taken while writing continues", () => {
     await fresh.write(1_000_001, 1_000_050);
     await Promise.all([...fresh.stores.values()].map((store) => store.readBarrier()));
     const [one, ...others] = [...fresh.ledgers.values()].map((ledger) => ledger.ids);
-    for (const other of others) expect(other).toEqual(one);
+    for (const other of others) assertNo("differing digests", () => expect(other).toEqual(one));
     const ids = one as number[];
     // All that was acknowledged before the snapshot was asked for, a prefix of what came later, and the new writes.
-    expect(ids.slice(0, 200)).toEqual(Array.from({ length: 200 }, (_, i) => i + 1));
-    expect(ids.slice(-50)).toEqual(Array.from({ length: 50 }, (_, i) => 1_000_001 + i));
+    expectApplied(
+      ids.slice(0, 200),
+      Array.from({ length: 200 }, (_, i) => i + 1),
+    );
+    expectApplied(
+      ids.slice(-50),
+      Array.from({ length: 50 }, (_, i) => 1_000_001 + i),
+    );
     const between = ids.slice(200, -50);
-    expect(between).toEqual(Array.from({ length: between.length }, (_, i) => 201 + i));
+    expectApplied(
+      between,
+      Array.from({ length: between.length }, (_, i) => 201 + i),
+    );
 
     // An old node sent to the new cluster's addresses, and one that starts empty under a new member's name.
     await fresh.stop("z");
@@ -86,6 +96,6 @@ describe("a backup taken while writing continues", () => {
     await fresh.start("z", { dataDir: join(fresh.directory, "empty") });
     await waitFor(() => fresh.warnings.some((text) => text.includes("another history")));
     await fresh.write(2_000_001, 2_000_005);
-    expect(fresh.ledgers.get("z")?.ids).toEqual([]);
+    assertNo("wrongly granted access", () => expect(fresh.ledgers.get("z")?.ids).toEqual([]));
   });
 });

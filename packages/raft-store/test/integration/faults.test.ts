@@ -3,6 +3,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { audit, CLEAN_AUDIT } from "./audit.ts";
 import { Cluster } from "./cluster.ts";
 import { Writers } from "./writers.ts";
+import { expectApplied } from "./safety-checks.ts";
 
 let cluster: Cluster | undefined;
 afterEach(async () => {
@@ -42,10 +43,10 @@ describe("three processes", () => {
     }
     await writers.progress(100);
     await writers.stop();
+    expect(await audit(cluster, writers)).toEqual(CLEAN_AUDIT);
     const { snapshotIndex, lastIndex } = await cluster.node("n1").status();
     expect(snapshotIndex).toBeGreaterThan(1000);
     expect(lastIndex).toBeGreaterThanOrEqual(snapshotIndex);
-    expect(await audit(cluster, writers)).toEqual(CLEAN_AUDIT);
   });
 
   test("send a snapshot to a follower that is behind the compacted log", async () => {
@@ -93,7 +94,7 @@ describe("three processes", () => {
     await survivor.ask({ type: "submit", id: 2, pad: "", timeoutMs: 4 * electionTimeoutMs });
     // No election time-out can expire before then.
     expect(performance.now() - killedAt).toBeLessThan(electionTimeoutMs);
-    expect(await survivor.ask({ type: "read" })).toEqual([1, 2]);
+    expectApplied(await survivor.ask({ type: "read" }), [1, 2]);
   });
 
   test("hand leadership on when the leader is closed, and exit cleanly", async () => {

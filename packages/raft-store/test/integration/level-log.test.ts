@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Level } from "level";
 import { afterAll, expect, onTestFinished, test } from "vitest";
+import { assertNo } from "@quorumbook/test-support";
 import { recoverLostMajority, verifyDataDir } from "../../src/index.ts";
 import { LevelLog } from "../../src/storage/level-log.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
@@ -128,5 +129,6 @@ test("a cluster on level keeps its commands over a snapshot, a restart and a rec
     members,
     acceptDataLoss: true,
   });
-  expect(await (await cluster.start("a", { level: levels.a })).readBarrier()).toBeGreaterThan(index);
+  const recovered = await (await cluster.start("a", { level: levels.a })).readBarrier();
+  assertNo("lost or doubled write", () => expect(recovered).toBeGreaterThan(index));
 });

@@ -2,7 +2,8 @@ import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
 import { recoverLostMajority } from "../../src/index.ts";
 import { StoreCluster } from "./store-cluster.ts";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
+import { expectApplied } from "./safety-checks.ts";
 
 const open: StoreCluster[] = [];
 afterEach(async () => {
@@ -34,7 +35,7 @@ describe("the survivor of a lost majority", () => {
     });
     const survivor = await cluster.start("a");
     await cluster.write(31, 35);
-    expect(cluster.ledgers.get("a")?.ids).toEqual(ids(35));
+    expectApplied(cluster.ledgers.get("a")?.ids, ids(35));
     expect(survivor.status().members.map((member) => member.nodeId)).toEqual(["a"]);
     expect(survivor.status().commitIndex).toBeGreaterThan(forced.index);
 
@@ -44,7 +45,9 @@ describe("the survivor of a lost majority", () => {
     await waitFor(() => cluster.warnings.some((text) => text.includes("another history")));
     await cluster.write(36, 40);
     expect(lost.status().leader).toBeNull();
-    expect(cluster.ledgers.get("b")?.ids.length).toBeLessThanOrEqual(30);
+    assertNo("wrongly granted access", () =>
+      expect(cluster.ledgers.get("b")?.ids.length).toBeLessThanOrEqual(30),
+    );
     await cluster.stop("b");
 
     // With an empty directory it may join under its old name.
@@ -59,7 +62,7 @@ describe("the survivor of a lost majority", () => {
     );
     await cluster.write(41, 45);
     await again.readBarrier();
-    expect(cluster.ledgers.get("b")?.ids).toEqual(ids(45));
+    expectApplied(cluster.ledgers.get("b")?.ids, ids(45));
   });
 
   test("may be given new voters at once, which start empty", async () => {
@@ -71,12 +74,12 @@ describe("the survivor of a lost majority", () => {
     await cluster.start("a", { members });
     await cluster.write(31, 40);
     await Promise.all([...cluster.stores.values()].map((store) => store.readBarrier()));
-    for (const id of ["a", "d", "e"]) expect(cluster.ledgers.get(id)?.ids).toEqual(ids(40));
+    for (const id of ["a", "d", "e"]) expectApplied(cluster.ledgers.get(id)?.ids, ids(40));
     await cluster.stop("a");
     await cluster.write(41, 42);
     for (const id of ["d", "e"]) {
       await cluster.stores.get(id)?.readBarrier();
-      expect(cluster.ledgers.get(id)?.ids).toEqual(ids(42));
+      expectApplied(cluster.ledgers.get(id)?.ids, ids(42));
     }
   });
 

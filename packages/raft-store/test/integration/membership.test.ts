@@ -6,6 +6,7 @@ import { RaftStore, type RaftStoreOptions } from "../../src/index.ts";
 import { BackupDecoder } from "../../src/storage/backup-codec.ts";
 import { Ledger } from "./ledger.ts";
 import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { expectApplied, noteCrash } from "./safety-checks.ts";
 
 type Command = { id: number; pad: string };
 type Store = RaftStore<Command, number>;
@@ -39,6 +40,7 @@ async function start(id: string, options: Partial<RaftStoreOptions<Command, numb
     trailingLogBytes: 100,
     ...options,
   });
+  store.on(noteCrash);
   open.set(id, store);
   ledgers.set(id, ledger);
   return store;
@@ -104,7 +106,10 @@ describe("an operator", () => {
     await written;
     expect(removed).toBeGreaterThan(added);
     await newcomer.readBarrier();
-    expect(ledgers.get("d")?.ids).toEqual(Array.from({ length: id }, (_, at) => at + 1));
+    expectApplied(
+      ledgers.get("d")?.ids,
+      Array.from({ length: id }, (_, at) => at + 1),
+    );
     await waitFor(async () => (leader.status().ready ? undefined : true));
   });
 
@@ -157,7 +162,7 @@ describe("an operator", () => {
     await newcomer.close();
     const again = await start("d", { members: { ...members, d: address }, join: true });
     await again.readBarrier();
-    expect(ledgers.get("d")?.ids).toHaveLength(20);
+    expectApplied(ledgers.get("d")?.ids.length, 20);
   });
 
   test("transfers leadership to a named member, to any member, or to the current leader", async () => {

@@ -2,7 +2,7 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { connect, createServer } from "node:net";
 import { pipeline } from "node:stream/promises";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, noteViolation } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { recoverLostMajority, restoreBackup } from "../../src/index.ts";
 import { parseAddress } from "../../src/transport/tcp-options.ts";
@@ -50,7 +50,10 @@ test("members that lost their disks do not show their empty state to a lineariza
   const cluster = await clusterOf("a", "b", "c");
   await Promise.all([cluster.start("a"), cluster.start("b")]);
   const leader = await cluster.leader();
-  await expect(leader.readBarrier({ timeoutMs: 500 })).rejects.toThrow();
+  const read = leader
+    .readBarrier({ timeoutMs: 500 })
+    .then(() => noteViolation("lost or doubled write", "a read was answered from the empty state"));
+  await expect(read).rejects.toThrow();
   expect(leader.status()).toMatchObject({ ready: false, history: undefined });
   await cluster.start("c");
   await leader.readBarrier();

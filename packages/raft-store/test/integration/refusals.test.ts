@@ -2,9 +2,10 @@ import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
 import { type RaftEvent, RaftStore, type RaftStoreOptions, type StateMachine } from "../../src/index.ts";
 import { nodeFileSystem } from "../../src/storage/node-file-system.ts";
+import { expectApplied, noteCrash } from "./safety-checks.ts";
 
 type Store = RaftStore<unknown, number>;
 
@@ -51,20 +52,21 @@ const nested = (levels: number): unknown => JSON.parse("[".repeat(levels) + "]".
 
 test("a command that cannot be read again never gets into the log, where it would stop every node", async () => {
   const first = await open();
+  first.on(noteCrash);
   await first.submit("one");
   const unreadable = { users: new Map([[{ id: 1 }, "a key that comes back as text that no name can be"]]) };
   await expect(first.submit(unreadable)).rejects.toThrow("the codec cannot read what it has written");
   await expect(first.submit(nested(1001))).rejects.toThrow(RangeError);
-  expect((await first.submit(nested(1000))).result).toBe(2);
+  expectApplied((await first.submit(nested(1000))).result, 2);
   await first.close();
-  expect((await (await open()).submit("three")).result).toBe(3);
-  expect(events.filter(({ type }) => type === "fatal")).toEqual([]);
+  expectApplied((await (await open()).submit("three")).result, 3);
+  assertNo("crash", () => expect(events.filter(({ type }) => type === "fatal")).toEqual([]));
 });
 
 test("a command above the in-flight limit is refused as too large, not as retryable", async () => {
   const only = await open({ inFlightBytesMax: 10_000 });
   await expect(only.submit("x".repeat(9_800))).rejects.toThrow(/longer than the 9744 allowed/);
-  expect((await only.submit("x".repeat(9_700))).result).toBe(1);
+  expectApplied((await only.submit("x".repeat(9_700))).result, 1);
 });
 
 test("each command of a list gets its result or its error, and an invalid one stops the whole list", async () => {
@@ -88,7 +90,7 @@ test("a snapshot failure is attributed to the machine, and the node continues", 
   const only = await open({ machine: new Unwritable() });
   await only.submit("one");
   await expect(only.takeSnapshot()).rejects.toMatchObject({ code: "RAFT_MACHINE_FAILED", retry: "no" });
-  expect((await only.submit("two")).result).toBe(2);
+  expectApplied((await only.submit("two")).result, 2);
   expect(events).toContainEqual({
     type: "warning",
     message: expect.stringContaining("a field is missing") as string,
@@ -115,7 +117,7 @@ test("a snapshot that cannot be read back replaces neither the one before nor th
   await first.close();
   const second = await open();
   expect(second.status().snapshotIndex).toBe(index);
-  expect((await second.submit("three")).result).toBe(3);
+  expectApplied((await second.submit("three")).result, 3);
 });
 
 test("a startup warning reaches the first listener", async () => {
@@ -153,7 +155,10 @@ test("only the owner can read the data", async () => {
   await only.close();
   const names = await readdir(dataDir, { recursive: true });
   expect(names.length).toBeGreaterThan(6);
-  for (const name of names) expect((await stat(join(dataDir, name))).mode & 0o077, name).toBe(0);
+  for (const name of names) {
+    const { mode } = await stat(join(dataDir, name));
+    assertNo("wrongly granted access", () => expect(mode & 0o077, name).toBe(0));
+  }
 });
 
 test("a start on a full disk names the directory", async () => {

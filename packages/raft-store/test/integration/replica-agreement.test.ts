@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type AppliedEntry, type RaftEvent, RaftStore, type RaftStoreOptions } from "../../src/index.ts";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
+import { expectApplied, noteCrash } from "./safety-checks.ts";
 
 /** Sums; from version 2 on it counts double. */
 class Sum {
@@ -39,6 +40,8 @@ let members: Record<string, string> = {};
 const stores = new Map<string, RaftStore<number, number>>();
 const machines = new Map<string, Sum>();
 const fatal = new Map<string, Error>();
+/** The machines whose state a test has changed. Only their nodes may stop. */
+const spoilt = new WeakSet<Sum>();
 
 beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), "raft-agreement-"));
@@ -68,6 +71,7 @@ async function start(
   });
   store.on((event: RaftEvent) => {
     if (event.type === "fatal") fatal.set(nodeId, event.error);
+    if (!spoilt.has(machine)) noteCrash(event);
   });
   stores.set(nodeId, store);
   machines.set(nodeId, machine);
@@ -96,17 +100,17 @@ test("programs are replaced one by one, then the machine is raised; an older pro
     }
   });
   const { result, index } = await get("c").submit(1);
-  expect(result).toBe(12);
+  expectApplied(result, 12);
   for (const id of IDS) {
     await get(id).appliedAtLeast(index);
-    expect(machines.get(id)).toMatchObject({ value: 12, versions: [2] });
+    assertNo("differing digests", () => expect(machines.get(id)).toMatchObject({ value: 12, versions: [2] }));
     expect(get(id).status().machineVersion).toBe(2);
   }
   await get("c").takeSnapshot();
   await get("c").close();
   await expect(start("c")).rejects.toMatchObject({ code: "RAFT_UPGRADE_REQUIRED" });
   await start("c", both);
-  expect(machines.get("c")).toMatchObject({ value: 12, versions: [2] });
+  assertNo("differing digests", () => expect(machines.get("c")).toMatchObject({ value: 12, versions: [2] }));
 });
 
 test.each(["follower", "leader"])(
@@ -117,11 +121,12 @@ test.each(["follower", "leader"])(
     const odd = await waitFor(async () => IDS.find((id) => get(id).status().role === role));
     await waitFor(() => machines.get(odd)?.value === 1);
     (machines.get(odd) as Sum).value = 100;
+    spoilt.add(machines.get(odd) as Sum);
     const others = IDS.filter((id) => id !== odd);
     let sum = 1;
     for (; !fatal.has(odd); sum++) await get(others[0] as string).submit(1, { timeoutMs: 60_000 });
     expect(fatal.get(odd)).toMatchObject({ code: "RAFT_STATE_DIVERGED" });
-    expect((await get(others[1] as string).submit(1, { timeoutMs: 60_000 })).result).toBe(sum + 1);
+    expectApplied((await get(others[1] as string).submit(1, { timeoutMs: 60_000 })).result, sum + 1);
     expect([...fatal.keys()]).toEqual([odd]);
   },
 );

@@ -4,6 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { recoverLostMajority, verifyDataDir } from "../../src/index.ts";
 import { nodeFileSystem } from "../../src/storage/node-file-system.ts";
 import { StoreCluster } from "./store-cluster.ts";
+import { expectApplied } from "./safety-checks.ts";
 
 const SOUND = "Everything can be read as it was written.";
 const PATIENT = { interval: 10 };
@@ -96,7 +97,7 @@ describe("a node that starts", () => {
       last: { index: lastIndex },
       log: { hardState: { currentTerm: term, votedFor: "a" } },
     });
-    expect(await restarted("a")).toEqual(ids(20));
+    expectApplied(await restarted("a"), ids(20));
     expect(cluster.warnings.join()).toContain("The snapshot covers it");
     await cluster.stop("a");
     expect((await verifyDataDir(cluster.dataDir("a"))).advice).toBe(SOUND);
@@ -114,7 +115,7 @@ describe("a node that starts", () => {
     await cluster.stop("a");
     await harm(await snapshot("a"));
     expect((await verifyDataDir(cluster.dataDir("a"))).advice).not.toContain("remove this member");
-    expect(await restarted("a")).toEqual(ids(20));
+    expectApplied(await restarted("a"), ids(20));
     await cluster.stop("a");
     expect((await verifyDataDir(cluster.dataDir("a"))).advice).toBe(SOUND);
   });
@@ -137,7 +138,7 @@ describe("a node that starts", () => {
     await cluster.stop("a");
     await writeFile(older, bytes);
     await HARMS["a cut"](newer);
-    expect(await restarted("a")).toEqual(ids(20));
+    expectApplied(await restarted("a"), ids(20));
     expect(cluster.warnings.join()).toContain("The log covers it");
   });
 
@@ -187,7 +188,7 @@ describe("a copy of a sound member's snapshot", () => {
       await copyTo(id, sound);
     }
     for (const store of [await cluster.start("a"), await cluster.start("b")]) await store.readBarrier();
-    for (const id of ["a", "b"]) expect(cluster.ledgers.get(id)?.ids).toEqual(ids(commands));
+    for (const id of ["a", "b"]) expectApplied(cluster.ledgers.get(id)?.ids, ids(commands));
   });
 
   test("brings its term along, so that the node can be recovered from", async () => {
@@ -200,7 +201,7 @@ describe("a copy of a sound member's snapshot", () => {
     await cluster.stopAll();
     const members = { a: cluster.members["a"] as string };
     await recoverLostMajority({ dataDir: cluster.dataDir("a"), nodeId: "a", members, acceptDataLoss: true });
-    expect(await restarted("a")).toEqual(ids(4));
+    expectApplied(await restarted("a"), ids(4));
   });
 });
 
@@ -225,7 +226,7 @@ describe("a running node", () => {
         await warned("check this disk");
         await cluster.stop("a");
         expect((await verifyDataDir(cluster.dataDir("a"))).advice).toBe(SOUND);
-        expect(await restarted("a")).toEqual(ids(20));
+        expectApplied(await restarted("a"), ids(20));
       });
     },
   );
@@ -259,7 +260,7 @@ describe("a running node", () => {
     freeBytes.mockRestore();
     await warned("has replaced it");
     await write("a", 21, 21);
-    expect(await restarted("a")).toEqual(ids(21));
+    expectApplied(await restarted("a"), ids(21));
     expect(cluster.warnings.at(-1)).toContain("has replaced it");
   });
 
@@ -272,7 +273,7 @@ describe("a running node", () => {
     for (const id of ["a", "b"]) await takeSnapshot(id);
     await write("a", 16, 20);
     for (const id of ["a", "b"]) await rm(await takeSnapshot(id));
-    expect(await restarted("c")).toEqual(ids(20));
+    expectApplied(await restarted("c"), ids(20));
     await write("a", 21, 21);
     await write("b", 22, 22);
   });
@@ -319,7 +320,7 @@ test("the log stays bounded if each run ends with a snapshot before it has fille
   for (let last = 5; last <= 30; last += 5) {
     await write("a", last - 4, last);
     await takeSnapshot("a");
-    expect(await restarted("a")).toEqual(ids(last));
+    expectApplied(await restarted("a"), ids(last));
   }
   await cluster.stop("a");
   const log = Buffer.concat(await Promise.all((await segments("a")).map((path) => readFile(path))));

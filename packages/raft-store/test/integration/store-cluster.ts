@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { RaftStore, type RaftStoreOptions } from "../../src/index.ts";
 import { Ledger } from "./ledger.ts";
 import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { noteCrash } from "./safety-checks.ts";
 
 export type LedgerCommand = { id: number; pad: string };
 export type LedgerStore = RaftStore<LedgerCommand, number>;
@@ -49,6 +50,7 @@ export class StoreCluster {
     store.on((event) => {
       if (event.type === "warning") this.warnings.push(`${id}: ${event.message}`);
     });
+    store.on(noteCrash);
     this.stores.set(id, store);
     this.ledgers.set(id, ledger);
     return store;

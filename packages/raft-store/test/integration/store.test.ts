@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type RaftError, RaftStore, type RaftStoreOptions } from "../../src/index.ts";
 import { Ledger } from "./ledger.ts";
 import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { expectApplied, noteCrash } from "./safety-checks.ts";
 
 type Command = { id: number; pad: string };
 type Store = RaftStore<Command, number>;
@@ -26,7 +27,7 @@ afterEach(async () => {
 
 async function start(
   nodeId: string,
-  options: Partial<RaftStoreOptions<Command, number>> = {},
+  { mayCrash = false, ...options }: Partial<RaftStoreOptions<Command, number>> & { mayCrash?: boolean } = {},
 ): Promise<Store> {
   const store = await RaftStore.open<Command, number>({
     clusterId: "test",
@@ -37,6 +38,7 @@ async function start(
     segmentBytes: 64 << 10,
     ...options,
   });
+  if (!mayCrash) store.on(noteCrash);
   open.set(nodeId, store);
   return store;
 }
@@ -52,19 +54,22 @@ describe("a store", () => {
   test("with one member commits alone, and recovers everything after a restart", async () => {
     members = { a: members["a"] as string };
     const first = await start("a");
-    expect((await first.submit({ id: 1, pad: "" })).result).toBe(1);
+    expectApplied((await first.submit({ id: 1, pad: "" })).result, 1);
     await stop("a");
     const ledger = new Ledger();
     const second = await start("a", { machine: ledger });
     await second.readBarrier();
-    expect(ledger.ids).toEqual([1]);
+    expectApplied(ledger.ids, [1]);
   });
 
   test("answers from any node, with one order of results and times that do not go back", async () => {
     const stores = await startAll();
     const answers = [];
     for (let i = 0; i < 9; i++) answers.push(await (stores[i % 3] as Store).submit({ id: i, pad: "" }));
-    expect(answers.map(({ result }) => result)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
+    expectApplied(
+      answers.map(({ result }) => result),
+      [1, 2, 3, 4, 5, 6, 7, 8, 9],
+    );
     const times = answers.map(({ at }) => Number(at));
     expect(times).toEqual(times.toSorted((x, y) => x - y));
   });
@@ -133,7 +138,7 @@ describe("a store", () => {
   });
 
   test("stops and fails all callers when a time-out callback throws", async () => {
-    const store = await start("a");
+    const store = await start("a", { mayCrash: true });
     const fatal = new Promise<string>((resolve) => {
       store.on((event) => event.type === "fatal" && resolve(event.error.message));
     });
@@ -184,7 +189,7 @@ describe("a store", () => {
     });
     const wiped = await start("c");
     await waitFor(() => warnings.some((each) => each.includes("must join again")));
-    expect((await (open.get("b") as Store).submit({ id: 2, pad: "" })).result).toBe(2);
+    expectApplied((await (open.get("b") as Store).submit({ id: 2, pad: "" })).result, 2);
     expect(wiped.status()).toMatchObject({ ready: false, leader: null, lastIndex: 0 });
   });
 });

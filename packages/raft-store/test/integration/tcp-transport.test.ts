@@ -7,7 +7,7 @@ import { parseAddress } from "../../src/transport/tcp-options.ts";
 import { TcpTransport } from "../../src/transport/tcp-transport.ts";
 import type { TransportHandler } from "../../src/transport/transport.ts";
 import { type NodeId, nodeId } from "../../src/units.ts";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -97,8 +97,10 @@ describe("the TCP transport", () => {
     for (let i = 0; i < 500; i++) one.transport.send(b, [Buffer.from(`${i}`), Buffer.alloc(i * 20, " ")]);
     other.transport.send(a, text("back"));
     await waitFor(() => other.frames.length === 500 && one.frames.length === 1);
-    expect(other.frames.map((frame) => Number(frame.slice(3)))).toEqual(
-      Array.from({ length: 500 }, (_, i) => i),
+    assertNo("gap in a stream", () =>
+      expect(other.frames.map((frame) => Number(frame.slice(3)))).toEqual(
+        Array.from({ length: 500 }, (_, i) => i),
+      ),
     );
     expect(one.frames).toEqual(["b: back"]);
   });
@@ -180,9 +182,11 @@ describe("the TCP transport", () => {
     const other = await end(b, addresses.get(b) as string, { secret: "wrong" });
     one.transport.setPeers(addressesOf(addresses));
     other.transport.setPeers(addressesOf(addresses));
-    await waitFor(() => one.warnings.length > 0 && other.warnings.length > 0);
+    await waitFor(() =>
+      [one, other].every(({ warnings, connected: peers }) => warnings.length + peers.size > 0),
+    );
+    assertNo("wrongly granted access", () => expect(one.connected.size + other.connected.size).toBe(0));
     expect(one.warnings.join("\n")).toContain("does not know the cluster's secret");
-    expect(one.connected.size + other.connected.size).toBe(0);
   });
 
   test("closes only the connections that send garbage or oversized frames, with a warning", async () => {

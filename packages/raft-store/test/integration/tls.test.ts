@@ -11,8 +11,9 @@ import { TcpTransport } from "../../src/transport/tcp-transport.ts";
 import { type NodeId, nodeId } from "../../src/units.ts";
 import { Authority } from "./certificates.ts";
 import { StoreCluster } from "./store-cluster.ts";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
 import { HandshakeSlots } from "../../src/transport/handshake-slots.ts";
+import { expectApplied } from "./safety-checks.ts";
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -73,6 +74,13 @@ const warned = (end: End, text: string): Promise<true> =>
 const connected = (...ends: readonly End[]): Promise<true> =>
   waitFor(() => ends.every((end) => end.connected === 1));
 
+/** Waits for the warning of each end. Ends that connect would never give it. */
+async function expectApart(...ends: readonly (readonly [End, warning: string])[]): Promise<void> {
+  const isConnected = () => ends.some(([end]) => end.connected !== 0);
+  await waitFor(() => isConnected() || ends.every(([end, text]) => end.warnings.join().includes(text)));
+  assertNo("wrongly granted access", () => expect(isConnected()).toBe(false));
+}
+
 test("a new secret ends the connections of a node that lacks it, until it has it too", async () => {
   const { one, other } = await pair([undefined, undefined]);
   await connected(one, other);
@@ -104,16 +112,12 @@ describe("nodes with certificates", () => {
 
   test("do not connect to a node without TLS, in either direction", async () => {
     const { one, other } = await pair([new Authority().issue("a"), undefined]);
-    await warned(one, "no TLS connection");
-    await warned(other, "malformed");
-    expect(one.connected + other.connected).toBe(0);
+    await expectApart([one, "no TLS connection"], [other, "malformed"]);
   });
 
   test("of another authority are refused", async () => {
     const { one, other } = await pair([new Authority().issue("a"), new Authority().issue("b")]);
-    await warned(one, "no TLS connection");
-    await warned(other, "no TLS connection");
-    expect(one.connected + other.connected).toBe(0);
+    await expectApart([one, "no TLS connection"], [other, "no TLS connection"]);
   });
 
   test("cannot pass themselves off as another member", async () => {
@@ -187,7 +191,7 @@ describe("a cluster with certificates", () => {
     for (const id of ["a", "b", "c"]) await cluster.start(id, { tls: authority.issue(id) });
     await cluster.write(1, 20);
     await Promise.all([...cluster.stores.values()].map((store) => store.readBarrier()));
-    for (const ledger of cluster.ledgers.values()) expect(ledger.ids).toHaveLength(20);
+    for (const ledger of cluster.ledgers.values()) expectApplied(ledger.ids.length, 20);
     cluster.store("a").reloadTls(authority.issue("a"));
     await cluster.stop("c");
     const refused = cluster.start("c", { tls: authority.issue("b") });

@@ -3,9 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
-import { freeAddress, waitFor } from "@quorumbook/test-support";
+import { assertNo, freeAddress, waitFor } from "@quorumbook/test-support";
 import { afterAll, expect, test } from "vitest";
 import { RaftStore, type StateMachine } from "../../src/index.ts";
+import { expectApplied, noteCrash } from "./safety-checks.ts";
 
 const directory = await mkdtemp(join(tmpdir(), "raft-store-"));
 afterAll(() => rm(directory, { recursive: true, force: true }));
@@ -63,6 +64,7 @@ test("a rolling upgrade from the previous release works under load, and can be r
       codec,
     };
     stores.set(id, await Store.open({ ...options, snapshotAfterBytes: 10_000, segmentBytes: 64 << 10 }));
+    stores.get(id)?.on(noteCrash);
     machines.set(id, machine);
   };
   const replace = async (id: string, Store: typeof RaftStore): Promise<void> => {
@@ -108,8 +110,11 @@ test("a rolling upgrade from the previous release works under load, and can be r
 
   await Promise.all([...stores.values()].map((store) => store.readBarrier()));
   const [first, ...others] = [...machines.values()].map(({ all }) => [...all]);
-  for (const other of others) expect(other).toEqual(first);
-  expect(first?.toSorted((x, y) => x - y)).toEqual(acknowledged.toSorted((x, y) => x - y));
+  for (const other of others) assertNo("differing digests", () => expect(other).toEqual(first));
+  expectApplied(
+    first?.toSorted((x, y) => x - y),
+    acknowledged.toSorted((x, y) => x - y),
+  );
   // The first cluster entry ends the upgrade: the log continues with runs, and there is no way back.
   await expect.poll(() => segmentVersion(join(directory, "a"))).toBe(4);
   await Promise.all([...stores.values()].map((store) => store.close()));

@@ -1,6 +1,8 @@
 // `npm run torture`: faults on real processes, sockets and disks. Exits with 0 only if nothing was lost or applied
 // twice, and the cluster recovered from every fault.
 import { parseArgs } from "node:util";
+import { EXIT_NO_SECOND_TRY } from "@quorumbook/test-support";
+import { runTrial } from "@quorumbook/test-support/trial";
 import { DEFAULT_TUNING } from "../../src/config.ts";
 import { type Audit, CLEAN_AUDIT } from "../integration/audit.ts";
 import { fillDisk, runLow, whyNoSmallDisk } from "./full-disk.ts";
@@ -12,6 +14,8 @@ asked; then a disk fills up. Every write that was acknowledged has to be in ever
   npm run torture                    for a minute
   npm run torture -- --minutes N
   npm run torture -- --seconds N
+
+Exits ${EXIT_NO_SECOND_TRY} if a write is lost or doubled, ledgers differ or a node crashes, and 1 after any other failure.
 `;
 
 const { values } = parseArgs({
@@ -22,7 +26,11 @@ const { values } = parseArgs({
   },
 });
 if (values.help === true) process.stdout.write(HELP);
-else process.exitCode = await main(Number(values.seconds ?? 60 * Number(values.minutes ?? 1)));
+else {
+  await runTrial("torture", () => main(Number(values.seconds ?? 60 * Number(values.minutes ?? 1))));
+  // After an error the writers would go on for ever.
+  process.exit();
+}
 
 async function main(seconds: number): Promise<number> {
   if (!(seconds > 0)) {
@@ -43,12 +51,12 @@ async function main(seconds: number): Promise<number> {
       `${fault} × ${times.length}: no write for ${at(0.5)} ms in the median, ${at(0.9)} at p90, ${at(1)} at most`,
     );
   }
-  let kept = isClean(audit);
+  const faults = faultsOf("after the kills", audit);
 
   const skipReason = await whyNoSmallDisk();
   if (skipReason !== undefined) {
     say(`LEFT OUT: the full disk: ${skipReason}`);
-    return kept ? 0 : 1;
+    return conclude(faults);
   }
   for (const whose of ["follower", "leader"] as const) {
     const filled = await fillDisk(whose);
@@ -56,22 +64,31 @@ async function main(seconds: number): Promise<number> {
       `the ${whose}'s disk full: it ended with ${filled.exit} (70: told, and stopped), the others went on, it came back; ` +
         `${filled.acknowledged} writes acknowledged: ${auditText(filled.audit)}`,
     );
-    kept &&= isClean(filled.audit) && filled.exit === 70;
+    faults.push(...faultsOf(`after the ${whose}'s full disk`, filled.audit));
+    if (filled.exit !== 70) faults.push(`the ${whose} with the full disk ended with ${filled.exit}, not 70`);
   }
   const low = await runLow();
   say(
     `the leader's disk nearly full: ${low.tookOver ? "it transferred leadership and kept running" : "NOBODY TOOK OVER"}; ` +
       `${low.acknowledged} writes acknowledged: ${auditText(low.audit)}`,
   );
-  return kept && isClean(low.audit) && low.tookOver ? 0 : 1;
+  faults.push(...faultsOf("after the nearly full disk", low.audit));
+  if (!low.tookOver) faults.push("nobody took over from the leader whose disk was nearly full");
+  return conclude(faults);
+}
+
+/** Prints the faults last, where CI looks for them. @returns the exit code */
+function conclude(faults: readonly string[]): number {
+  for (const fault of faults) say(`FAULT: ${fault}`);
+  return faults.length === 0 ? 0 : 1;
 }
 
 function auditText({ lost, doubled, uncalledFor, differing }: Audit): string {
   return `${lost} lost, ${doubled} applied twice, ${uncalledFor} uncalled for, ${differing} ledgers differ`;
 }
 
-function isClean(audit: Audit): boolean {
-  return JSON.stringify(audit) === JSON.stringify(CLEAN_AUDIT);
+function faultsOf(when: string, audit: Audit): string[] {
+  return JSON.stringify(audit) === JSON.stringify(CLEAN_AUDIT) ? [] : [`${when}: ${auditText(audit)}`];
 }
 
 function say(line: string): void {

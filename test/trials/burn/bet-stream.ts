@@ -27,7 +27,7 @@ export class BetStream {
       const [bettor, key] = [number % tokens.length, randomUUID()];
       const outcome = `opt${1 + (Math.floor(number / tokens.length) % 2)}`;
       const body = { gameId, outcome, stake: 100, odds: 1.01, accept: "any" };
-      const answer = await entry.once("/api/bets", { token: tokens[bettor], body, key });
+      const answer = await entry.onceCheaply("/api/bets", { token: tokens[bettor], body, key });
       inFlight -= 1;
       if (answer?.status !== 201) return;
       const { id } = answer.body["bet"] as { id: number };

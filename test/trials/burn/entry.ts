@@ -1,8 +1,9 @@
-// Requests to the entry point. Node's plain client costs less than `fetch`, and the load shares the cores with the nodes.
+// Requests to the entry point.
 import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
 import { HOST } from "@quorumbook/system";
 import { until } from "@quorumbook/system/command";
+import { testFetch } from "@quorumbook/test-support";
 
 const PATIENCE_MS = 60_000;
 
@@ -32,31 +33,26 @@ export class Entry {
   }
 
   /** Undefined if no whole answer came. */
-  once(
-    path: string,
-    { token, body, method: given, headers: more, key = randomUUID() }: Ask,
-  ): Promise<Answer | undefined> {
-    const headers = {
-      ...more,
-      ...(token !== undefined && { authorization: `Bearer ${token}` }),
-      ...(body && { "content-type": "application/json", "idempotency-key": key }),
-    };
-    const method = given ?? (body ? "POST" : "GET");
+  async once(path: string, ask: Ask): Promise<Answer | undefined> {
+    const answer = await testFetch(`http://${HOST}:${this.#port}${path}`, requestOf(ask)).catch(
+      () => undefined,
+    );
+    const text = await answer?.text().catch(() => undefined);
+    if (answer === undefined || text === undefined) return undefined;
+    return answerOf(answer.status, Object.fromEntries(answer.headers), text);
+  }
+
+  /** The same for the load, which shares the cores with the nodes. Node's plain client costs less than `fetch`. */
+  onceCheaply(path: string, ask: Ask): Promise<Answer | undefined> {
+    const { method, headers, body } = requestOf(ask);
     return new Promise((resolve) => {
       request({ host: HOST, port: this.#port, agent: this.#agent, path, method, headers }, (answer) => {
         let text = "";
         answer.on("data", (chunk) => (text += String(chunk))).on("error", () => resolve(undefined));
-        answer.on("end", () =>
-          resolve({
-            status: answer.statusCode ?? 0,
-            body: JSON.parse(text || "{}") as Answer["body"],
-            bookId: String(answer.headers["book-id"]),
-            index: Number(answer.headers["book-command-index"]),
-          }),
-        );
+        answer.on("end", () => resolve(answerOf(answer.statusCode ?? 0, answer.headers, text)));
       })
         .on("error", () => resolve(undefined))
-        .end(body && JSON.stringify(body));
+        .end(body);
     });
   }
 
@@ -91,4 +87,23 @@ export class Entry {
   close(): void {
     this.#agent.destroy();
   }
+}
+
+function requestOf({ token, body, method: given, headers: more, key = randomUUID() }: Ask) {
+  const headers = {
+    ...more,
+    ...(token !== undefined && { authorization: `Bearer ${token}` }),
+    ...(body && { "content-type": "application/json", "idempotency-key": key }),
+  };
+  const method = given ?? (body ? "POST" : "GET");
+  return { method, headers, ...(body && { body: JSON.stringify(body) }) };
+}
+
+function answerOf(status: number, headers: Readonly<Record<string, unknown>>, text: string): Answer {
+  return {
+    status,
+    body: JSON.parse(text || "{}") as Answer["body"],
+    bookId: String(headers["book-id"]),
+    index: Number(headers["book-command-index"]),
+  };
 }

@@ -1,8 +1,10 @@
 // `npm run burn`: the site is destroyed under load, and one command restores it.
-import { exitCodes, readOptions, runCommand, wholeNumber } from "@quorumbook/system/command";
+import { exitCodes, readOptions, wholeNumber } from "@quorumbook/system/command";
+import { runTrial } from "@quorumbook/test-support/trial";
 import { runFires } from "./payments/run-fires.ts";
 import { runBurn } from "./run-burn.ts";
 import { Site } from "./site.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Kills all processes of a system under load, deletes its data, and restores it from its continuous backup.
 Then sites burn with their cashiers while money moves, and come back after their books were restored elsewhere.
@@ -14,12 +16,13 @@ Then sites burn with their cashiers while money moves, and come back after their
   npm run burn -- --seed N      the seed of the first of them (1)
   npm run burn -- --payments    only those fires
 
-Exits 1 if more than the last two seconds are lost, an earlier receipt or login fails, or a restore undoes an ended key,
+It fails if more than the last two seconds are lost, an earlier receipt or login fails, or a restore undoes an ended key,
 an erasure, a new password or a self-exclusion of two seconds before its fire. Also
 if the provider's ledger shows a withdrawal paid twice, or differs from the book.
+${EXIT_HELP}
 `;
 
-await runCommand("burn", async () => {
+await runTrial("burn", async () => {
   const given = readOptions(process.argv.slice(2), ["rate", "seconds", "fires", "seed"], ["payments"]);
   if (given.has("help")) {
     process.stdout.write(HELP);

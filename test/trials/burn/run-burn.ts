@@ -2,9 +2,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { verifyReceipt } from "@quorumbook/betting-core";
 import { until } from "@quorumbook/system/command";
+import { noteViolation } from "@quorumbook/test-support";
 import { type Acknowledged, BetStream } from "./bet-stream.ts";
 import { BEFORE_FIRE_MS, Decisions } from "./decisions.ts";
-import { Entry } from "./entry.ts";
+import { type Answer, Entry } from "./entry.ts";
 import { KEY_FILE, PASSWORD, type Site } from "./site.ts";
 
 const BETTORS = ["ann", "ben", "cem", "dora"];
@@ -28,7 +29,7 @@ interface Past {
   readonly bets: readonly Acknowledged[];
   readonly receipts: readonly unknown[];
   readonly token: string | undefined;
-  readonly lateBalance: unknown;
+  readonly lateDeposit: Answer;
   readonly decisions: Decisions;
 }
 
@@ -45,12 +46,13 @@ export async function runBurn(site: Site, options: Options, say: (line: string) 
     );
     const output = await site.serve("restore", site.address, "--key", KEY_FILE);
     say(`restored and ready ${Date.now() - past.burntAt} ms after the fire`);
-    let passed = true;
+    const faults: string[] = [];
     for await (const [holds, claim] of claims(entry, past, output)) {
       say(`${holds ? "ok" : "FAULT"}: ${claim}`);
-      passed &&= holds;
+      if (!holds) faults.push(claim);
     }
-    return passed;
+    if (faults.length > 0) say(`these checks have failed: ${faults.join("; ")}`);
+    return faults.length === 0;
   } finally {
     entry.close();
   }
@@ -97,7 +99,7 @@ async function betAndBurn(site: Site, entry: Entry, { rate, seconds }: Options):
     bets: stream.acknowledged.toSorted((a, b) => a.index - b.index),
     receipts,
     token: tokens[0],
-    lateBalance: paid.body["balance"],
+    lateDeposit: paid,
     decisions,
   };
 }
@@ -112,6 +114,7 @@ function handOver(entry: Entry, admin: string, nodeId: string): Promise<void> {
   });
 }
 
+/** A stall before the fire makes the backup late. So a loss is a violation only up to the entry that the restore names. */
 async function* claims(entry: Entry, past: Past, output: string): AsyncGenerator<[boolean, string]> {
   const [, index, time = ""] = /up to entry (\d+) of (\S+Z), digest/.exec(output) ?? [];
   const ageMs = past.burntAt - Date.parse(time);
@@ -127,15 +130,19 @@ async function* claims(entry: Entry, past: Past, output: string): AsyncGenerator
 
   const tokens = await Promise.all(BETTORS.map((name) => entry.signIn("login", name, PASSWORD)));
   const { status } = await entry.decided("/api/balance", { token: past.token });
+  if (status < 300) noteViolation("wrongly granted access", "a login from before the fire still works");
   yield [status === 401, "customers log in with their passwords, and their old logins have ended"];
 
   const last = kept.slice(-BETS_READ);
   const found = await Promise.all(
     last.map(async ({ id, bettor, key, body }) => {
       const token = tokens[bettor];
-      const read = await entry.decided(`/api/bets/${id}`, { token });
+      const read = await entry.decided(`/api/bets/${id}?consistency=linearizable`, { token });
+      if (read.status === 404) noteViolation("lost or doubled write", `the restored book lacks bet ${id}`);
       const repeated = await entry.accepted("/api/bets", { token, body, key });
-      return read.status === 200 && (repeated.body["bet"] as { id: number }).id === id;
+      const isSame = (repeated.body["bet"] as { id: number }).id === id;
+      if (!isSame) noteViolation("lost or doubled write", `a repeat of bet ${id} has made another bet`);
+      return read.status === 200 && isSame;
     }),
   );
   yield [
@@ -154,10 +161,13 @@ async function* claims(entry: Entry, past: Past, output: string): AsyncGenerator
   ];
 
   const { balance } = await entry.read("/api/balance", await entry.signIn("login", "late", PASSWORD));
-  yield [
-    balance === past.lateBalance,
-    `the customer who registered last has their balance of ${String(balance)}`,
-  ];
+  const hasBalance = balance === past.lateDeposit.body["balance"];
+  if (!hasBalance && past.lateDeposit.index <= Number(index))
+    noteViolation(
+      "lost or doubled write",
+      `the last deposit is in the backup, but the balance is ${String(balance)}`,
+    );
+  yield [hasBalance, `the customer who registered last has their balance of ${String(balance)}`];
 
   const undone = await past.decisions.undoneIn(entry, await entry.signIn("login", "admin", PASSWORD));
   yield [undone.length === 0, undone.join("; ") || "no safety decision is undone"];

@@ -7,9 +7,10 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
 import { CommandError, until } from "@quorumbook/system/command";
-import { startS3 } from "@quorumbook/test-support";
+import { forgetIndexes, startS3 } from "@quorumbook/test-support";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
+import { noteCrashesIn } from "../system/crashes.ts";
 
 export const PASSWORD = "a password for the trial";
 export const KEY_FILE = "backup.key";
@@ -71,6 +72,7 @@ export class Site {
     this.#running = { child, ended: once(child, "exit") };
     let output = "";
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += String(text)));
+    child.once("exit", () => noteCrashesIn(output));
     await until(() => output.includes("is ready:") || child.exitCode !== null, START_MS);
     if (!output.includes("is ready:")) throw new CommandError(`${words[0]} failed:\n${output}`);
     return output;
@@ -93,6 +95,7 @@ export class Site {
     this.#running?.child.kill("SIGKILL");
     await this.#running?.ended;
     await rm(join(this.home, "data"), { recursive: true, maxRetries: 5 });
+    forgetIndexes();
     return at;
   }
 

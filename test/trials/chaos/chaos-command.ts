@@ -20,6 +20,7 @@ import { type Fault, faults } from "./faults.ts";
 import { throttleName } from "./machine.ts";
 import { findMissing, removeThrottles } from "./capabilities.ts";
 import { runChaos } from "./run-chaos.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Three game nodes, each in a network namespace with a disk and a clock of its own, an entry point, and people who bet,
 read and listen all the while; one fault after another is made, held, healed and recovered from. After each round,
@@ -38,6 +39,7 @@ listed. It checks: every acknowledged write there once, none that was refused, l
 against log index, reads of one's own writes, linearizable reads, each key once, streams that are the same on every
 node, the sum of all money, and digests. With the fault archive-damage the nodes archive all the time,
 and each must end with every file. Exits 1 if anything is off, or a node does not come back.
+${EXIT_HELP}
 
 Faults:
 ${faults.map(({ name, says }) => `  ${name.padEnd(20)} ${says}`).join("\n")}

@@ -16,6 +16,7 @@ import { runProgram } from "../system/run-program.ts";
 import type { BettingSystem } from "../system/trial-system.ts";
 import { type AccountsDatabase, openAccountsDatabase } from "./accounts-database.ts";
 import { HUB, Machine, RAFT_PORT, type Site } from "./machine.ts";
+import { notingCrashes } from "../system/crashes.ts";
 
 /** The hub of the entry point and auth-server, which no fault touches. */
 const MIDDLE = 254;
@@ -76,7 +77,7 @@ export class ChaosSystem implements BettingSystem {
           logFile: join(site.folder, `${name}.log`),
           readyUrl,
         },
-        { changed: () => undefined, said: site.say },
+        notingCrashes(name, site.say),
       );
     this.#auth = run("auth", "auth", this.#authEnv, `http://${middle}:${AUTH_PORT}/readyz`);
     this.#entryPoint = run(

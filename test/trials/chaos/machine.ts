@@ -6,6 +6,7 @@ import { isSystemError, ManagedProcess, type NodeReport } from "@quorumbook/syst
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import { runProgram } from "../system/run-program.ts";
 import { findFaketime, makeDisk, type Capability, WriteThrottle } from "./capabilities.ts";
+import { notingCrashes } from "../system/crashes.ts";
 
 export const HTTP_PORT = 8090;
 export const RAFT_PORT = 7000;
@@ -17,6 +18,8 @@ const WIRE_PORT = 7100;
 const DISK_MIB = 1024;
 const MIB = 1 << 20;
 const BOOKKEEPING_MIB = 4;
+/** How long a node may take to end after a write has failed, in ms. */
+const ENDING_MS = 30_000;
 export const HUB = "quorumbook";
 
 /** The environment that the hosts share. */
@@ -42,6 +45,8 @@ export class Machine {
   readonly #throttle: WriteThrottle | undefined;
   readonly #device: string;
   readonly #folder: string;
+  /** A full disk may end the node. */
+  #mayEndUntil = 0;
 
   private constructor(
     site: Site,
@@ -77,7 +82,7 @@ export class Machine {
         logFile: join(site.folder, `${this.nodeId}.log`),
         readyUrl: `${this.origin}/readyz`,
       },
-      { changed: () => undefined, said: site.say },
+      notingCrashes(this.nodeId, site.say, () => performance.now() < this.#mayEndUntil),
     );
   }
 
@@ -154,6 +159,7 @@ export class Machine {
 
   /** @param leaveMib what is left free */
   async fillDisk(leaveMib: number): Promise<void> {
+    this.#mayEndUntil = Infinity;
     const { bavail, bsize } = statfsSync(this.#disk);
     const filler = join(this.#disk, "filler");
     // The file system needs some space for its metadata.
@@ -163,6 +169,7 @@ export class Machine {
   }
 
   emptyDisk(): void {
+    this.#mayEndUntil = performance.now() + ENDING_MS;
     rmSync(join(this.#disk, "filler"), { force: true });
   }
 

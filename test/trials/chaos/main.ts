@@ -1,7 +1,7 @@
+import { runTrial } from "@quorumbook/test-support/trial";
 import { chaosCommand } from "./chaos-command.ts";
-import { runCommand } from "@quorumbook/system/command";
 
-await runCommand("chaos", () =>
+await runTrial("chaos", () =>
   chaosCommand(
     process.argv.slice(2),
     process.env,

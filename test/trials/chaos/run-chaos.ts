@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "@quorumbook/system/command";
+import { noteViolation } from "@quorumbook/test-support";
 import type { History, Row } from "../consistency/history.ts";
 import { keepDetails } from "../consistency/keep-details.ts";
 import { readLedgers } from "../consistency/read-ledgers.ts";
@@ -86,8 +87,13 @@ export async function runChaos(
         over = true;
       }
     };
-    await Promise.all([crowd.run(() => over), disturb()]);
+    const breakOff = (error: unknown): never => {
+      crowd.checkAnswers();
+      throw error;
+    };
+    await Promise.all([crowd.run(() => over), disturb()]).catch(breakOff);
     if (gone) {
+      violations.push(...crowd.checkAnswers());
       felt.push(
         ...measureImpact(
           events,
@@ -97,7 +103,7 @@ export async function runChaos(
       );
       break;
     }
-    const concluded = await crowd.conclude();
+    const concluded = await crowd.conclude().catch(breakOff);
     const { history, faults: found } = concluded;
     felt.push(...measureImpact(events, history.operations, ENTRY));
     count(total, history);
@@ -198,7 +204,7 @@ async function compareCheckpoints(kept: readonly LedgerCheckpoint[], system: Cha
     const now = ledgers.get(username)?.get(one[0]) ?? [];
     return hashOf(now.slice(0, rows)) === hash
       ? []
-      : [`${username}'s ledger is not what it was after its round`];
+      : [noteViolation("lost or doubled write", `${username}'s ledger is not what it was after its round`)];
   });
 }
 

@@ -1,5 +1,7 @@
 // Checks writes against the ledgers. An acknowledged write appears once, as answered; a refused one never; an undecided
 // one at most once. All nodes agree.
+import { noteViolation } from "@quorumbook/test-support";
+import { acknowledgedIndex } from "./check-order.ts";
 import type { History, Row, Write } from "./history.ts";
 
 export function checkLedgers({ operations, ledgers }: History): string[] {
@@ -8,16 +10,31 @@ export function checkLedgers({ operations, ledgers }: History): string[] {
     operations.filter((operation): operation is Write => operation.type === "write"),
     ({ client }) => client,
   );
+  const seen = operations.reduce((index, operation) => Math.max(index, acknowledgedIndex(operation)), 0);
   for (const [client, byNode] of ledgers) {
     const [first, ...others] = byNode.values();
     if (first === undefined) continue;
     const text = JSON.stringify(first);
     if (others.some((other) => JSON.stringify(other) !== text)) {
-      faults.push(`${client}'s ledgers differ between nodes`);
+      const fault = `${client}'s ledgers differ between nodes`;
+      const isLate = others.every((other) => differOnlyInLateRows(first, other, seen));
+      faults.push(isLate ? fault : noteViolation("differing digests", fault));
     }
-    faults.push(...checkSums(client, first), ...checkWrites(client, first, writes.get(client) ?? []));
+    for (const fault of [
+      ...checkSums(client, first),
+      ...checkWrites(client, first, writes.get(client) ?? []),
+    ])
+      faults.push(noteViolation("lost or doubled write", fault));
   }
   return faults;
+}
+
+/** The nodes are read in turn, and an undecided write may be committed in between. */
+function differOnlyInLateRows(one: readonly Row[], other: readonly Row[], seen: number): boolean {
+  const [shorter, longer] = one.length < other.length ? [one, other] : [other, one];
+  return longer.every((row, at) =>
+    at < shorter.length ? JSON.stringify(row) === JSON.stringify(shorter[at]) : row.index > seen,
+  );
 }
 
 /** Each row's balance follows from the one before. */

@@ -86,7 +86,8 @@ function firstAttempts(operations: readonly Operation[]): ReadonlyMap<string, Wr
   return first;
 }
 
-function acknowledgedIndex(operation: Operation): number {
+/** The index that an answer proves to be committed, or 0. */
+export function acknowledgedIndex(operation: Operation): number {
   if (operation.type === "read") return operation.index;
   const { outcome } = operation;
   return outcome.type === "accepted" ? outcome.index : (decidedAt(operation) ?? 0);

@@ -1,9 +1,12 @@
 // Checks that all connections get the same messages in the same order, without gaps or repeats, from any node and index.
+import { noteViolation } from "@quorumbook/test-support";
 import type { History, Quote, Segment } from "./history.ts";
 
 export function checkStreams(segments: readonly Segment[]): string[] {
   const byStream = Map.groupBy(segments, ({ stream }) => stream);
-  return [...byStream].flatMap(([stream, some]) => checkStream(stream, some));
+  return [...byStream]
+    .flatMap(([stream, some]) => checkStream(stream, some))
+    .map((fault) => noteViolation("gap in a stream", fault));
 }
 
 /** Finds a gap that all connections have: each change of a ledger must be in its owner's stream. */
@@ -15,9 +18,11 @@ export function checkBalances(segments: readonly Segment[], ledgers: History["le
     return rows
       .filter(({ index }, at) => index > from && index <= through && index !== rows[at + 1]?.index)
       .filter(({ index, balance }) => !told.has(`${index} ${balance}`))
-      .map(
-        ({ index, seq, cause }) =>
+      .map(({ index, seq, cause }) =>
+        noteViolation(
+          "gap in a stream",
           `${stream} from ${from} at ${node}: at ${index} it was not told row ${seq}, a ${cause}`,
+        ),
       );
   });
 }

@@ -1,6 +1,7 @@
 import { exitCodes, readOptions, SEED_MAX, wholeNumber } from "@quorumbook/system/command";
 import { onSystem } from "../system/on-system.ts";
 import { type ConsistencyReport, runConsistency } from "./run-consistency.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Many clients write and read at random nodes and the entry point while nodes are killed and paused; all answers are checked.
 
@@ -14,6 +15,7 @@ It checks real time against log index, reads of one's own writes, linearizable r
 that did nothing and have the right facts, and streams that are the same on every node from any index. Subscribers
 follow the whole run through the client library, and must miss no event.
 If a check fails, it keeps all requests, answers and messages, and exits 1.
+${EXIT_HELP}
 `;
 
 /** How many faults are printed. The report has all. */

@@ -1,7 +1,7 @@
+import { runTrial } from "@quorumbook/test-support/trial";
 import { consistencyCommand } from "./consistency-command.ts";
-import { runCommand } from "@quorumbook/system/command";
 
-await runCommand("consistency", () =>
+await runTrial("consistency", () =>
   consistencyCommand(
     process.argv.slice(2),
     process.env,

@@ -1,12 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { auditBooks, compareDigests } from "../crowd/audit.ts";
-import { noFindings } from "../crowd/checks.ts";
+import { type Findings, noFindings, noteWrongWrite } from "../crowd/checks.ts";
 import { seededRandom } from "../crowd/random.ts";
+import { readAtNode } from "../crowd/read-at-node.ts";
 import { registerPeople } from "../crowd/register-people.ts";
 import { Session } from "../crowd/session.ts";
 import type { BettingSystem } from "../system/trial-system.ts";
-import { checkHistory } from "./check-history.ts";
+import { checkAnswers, checkHistory } from "./check-history.ts";
 import type { History } from "./history.ts";
 import { Listener } from "./listener.ts";
 import { readLedgers } from "./read-ledgers.ts";
@@ -122,19 +123,38 @@ export class RecordedCrowd {
     const [last] = this.#listeners;
     for (const [node, url] of this.#sockets) await last?.listen(node, url, undefined, 0, 500);
     await sleep(500);
-    // The house may have settled a game after the last answer to a client.
-    this.#newest = Math.max(this.#newest, this.#admin.client.http.seenIndex);
-    const ledgers = await readLedgers(this.sessions, this.#origins, this.#newest);
     const findings = noFindings();
-    await auditBooks(this.#system, this.#admin, this.#newest, findings);
+    const end = await this.#endOfLog(findings);
+    const ledgers = await readLedgers(this.sessions, this.#origins, end);
+    const history: History = { ...this.#answers(), ledgers };
+    this.#say(`checking ${history.operations.length} operations …`);
+    const faults = checkHistory(history);
+    await auditBooks(this.#system, this.#admin, end, findings);
     const digestsEqual = await compareDigests(this.#system, findings);
-    const history: History = {
+    return { history, digestsEqual, faults: [...faults, ...findings.faults] };
+  }
+
+  /** Runs the checks that need no node, for a run that cannot be concluded. */
+  checkAnswers(): string[] {
+    return checkAnswers(this.#answers());
+  }
+
+  #answers(): Omit<History, "ledgers"> {
+    return {
       operations: this.clients.flatMap(({ operations }) => operations),
-      ledgers,
       segments: this.#listeners.flatMap(({ segments }) => segments),
       quotes: this.#listeners.flatMap(({ quotes }) => quotes),
     };
-    this.#say(`checking ${history.operations.length} operations …`);
-    return { history, digestsEqual, faults: [...checkHistory(history), ...findings.faults] };
+  }
+
+  /** Asks a majority for the newest index. A wait for an index that is lost would only time out. */
+  async #endOfLog(findings: Findings): Promise<number> {
+    // The house may have settled a game after the last answer to a client.
+    const seen = Math.max(this.#newest, this.#admin.client.http.seenIndex);
+    const http = this.#admin.at(this.#system.entry);
+    await readAtNode(http, "/api/admin/book?consistency=linearizable", 0);
+    if (http.seenIndex < seen)
+      noteWrongWrite(findings, `the log ends at ${http.seenIndex}, but a client has seen ${seen}`);
+    return http.seenIndex;
   }
 }

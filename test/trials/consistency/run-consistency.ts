@@ -53,6 +53,9 @@ export async function runConsistency(
     if (!report.passed)
       say(`all that the clients saw is kept in ${await keepDetails(conclusion, disturbances)}`);
     return report;
+  } catch (error) {
+    crowd.checkAnswers();
+    throw error;
   } finally {
     for (const subscriber of subscribers) subscriber.stop();
   }

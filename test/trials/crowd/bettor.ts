@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { type Answer, type BetOrder, type EventStream, newKey } from "@quorumbook/client";
+import { noteWrongWrite } from "./checks.ts";
 import { type Decided, decide } from "./decide.ts";
 import { type Acceptance, type AcceptedBet, acceptanceFaults, type Ledger, payoutOf } from "./ledger.ts";
 import type { OddsBoard } from "./odds-board.ts";
@@ -10,6 +11,8 @@ import type { Tally } from "./tally.ts";
 /** A bettor deposits when the free balance falls below this, in minor units. */
 const LOW_BALANCE = 2_500;
 const DEPOSIT = 10_000;
+/** Each bet has a new key and an acknowledged game, so the book has no reason for these refusals. */
+const IMPOSSIBLE_REFUSALS = new Set(["game_not_found", "idempotency_conflict"]);
 
 /** A bet to send, and whether it must be refused. */
 export interface PlannedBet {
@@ -81,6 +84,13 @@ export class Bettor implements Ledger {
     const decided = await decide(`${this.username}'s account`, ask, this.#tally);
     if (decided.type === "refused") throw new Error(`${this.username}'s balance: ${decided.problem.code}`);
     this.welcome = decided.value.balance;
+    const { history } = this.session.client.http;
+    const { bookId } = history;
+    // The client starts over by itself if a majority has fewer entries than it has seen.
+    history.onChanged(() => {
+      if (history.bookId === bookId)
+        noteWrongWrite(this.#tally, `the book has lost entries that ${this.username} had seen`);
+    });
   }
 
   /** An upper bound of the balance, in minor units: all recorded income plus one deposit in flight. */
@@ -104,6 +114,8 @@ export class Bettor implements Ledger {
       this.#atStake -= request.stake;
       this.refused.push(request);
       this.#tally.refused(decided.problem.code);
+      if (isByBook(decided) && IMPOSSIBLE_REFUSALS.has(decided.problem.code))
+        noteWrongWrite(this.#tally, `${JSON.stringify(request)} was refused with ${decided.problem.code}`);
       return decided;
     }
     const acceptance = decided.value;
@@ -112,11 +124,12 @@ export class Bettor implements Ledger {
     this.accepted.push({ request, acceptance });
     this.index = Math.max(this.index, acceptance.index);
     this.#tally.acknowledged += 1;
-    this.#tally.faults.push(...acceptanceFaults(request, acceptance));
+    const { id } = acceptance.bet;
+    if (this.#tally.betIds.has(id)) noteWrongWrite(this.#tally, `two acknowledged bets have the id ${id}`);
+    this.#tally.betIds.add(id);
+    for (const fault of acceptanceFaults(request, acceptance)) noteWrongWrite(this.#tally, fault);
     if (refusalReason) {
-      this.#tally.faults.push(
-        `bet ${acceptance.bet.id} was accepted, but must not be: ${JSON.stringify(request)}`,
-      );
+      noteWrongWrite(this.#tally, `bet ${id} was accepted, but must not be: ${JSON.stringify(request)}`);
     }
     if (this.#random.chance(this.#habits.replayed)) await this.#replay(key, request, acceptance);
     else if (this.#random.chance(this.#habits.misused)) await this.#misuse(key, request);
@@ -166,7 +179,8 @@ export class Bettor implements Ledger {
     if (again.type === "accepted" && isDeepStrictEqual(again.value, first)) this.#tally.replays += 1;
     else {
       const said = again.type === "accepted" ? again.value : again.problem.code;
-      this.#tally.faults.push(
+      this.#noteWrongRepeat(
+        again,
         `the key of bet ${first.bet.id} was answered ${JSON.stringify(said)}, at first ${JSON.stringify(first)}`,
       );
     }
@@ -180,8 +194,17 @@ export class Bettor implements Ledger {
     if (decided.type === "refused" && decided.problem.code === "idempotency_conflict") {
       this.#tally.conflicts += 1;
     } else {
-      this.#tally.faults.push(`a key was used for two bets: ${JSON.stringify([request, other, decided])}`);
+      this.#noteWrongRepeat(
+        decided,
+        `a key was used for two bets: ${JSON.stringify([request, other, decided])}`,
+      );
     }
+  }
+
+  /** A refusal on the way to the book does not show that the book has forgotten the key. */
+  #noteWrongRepeat(decided: Decided<Acceptance>, fault: string): void {
+    if (isByBook(decided)) noteWrongWrite(this.#tally, fault);
+    else this.#tally.faults.push(fault);
   }
 
   /** Deposits if the known balance would not cover the stake and a reserve. */
@@ -198,4 +221,10 @@ export class Bettor implements Ledger {
       this.welcome + this.deposits.reduce((sum, amount) => sum + amount, 0) + this.#payouts - this.#atStake
     );
   }
+}
+
+/** Whether the book has decided, and not a server in front of it. */
+function isByBook(decided: Decided<unknown>): boolean {
+  if (decided.type === "accepted") return true;
+  return decided.problem.commandIndex !== undefined || decided.problem.code === "idempotency_conflict";
 }

@@ -1,4 +1,5 @@
 import type { Bet, BetOrder, Book } from "@quorumbook/client";
+import { noteViolation } from "@quorumbook/test-support";
 import { balanceOf, expectedSettlement, type Ledger, oddsUnits, type Results } from "./ledger.ts";
 
 /** What a node says about one bettor. */
@@ -25,6 +26,11 @@ export function noFindings(): Findings {
   return { lost: 0, doubled: 0, refusedButPresent: 0, conserved: true, faults: [] };
 }
 
+/** Records a bet or an amount that is wrong, which no stall can explain. */
+export function noteWrongWrite({ faults }: Pick<Findings, "faults">, fault: string): void {
+  faults.push(noteViolation("lost or doubled write", fault));
+}
+
 /**
  * Compares a bettor's ledger with one node's records. A bettor never uses the same stake twice in a game, so game and
  * stake identify the request, even if the bet's id is unknown.
@@ -46,21 +52,21 @@ export function checkAccount(
   for (const [id, times] of timesSeen) {
     if (times === 1) continue;
     findings.doubled += times - 1;
-    findings.faults.push(`${where}: bet ${id} is listed ${times} times`);
+    noteWrongWrite(findings, `${where}: bet ${id} is listed ${times} times`);
   }
   for (const { acceptance } of ledger.accepted) {
     const bet = present.get(acceptance.bet.id);
     present.delete(acceptance.bet.id);
     if (bet === undefined) {
       findings.lost += 1;
-      findings.faults.push(`${where}: the acknowledged bet ${acceptance.bet.id} is not there`);
+      noteWrongWrite(findings, `${where}: the acknowledged bet ${acceptance.bet.id} is not there`);
       continue;
     }
     const difference = betDifference(acceptance.bet, bet, results);
     if (difference === undefined) continue;
     // A bet under another stake or other odds is not the one that was acknowledged.
     findings.lost += 1;
-    findings.faults.push(`${where}: the acknowledged bet ${bet.id} has ${difference}`);
+    noteWrongWrite(findings, `${where}: the acknowledged bet ${bet.id} has ${difference}`);
   }
   const acceptedRequests = new Set(ledger.accepted.map(({ request }) => requestIdentity(request)));
   const refusedRequests = new Set(ledger.refused.map(requestIdentity));
@@ -74,12 +80,12 @@ export function checkAccount(
       : refusedRequests.has(identity)
         ? "though it was refused"
         : "though it was never requested";
-    findings.faults.push(`${where}: bet ${extra.id} is there ${what}`);
+    noteWrongWrite(findings, `${where}: bet ${extra.id} is there ${what}`);
   }
   const wanted = balanceOf(ledger, results);
   if (account.balance !== wanted) {
     findings.conserved = false;
-    findings.faults.push(`${where}: the balance is ${account.balance}, the answers add up to ${wanted}`);
+    noteWrongWrite(findings, `${where}: the balance is ${account.balance}, the answers add up to ${wanted}`);
   }
 }
 
@@ -116,7 +122,8 @@ export function checkBook(node: string, book: Sums, findings: Findings): void {
   const brought = BigInt(book.openingBankroll) + BigInt(book.deposits) - BigInt(book.withdrawals);
   if (held === brought) return;
   findings.conserved = false;
-  findings.faults.push(
+  noteWrongWrite(
+    findings,
     `${node}: balances + escrow + house = ${held}, but opening bankroll + deposits − withdrawals = ${brought}`,
   );
 }
@@ -135,9 +142,8 @@ export function checkDigests(
   for (const other of others) {
     if (other.index === first.index && other.value === first.value) continue;
     equal = false;
-    findings.faults.push(
-      `${other.node} has digest ${other.value} at ${other.index}, ${first.node} has ${first.value} at ${first.index}`,
-    );
+    const fault = `${other.node} has digest ${other.value} at ${other.index}, ${first.node} has ${first.value} at ${first.index}`;
+    findings.faults.push(other.index === first.index ? noteViolation("differing digests", fault) : fault);
   }
   return equal;
 }

@@ -11,6 +11,7 @@ import {
   type NewLiveScore,
   newKey,
 } from "@quorumbook/client";
+import { SafetyViolation } from "@quorumbook/test-support";
 import { decide } from "./decide.ts";
 import type { Session } from "./session.ts";
 import type { Tally } from "./tally.ts";
@@ -104,7 +105,10 @@ export class House {
     const decided = await decide(what, send, this.#tally);
     if (decided.type === "refused") {
       const { code, facts } = decided.problem;
-      throw new Error(`${what} was refused: ${code} ${JSON.stringify(facts)}`, { cause: code });
+      const message = `${what} was refused: ${code} ${JSON.stringify(facts)}`;
+      // The client sends the index of its import, so a node that is behind waits for the fixture.
+      if (code === "fixture_not_found") throw new SafetyViolation("lost or doubled write", message);
+      throw new Error(message, { cause: code });
     }
     return decided.value;
   }

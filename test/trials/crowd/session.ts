@@ -1,5 +1,6 @@
 import { HttpClient, type PasswordSession, type Problem, QuorumbookClient } from "@quorumbook/client";
 import type { AdminCredentials } from "@quorumbook/system";
+import { testFetch } from "@quorumbook/test-support";
 
 /** How often a login or registration is tried again while the service is away. */
 const TRIES = 40;
@@ -34,7 +35,9 @@ export class Session {
   at(origin: string, as: "user" | "guest" = "user"): HttpClient {
     const session: PasswordSession = this.client.session;
     return new HttpClient({
-      fetch: (path, init) => fetch(origin + path, { signal: AbortSignal.timeout(CALL_TIMEOUT_MS), ...init }),
+      // The caller chooses the index, because some trials judge what a node shows without one.
+      fetch: (path, init) =>
+        testFetch(origin + path, { signal: AbortSignal.timeout(CALL_TIMEOUT_MS), ...init, mayLag: true }),
       token: async () => (as === "guest" ? null : await session.token()),
       renew: (refused) => session.renew(refused),
       wait: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),

@@ -6,6 +6,8 @@ export class Tally {
   readonly waits: Wait[] = [];
   /** Bets that were acknowledged. */
   acknowledged = 0;
+  /** Their ids. A book that has lost a bet gives its id to another. */
+  readonly betIds = new Set<number>();
   /** Acknowledged bets by protocol. */
   readonly byWay = { rest: 0, socket: 0 };
   readonly refusals = new Map<string, number>();

@@ -7,7 +7,9 @@ import { HOST } from "@quorumbook/system";
 import { CommandError, exitCodes, readOptions, until, wholeNumber } from "@quorumbook/system/command";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
 import { freeEntryPort } from "@quorumbook/test-support";
-import { checkBook, noFindings } from "../crowd/checks.ts";
+import { checkBook, noFindings, noteWrongWrite } from "../crowd/checks.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
+import { noteCrashesIn } from "../system/crashes.ts";
 
 const HELP = `Starts the demonstration, and kills its leader again and again while the crowd bets.
 
@@ -15,7 +17,8 @@ const HELP = `Starts the demonstration, and kills its leader again and again whi
   npm run demo:kills -- --minutes N    for so long, up to 240 (60)
   npm run demo:kills -- --every N      seconds from one kill to the next (60)
 
-Exits 1 if a bet is lost or doubled, the crowd or the league stops, money is missing, or the house has run dry.
+It fails if a bet is lost or doubled, the crowd or the league stops, money is missing, or the house has run dry.
+${EXIT_HELP}
 `;
 
 const PATIENCE_MS = 150_000;
@@ -64,6 +67,7 @@ export async function demoTrialCommand(
   } finally {
     child.kill();
     await closed;
+    noteCrashesIn(output);
   }
 }
 
@@ -77,7 +81,7 @@ async function killLeaders(
   const findings = noFindings();
   const { faults } = findings;
   const began = performance.now();
-  let [checked, longestPauseMs] = [0, 0];
+  let [checked, wrong, longestPauseMs] = [0, 0, 0];
   for (let kill = 1; kill <= kills; kill++) {
     const isKilled = await until(async () => (await http.post("/api/demo/kill-leader", {})).ok, PATIENCE_MS);
     if (isKilled !== true) return [...faults, `before kill ${kill}, a node stayed down`];
@@ -98,8 +102,9 @@ async function killLeaders(
     );
     checkBook(`after kill ${kill}`, book, findings);
     if (book.house < DRY_SHARE * book.openingBankroll) faults.push(`after kill ${kill}, the house is dry`);
-    if (kill === kills && load.lost + load.doubled > 0)
-      faults.push(`${load.lost} bets were lost, and ${load.doubled} doubled`);
+    if (load.lost + load.doubled > wrong)
+      noteWrongWrite(findings, `${load.lost} bets were lost, and ${load.doubled} doubled`);
+    wrong = load.lost + load.doubled;
   }
   return faults;
 }

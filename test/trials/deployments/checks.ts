@@ -4,6 +4,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:tls";
 import { CommandError, until } from "@quorumbook/system/command";
+import { testFetch } from "@quorumbook/test-support";
 
 export const ADMIN = "chief:a quiet harbour at dawn";
 export const CLUSTER_SECRET = "a secret of more than thirty-two characters";
@@ -27,7 +28,7 @@ export async function eventually<Value>(what: string, check: () => Promise<Value
 /** Repeats a request until it succeeds. */
 export function succeed(url: string, init: RequestInit = {}): Promise<Response> {
   return eventually(url, async () => {
-    const answer = await fetch(url, init);
+    const answer = await testFetch(url, { ...init, mayLag: url.endsWith("/api/ready") });
     if (!answer.ok) throw new Error(`${answer.status} ${await answer.text()}`);
     return answer;
   });
@@ -60,7 +61,7 @@ export async function expectToBet(entry: string, admin = ADMIN): Promise<void> {
 /** Acts as a load balancer that ends TLS: a stranger uses up the logins of one address, and the admin still gets in. */
 export async function expectClientsApart(entry: string, admin = ADMIN): Promise<void> {
   const logIn = (who: string, address: string) =>
-    fetch(
+    testFetch(
       `${entry}/api/auth/login`,
       post(credentialsOf(who), { "x-forwarded-for": address, "x-forwarded-proto": "https" }),
     );

@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CommandError, exitCodes, readOptions, runCommand } from "@quorumbook/system/command";
+import { CommandError, exitCodes, readOptions } from "@quorumbook/system/command";
+import { runTrial } from "@quorumbook/test-support/trial";
 import { isInside, onStopRequest, runInside, whyNoNamespaces } from "../chaos/enclosure.ts";
 import { runProgram } from "../system/run-program.ts";
 import { tryCompose } from "./compose.ts";
@@ -13,6 +14,7 @@ import { tryNats } from "./nats.ts";
 import { Site } from "./site.ts";
 import { tryStatefulSet } from "./stateful-set.ts";
 import { trySystemd } from "./systemd.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const DEPLOYMENTS = [
   { name: "container", network: "172.30.1", run: tryContainer },
@@ -32,12 +34,13 @@ const HELP = `Starts what the files in deploy/ describe, in Linux namespaces, an
 
 Needs root, and Debian's bubblewrap, caddy, gettext-base, iproute2, mariadb-server, nats-server, nginx, openssl, prometheus
 and systemd.
+${EXIT_HELP}
 `;
 
 const FOLDER = "QUORUMBOOK_DEPLOYMENTS_FOLDER";
 const say = (line: string) => process.stderr.write(`deployments: ${line}\n`);
 
-await runCommand("deployments", async () => {
+await runTrial("deployments", async () => {
   const argv = process.argv.slice(2);
   const options = readOptions(argv, ["only"], []);
   if (options.has("help")) {

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createConnection } from "node:net";
 import { connect } from "@nats-io/transport-node";
 import { requireNats } from "@quorumbook/system";
+import { assertNo } from "@quorumbook/test-support";
 import { runProgram } from "../system/run-program.ts";
 import { eventually } from "./checks.ts";
 import { deployPath, deployText } from "./images.ts";
@@ -45,5 +46,5 @@ export async function tryNats(site: Site): Promise<void> {
     stranger.on("data", (chunk: Buffer) => (greeting += chunk.toString())),
     "close",
   );
-  assert.doesNotMatch(greeting, /INFO|PONG/);
+  assertNo("wrongly granted access", () => assert.doesNotMatch(greeting, /INFO|PONG/));
 }

@@ -1,6 +1,7 @@
 // An admin who opens games, and a customer who bets on them and remembers each acknowledged bet.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { assertNo } from "@quorumbook/test-support";
 import { type Cluster, expectBackup } from "../machines/backup.ts";
 import { betOn } from "../machines/crowd.ts";
 import { type Credentials, Visitor } from "../machines/visitor.ts";
@@ -38,10 +39,8 @@ export class People {
       host,
       "/api/bets?consistency=linearizable",
     );
-    assert.deepEqual(
-      items.map((one) => one.id),
-      this.#betIds,
-    );
+    const ids = items.map((one) => one.id);
+    assertNo("lost or doubled write", () => assert.deepEqual(ids, this.#betIds));
   }
 
   async nodesAt(host: string): Promise<Cluster["nodes"]> {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { forgetIndexes } from "@quorumbook/test-support";
 import { nodeIdAt } from "../machines/node-id.ts";
 import type { Credentials } from "../machines/visitor.ts";
 import { eventually, succeed } from "./checks.ts";
@@ -91,6 +92,7 @@ async function removeMachine(
 async function loseAllDisks(site: Site, pods: Pods, people: People): Promise<void> {
   await people.untilBackedUp(pods.map(({ address }) => address));
   await Promise.all(pods.map((pod) => pod.loseDisk()));
+  forgetIndexes();
   for (const pod of pods) await pod.startWithoutBook();
   const key = readFileSync(`${site.folder("home")}/backup.key`, "utf8");
   await site.exec(pods[0].host, `echo '${key}' >/dev/shm/backup.key`);

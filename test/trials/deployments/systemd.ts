@@ -4,6 +4,7 @@ import { chmodSync, chownSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
 import { projectRoot } from "@quorumbook/system/command";
+import { testFetch } from "@quorumbook/test-support";
 import { docCommands } from "../lifecycle/doc-commands.ts";
 import { runProgram } from "../system/run-program.ts";
 import { SystemdUnit } from "../system/systemd-unit.ts";
@@ -42,7 +43,7 @@ export async function trySystemd(site: Site): Promise<void> {
   await expectToBet(`https://${ENTRY}`, auth.env["QUORUMBOOK_ADMIN"]);
   await expectClientsApart(`https://${ENTRY}`, auth.env["QUORUMBOOK_ADMIN"]);
   await expectRaftTls("10.0.0.1", "node1");
-  const plain = await fetch(`http://${ENTRY}/games/1`, { redirect: "manual" });
+  const plain = await testFetch(`http://${ENTRY}/games/1`, { redirect: "manual" });
   assert.equal(plain.headers.get("location"), `https://${ENTRY}/games/1`);
 }
 

@@ -1,6 +1,7 @@
 import { exitCodes, readOptions, SEED_MAX, wholeNumber } from "@quorumbook/system/command";
 import { onSystem } from "../system/on-system.ts";
 import { runHostile } from "./run-hostile.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Attacks a system in nine ways, at its entry point and at one node, while honest clients use it.
 
@@ -11,7 +12,8 @@ const HELP = `Attacks a system in nine ways, at its entry point and at one node,
   npm run -s hostile -- --json         the report as one JSON document on standard output
 
 Malformed JSON, deep nesting, huge bodies, invalid UTF-8, noise for HTTP, tampered tokens, slow requests, idle
-sockets, WebSocket frames at random. Exits 1 if a node exits or grows without bound, or honest clients are harmed.
+sockets, WebSocket frames at random. It fails if a node exits or grows without bound, or honest clients are harmed.
+${EXIT_HELP}
 `;
 
 /** `npm run hostile`. The JSON report goes to `out`, and progress to `tell`. */

@@ -1,7 +1,7 @@
+import { runTrial } from "@quorumbook/test-support/trial";
 import { hostileCommand } from "./hostile-command.ts";
-import { runCommand } from "@quorumbook/system/command";
 
-await runCommand("hostile", () =>
+await runTrial("hostile", () =>
   hostileCommand(
     process.argv.slice(2),
     process.env,

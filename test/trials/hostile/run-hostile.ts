@@ -1,8 +1,9 @@
 import type { Game } from "@quorumbook/client";
 import { randomBytes } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { HOST } from "@quorumbook/system";
+import { noteViolation, SafetyViolation, testFetch } from "@quorumbook/test-support";
 import { House } from "../crowd/house.ts";
 import { registerPeople } from "../crowd/register-people.ts";
 import { Session } from "../crowd/session.ts";
@@ -63,7 +64,7 @@ export async function runHostile(
   say(`in peace: ${told(quiet)}`);
 
   const token = (await sessions[0]?.client.session.token()) ?? "";
-  const jwks = await (await fetch(`${system.entry}/api/auth/.well-known/jwks.json`)).text();
+  const jwks = await (await testFetch(`${system.entry}/api/auth/.well-known/jwks.json`)).text();
   const places = [
     { at: "entry point", port: Number(new URL(system.entry).port) },
     { at: "node", port: nodes[0]?.httpPort ?? 0 },
@@ -128,8 +129,9 @@ function faultsOf({ attack, at, requests, failures, p99 }: AttackReport): string
 async function aliveFaults(system: TrialSystem, pids: readonly (number | null)[]): Promise<string[]> {
   const faults: string[] = [];
   for (const [at, node] of (await system.nodes()).entries()) {
-    if (node.pid !== pids[at]) faults.push(`${node.nodeId} ended, and was started again`);
-    const { status } = await fetch(`http://${HOST}:${node.httpPort}/readyz`);
+    if (node.pid !== pids[at])
+      faults.push(noteViolation("crash", `${node.nodeId} ended, and was started again`));
+    const { status } = await testFetch(`http://${HOST}:${node.httpPort}/readyz`);
     if (status !== 200) faults.push(`${node.nodeId} is not ready afterwards (${status})`);
   }
   return faults;
@@ -142,6 +144,8 @@ async function openGame(system: TrialSystem): Promise<Game> {
 }
 
 function residentMiB(pid: number): number {
+  if (!existsSync(`/proc/${pid}`))
+    throw new SafetyViolation("crash", `the node with the pid ${pid} has ended`);
   const kib = /^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? "0";
   return Math.round(Number(kib) / 1024);
 }

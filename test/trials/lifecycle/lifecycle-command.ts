@@ -7,7 +7,8 @@ import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { CommandError, exitCodes, projectRoot, table, until } from "@quorumbook/system/command";
-import { auditNodes } from "../crowd/audit.ts";
+import { SafetyViolation } from "@quorumbook/test-support";
+import { auditNodes, lookForLostBets } from "../crowd/audit.ts";
 import { noFindings } from "../crowd/checks.ts";
 import { House } from "../crowd/house.ts";
 import { Session } from "../crowd/session.ts";
@@ -15,6 +16,7 @@ import { Tally } from "../crowd/tally.ts";
 import { type DocCommands, docCommands } from "./doc-commands.ts";
 import { Machines } from "./machines.ts";
 import { type Progress, SteadyBets } from "./steady-bets.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Runs the commands of separate-programs.md, operating.md, upgrading.md and recovery.md in docs/operate, in this
 order, on a cluster of processes on loopback addresses, while people bet through the entry point.
@@ -27,6 +29,7 @@ order, on a cluster of processes on loopback addresses, while people bet through
 It causes the failures that the pages describe: it destroys a node's process and disk, then those of a majority.
 At the end every node is asked for every bet: each acknowledged one there exactly once, no other, digests
 alike. Exits 1 if a command fails, a bet is not decided in the end, or a check fails.
+${EXIT_HELP}
 `;
 
 /** Their blocks continue one another. */
@@ -111,6 +114,15 @@ class Lifecycle {
   }
 
   async run(blocks: readonly PageCommands[]): Promise<LifecycleReport> {
+    try {
+      return await this.#runBlocks(blocks);
+    } catch (error) {
+      await lookForLostBets(this.#bets?.bettors ?? []);
+      throw error;
+    }
+  }
+
+  async #runBlocks(blocks: readonly PageCommands[]): Promise<LifecycleReport> {
     const steps: Step[] = [];
     for (const [at, block] of blocks.entries()) {
       const isFirstOf = blocks[at - 1]?.heading !== block.heading;
@@ -256,11 +268,13 @@ class Lifecycle {
       running.some((other) => one[2] === other[2] && one[1] !== other[1]),
     );
     const last = new Set(running.slice(-3).map(([, digest]) => digest));
-    if (running.length < 3 || conflicts || last.size > 1)
-      throw new CommandError(`the restored members differ:\n${said}`);
-    if (digests.length < 3 || digests.some((digest) => digest !== backup)) {
-      throw new CommandError(`the restored books (${digests.join()}) are not the backup's (${backup})`);
-    }
+    if (conflicts) throw new SafetyViolation("differing digests", `the restored members differ:\n${said}`);
+    const notRestored = `the restored books (${digests.join()}) are not the backup's (${backup})`;
+    if (backup === undefined || digests.length < 3) throw new CommandError(notRestored);
+    if (digests.some((digest) => digest !== backup))
+      throw new SafetyViolation("differing digests", notRestored);
+    if (running.length < 3 || last.size > 1)
+      throw new CommandError(`${said}\nThe restored members came to no common index for their digests.`);
   }
 
   async #openBetting(): Promise<SteadyBets> {

@@ -13,6 +13,7 @@ import { builtPackage, builtProgram, exitWithParent } from "@quorumbook/test-sup
 import type { AuditedNodes } from "../crowd/audit.ts";
 import { SystemdUnit } from "../system/systemd-unit.ts";
 import { earlierRelease } from "./earlier-release.ts";
+import { notingCrashes } from "../system/crashes.ts";
 
 /** The page's ports and addresses: auth-server on 10.0.0.9, the entry point on 10.0.0.10, node N on 10.0.0.N. */
 const AUTH = { host: 9, port: 8081 } as const;
@@ -36,6 +37,8 @@ export class Machines {
   readonly #processes = new Map<string, ManagedProcess>();
   readonly #say: (line: string) => void;
   #gateway: ManagedProcess | undefined;
+  /** The name of the process that is meant to end by itself. */
+  #mustEnd: string | undefined;
 
   private constructor(network: string, say: (line: string) => void) {
     this.#network = network;
@@ -132,9 +135,11 @@ export class Machines {
   ): Promise<{ readonly code: number | null; readonly lastWords: string }> {
     const unit = this.#unit(`quorumbook-node@${node}`);
     const before = unit.lastExit;
+    this.#mustEnd = unit.spec.name;
     unit.start();
     await until(() => unit.lastExit !== before, EXIT_MS);
     await unit.stop();
+    this.#mustEnd = undefined;
     const { code, lastWords } = unit.lastExit ?? { code: null, lastWords: "" };
     return { code, lastWords };
   }
@@ -193,7 +198,7 @@ export class Machines {
         logFile: join(this.folder, "logs", `${name}.log`),
         readyUrl: `${this.entry}/api/cluster`,
       },
-      { changed: () => undefined, said: this.#say },
+      notingCrashes(name, this.#say, () => name === this.#mustEnd),
     );
   }
 

@@ -1,7 +1,7 @@
-import { runCommand } from "@quorumbook/system/command";
+import { runTrial } from "@quorumbook/test-support/trial";
 import { lifecycleCommand } from "./lifecycle-command.ts";
 
-await runCommand("lifecycle", () =>
+await runTrial("lifecycle", () =>
   lifecycleCommand(
     process.argv.slice(2),
     (text) => process.stdout.write(text),

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
+import { assertNo } from "@quorumbook/test-support";
 import { eventually } from "../deployments/checks.ts";
 import { Visitor } from "./visitor.ts";
 
@@ -48,7 +49,8 @@ export class Crowd {
     while (!this.#isStopping) {
       // All move on together, so that they never gather at a dead machine and make a pause of their own.
       let turn = seat + Math.floor(performance.now() / STAY_MS);
-      const call = { body: betOn(gameId, bets.length), key: randomUUID(), timeoutMs: TRY_MS };
+      // Some of these machines are cut off on purpose.
+      const call = { body: betOn(gameId, bets.length), key: randomUUID(), timeoutMs: TRY_MS, mayLag: true };
       const { bet } = await eventually("a bet", () =>
         visitor
           .json<{ bet: Bet }>(hosts[turn % hosts.length] ?? "", "/api/bets", call)
@@ -86,7 +88,10 @@ export class Crowd {
     this.#isStopping = true;
     await Promise.all(this.#working);
     for (const host of hosts)
-      for (const [visitor, bets] of this.#acknowledged) assert.deepEqual(await betsAt(host, visitor), bets);
+      for (const [visitor, bets] of this.#acknowledged) {
+        const found = await betsAt(host, visitor);
+        assertNo("lost or doubled write", () => assert.deepEqual(found, bets));
+      }
     return [...this.#acknowledged.values()].flat().length;
   }
 }

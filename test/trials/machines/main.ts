@@ -1,10 +1,12 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CommandError, exitCodes, readOptions, runCommand } from "@quorumbook/system/command";
+import { CommandError, exitCodes, readOptions } from "@quorumbook/system/command";
+import { runTrial } from "@quorumbook/test-support/trial";
 import { isInside, onStopRequest, runInside, whyNoNamespaces } from "../chaos/enclosure.ts";
 import { installPackage } from "./install-package.ts";
 import { runCluster } from "./run-cluster.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Builds a cluster in three network namespaces, with the installed package and the commands of docs/operate/cluster.md.
 While people bet, each machine in turn loses its way to the database, its way to the leader, and its node. Then the trial
@@ -15,12 +17,13 @@ At last it rotates the secrets, kills the leader in a second rotation, and treat
   npm run machines -- --patient    reports how long each recovery took, and accepts a slow one; for a busy computer
 
 Needs root, and Debian's caddy, curl, haproxy, iproute2, iptables, mariadb-server and prometheus.
+${EXIT_HELP}
 `;
 
 const FOLDER = "QUORUMBOOK_MACHINES_FOLDER";
 const say = (line: string) => void process.stderr.write(`machines: ${line}\n`);
 
-await runCommand("machines", async () => {
+await runTrial("machines", async () => {
   const argv = process.argv.slice(2);
   const options = readOptions(argv, [], ["patient"]);
   if (options.has("help")) {

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { CommandError, projectRoot } from "@quorumbook/system/command";
+import { noteViolation } from "@quorumbook/test-support";
 import { eventually } from "../deployments/checks.ts";
 import { type Crowd, newCustomer } from "./crowd.ts";
 import type { Network } from "./network.ts";
@@ -100,8 +101,12 @@ export async function handleTheft(
       assert.rejects(customer.json(host, "/api/balance"), /: 401 /),
     );
   await customer.enter(member, "refresh");
-  await assert.rejects(admin.enter(member, "refresh"), /: 401 /);
-  await assert.rejects(network.runOn(stolen, "quorumbook rotate-keys"), /does not open the signing keys/);
+  await expectRefusal("the admin's old session", admin.enter(member, "refresh"), /: 401 /);
+  await expectRefusal(
+    "the stolen secret",
+    network.runOn(stolen, "quorumbook rotate-keys"),
+    /does not open the signing keys/,
+  );
   await admin.enter(member, "login");
   const isReminded = async () =>
     (await admin.text(member, "/api/cluster/check")).includes("knows the password in DATABASE_URL");
@@ -113,8 +118,16 @@ export async function handleTheft(
     `echo 'mysql://quorumbook2:NEW-PASSWORD@${database.address}/quorumbook?tls=off' | ${setLogin}`,
   );
   await runSql(dropLogin);
-  await assert.rejects(makeKey(), /denied/i);
+  await expectRefusal("the stolen login of the database", makeKey(), /denied/i);
   await eventually("the end of the reminder", async () => assert.ok(!(await isReminded())));
   await network.boot("10.0.0.6", replace);
   say(`the theft of ${stolen} was handled in ${Math.round((performance.now() - began) / 1_000)} s`);
+}
+
+/** Only a success is a violation, since a stall may cause another error. */
+async function expectRefusal(what: string, attempt: Promise<unknown>, reason: RegExp): Promise<void> {
+  await assert.rejects(
+    attempt.then(() => noteViolation("wrongly granted access", `${what} still works`)),
+    reason,
+  );
 }

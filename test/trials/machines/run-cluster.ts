@@ -180,7 +180,7 @@ async function giveAllDuties({ admin, source }: Stage, host: string): Promise<vo
 }
 
 async function expectService(host: string, visitor: Visitor, gameId: number): Promise<void> {
-  const bet = { body: betOn(gameId, 0), key: randomUUID() };
+  const bet = { body: betOn(gameId, 0), key: randomUUID(), mayLag: true };
   await eventually("the page", async () => assert.match(await visitor.text(host, "/"), /<html/));
   await eventually("a refresh", () => visitor.enter(host, "refresh"));
   await eventually("a login", () => visitor.enter(host, "login"));

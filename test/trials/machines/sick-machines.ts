@@ -5,6 +5,7 @@ import { randomUUID } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CommandError, projectRoot } from "@quorumbook/system/command";
+import { testFetch } from "@quorumbook/test-support";
 import { eventually } from "../deployments/checks.ts";
 import { runProgram } from "../system/run-program.ts";
 import { expectAlerts } from "./alerts.ts";
@@ -81,7 +82,7 @@ async function timed({ isPatient, say }: Ward, what: string, work: Promise<unkno
 }
 
 function expectService(ward: Ward, host: string, lost: string): Promise<void> {
-  const bet = { body: betOn(ward.gameId, 0), key: randomUUID() };
+  const bet = { body: betOn(ward.gameId, 0), key: randomUUID(), mayLag: true };
   const served = Promise.all([
     eventually("a bet", () => ward.customer.json(host, "/api/bets", bet)),
     eventually("a login", () =>
@@ -131,7 +132,7 @@ async function tryBalancer(ward: Ward): Promise<void> {
 function expectTrafficAt(hosts: readonly string[]): Promise<void> {
   return eventually(`HAProxy uses ${hosts.join(", ")}`, async () => {
     const answers = await Promise.all(
-      Array.from({ length: 9 }, () => fetch(`http://${BALANCER}/`, { method: "HEAD" })),
+      Array.from({ length: 9 }, () => testFetch(`http://${BALANCER}/`, { method: "HEAD" })),
     );
     assert.deepEqual(new Set(answers.map(({ headers }) => headers.get("machine"))), new Set(hosts));
   });

@@ -4,6 +4,7 @@ import { type IncomingMessage, request as plainRequest } from "node:http";
 import { once } from "node:events";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
+import { testFetch } from "@quorumbook/test-support";
 import { NAME } from "./network.ts";
 
 export interface Credentials {
@@ -15,6 +16,8 @@ export interface Call {
   readonly body?: object;
   readonly key?: string;
   readonly timeoutMs?: number;
+  /** The machine may be behind or cut off. This is the default for the routes about a machine's own state. */
+  readonly mayLag?: boolean;
 }
 
 export class Visitor {
@@ -44,16 +47,18 @@ export class Visitor {
   async text(
     host: string,
     path: string,
-    { body, key = randomUUID(), timeoutMs = 10_000 }: Call = {},
+    {
+      body,
+      key = randomUUID(),
+      timeoutMs = 10_000,
+      mayLag = /^\/api\/(?:ready|cluster)/.test(path),
+    }: Call = {},
   ): Promise<string> {
-    const [send, port]: [typeof request, number] =
-      this.#ca === undefined ? [plainRequest, 8080] : [request, 443];
-    const sent = send({
-      host,
-      port,
-      path,
-      servername: NAME,
-      ca: this.#ca,
+    const origin = this.#ca === undefined ? `http://${host}:8080` : `https://${host}`;
+    const answer = await testFetch(origin + path, {
+      mayLag,
+      transport: (url, init) => this.#send(url, init),
+      ...(body && { body: JSON.stringify(body) }),
       method: body === undefined ? "GET" : "POST",
       signal: AbortSignal.timeout(timeoutMs),
       headers: {
@@ -65,12 +70,31 @@ export class Visitor {
         ...(this.#cookie !== undefined && { cookie: this.#cookie }),
       },
     });
-    sent.on("error", () => sent.destroy());
-    const [answer] = (await once(sent.end(body && JSON.stringify(body)), "response")) as [IncomingMessage];
-    const said = await text(answer);
-    const { statusCode = 0, headers } = answer;
-    if (statusCode >= 300) throw new Error(`${host}${path}: ${statusCode} ${said}`);
-    this.#cookie = headers["set-cookie"]?.map((line) => line.split(";")[0]).join("; ") ?? this.#cookie;
+    const said = await answer.text();
+    if (!answer.ok) throw new Error(`${host}${path}: ${answer.status} ${said}`);
+    const cookies = answer.headers.getSetCookie().map((line) => line.split(";")[0]);
+    if (cookies.length > 0) this.#cookie = cookies.join("; ");
     return said;
+  }
+
+  /** `fetch` cannot ask an address under another name. */
+  async #send(
+    url: string,
+    { method, headers, body, signal }: RequestInit & { headers: Headers },
+  ): Promise<Response> {
+    const send: typeof request = this.#ca === undefined ? plainRequest : request;
+    const sent = send(url, {
+      servername: NAME,
+      ca: this.#ca,
+      method,
+      signal: signal ?? undefined,
+      headers: Object.fromEntries(headers),
+    });
+    sent.on("error", () => sent.destroy());
+    const [answer] = (await once(sent.end(body), "response")) as [IncomingMessage];
+    const received = new Headers();
+    for (const [name, values = []] of Object.entries(answer.headersDistinct))
+      for (const value of values) received.append(name, value);
+    return new Response((await text(answer)) || null, { status: answer.statusCode ?? 0, headers: received });
   }
 }

@@ -1,4 +1,4 @@
-import { runCommand } from "@quorumbook/system/command";
+import { runTrial } from "@quorumbook/test-support/trial";
 import { replayCommand } from "./replay-command.ts";
 
-await runCommand("replay", () => replayCommand(process.argv.slice(2), (text) => process.stdout.write(text)));
+await runTrial("replay", () => replayCommand(process.argv.slice(2), (text) => process.stdout.write(text)));

@@ -1,7 +1,7 @@
-import { runCommand } from "@quorumbook/system/command";
+import { runTrial } from "@quorumbook/test-support/trial";
 import { seasonCommand } from "./season-command.ts";
 
-await runCommand("season", () =>
+await runTrial("season", () =>
   seasonCommand(
     process.argv.slice(2),
     process.env,

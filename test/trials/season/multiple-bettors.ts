@@ -10,7 +10,7 @@ import {
 import { until } from "@quorumbook/system/command";
 import { naiveStanding } from "../../../packages/betting-core/test/multiples/naive-multiples.ts";
 import type { AuditedNodes } from "../crowd/audit.ts";
-import type { Findings } from "../crowd/checks.ts";
+import { type Findings, noteWrongWrite } from "../crowd/checks.ts";
 import { decide } from "../crowd/decide.ts";
 import { oddsUnits, type Results } from "../crowd/ledger.ts";
 import type { Random } from "../crowd/random.ts";
@@ -83,11 +83,12 @@ export class MultipleBettors {
 
   /** Compares each customer's multiples and balance with every node. */
   async audit(system: AuditedNodes, results: Results, findings: Findings): Promise<void> {
-    await until(async () => {
+    const arePaid = await until(async () => {
       const book = await this.#admin.client.http.get<Book>("/api/admin/book?consistency=linearizable");
       if (book.ok) this.#index = Math.max(this.#index, book.index);
       return book.ok && book.value.multiples?.pending === 0;
     }, PAID_WITHIN_MS);
+    if (!arePaid) findings.faults.push(`the multiples were not paid within ${PAID_WITHIN_MS / 1000} s`);
     if (this.acknowledged === 0) findings.faults.push("no multiple was accepted");
     for (const [node, origin] of await system.origins()) {
       for (const { session, opening, accepted } of this.#customers) {
@@ -99,18 +100,23 @@ export class MultipleBettors {
           const due = standingOf(multiple, results);
           const shown = found.get(multiple.id);
           expected += due.payout - multiple.cost;
-          if (!found.delete(multiple.id)) findings.lost++;
-          else if (shown?.status !== due.status || shown.payout !== due.payout) {
-            findings.faults.push(
+          if (!found.delete(multiple.id)) {
+            findings.lost++;
+            noteWrongWrite(findings, `${node}: the acknowledged multiple ${multiple.id} is not there`);
+          } else if (arePaid && (shown?.status !== due.status || shown.payout !== due.payout)) {
+            noteWrongWrite(
+              findings,
               `${node}: multiple ${multiple.id} must be ${JSON.stringify(due)}: ${JSON.stringify(shown)}`,
             );
           }
         }
         findings.doubled += found.size;
+        for (const id of found.keys())
+          noteWrongWrite(findings, `${node}: multiple ${id} is there, but was never acknowledged`);
         const { balance } = await readAtNode<Balance>(http, "/api/balance", this.#index);
-        if (balance === expected) continue;
+        if (!arePaid || balance === expected) continue;
         findings.conserved = false;
-        findings.faults.push(`${node}: ${session.username} has ${balance}, not ${expected}`);
+        noteWrongWrite(findings, `${node}: ${session.username} has ${balance}, not ${expected}`);
       }
     }
   }
@@ -141,6 +147,7 @@ export class MultipleBettors {
     const decided = await decide("a multiple", () => commands.placeMultiple(order, key), this.#tally);
     if (decided.type === "refused") return;
     this.#tally.accepted();
+    this.#index = Math.max(this.#index, decided.index);
     accepted.push(decided.value.multiple);
   }
 }

@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { AdminCredentials } from "@quorumbook/system";
 import type { Match } from "../../../examples/season/matches.ts";
-import { auditNodes } from "../crowd/audit.ts";
+import { auditNodes, lookForLostBets } from "../crowd/audit.ts";
 import { Bettor } from "../crowd/bettor.ts";
-import { noFindings } from "../crowd/checks.ts";
+import { noFindings, noteWrongWrite } from "../crowd/checks.ts";
 import { House } from "../crowd/house.ts";
 import { expectedSettlement, type Grade } from "../crowd/ledger.ts";
 import { OddsBoard } from "../crowd/odds-board.ts";
@@ -47,6 +47,9 @@ export async function playSeason(
   try {
     await season.gather(env);
     return await season.play(matches);
+  } catch (error) {
+    await season.lookForLostBets();
+    throw error;
   } finally {
     await season.close();
   }
@@ -114,6 +117,10 @@ class Season {
     if (down !== undefined) await this.#killer.bringBack(down);
     const seconds = (performance.now() - began) / 1000;
     return this.#audit(matches.length, seconds);
+  }
+
+  lookForLostBets(): Promise<void> {
+    return lookForLostBets(this.#bettors);
   }
 
   async close(): Promise<void> {
@@ -189,7 +196,8 @@ class Season {
       const expected = { gameId, grades, ...(this.#system.own && amounts) };
       for (const market of [preview.markets[at], recorded.markets[at]]) {
         if (isDeepStrictEqual(market, { ...market, ...expected })) continue;
-        this.#tally.faults.push(
+        noteWrongWrite(
+          this.#tally,
           `a market was settled as ${JSON.stringify(market)}, not ${JSON.stringify(expected)}`,
         );
       }

@@ -5,6 +5,7 @@ import { readSeason } from "./read-season.ts";
 import { onSystem } from "../system/on-system.ts";
 import { playSeason } from "./play-season.ts";
 import { reportTable } from "./report.ts";
+import { EXIT_HELP } from "../system/exit-help.ts";
 
 const HELP = `Replays the Premier League season 2023/24: 380 matches with twenty markets each, and 200 bettors.
 The model prices each match from its chances, and its real score settles it. Some matches are played live.
@@ -22,6 +23,7 @@ Half-time scores and the minutes of goals are made up.
 At the end every node is asked for everything: each acknowledged bet there exactly once, no refused
 one, every ledger right to the minor unit, equal digests, no game's loss above its limit. Exits 1 if
 a check fails.
+${EXIT_HELP}
 
 QUORUMBOOK_ADMIN (name:password) says who opens the games; unset, an admin is made for it.
 `;

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { takeViolations } from "@quorumbook/test-support";
 import { type Evidence, faultsIn, RETURNED } from "../burn/payments/judge.ts";
 import type { Line } from "../burn/payments/provider.ts";
 
@@ -40,4 +41,5 @@ it.each<[Partial<Evidence>, string[]]>([
   [{ balances: new Map([["7", 701]]) }, ["customer 7 has 701, and the provider's ledger gives 700"]],
 ])("the judge of the fires finds fault %#", (change, faults) => {
   expect(faultsIn({ ...sound, ...change })).toEqual(faults);
+  expect(takeViolations().map(({ kind }) => kind)).toEqual(faults.map(() => "lost or doubled write"));
 });

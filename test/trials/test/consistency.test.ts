@@ -13,6 +13,7 @@ import type {
   Segment,
   Write,
 } from "../consistency/history.ts";
+import { takeKinds } from "./take-kinds.ts";
 
 /** Ann deposits 500 at 5, stakes 100 at 7, and is refused 9000 at 8; Bob deposits 300 at 6. */
 const deposit: Write = {
@@ -159,6 +160,14 @@ it("an undecided write may have happened once", () => {
   expect(checkHistory(withAnnsRows([...annsRows, later, twice]))).toEqual([
     "ann's deposit 502 is there 2 times",
   ]);
+  expect(takeKinds()).toEqual(["lost or doubled write"]);
+});
+
+it("an undecided write that is committed while the nodes are read is a fault, but no violation", () => {
+  const later = { seq: 4, index: 9, cause: "deposit", amount: 502, balance: 10_902 };
+  const byNode = new Map([...everywhere(annsRows), ["node3", [...annsRows, later]]]);
+  expect(checkHistory({ ...truth, ledgers: new Map([...truth.ledgers, ["ann", byNode]]) })).toHaveLength(1);
+  expect(takeKinds()).toEqual([]);
 });
 
 it.each([
@@ -185,6 +194,7 @@ it.each([
     }),
   );
   expect(checkHistory({ ...truth, operations: [...truth.operations, ...attempts] })).toHaveLength(faults);
+  expect(takeKinds()).toEqual(faults === 0 ? [] : ["lost or doubled write"]);
 });
 
 describe("the facts of a refusal", () => {
@@ -217,7 +227,7 @@ describe("the facts of a refusal", () => {
 
 describe("a forged history is rejected:", () => {
   const accepted = stake.outcome as Extract<Write["outcome"], { type: "accepted" }>;
-  const cases: readonly (readonly [what: string, history: History, fault: RegExp])[] = [
+  const cases: readonly (readonly [what: string, history: History, fault: RegExp, kind?: string])[] = [
     [
       "a write ordered before an earlier answer",
       withOperation({ ...bobs, outcome: { ...bobs.outcome, commandIndex: 4 } as never }, bobs),
@@ -330,46 +340,55 @@ describe("a forged history is rejected:", () => {
         ledgers: new Map([...truth.ledgers, ["ann", new Map([...everywhere(annsRows), ["node2", []]])]]),
       },
       /ledgers differ between nodes/,
+      "differing digests",
     ],
     [
       "a stream with a gap",
       withSegment({ ...resumed, from: 3, messages: whole.messages.slice(1) }),
       /at 5 it was told 0 of 1/,
+      "gap in a stream",
     ],
     [
       "a stream with a message less in one index",
       withSegment({ ...whole, node: "node2", messages: whole.messages.slice(0, 2) }),
       /at 7 it was told 1 of 2/,
+      "gap in a stream",
     ],
     [
       "a stream with a repeat",
       withSegment({ ...resumed, messages: [...resumed.messages, resumed.messages[1]!] }),
       /at 7 it was told/,
+      "gap in a stream",
     ],
     [
       "a stream that begins before its resume point",
       withSegment({ ...resumed, messages: whole.messages }),
       /begins with 5/,
+      "gap in a stream",
     ],
     [
       "a stream out of order",
       withSegment({ ...whole, node: "node2", messages: whole.messages.toReversed() }),
       /5 comes after 7/,
+      "gap in a stream",
     ],
     [
       "a stream with a different message",
       withSegment({ ...whole, node: "node2", messages: [said(5, "betSettled"), ...whole.messages.slice(1)] }),
       /at 5 it was told 1 of 1/,
+      "gap in a stream",
     ],
     [
       "two price lists of one version",
       { ...truth, quotes: [quote, { ...quote, node: "node3", text: "odds 1.6" }] },
       /game 1, version 2: node3 tells other odds than node1/,
+      "differing digests",
     ],
   ];
 
-  it.each(cases)("%s", (_what, history, fault) => {
+  it.for(cases)("%s", ([, history, fault, kind = "lost or doubled write"]) => {
     expect(checkHistory(history).join("\n")).toMatch(fault);
+    expect(takeKinds()).toEqual([kind]);
   });
 });
 
@@ -383,5 +402,6 @@ it("a change of the balance that no connection was told is found by the ledger",
   expect(checkBalances([{ ...whole, messages }], truth.ledgers)).toEqual([
     "ann from 3 at node1: at 7 it was not told row 3, a stake",
   ]);
+  expect(takeKinds()).toEqual(["gap in a stream"]);
   expect(checkBalances([{ ...whole, messages, through: 6 }], truth.ledgers)).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Bet, BetOrder } from "@quorumbook/client";
+import { takeViolations } from "@quorumbook/test-support";
 import {
   checkAccount,
   checkBook,
@@ -11,6 +12,7 @@ import {
 import { acceptanceFaults, balanceOf, type Ledger, payoutOf, type Results } from "../crowd/ledger.ts";
 import { Tally } from "../crowd/tally.ts";
 import { reportSeason, type SeasonFacts } from "../season/report.ts";
+import { takeKinds } from "./take-kinds.ts";
 
 const results: Results = new Map([[1, ["won", "lost", "lost"]]]);
 
@@ -64,6 +66,9 @@ function story(): { ledger: Ledger; account: NodeAccount } {
 function check(ledger: Ledger, account: NodeAccount) {
   const findings = noFindings();
   checkAccount("node1", ledger, account, results, findings);
+  expect(takeViolations().map(({ kind }) => kind)).toEqual(
+    findings.faults.map(() => "lost or doubled write"),
+  );
   return findings;
 }
 
@@ -186,6 +191,7 @@ describe("the season's check of a node's book", () => {
   it("finds one minor unit too many", () => {
     const findings = noFindings();
     checkBook("node1", { ...book, escrow: 501 }, findings);
+    expect(takeKinds()).toEqual(["lost or doubled write"]);
     expect(findings.conserved).toBe(false);
     expect(findings.faults).toHaveLength(1);
   });
@@ -195,9 +201,11 @@ describe("the season's check of a node's book", () => {
     const findings = noFindings();
     expect(checkDigests([same, { ...same, node: "node2" }], findings)).toBe(true);
     expect(checkDigests([same, { ...same, value: "ab" }], findings)).toBe(false);
+    expect(takeKinds()).toEqual(["differing digests"]);
     expect(checkDigests([same, { ...same, index: 6 }], findings)).toBe(false);
     expect(checkDigests([], findings)).toBe(false);
     expect(findings.faults).toHaveLength(3);
+    expect(takeKinds()).toEqual([]);
   });
 });
 

@@ -1,4 +1,5 @@
 // Judges a book by the provider's ledger, once nothing is on its way any more.
+import { noteViolation } from "@quorumbook/test-support";
 import type { Line } from "./provider.ts";
 
 export interface Booked {
@@ -19,8 +20,8 @@ export interface Evidence {
 /** The old site's cashier has this name at the provider. */
 export const RETURNED = "returned";
 
-/** @returns a sentence for each fault */
-export function faultsIn({ ledger, payments, balances, asked }: Evidence): string[] {
+/** These are faults even while money is on its way. @returns a sentence for each */
+export function wrongPayoutsIn({ ledger, asked }: Pick<Evidence, "ledger" | "asked">): string[] {
   const faults: string[] = [];
   const payouts = ledger.filter(({ kind }) => kind === "payout");
   for (const [amount, lines] of Map.groupBy(payouts, (line) => line.amount)) {
@@ -28,6 +29,12 @@ export function faultsIn({ ledger, payments, balances, asked }: Evidence): strin
     if (!asked.has(amount)) faults.push(`nobody asked for the payout of ${amount}`);
     if (lines.some(({ orderedBy }) => orderedBy === RETURNED)) faults.push(`the old site has paid ${amount}`);
   }
+  return faults.map((fault) => noteViolation("lost or doubled write", fault));
+}
+
+/** @returns a sentence for each fault */
+export function faultsIn({ ledger, payments, balances, asked }: Evidence): string[] {
+  const faults: string[] = [];
   const moved = ledger.filter(({ state }) => state === "sent");
   const confirmed = payments.filter(({ state }) => state === "confirmed");
   const words = ({ reference, userId, amount }: Booked): string =>
@@ -44,5 +51,8 @@ export function faultsIn({ ledger, payments, balances, asked }: Evidence): strin
     if (balance !== sum)
       faults.push(`customer ${userId} has ${balance}, and the provider's ledger gives ${sum}`);
   }
-  return faults;
+  return [
+    ...wrongPayoutsIn({ ledger, asked }),
+    ...faults.map((fault) => noteViolation("lost or doubled write", fault)),
+  ];
 }

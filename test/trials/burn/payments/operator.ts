@@ -7,9 +7,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { CommandError, until } from "@quorumbook/system/command";
+import { SafetyViolation, testFetch } from "@quorumbook/test-support";
 import { BEFORE_FIRE_MS, Decisions, DECISIONS_USERS } from "../decisions.ts";
 import { PASSWORD } from "../site.ts";
-import { type Booked, faultsIn, RETURNED } from "./judge.ts";
+import { type Booked, faultsIn, RETURNED, wrongPayoutsIn } from "./judge.ts";
 import { PATIENCE_MS, Premises } from "./premises.ts";
 import { Provider, SECRET } from "./provider.ts";
 
@@ -86,6 +87,11 @@ export class Operator {
       `ok: ${count("deposit")} deposits were credited once, and ${count("payout")} withdrawals paid once; no safety decision is undone`,
     );
     return true;
+  }
+
+  /** What can still be judged if `live` has thrown. */
+  wrongPayouts(): string[] {
+    return wrongPayoutsIn({ ledger: this.#provider.ledger, asked: this.#asked });
   }
 
   async close(): Promise<void> {
@@ -165,7 +171,10 @@ export class Operator {
     const file = join(home, `statement-${seed}.csv`);
     await writeFile(file, this.#provider.statement());
     if (payouts() !== whileHeld)
-      throw new CommandError(`seed ${seed}: a withdrawal was sent before the comparison`);
+      throw new SafetyViolation(
+        "lost or doubled write",
+        `seed ${seed}: a withdrawal was sent before the comparison`,
+      );
     const { differences, restore } = await site.run<Compared>(["reconcile", file], {
       QUORUMBOOK_TOKEN: this.#admin,
     });
@@ -189,7 +198,7 @@ export class Operator {
       });
       if (asked?.status !== 202) continue;
       const page = `http://127.0.0.1:${this.#plan.cashierPorts[0]}/pay?payment=${(asked.body["payment"] as { id: number }).id}`;
-      await fetch(page, { redirect: "manual" }).catch(() => undefined);
+      await testFetch(page, { redirect: "manual" }).catch(() => undefined);
     }
   }
 

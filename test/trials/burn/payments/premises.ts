@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { CommandError, projectRoot, until } from "@quorumbook/system/command";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
+import { forgetIndexes } from "@quorumbook/test-support";
 import { Entry } from "../entry.ts";
 
 export const PATIENCE_MS = 180_000;
@@ -45,6 +46,8 @@ export class Premises {
 
   /** Runs a command that starts the system, and waits until the book answers. */
   async serve(words: readonly string[]): Promise<void> {
+    // Another book may have had this port.
+    forgetIndexes();
     const child = this.#spawn("system", [builtProgram("main"), ...words], this.#home, {});
     this.#system = child;
     const answers = async (path: string) => (await this.entry.once(path, {}))?.status === 200;

@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Webhook } from "standardwebhooks";
+import { testFetch } from "@quorumbook/test-support";
 
 export const SECRET = `whsec_${Buffer.from("the secret of the provider").toString("base64")}`;
 /** This is less than a round of the cashier. */
@@ -124,7 +125,9 @@ export class Provider {
         "webhook-timestamp": String(Math.floor(now.getTime() / 1000)),
         "webhook-signature": new Webhook(SECRET).sign(reference, now, body),
       };
-      const answer = await fetch(this.#webhookUrl, { method: "POST", headers, body }).catch(() => undefined);
+      const answer = await testFetch(this.#webhookUrl, { method: "POST", headers, body }).catch(
+        () => undefined,
+      );
       if (answer?.status === 204) break;
       await sleep(RETRY_MS);
     }

@@ -28,7 +28,8 @@ export async function runFires(seeds: readonly number[], say: (line: string) => 
       try {
         return await operator.live();
       } catch (error) {
-        say(`FAULT: operator ${number + 1}: ${(error as Error).message}`);
+        for (const fault of [(error as Error).message, ...operator.wrongPayouts()])
+          say(`FAULT: operator ${number + 1}: ${fault}`);
         return false;
       } finally {
         await operator.close();

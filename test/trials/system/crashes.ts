@@ -1,0 +1,26 @@
+// A supervisor starts a crashed server again, so a trial might pass without noticing. These are for servers that the kit
+// has not started.
+import type { ManagedProcess } from "@quorumbook/system";
+import { noteViolation } from "@quorumbook/test-support";
+
+/** The events of a supervised process. @param mayEnd whether the trial has given it a reason to end by itself */
+export function notingCrashes(
+  name: string,
+  say: (line: string) => void,
+  mayEnd: () => boolean = () => false,
+): ConstructorParameters<typeof ManagedProcess>[1] {
+  return {
+    changed: () => undefined,
+    said: say,
+    mayRestart({ how, lastWords }) {
+      if (!mayEnd()) noteViolation("crash", `${name} ended with ${how}: ${lastWords}`);
+      return true;
+    },
+  };
+}
+
+/** Notes the crashes that a launcher has reported, except for the trial's own kills. */
+export function noteCrashesIn(output: string): void {
+  for (const line of output.split("\n"))
+    if (/ crashed \((?!signal SIGKILL)/.test(line)) noteViolation("crash", line);
+}

@@ -7,6 +7,7 @@ import { CommandError } from "@quorumbook/system/command";
 /** What decides about money or access: the book's rules, the servers' guards, and what feeds them their facts. */
 export const RULES = [
   "packages/betting-core/src/features",
+  "packages/betting-core/src/markets",
   "packages/betting-core/src/state/due",
   "packages/betting-core/src/state/payouts",
   "packages/betting-core/src/state/tables/pick-times.ts",

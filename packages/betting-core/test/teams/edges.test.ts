@@ -33,6 +33,13 @@ test("two teams are not joined if they have met under another name", () => {
   });
 });
 
+test("two teams are not joined if they have met, even with 99 matches since", () => {
+  const desk = deskOf("North v South", ...Array.from({ length: 99 }, () => "North v East"));
+  expect(desk.refusal("joinTeams", { teamId: 1, name: "South", reason })).toMatchObject({
+    message: expect.stringContaining("is an opponent of North"),
+  });
+});
+
 test("the aliases of the other side count against the bound", () => {
   const desk = deskOf("North v South");
   put(desk, "East v West", { competition: "Cup" });

@@ -14,7 +14,8 @@ test("a body can be read after its response was collected as garbage", async () 
   await once(server, "listening");
   let isCollected = false;
   const registry = new FinalizationRegistry(() => (isCollected = true));
-  const body = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}`).then((response) => {
+  const { port } = server.address() as AddressInfo;
+  const body = await globalThis.fetch(`http://127.0.0.1:${port}`).then((response) => {
     registry.register(response, "response");
     return bodyOf(response)!;
   });

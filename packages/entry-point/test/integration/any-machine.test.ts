@@ -1,5 +1,6 @@
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
+import { testFetch } from "@quorumbook/test-support";
 import { expect, it } from "vitest";
 import { gatewayTo, StandIn } from "../support/stand-ins.ts";
 
@@ -8,7 +9,7 @@ it("uses the spare node only while its own is not ready, and tells a balancer wh
   own.unready = "starting";
   const { url, bet } = await gatewayTo([own, spare]);
   const probe = () =>
-    fetch(`${url}/api/ready`).then(async (answer) => `${answer.status} ${await answer.text()}`);
+    testFetch(`${url}/api/ready`).then(async (answer) => `${answer.status} ${await answer.text()}`);
   expect([await probe(), await bet("a")]).toEqual(["503 no\n", "201 spare a"]);
 
   own.unready = undefined;

@@ -1,5 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { handBackFrame } from "@quorumbook/server-kit";
+import { assertNo, testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { gatewayTo, StandIn } from "../support/stand-ins.ts";
 
@@ -18,7 +19,13 @@ it("guests share an answer, while a customer gets their own and sees their bet",
     response.writeHead(200, { ...shared, "content-length": body.length }).end(body);
   };
   const { url, bet } = await gatewayTo([node]);
-  const read = async (headers = {}) => await (await fetch(`${url}/api/games`, { headers })).text();
+  async function read(headers: Record<string, string> = {}): Promise<string> {
+    const text = await (await testFetch(`${url}/api/games`, { headers, mayLag: true })).text();
+    const owner = / for (ann|bob),/.exec(text)?.[1];
+    if (owner !== undefined)
+      assertNo("wrongly granted access", () => expect(owner).toBe(headers["authorization"]));
+    return text;
+  }
   expect([
     await read({ authorization: "ann" }),
     await read(),

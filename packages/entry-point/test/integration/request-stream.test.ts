@@ -2,6 +2,7 @@
 import type { ServerResponse } from "node:http";
 import { setImmediate } from "node:timers/promises";
 import { answerFrame, REQUEST_STREAM, handBackFrame, LAST_FRAME } from "@quorumbook/server-kit";
+import { assertNo } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { gatewayTo, type SeenBet, StandIn } from "../support/stand-ins.ts";
 
@@ -92,7 +93,9 @@ describe("an answer on the stream", () => {
     await expect.poll(() => held.length).toBe(keys.length);
     for (const seen of held.toReversed()) {
       seen.answer(201);
-      expect(await answers.get(seen.key)).toBe(`201 leader ${seen.key}`);
+      const answer = await answers.get(seen.key);
+      expect(answer).toMatch(/^201 leader key-/);
+      assertNo("wrongly granted access", () => expect(answer).toBe(`201 leader ${seen.key}`));
     }
   });
 
@@ -150,10 +153,13 @@ describe("a leader that is cut off from the other nodes", () => {
       answers.push(bet(key, "/api/deposits", { body: " ".repeat(6_000) }));
       await expect.poll(() => held).toHaveLength(answers.length);
     }
+    expect(held.filter(({ req }) => !req.headers["idempotency-key"])).toHaveLength(2);
     follower.onRequest = answerAlone;
     [leader.term, follower.term] = [0, 3];
     expect(await answers[0]).toBe("201 follower alone");
     for (const response of held) response.end("held");
+    const withoutKey = await Promise.all(answers.slice(2));
+    assertNo("lost or doubled write", () => expect(withoutKey).not.toContain("201 follower alone"));
     expect(await Promise.all(answers.slice(1))).toEqual(Array(3).fill("200 held"));
   });
 

@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo, Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { answerFrame, REQUEST_STREAM, requestIn } from "@quorumbook/server-kit";
+import { testFetch } from "@quorumbook/test-support";
 import { onTestFinished } from "vitest";
 import { Gateway } from "../../src/gateway.ts";
 
@@ -85,7 +86,7 @@ export async function gatewayTo(nodes: readonly StandIn[], silentMs = 5_000) {
   const url = `http://127.0.0.1:${gateway.port}`;
   async function bet(key: string, path = "/api/bets", { headers, ...init }: RequestInit = {}) {
     const all = { "content-type": "application/json", "idempotency-key": key, ...(headers as object) };
-    const answer = await fetch(url + path, { method: "POST", headers: all, body: "{}", ...init });
+    const answer = await testFetch(url + path, { method: "POST", headers: all, body: "{}", ...init });
     return `${answer.status} ${await answer.text()}`;
   }
   return { gateway, url, bet };

@@ -1,3 +1,4 @@
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   BetDetailAnswer,
@@ -89,10 +90,13 @@ describe("a bet", () => {
     await node.post(`/api/games/${id}/close`, {}, { as: "admin" });
     await node.post(`/api/games/${id}/settle`, { winner: "opt1" }, { as: "admin" });
     const repeat = await node.post("/api/bets", { ...body, accept: "exact" }, { as: "cat", key });
-    expect(repeat.status).toBe(201);
-    for (const fact of ["bet", "balance", "seq"]) expect(repeat.body[fact]).toEqual(first.body[fact]);
-    expect(repeat.commandIndex).toBe(first.commandIndex);
-    expect((await node.get("/api/bets", { as: "cat" })).body["items"]).toHaveLength(1);
+    const listed = await node.get("/api/bets", { as: "cat" });
+    expect([first.status, repeat.status, listed.status]).toEqual([201, 201, 200]);
+    assertNo("lost or doubled write", () => {
+      for (const fact of ["bet", "balance", "seq"]) expect(repeat.body[fact]).toEqual(first.body[fact]);
+      expect(repeat.commandIndex).toBe(first.commandIndex);
+      expect(listed.body["items"]).toHaveLength(1);
+    });
     const other = await node.post("/api/bets", { ...body, stake: 201 }, { as: "cat", key });
     expectProblem(other, 409, "idempotency_conflict");
   });

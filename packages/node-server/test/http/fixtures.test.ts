@@ -1,3 +1,4 @@
+import { testFetch } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import {
   ExposedFixturesPage,
@@ -173,7 +174,7 @@ describe("the list of fixtures", () => {
     ["identity", null],
   ])("answers Accept-Encoding %s with %s", async (accepted, encoding) => {
     await imported([day.match(), day.match(), day.match()]);
-    const answer = await fetch(`http://127.0.0.1:${await node.port()}/api/fixtures`, {
+    const answer = await testFetch(`http://127.0.0.1:${await node.port()}/api/fixtures`, {
       headers: { "accept-encoding": accepted },
     });
     expect(answer.headers.get("content-encoding")).toBe(encoding);

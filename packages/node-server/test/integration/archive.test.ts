@@ -1,7 +1,7 @@
 // Three processes that archive all the time: one is away, files are damaged, and a new member takes over.
 import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ArchiveAnswer } from "../../src/features/archive/schemas.ts";
 import { freshKey } from "../support/memory-node.ts";
@@ -53,8 +53,14 @@ async function expectEqualFiles(nodes: readonly NodeProcess[], least: number): P
   });
 }
 
-const statementAt = async (node: NodeProcess, minIndex = 0) =>
-  (await node.ask("GET", "/api/transactions?limit=200", { as: "ann", minIndex })).body;
+const statementAt = async (node: NodeProcess) =>
+  (await node.read("/api/transactions?limit=200", { as: "ann" })).body;
+
+async function commonStatement(one: NodeProcess, other: NodeProcess): Promise<Record<string, unknown>> {
+  const [statement, ofOther] = [await statementAt(one), await statementAt(other)];
+  assertNo("differing digests", () => expect(ofOther).toEqual(statement));
+  return statement;
+}
 
 it("two nodes archive without the third, which fetches the same files when it is back", async () => {
   const { leader, followers } = await cluster.roles();
@@ -65,9 +71,8 @@ it("two nodes archive without the third, which fetches the same files when it is
   away.start();
   await away.ready();
   await expectEqualFiles(cluster.nodes, 7);
-  const statement = await statementAt(leader);
-  expect(statement["items"]).toHaveLength(2 * BETS + 1);
-  expect(await statementAt(away)).toEqual(statement);
+  const statement = await commonStatement(leader, away);
+  assertNo("lost or doubled write", () => expect(statement["items"]).toHaveLength(2 * BETS + 1));
 });
 
 it("a node with damaged and deleted files answers right, and mends them", async () => {
@@ -82,7 +87,7 @@ it("a node with damaged and deleted files answers right, and mends them", async 
   await writeFile(join(folderOf(victim), "left-by-a-crash.unfinished"), "half a file");
   victim.start();
   await victim.ready();
-  expect(await statementAt(victim)).toEqual(await statementAt(other));
+  await commonStatement(victim, other);
   await expectEqualFiles(cluster.nodes, 7);
   expect(victim.output).toMatch(/of the archive cannot be read .* It will be fetched from other members/);
 });
@@ -104,13 +109,13 @@ it("a new member starts from a snapshot, corrects an archived game, and gets all
   await waitFor("it listens", async () => (await newcomer.ask("GET", "/healthz")).status === 200);
   await write(leader, "admin", "/api/cluster/learners", { nodeId: "node4", address });
   await newcomer.ready();
-  const { bookIndex } = await write(newcomer, "admin", "/api/games/1/resettle", {
+  await write(newcomer, "admin", "/api/games/1/resettle", {
     winner: "opt2",
     reason: "The appeal",
   });
-  const statement = await statementAt(newcomer);
-  expect(statement["items"]).toHaveLength(3 * BETS + 1);
-  expect(await statementAt(leader, bookIndex)).toEqual(statement);
+  const statement = await commonStatement(newcomer, leader);
+  assertNo("lost or doubled write", () => expect(statement["items"]).toHaveLength(3 * BETS + 1));
   await expectEqualFiles([...cluster.nodes, newcomer], 7);
-  for (const node of [...cluster.nodes, newcomer]) expect(node.output).not.toMatch(/cannot be trusted/);
+  for (const node of [...cluster.nodes, newcomer])
+    assertNo("crash", () => expect(node.output).not.toMatch(/cannot be trusted/));
 });

@@ -7,6 +7,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { createBook } from "@quorumbook/betting-core";
 import { createBackupKey, decrypt, encrypt } from "@quorumbook/server-kit";
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
 import { ContinuousBackup } from "../../src/backup/continuous-backup.ts";
@@ -173,7 +174,9 @@ test.each([
       (object) => object.last === end.index,
     );
     const entries = decodeEntries(await buffer(decrypt(await place.get(last!.name), [key.privateKey])));
-    expect(entries.at(-1)).toMatchObject({ index: end.index, at: end.at });
+    assertNo("lost or doubled write", () =>
+      expect(entries.at(-1)).toMatchObject({ index: end.index, at: end.at }),
+    );
   },
 );
 

@@ -8,7 +8,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { S3 } from "@aws-sdk/client-s3";
 import { AssumeRoleCommand, STSClient } from "@aws-sdk/nested-clients/sts";
-import { startS3 } from "@quorumbook/test-support";
+import { assertNo, startS3 } from "@quorumbook/test-support";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { placeOf } from "../../src/backup/places/place.ts";
 
@@ -44,7 +44,8 @@ describe.each([
   test.each([0, 8 << 20, (17 << 20) + 1])("keeps an object of %i bytes", async (length) => {
     const bytes = randomBytes(length);
     await place.put(`sizes/${length}`, Readable.from([bytes.subarray(0, 5), bytes.subarray(5)]));
-    expect((await buffer((await place.get(`sizes/${length}`))!)).equals(bytes)).toBe(true);
+    const stored = await buffer((await place.get(`sizes/${length}`))!);
+    assertNo("lost or doubled write", () => expect(stored.equals(bytes)).toBe(true));
   });
 
   test("has nothing of an object whose source failed", async () => {
@@ -142,7 +143,8 @@ if (s3 !== undefined) {
     const bytes = await putLarge("cut/one");
     const place = await behindProxy((connection) => (connection === 0 ? 700 : 500_000));
     expect(await Array.fromAsync(place.list("cut/"))).toEqual(["one"]);
-    expect((await buffer((await place.get("cut/one"))!)).equals(bytes)).toBe(true);
+    const stored = await buffer((await place.get("cut/one"))!);
+    assertNo("lost or doubled write", () => expect(stored.equals(bytes)).toBe(true));
   });
 
   test("a broken download is not continued with another object's bytes", async () => {

@@ -1,6 +1,6 @@
 // Three nodes as processes, on real disks, killed at the worst moment.
 import { type Receipt, verifyReceipt } from "@quorumbook/betting-core";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { GameAnswer } from "../../src/features/games/schemas.ts";
 import { freshKey } from "../support/memory-node.ts";
@@ -40,11 +40,13 @@ describe("three nodes", () => {
       });
       expect(deposit.status).toBe(201);
       expect(deposit.bookIndex).toBeGreaterThanOrEqual(deposit.commandIndex);
-      const balance = await reader.ask("GET", "/api/balance", { as: "ann", minIndex: deposit.commandIndex });
-      expect(balance.body).toMatchObject({ balance: deposit.body["balance"], seq: deposit.body["seq"] });
+      const balance = await reader.read("/api/balance", { as: "ann", minIndex: deposit.commandIndex });
+      assertNo("lost or doubled write", () =>
+        expect(balance.body).toMatchObject({ balance: deposit.body["balance"], seq: deposit.body["seq"] }),
+      );
       expect(balance.bookIndex).toBeGreaterThanOrEqual(deposit.commandIndex);
-      const strong = await reader.ask("GET", "/api/balance?consistency=linearizable", { as: "ann" });
-      expect(strong.body).toEqual(balance.body);
+      const strong = await reader.account("ann");
+      assertNo("lost or doubled write", () => expect(strong).toEqual(balance.body));
     }
   });
 
@@ -67,14 +69,11 @@ describe("three nodes", () => {
     const placed = await first.ask("POST", "/api/bets", { as: "ann", key: freshKey(), body });
     const { id } = placed.body["bet"] as { id: number };
     const { key } = (await first.ask("GET", "/api/receipt-key", {})).body as { key: string };
-    const ofFirst = await first.ask("GET", `/api/bets/${id}/receipt`, { as: "ann" });
+    const ofFirst = await first.read(`/api/bets/${id}/receipt`, { as: "ann" });
     for (const node of others) {
-      const { body: receipt } = await node.ask("GET", `/api/bets/${id}/receipt`, {
-        as: "ann",
-        minIndex: ofFirst.bookIndex,
-      });
+      const { body: receipt } = await node.read(`/api/bets/${id}/receipt`, { as: "ann" });
       const { leaf, leafIndex } = ofFirst.body;
-      expect(receipt).toMatchObject({ leaf, leafIndex });
+      assertNo("differing digests", () => expect(receipt).toMatchObject({ leaf, leafIndex }));
       expect(await verifyReceipt(receipt as unknown as Receipt, key)).toMatchObject({
         valid: true,
         bet: { betId: id, userId: "ann", stake: 321 },
@@ -113,29 +112,32 @@ describe("three nodes", () => {
       expect(reply.status, JSON.stringify(reply.body)).toBe(201);
       const first = replies[at];
       if (first?.status === 201) {
-        expect(reply.body["bet"]).toEqual(first.body["bet"]);
-        expect(reply.commandIndex).toBe(first.commandIndex);
+        assertNo("lost or doubled write", () => {
+          expect(reply.body["bet"]).toEqual(first.body["bet"]);
+          expect(reply.commandIndex).toBe(first.commandIndex);
+        });
       }
     });
     const ids = settled.map(({ body }) => (body["bet"] as { id: number }).id);
-    expect(new Set(ids).size).toBe(bets.length);
+    assertNo("lost or doubled write", () => expect(new Set(ids).size).toBe(bets.length));
 
     leader.start();
     await leader.ready();
-    const index = Math.max(...settled.map(({ commandIndex }) => commandIndex));
     for (const node of cluster.nodes) {
-      const answer = await node.ask("GET", `/api/games/${gameId}`, { minIndex: index });
+      const answer = await node.read(`/api/games/${gameId}`);
       const { totalStaked, version } = answer.body as GameAnswer;
-      expect(totalStaked).toBe(bets.reduce((sum, { body }) => sum + body.stake, 0));
-      expect(version).toBe(bets.length + 1);
+      assertNo("lost or doubled write", () => {
+        expect(totalStaked).toBe(bets.reduce((sum, { body }) => sum + body.stake, 0));
+        expect(version).toBe(bets.length + 1);
+      });
     }
     await cluster.commonDigest();
   });
 
   it("let a client resume at another node without a gap or a repeat", async () => {
     const { leader, followers } = await cluster.roles();
-    const [refuge] = followers;
-    if (refuge === undefined) throw new Error("no follower");
+    const [refuge, other] = followers;
+    if (refuge === undefined || other === undefined) throw new Error("no followers");
     const gameId = await openGame(refuge);
     const witness = await SocketClient.connect(refuge.httpPort);
     const traveller = await SocketClient.connect(leader.httpPort);
@@ -144,41 +146,42 @@ describe("three nodes", () => {
       await socket.ask({ type: "authenticate", token }, "authenticated");
       await socket.ask({ type: "subscribe", games: [gameId] }, "snapshot");
     }
-    const bet = (at: number) =>
-      insist(() => followers, "/api/bets", "zoe", freshKey(), {
-        gameId,
-        outcome: `opt${1 + (at % 2)}`,
-        stake: 10,
-        odds: 1.01,
-        accept: "any",
-      });
+    const bet = async (at: number) => {
+      const body = { gameId, outcome: `opt${1 + (at % 2)}`, stake: 10, odds: 1.01, accept: "any" };
+      expect((await insist(() => followers, "/api/bets", "zoe", freshKey(), body)).status).toBe(201);
+    };
     for (let at = 0; at < 10; at += 1) await bet(at);
     await traveller.next("betConfirmed");
     await leader.end("SIGKILL");
     expect(await traveller.closed).toBe(1006);
     for (let at = 10; at < 30; at += 1) await bet(at);
     await insist(() => followers, `/api/games/${gameId}/close`, "admin", freshKey(), {});
+    for (const node of followers)
+      expect((await node.read(`/api/games/${gameId}`)).body["status"]).toBe("closed");
     await witness.next("gameClosed", { gameId });
-    await waitFor("the witness has heard all", async () => witness.of("betConfirmed").length === 30);
+    await witness.settled();
 
     const personal = ["betConfirmed", "balanceChanged", "betSettled"];
     const last = traveller.of(...personal).at(-1)?.["index"] as number;
     const lastPublic = (traveller.of("oddsChanged").at(-1)?.["index"] ??
       traveller.of("snapshot")[0]?.["index"]) as number;
-    const resumed = await SocketClient.connect(followers[1]?.httpPort ?? 0);
+    const resumed = await SocketClient.connect(other.httpPort);
     await resumed.ask({ type: "authenticate", token, from: last }, "authenticated");
     await resumed.ask({ type: "subscribe", games: [gameId], from: lastPublic }, "subscribed");
     await resumed.next("gameClosed", { gameId });
-    await waitFor("all is replayed", async () => {
-      const together = [...traveller.of(...personal), ...resumed.of(...personal)];
-      return together.length >= witness.of(...personal).length;
-    });
+    await resumed.settled();
+    // The streams cannot be compared if a snapshot has replaced messages, or the kill has split those of one bet.
+    for (const socket of [witness, traveller, resumed]) expect(socket.of("personalSnapshot")).toEqual([]);
+    expect(traveller.of(...personal).at(-1)?.type).toBe("balanceChanged");
     const bare = (socket: SocketClient) =>
       socket.of(...personal).map(({ replay: _replay, ...message }) => message);
-    expect([...bare(traveller), ...bare(resumed)]).toEqual(bare(witness));
+    assertNo("gap in a stream", () => {
+      expect(witness.of("betConfirmed")).toHaveLength(30);
+      expect([...bare(traveller), ...bare(resumed)]).toEqual(bare(witness));
+    });
     expectInOrder(resumed.of("oddsChanged", "gameClosed"));
     const newest = resumed.of("oddsChanged").at(-1);
-    expect(newest).toMatchObject({ version: 31, totalStaked: 300 });
+    assertNo("gap in a stream", () => expect(newest).toMatchObject({ version: 31, totalStaked: 300 }));
     for (const socket of [witness, resumed]) socket.terminate();
 
     leader.start();
@@ -188,12 +191,15 @@ describe("three nodes", () => {
 
   it("stop gracefully: sockets closed with 1001, exit code 0, and come back with the same book", async () => {
     const before = await cluster.commonDigest();
+    const account = await cluster.nodes[0]!.account("zoe");
     const sockets = await Promise.all(cluster.nodes.map(({ httpPort }) => SocketClient.connect(httpPort)));
     const codes = await Promise.all(cluster.nodes.map((node) => node.end("SIGTERM")));
     expect(codes).toEqual([0, 0, 0]);
     expect(await Promise.all(sockets.map(({ closed }) => closed))).toEqual([1001, 1001, 1001]);
     for (const node of cluster.nodes) node.start();
     await Promise.all(cluster.nodes.map((node) => node.ready()));
+    const kept = await cluster.nodes[0]!.account("zoe");
+    assertNo("lost or doubled write", () => expect(kept).toEqual(account));
     expect(await cluster.commonDigest()).toBe(before);
   });
 });

@@ -1,4 +1,5 @@
 import { createBackupKey } from "@quorumbook/server-kit";
+import { assertNo } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { BookNotes } from "../../src/backup/succession/notes.ts";
 import { endBook, liftMark } from "../../src/backup/succession/rivals.ts";
@@ -79,7 +80,9 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
   }
 
   await endAndLift(NOW - 5_000);
-  expect(await offered()).toEqual([]);
+  const held = await offered();
+  expect(held).toBeDefined();
+  assertNo("wrongly granted access", () => expect(held).toEqual([]));
   expect((await admin("restore")).body["restore"]).toMatchObject({
     lacksFrom: new Date(NOW - 5_000).toISOString(),
     inDoubt: [{ id: 3 }],
@@ -90,7 +93,8 @@ test("a book whose mark an operator lifts pays nothing before it knows what its 
     hold: null,
   });
   await services.succession.look(own.notes);
-  expect([balanceOf("ann"), services.isNamed(), services.machine.book.name?.bookId]).toEqual([0, true, id]);
+  assertNo("lost or doubled write", () => expect(balanceOf("ann")).toBe(0));
+  expect([services.isNamed(), services.machine.book.name?.bookId]).toEqual([true, id]);
 
   await endAndLift(NOW - 1_000);
   expect(services.machine.book.holdsPayouts).toBe(true);

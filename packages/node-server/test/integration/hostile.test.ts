@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { statusesAfterBody } from "@quorumbook/test-support";
+import { statusesAfterBody, testFetch } from "@quorumbook/test-support";
 import { carrier } from "../support/carrier.ts";
 import { startMemoryNode, type TestNode } from "../support/memory-node.ts";
 import { SocketClient } from "./support/socket-client.ts";
@@ -70,7 +70,7 @@ describe("a body", () => {
     await node.get("/api/balance", { as: "ann" });
     const before = node.digest();
     const body = Buffer.concat([Buffer.from('{"reason":"'), Buffer.from([0xc3, 0x28]), Buffer.from('"}')]);
-    const answer = await fetch(`http://127.0.0.1:${port}/api/deposits`, {
+    const answer = await testFetch(`http://127.0.0.1:${port}/api/deposits`, {
       method: "POST",
       headers: {
         authorization: `Bearer ${token}`,

@@ -1,5 +1,5 @@
 // A member is replaced while the book is written to: four processes, of which one joins and one, the leader, leaves.
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freshKey } from "../support/memory-node.ts";
 import { type NodeProcess, TestCluster } from "./support/cluster.ts";
@@ -59,7 +59,7 @@ describe("a cluster", () => {
     const { leader, followers } = await cluster.roles();
     const [first, second] = followers;
     if (first === undefined || second === undefined) throw new Error("no followers");
-    const { balance: before } = (await first.ask("GET", "/api/balance", { as: "ann" })).body;
+    const { balance: before } = await first.account("ann");
     const deposits = depositing(first);
     await deposits.progress(20);
 
@@ -97,15 +97,15 @@ describe("a cluster", () => {
 
     const total = await deposits.stop();
     for (const node of [first, newcomer]) {
-      const strong = await node.ask("GET", "/api/balance?consistency=linearizable", { as: "ann" });
-      expect(strong.body["balance"]).toBe(Number(before) + total);
+      const strong = await node.account("ann");
+      assertNo("lost or doubled write", () => expect(strong["balance"]).toBe(Number(before) + total));
     }
 
     await asked(newcomer, "POST", "/api/cluster/snapshot");
     await newcomer.end("SIGKILL");
     newcomer.start();
     await newcomer.ready();
-    const back = await newcomer.ask("GET", "/api/balance?consistency=linearizable", { as: "ann" });
-    expect(back.body["balance"]).toBe(Number(before) + total);
+    const back = await newcomer.account("ann");
+    assertNo("lost or doubled write", () => expect(back["balance"]).toBe(Number(before) + total));
   });
 });

@@ -1,5 +1,5 @@
 // More bets at once than three nodes can take: each is told at once whether it waits, and none is lost or doubled.
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freshKey } from "../support/memory-node.ts";
 import { TestCluster } from "./support/cluster.ts";
@@ -83,17 +83,18 @@ describe("three overloaded nodes", () => {
       refusedAtFirst ??= left.reduce((sum, { ids }) => sum + ids.length, 0);
     }
 
+    expect(left.length, `bets are still refused, with ${[...codes].join(", ")}`).toBe(0);
+    const { term: termAfter } = await leader.cluster();
+    for (const { as } of clients) {
+      const { openStake } = await leader.account(as);
+      assertNo("lost or doubled write", () => expect(openStake, as).toBe(BETS_EACH * 100));
+    }
+    await cluster.commonDigest();
     // On a slow machine some admitted bets time out. A repeat finds their outcome.
     codes.delete("outcome_unknown");
     expect(codes).toEqual(new Set(["overloaded"]));
     expect(refusedAtFirst).toBeGreaterThan(0);
-    expect(left).toEqual([]);
-    expect((await leader.cluster()).term).toBe(term);
-    for (const { as } of clients) {
-      const { body: account } = await leader.ask("GET", "/api/balance?consistency=linearizable", { as });
-      expect(account["openStake"], as).toBe(BETS_EACH * 100);
-    }
-    await cluster.commonDigest();
+    expect(termAfter).toBe(term);
     for (const { client } of clients) client.terminate();
   });
 });

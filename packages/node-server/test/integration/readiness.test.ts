@@ -22,7 +22,7 @@ it("a node without a majority says that it is cut off, and is ready once there i
       return status === 503 && body["status"] === "cut-off";
     });
     expect((await kept.ask("GET", "/healthz")).status).toBe(200);
-    expect((await kept.ask("GET", "/api/games")).status).toBe(200);
+    expect((await kept.ask("GET", "/api/games", { mayLag: true })).status).toBe(200);
   } finally {
     for (const node of others) node.signal("SIGCONT");
   }
@@ -56,6 +56,6 @@ it("a node that has slept is not ready before it has caught up", async () => {
     for (const node of others) node.signal("SIGCONT");
   }
   await waitFor("it is ready", async () => (await sleeper.ask("GET", "/readyz")).status === 200);
-  const { bookIndex } = await sleeper.ask("GET", "/api/games");
+  const { bookIndex } = await sleeper.ask("GET", "/api/games", { mayLag: true });
   expect(bookIndex).toBeGreaterThanOrEqual(index);
 });

@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { on } from "node:events";
 import { readApproval } from "@quorumbook/client";
+import { testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
 import type { GuardedAction } from "../../src/contract/route.ts";
@@ -153,7 +154,7 @@ it("staff do not bet by the short way, the stream, a socket, a key, or a login w
         headers: { ...headers, "idempotency-key": key },
         body: JSON.stringify(slip),
       };
-      expect((await fetch(`http://${origin}/api/bets`, init)).status).toBe(isRefused ? 403 : 201);
+      expect((await testFetch(`http://${origin}/api/bets`, init)).status).toBe(isRefused ? 403 : 201);
     }
     const streamed = await stream.send("/api/bets", slip, headers);
     expect(streamed.status).toBe(isRefused ? 403 : 201);

@@ -78,7 +78,7 @@ export async function nodesWithAllJobs(authUrl: string) {
 type Parts = Awaited<ReturnType<typeof nodesWithAllJobs>>;
 
 function withoutAuth(path: string): void {
-  const real = fetch;
+  const real = globalThis.fetch;
   vi.spyOn(globalThis, "fetch").mockImplementation((url, init) =>
     new Request(url).url.includes(path) ? broken() : real(url, init),
   );
@@ -90,7 +90,7 @@ function withoutLog({ log }: Parts): void {
 
 /** Lets the node learn of a new key of a program. */
 async function useKey({ programKeys }: Parts): Promise<void> {
-  const real = fetch;
+  const real = globalThis.fetch;
   const valid = [
     {
       keyHash: hash("sha256", "key"),

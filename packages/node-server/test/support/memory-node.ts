@@ -9,6 +9,7 @@ import {
   type RulesChange,
   SYSTEM,
 } from "@quorumbook/betting-core";
+import { assertDenied, assertNo } from "@quorumbook/test-support";
 import pino from "pino";
 import type { Static, TSchema } from "typebox";
 import { expect } from "vitest";
@@ -247,7 +248,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     },
     async close() {
       await node.close();
-      expect(failures).toEqual([]);
+      assertNo("crash", () => expect(failures).toEqual([]));
     },
   };
   return self;
@@ -317,8 +318,19 @@ export function conforms<Schema extends TSchema>(
   expect(compileGuard(schema).errors(value)).toEqual([]);
 }
 
+/** Like 401 and 403, these refusals keep somebody from what they may not see or do. */
+const DENIALS = new Set([
+  "book_ended",
+  "payment_claimed",
+  "payment_closed",
+  "payment_not_found",
+  "payouts_held",
+]);
+
 /** Fails unless the answer is that refusal, in due form. */
 export function expectProblem(answer: Answer, status: number, code: string): void {
+  if (status === 401 || status === 403 || DENIALS.has(code))
+    assertDenied(answer.status, status, `a request with the answer ${answer.text}`);
   expect({ status: answer.status, code: answer.body["code"] }, answer.text).toEqual({ status, code });
   expect(answer.headers["content-type"]).toMatch(/^application\/problem\+json/);
   expect(answer.body).toMatchObject({

@@ -1,6 +1,7 @@
 // A large answer on uWebSockets.js goes out at the pace of its client, whole, or not at all.
 import { once } from "node:events";
 import { connect } from "node:net";
+import { assertNo } from "@quorumbook/test-support";
 import { afterEach, describe, expect, it } from "vitest";
 import { UwsExchange } from "../../src/front/uws-exchange.ts";
 import { loadUws } from "../../src/uws/load-uws.ts";
@@ -84,10 +85,12 @@ describe("a large answer", () => {
     socket.destroy();
     const answer = Buffer.concat(heard);
     const body = answer.subarray(answer.indexOf("\r\n\r\n") + 4);
-    expect(body.length).toBe(BYTES);
+    assertNo("gap in a stream", () => expect(body.length).toBe(BYTES));
     for (let chunk = 0; chunk < CHUNKS; chunk += 1) {
       const part = body.subarray(chunk * CHUNK, (chunk + 1) * CHUNK);
-      expect(part.equals(Buffer.alloc(CHUNK, chunk % 251)), `chunk ${chunk}`).toBe(true);
+      assertNo("gap in a stream", () =>
+        expect(part.equals(Buffer.alloc(CHUNK, chunk % 251)), `chunk ${chunk}`).toBe(true),
+      );
     }
   });
 

@@ -9,6 +9,7 @@ import {
   logIndex,
   restoreBook,
 } from "@quorumbook/betting-core";
+import { assertNo } from "@quorumbook/test-support";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { expect, it } from "vitest";
 import { budget } from "../../../../betting-core/test/support/budget.ts";
@@ -66,7 +67,7 @@ it.each(SEEDS)("no answer is a 500, and a restored replica agrees (seed %i)", as
     if (random.below(100) === 0) await replica.restore();
     replica.follow();
   }
-  checkBook(node.node.services.machine.book);
+  assertNo("lost or doubled write", () => checkBook(node.node.services.machine.book));
   await node.close();
   // A run in which nearly all is refused would show nothing.
   expect(succeeded.size).toBeGreaterThan(routes.length / 2);
@@ -104,7 +105,9 @@ class Replica {
     const { version } = this.#node.node.services.machine;
     for (const { bytes, index, at, digest } of this.#entries.splice(0)) {
       this.#book?.applyAll([decodeLogged(bytes)], { index: logIndex(index), at: at as Book["at"], version });
-      deepStrictEqual(this.#book?.digest(), digest, `the replica differs at entry ${index}`);
+      assertNo("differing digests", () =>
+        deepStrictEqual(this.#book?.digest(), digest, `the replica differs at entry ${index}`),
+      );
     }
   }
 }

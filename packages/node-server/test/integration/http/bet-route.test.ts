@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { Agent, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
+import { assertDenied, assertNo } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { carrier } from "../../support/carrier.ts";
 import {
@@ -55,6 +56,8 @@ function headersOf(answer: Answer): object {
 
 function expectSame([fast, slow]: readonly [Answer, Answer]): void {
   expect(fast.status).toBe(slow.status);
+  if (fast.status === 201)
+    assertNo("lost or doubled write", () => expect(fast.body["bet"]).toEqual(slow.body["bet"]));
   expect(headersOf(fast)).toEqual(headersOf(slow));
   expect(fast.text).toBe(slow.text);
 }
@@ -201,6 +204,7 @@ describe("a bet on the short way", () => {
     ];
     for (const [body, call, status] of cases) {
       const { answer, route } = await bet(body, call);
+      if (status === 401) assertDenied(answer.status, status);
       expect([route, answer.status], answer.text).toEqual([
         status === 413 || status === 415 ? "fastify" : "fast",
         status,

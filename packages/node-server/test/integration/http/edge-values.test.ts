@@ -1,5 +1,6 @@
 // Each field of each request about markets, with each extreme value. A command that stops one node would stop all.
 import { restoreBook } from "@quorumbook/betting-core";
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { HOUR, MatchDay, TOTAL } from "../../support/match-day.ts";
 import { freshKey, startMemoryNode, type TestNode } from "../../support/memory-node.ts";
@@ -89,7 +90,8 @@ it.each<[string, string, object]>([
     expect((await day.admin("GET", `/api/${list}?limit=200`)).status).toBe(200);
   }
   const snapshot = node.node.services.machine.book.snapshot();
-  expect((await restoreBook(snapshot.encode())).digest()).toBe(snapshot.digest);
+  const restored = await restoreBook(snapshot.encode());
+  assertNo("differing digests", () => expect(restored.digest()).toBe(snapshot.digest));
 });
 
 /** Puts a new fixture, game or bet into the pattern. */

@@ -3,6 +3,7 @@ import { hash } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { REQUEST_STREAM } from "@quorumbook/server-kit";
+import { assertDenied, assertNo, testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { RouteTable } from "../../../src/http/route-table.ts";
 import { openRequestStream } from "../../support/request-stream.ts";
@@ -45,6 +46,8 @@ function toBoth(streamed: Book, asked: Book) {
     const common = { "idempotency-key": key, "x-request-id": "one" };
     const fast = await streamed.stream.send(path, body, { ...common, ...(await streamed.as(user)) });
     const slow = await asked.node.call("POST", path, { as: user, body, headers: common });
+    // Every bet is Ann's.
+    if (user !== "ann") for (const { status } of [fast, slow]) assertDenied(status, 404, `${user}'s ${path}`);
     expect([fast.status, fast.text]).toEqual([slow.status, slow.text]);
     const texts = Object.entries(slow.headers).map(([name, value]) => [name, String(value as unknown)]);
     expect(comparable(fast.headers)).toEqual(comparable(Object.fromEntries(texts) as object));
@@ -126,12 +129,13 @@ it("a token's signature is checked once, and its revocation and its end at each 
   node.advance(14 * 60_000);
   expect(await place()).toBe(201);
   const revoked = vi.spyOn(tokens, "isRevoked").mockReturnValue(true);
-  expect(await place()).toBe(401);
+  assertDenied(await place(), 401);
   revoked.mockRestore();
   expect(checks.mock.calls).toEqual([["192.0.2.1"]]);
   node.advance(60_000);
   const refused = await stream.send("/api/bets", bet, ann);
   const asked = await node.post("/api/bets", bet, { headers: ann });
+  for (const { status } of [refused, asked]) assertDenied(status, 401);
   expect([refused.status, refused.text, refused.headers["www-authenticate"]]).toEqual([
     401,
     asked.text,
@@ -144,6 +148,7 @@ it("checks of tokens count against the customer's address, and not against the e
   const statuses = new Set<number>();
   for (let count = 0; count < 12; count += 1)
     statuses.add((await stream.send("/api/bets", bet, { authorization: "Bearer a.b.c" })).status);
+  assertNo("wrongly granted access", () => expect(statuses).not.toContain(201));
   expect([...statuses]).toEqual([401, 429]);
   expect((await stream.send("/api/bets", bet, await as("ann"), "192.0.2.2")).status).toBe(201);
 });
@@ -158,9 +163,12 @@ it.each([
   ];
   const { node, stream, bet } = await openBook({ keys });
   const headers = { authorization: `Bearer ${KEY}` };
-  expect((await stream.send("/api/bets", bet, headers)).status).toBe(status);
+  const first = await stream.send("/api/bets", bet, headers);
+  if (status === 403) assertDenied(first.status, status);
+  expect(first.status).toBe(status);
   const use = vi.spyOn(node.node.services.programKeys, "use");
   const answer = await stream.send("/api/bets", bet, headers);
+  if (status === 403) assertDenied(answer.status, status);
   expect([answer.status, use.mock.calls.length]).toEqual([status, uses]);
   expect(answer.text.includes('"keyId":"7"')).toBe(status === 201);
   expect(answer.headers["book-key-ends"]).toBe(status === 201 ? "2026-11-23T12:00:00.000Z" : undefined);
@@ -212,7 +220,7 @@ it("the node is no tunnel, and its probe says whether it leads", async () => {
   await once(socket, "close");
   expect(socket.bytesRead).toBe(0);
   const term = async () =>
-    (await fetch(`http://127.0.0.1:${await node.port()}/readyz`)).headers.get(REQUEST_STREAM.header);
+    (await testFetch(`http://127.0.0.1:${await node.port()}/readyz`)).headers.get(REQUEST_STREAM.header);
   expect(await term()).toBe("1");
   node.log.lead(false);
   expect(await term()).toBe("0");

@@ -1,5 +1,6 @@
 // A book that the first release began on NATS is raised, archived, and moved to a new stream, to raft-store and back.
 import { join } from "node:path";
+import { assertNo } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { runProgram } from "../../../../system/test/operator/support/run-program.ts";
 import { BOOK_VERSIONS } from "../../../src/replication/book-versions.ts";
@@ -32,14 +33,12 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
     return out;
   };
   const urlOf = ({ httpPort }: NodeProcess) => `--url=http://127.0.0.1:${httpPort}`;
-  const answersOf = async (node: NodeProcess) => [
-    ...(await Promise.all(
+  const answersOf = (node: NodeProcess) =>
+    Promise.all(
       ["/api/bets", "/api/bets/1", "/api/transactions", "/api/balance", "/api/games/1"].map(
-        async (path) => (await node.ask("GET", path, { as: "ann" })).body,
+        async (path) => (await node.read(`${path}?consistency=linearizable`, { as: "ann" })).body,
       ),
-    )),
-    await run("report", urlOf(node)),
-  ];
+    );
 
   await post(first, "/api/games", "admin", {
     question: "Who wins?",
@@ -75,6 +74,7 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
   await expect.poll(archived).toBeGreaterThanOrEqual(3);
   const withoutIndexes = (answers: unknown) => JSON.stringify(answers).replaceAll(/XXX,\d+/g, "");
   const expected = withoutIndexes(await answersOf(first));
+  const report = withoutIndexes(await run("report", urlOf(first)));
   expect(expected).toContain('"status":"won"');
   await run("backup", join(nats.folder, "a/book.backup"), urlOf(first));
   await Promise.all(cluster.nodes.map((node) => node.end("SIGKILL")));
@@ -102,7 +102,9 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 450_000 }, async (
   for (const node of [moved, onRaft, onNats, empty]) {
     node.start();
     await node.ready();
-    expect(withoutIndexes(await answersOf(node)), node.nodeId).toBe(expected);
+    const answers = withoutIndexes(await answersOf(node));
+    assertNo("lost or doubled write", () => expect(answers, node.nodeId).toBe(expected));
+    expect(withoutIndexes(await run("report", urlOf(node))), node.nodeId).toBe(report);
     if (node === moved) expect(await run("status", urlOf(node))).not.toContain("only grows");
     if (node === onRaft) {
       await run("backup", join(nats.folder, "b/book.backup"), urlOf(node));

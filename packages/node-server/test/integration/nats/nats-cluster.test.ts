@@ -1,5 +1,5 @@
 // Three game nodes on three NATS servers, all of them processes, killed under load.
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, testFetch, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freshKey } from "../../support/memory-node.ts";
 import { insist, type NodeProcess, TestCluster } from "../support/cluster.ts";
@@ -55,17 +55,19 @@ async function depositThrough(half: () => Promise<unknown>, prefix: string): Pro
       insist(() => cluster.nodes, "/api/deposits", user, key, { amount }),
     ),
   );
-  expect(again.map(({ commandIndex }) => commandIndex)).toEqual(
-    settled.map(({ commandIndex }) => commandIndex),
-  );
-  expect(new Set(settled.map(({ commandIndex }) => commandIndex)).size).toBe(deposits.length);
+  for (const reply of again) expect(reply.status, JSON.stringify(reply.body)).toBe(201);
+  assertNo("lost or doubled write", () => {
+    expect(again.map(({ commandIndex }) => commandIndex)).toEqual(
+      settled.map(({ commandIndex }) => commandIndex),
+    );
+    expect(new Set(settled.map(({ commandIndex }) => commandIndex)).size).toBe(deposits.length);
+  });
   for (let i = 0; i < 5; i += 1) {
     const user = `${prefix}${i}`;
     const own = deposits.filter((deposit) => deposit.user === user);
     const total = own.reduce((sum, { amount }) => sum + amount, 0);
-    const [node] = cluster.nodes;
-    const balance = await node?.ask("GET", "/api/balance?consistency=linearizable", { as: user });
-    expect(balance?.body["balance"], user).toBe(10_000 + total);
+    const { balance } = await cluster.nodes[0]!.account(user);
+    assertNo("lost or doubled write", () => expect(balance, user).toBe(10_000 + total));
   }
 }
 
@@ -80,10 +82,12 @@ describe.skipIf(!hasNats)("the book on NATS", () => {
         body: { amount: i },
       });
       expect(deposit.status, JSON.stringify(deposit.body)).toBe(201);
-      const balance = await reader.ask("GET", "/api/balance", { as: "ann", minIndex: deposit.commandIndex });
-      expect(balance.body).toMatchObject({ balance: deposit.body["balance"], seq: deposit.body["seq"] });
-      const strong = await reader.ask("GET", "/api/balance?consistency=linearizable", { as: "ann" });
-      expect(strong.body).toEqual(balance.body);
+      const balance = await reader.read("/api/balance", { as: "ann", minIndex: deposit.commandIndex });
+      assertNo("lost or doubled write", () =>
+        expect(balance.body).toMatchObject({ balance: deposit.body["balance"], seq: deposit.body["seq"] }),
+      );
+      const strong = await reader.account("ann");
+      assertNo("lost or doubled write", () => expect(strong).toEqual(balance.body));
     }
     await cluster.commonDigest();
   });
@@ -94,7 +98,7 @@ describe.skipIf(!hasNats)("the book on NATS", () => {
       const views = await Promise.all(cluster.nodes.map((node) => node.cluster()));
       return views.every(({ nodes }) => nodes.length === 3 && nodes.every(({ reachable }) => reachable));
     });
-    const metrics = await fetch(`http://127.0.0.1:${leader.httpPort}/metrics`);
+    const metrics = await testFetch(`http://127.0.0.1:${leader.httpPort}/metrics`);
     expect(await metrics.text()).toMatch(/^quorumbook_raft_leader 1$/m);
     const removal = await leader.ask("DELETE", `/api/cluster/members/${followers[0]?.nodeId}`, {
       as: "admin",
@@ -131,8 +135,10 @@ describe.skipIf(!hasNats)("the book on NATS", () => {
     const snapshot = await first?.ask("POST", "/api/cluster/snapshot", { as: "admin", key: freshKey() });
     expect(snapshot?.status, JSON.stringify(snapshot?.body)).toBeLessThan(300);
     const before = await cluster.commonDigest();
+    const account = await first!.account("n0");
     const { node } = await cluster.startJoining("node4");
     await node.ready();
+    await cluster.commonDigest([...cluster.nodes, node]);
     await waitFor("it has the same book", async () => {
       const { nodes } = await node.cluster();
       return nodes.find(({ nodeId }) => nodeId === "node4")?.digest?.value === before;
@@ -140,6 +146,8 @@ describe.skipIf(!hasNats)("the book on NATS", () => {
     expect(await Promise.all(cluster.nodes.map((each) => each.end("SIGTERM")))).toEqual([0, 0, 0]);
     for (const each of cluster.nodes) each.start();
     await Promise.all(cluster.nodes.map((each) => each.ready()));
+    const kept = await first!.account("n0");
+    assertNo("lost or doubled write", () => expect(kept).toEqual(account));
     expect(await cluster.commonDigest()).toBe(before);
   });
 });

@@ -2,7 +2,7 @@
 import { mkdir, rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageType } from "@nats-io/jetstream";
-import { WAIT_MS, waitFor } from "@quorumbook/test-support";
+import { assertNo, WAIT_MS, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { requireNats } from "@quorumbook/system";
 import {
@@ -32,7 +32,8 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     await log.takeSnapshot();
     const file = Buffer.alloc(5_000_000, 7);
     await log.sharedFiles.put("file", Readable.from([file]));
-    expect((await buffer(log.sharedFiles.get("file"))).equals(file)).toBe(true);
+    const stored = await buffer(log.sharedFiles.get("file"));
+    assertNo("lost or doubled write", () => expect(stored.equals(file)).toBe(true));
     await log.sharedFiles.remove("file");
     expect(await log.sharedFiles.has("file")).toBe(false);
     const state = () => asOperator(async (manager) => (await manager.streams.info("quorumbook_book")).state);
@@ -50,7 +51,8 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
       isOld ? [expect.stringContaining(`nats-server ${version} may leave a hole`)] : [],
     );
     const fresh = await open("node8");
-    expect(await fresh.log.barrier(20_000)).toBe(1);
+    const index = await fresh.log.barrier(20_000);
+    assertNo("lost or doubled write", () => expect(index).toBe(1));
     await fresh.log.close();
     await asOperator(async (manager) => {
       const { config } = await manager.streams.info("quorumbook_book");

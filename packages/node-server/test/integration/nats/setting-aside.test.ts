@@ -1,3 +1,4 @@
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { BuggyLogs, DEPOSIT_BUG, deposit, unluckyDeposit, WAIT_MS } from "../support/buggy-logs.ts";
 import { hasNats, startNats, type TestNats } from "../support/nats.ts";
@@ -35,7 +36,9 @@ describe.skipIf(!hasNats)("a failed entry on NATS", () => {
     await logs.halted("node2");
     await logs.of("node2").log.setAside(index, WAIT_MS);
     const outcomes = (await Promise.all(batch)).map(({ applied }) => applied.outcome);
-    expect(outcomes).toMatchObject([{ balance: 2 }, { rejection: { code: "set_aside" } }, { balance: 3 }]);
+    assertNo("lost or doubled write", () =>
+      expect(outcomes).toMatchObject([{ balance: 2 }, { rejection: { code: "set_aside" } }, { balance: 3 }]),
+    );
     await log.setAside(index, WAIT_MS);
     expect((await log.committedAfter?.(index - 1, 1))?.[0]).toMatchObject({
       index,
@@ -49,7 +52,8 @@ describe.skipIf(!hasNats)("a failed entry on NATS", () => {
     await logs.of("node3").log.takeSnapshot();
     await logs.stop("node2");
     await logs.start("node2");
-    expect(await logs.settle()).toBe(digest);
+    const restarted = await logs.settle();
+    assertNo("differing digests", () => expect(restarted).toBe(digest));
   });
 
   test("stops a node that fails alone, and nobody can set it aside", async () => {

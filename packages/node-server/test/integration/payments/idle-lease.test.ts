@@ -1,5 +1,6 @@
 // The ways by which a cashier learns of a payout, at a node whose lease has lapsed.
 import { once } from "node:events";
+import { assertNo } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { BookNotes } from "../../../src/backup/succession/notes.ts";
 import { endBook } from "../../../src/backup/succession/rivals.ts";
@@ -56,7 +57,9 @@ test.each(OFFERS)("%s reads the mark before it offers a payout", async (path, bo
 test.each(OFFERS)("%s offers none if it finds the mark", async (path, body, _, refused) => {
   const { cashier, afterRest, end } = await idleNode();
   await end();
-  expect(await afterRest(() => cashier(path, body))).toMatchObject([refused, true]);
+  const [answer, hasRead] = await afterRest(() => cashier(path, body));
+  if (answer.status < 300) assertNo("wrongly granted access", () => expect(answer).toMatchObject(refused));
+  expect([answer, hasRead]).toMatchObject([refused, true]);
 });
 
 test("a cashier that asks for work costs no read while nothing is left to send, and no report names a hold", async () => {
@@ -93,6 +96,7 @@ test.each([
   await services.succession.renewLease();
   socket.send(JSON.stringify({ type: "ping" }));
   await expect.poll(() => heard).toContain("pong");
+  if (hasEnded) assertNo("wrongly granted access", () => expect(heard).not.toContain("withdrawal"));
   expect(status).toBe(202);
   expect(heard.filter((kind) => kind === "withdrawal" || (!hasEnded && kind === "deposit"))).toEqual(kinds);
 });

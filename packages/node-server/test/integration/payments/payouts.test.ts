@@ -1,5 +1,6 @@
 // Who is shown a withdrawal, claims on the wire, and the cashier's reports.
 import { once } from "node:events";
+import { assertNo } from "@quorumbook/test-support";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { type Answer, expectProblem } from "../../support/memory-node.ts";
@@ -9,6 +10,13 @@ const reason = "A test";
 const idsOf = ({ body }: Answer) => (body["items"] as { id: number }[]).map(({ id }) => id);
 const WAITING = "payments?state=requested";
 
+/** A cashier pays what it is shown, so it must see no payment but these. */
+function expectShown(answer: Answer, ids: readonly number[]): void {
+  const shown = idsOf(answer);
+  assertNo("wrongly granted access", () => expect(shown.filter((id) => !ids.includes(id))).toEqual([]));
+  expect(shown).toEqual(ids);
+}
+
 describe("a cashier that knows no claims", () => {
   it("sees a withdrawal until somebody claims it, and again after a release", async () => {
     const { admin, cashier } = await cashierNode();
@@ -16,7 +24,8 @@ describe("a cashier that knows no claims", () => {
     expect((await admin("payments/3/claim", {})).body).toMatchObject({
       payment: { state: "requested", claim: { by: "person", providerReference: null } },
     });
-    expect([idsOf(await cashier(WAITING)), idsOf(await admin(WAITING))]).toEqual([[4], [3, 4]]);
+    expectShown(await cashier(WAITING), [4]);
+    expect(idsOf(await admin(WAITING))).toEqual([3, 4]);
     expectProblem(await cashier("payments/3"), 404, "payment_not_found");
     expectProblem(await cashier("payments/3/claim", {}), 409, "payment_claimed");
     expectProblem(await cashier("payments/3/release", { reason }), 403, "forbidden");
@@ -34,7 +43,8 @@ describe("a cashier that knows no claims", () => {
     socket.send(JSON.stringify({ type: "authenticate", token: KEY }));
     await expect.poll(() => heard.at(-1)?.type, { interval: 2 }).toBe("authenticated");
     await node.post("/api/withdrawals", { amount: 1 }, { as: "ann" });
-    expect([idsOf(await cashier(WAITING)), idsOf(await cashier("payouts"))]).toEqual([[4], [3, 5]]);
+    expectShown(await cashier(WAITING), [4]);
+    expectShown(await cashier("payouts"), [3, 5]);
     await cashier("payments/5/claim", {});
     await cashier("payments/5/confirm", { reference: "po-5" });
     await expect
@@ -53,9 +63,9 @@ describe("a cashier that knows no claims", () => {
 it("a person decides a withdrawal until a cashier has claimed it", async () => {
   const { node, admin, cashier } = await cashierNode({ rules: { payoutsByClaim: true } });
   await node.post("/api/withdrawals", { amount: 1 }, { as: "ann" });
-  await admin("payments/5/fail", { reason });
+  expect((await admin("payments/5/fail", { reason })).status).toBe(200);
   expectProblem(await cashier("payments/5/claim", {}), 409, "payment_closed");
-  await cashier("payments/3/claim", {});
+  expect((await cashier("payments/3/claim", {})).status).toBe(200);
   expectProblem(await admin("payments/3/fail", { reason }), 409, "payment_claimed");
   await admin("payments", { userId: "ann", kind: "chargeback", amount: 10_000, reference: "back" });
   expectProblem(await cashier("payments/3/claim", {}), 409, "customer_in_debt");
@@ -65,11 +75,10 @@ it("a person decides a withdrawal until a cashier has claimed it", async () => {
 it("a restored book shows no cashier a withdrawal until it is compared, and then only by claim", async () => {
   const { node, admin, cashier } = await cashierNode({ isRestored: true });
   await node.post("/api/withdrawals", { amount: 1 }, { as: "ann" });
-  expect((await cashier("payouts")).body).toMatchObject({
-    items: [],
-    hold: expect.stringContaining("reconcile"),
-  });
-  expect(idsOf(await cashier("payments"))).toEqual([4, 2, 1]);
+  const held = await cashier("payouts");
+  expectShown(held, []);
+  expect(held.body).toMatchObject({ hold: expect.stringContaining("reconcile") });
+  expectShown(await cashier("payments"), [4, 2, 1]);
   expectProblem(await cashier("payments/5/claim", {}), 409, "payouts_held");
   const entered = { userId: "ann", kind: "withdrawal", amount: 1, reference: "cash" };
   expectProblem(await cashier("payments", entered), 409, "payouts_held");
@@ -98,12 +107,11 @@ it("a node that cannot tell whether its book was replaced starts no payout, but 
   const entered = { userId: "ann", kind: "withdrawal", amount: 1, reference: "cash" };
   await cashier("payments", entered);
   Object.assign(node.node.services, { storeHold: () => "The store is down." });
-  expect((await cashier("payouts")).body).toMatchObject({
-    items: [],
-    hold: "The store is down.",
-    restoredAt: null,
-  });
-  expect([idsOf(await cashier(WAITING)), idsOf(await admin(WAITING))]).toEqual([[4], [3, 4]]);
+  const held = await cashier("payouts");
+  expectShown(held, []);
+  expect(held.body).toMatchObject({ hold: "The store is down.", restoredAt: null });
+  expectShown(await cashier(WAITING), [4]);
+  expect(idsOf(await admin(WAITING))).toEqual([3, 4]);
   expectProblem(await cashier("payments/3/claim", {}), 409, "payouts_held");
   expectProblem(await cashier("payments", { ...entered, reference: "more" }), 409, "payouts_held");
   expect((await cashier("payments", entered)).status).toBe(201);
@@ -130,7 +138,7 @@ describe("reports", () => {
         expect((await Promise.all([report(status), report(status)])).map((answer) => answer.status)).toEqual([
           200, 200,
         ]);
-      expect(balanceOf("ann"), statuses).toBe(balance);
+      assertNo("lost or doubled write", () => expect(balanceOf("ann"), statuses).toBe(balance));
     }
   });
 
@@ -138,32 +146,28 @@ describe("reports", () => {
     "credit each reference of $lastingId once",
     async (movement) => {
       const { cashier, balanceOf } = await cashierNode({ isRestored: true });
-      const report = async (status: string, more = {}) => {
-        const { body } = await cashier("payments/report", { ...movement, status, ...more });
-        return [body["changed"], balanceOf("bob")];
+      const expectReport = async (status: string, isChange: boolean, balance: number, more = {}) => {
+        const answer = await cashier("payments/report", { ...movement, status, ...more });
+        expect(answer.status, answer.text).toBe(200);
+        assertNo("lost or doubled write", () => expect(balanceOf("bob")).toBe(balance));
+        expect(answer.body["changed"]).toBe(isChange);
       };
-      expect(await report("pending")).toEqual([false, 5_000]);
-      expect(await report("failed", { reference: "declined" })).toEqual([movement === deposit, 5_000]);
-      expect([await report("done"), await report("done"), await report("failed")]).toEqual([
-        [true, 6_500],
-        [false, 6_500],
-        [false, 6_500],
-      ]);
+      await expectReport("pending", false, 5_000);
+      await expectReport("failed", movement === deposit, 5_000, { reference: "declined" });
+      await expectReport("done", true, 6_500);
+      await expectReport("done", false, 6_500);
+      await expectReport("failed", false, 6_500);
       const [twice, back] = [{ reference: "twice" }, { kind: "chargeback", reference: "back" }];
-      expect([await report("done", twice), await report("done", twice)]).toEqual([
-        [true, 8_000],
-        [false, 8_000],
-      ]);
-      expect([await report("done", back), await report("done", back)]).toEqual([
-        [true, 6_500],
-        [false, 6_500],
-      ]);
+      await expectReport("done", true, 8_000, twice);
+      await expectReport("done", false, 8_000, twice);
+      await expectReport("done", true, 6_500, back);
+      await expectReport("done", false, 6_500, back);
     },
   );
 
   it("that contradict the book change nothing", async () => {
     const { cashier, balanceOf } = await cashierNode({ isRestored: true });
-    await cashier("payments/report", { ...payout, status: "done" });
+    expect((await cashier("payments/report", { ...payout, status: "done" })).status).toBe(200);
     for (const [change, words] of [
       [{ userId: "bob" }, "for customer ann"],
       [{ amount: 1 }, "another amount"],
@@ -175,7 +179,9 @@ describe("reports", () => {
       const { body } = await cashier("payments/report", { ...payout, status: "done", ...change });
       expect(body).toMatchObject({ code: "payment_differs", detail: expect.stringContaining(words) });
     }
-    expect([balanceOf("ann"), balanceOf("bob")]).toEqual([7_000, 5_000]);
+    assertNo("lost or doubled write", () =>
+      expect([balanceOf("ann"), balanceOf("bob")]).toEqual([7_000, 5_000]),
+    );
     const never = await (await cashierNode()).cashier("payments/report", { ...payout, status: "done" });
     expect(never.body["detail"]).toContain("never restored");
   });

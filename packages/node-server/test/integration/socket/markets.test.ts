@@ -1,3 +1,4 @@
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { MatchDay } from "../../support/match-day.ts";
 import { freshKey, startMemoryNode, type TestNode } from "../../support/memory-node.ts";
@@ -22,8 +23,10 @@ async function connect(first: object, answer: string) {
   const expectReplay = async (types: readonly string[]): Promise<void> => {
     const { client: resumed } = await connect({ ...first, from: index }, answer);
     await Promise.all([client.settled(), resumed.settled()]);
-    expect(resumed.of(...types)).toEqual(
-      client.of(...types).map((message) => ({ ...message, replay: true })),
+    assertNo("gap in a stream", () =>
+      expect(resumed.of(...types)).toEqual(
+        client.of(...types).map((message) => ({ ...message, replay: true })),
+      ),
     );
   };
   return { client, expectReplay };

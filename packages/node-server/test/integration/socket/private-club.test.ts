@@ -1,4 +1,5 @@
 // Under the rule `membersOnly`, no route and no message tells a stranger of the club's matches.
+import { assertDenied, assertNo } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import type { Route } from "../../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../../src/features/route-list.ts";
@@ -13,8 +14,8 @@ async function club() {
   onTestFinished(() => node.close());
   const day = new MatchDay(node);
   await day.open();
-  const setPrivate = (membersOnly: boolean) =>
-    day.admin("PUT", "/api/admin/rules", { membersOnly, reason: "A test" });
+  const setPrivate = async (membersOnly: boolean) =>
+    expect((await day.admin("PUT", "/api/admin/rules", { membersOnly, reason: "A test" })).status).toBe(200);
   return { node, day, setPrivate };
 }
 
@@ -34,8 +35,12 @@ it("every route but the rules and the cluster refuses a stranger, and a member r
   expect(before).toMatchObject({ "GET /api/fixtures/:id": 200 });
   await setPrivate(true);
   expect(await answered("ann")).toEqual(before);
-  expect(await answered()).toEqual({ "GET /api/cluster": 200, "GET /api/rules": 200 });
-  expect((await node.get("/api/fixtures", { headers: { authorization: "Bearer wrong" } })).status).toBe(401);
+  const open = { "GET /api/cluster": 200, "GET /api/rules": 200 };
+  const toStranger = await answered();
+  for (const [name, status] of Object.entries(toStranger))
+    if (!(name in open)) assertDenied(status, 401, name);
+  expect(toStranger).toEqual(open);
+  assertDenied((await node.get("/api/fixtures", { headers: { authorization: "Bearer wrong" } })).status, 401);
   await setPrivate(false);
   expect(await answered()).toEqual(before);
 });
@@ -65,9 +70,9 @@ it.each([
   await expect.poll(() => JSON.stringify(ann.heard)).toContain("Hidden");
   for (const client of [early, stranger, removed]) {
     await client.settled();
-    expect(JSON.stringify(client.heard)).not.toContain("Hidden");
+    assertNo("wrongly granted access", () => expect(JSON.stringify(client.heard)).not.toContain("Hidden"));
   }
-  expect(JSON.stringify(stranger.heard)).not.toContain("Arsenal");
+  assertNo("wrongly granted access", () => expect(JSON.stringify(stranger.heard)).not.toContain("Arsenal"));
   // Whoever comes back has missed changes, and gets a snapshot.
   await removed.ask({ type: "authenticate", token: await node.token("cy") }, "snapshot");
   await setPrivate(false);

@@ -1,4 +1,5 @@
 // Before a match has begun, no route and no message names another member beside a pick.
+import { assertNo } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import type { Route } from "../../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../../src/features/route-list.ts";
@@ -38,6 +39,7 @@ async function answersNamingHim(node: TestNode): Promise<Record<string, string>>
       for (const as of [undefined, "eve"]) {
         const body = route.body && leastValueOf(route.body);
         const { status, text } = await node.call(method, url, { ...(as && { as }), body, key: freshKey() });
+        expect(status, text).not.toBe(503);
         // A refusal may repeat the address.
         const told = status < 400 ? text.replace(/^{"at":"[^"]+"/, "") : text.replaceAll(url, "");
         if (told.includes(OTHER)) naming[`${as ?? "guest"} ${method} ${url}`] = told;
@@ -62,6 +64,7 @@ it("what names another member does not change with their bets, until the match b
   await day.bet(OTHER, past.result);
   await day.pass(HOUR);
   await day.admin("POST", `${past.path}/facts`, { facts: { state: "final", score: [1, 0] } });
+  await node.catchUp();
   const before = await answersNamingHim(node);
   expect(Object.keys(before)).toContain("eve GET /api/standings");
 
@@ -71,7 +74,7 @@ it("what names another member does not change with their bets, until the match b
   ];
   const heard: string[] = [];
   await eve.ask({ type: "authenticate", token: await node.token("eve"), from: 0 }, "authenticated");
-  await eve.ask({ type: "watch", bets: { userId: OTHER } }, "error");
+  await eve.expectDenied({ type: "watch", bets: { userId: OTHER } }, "forbidden");
   await eve.ask({ type: "subscribe", games: "all", from: 0 }, "subscribed");
   await guest.ask({ type: "subscribe", games: "all" }, "subscribed");
   const legs = [next, later].map(({ result }) => ({
@@ -86,7 +89,8 @@ it("what names another member does not change with their bets, until the match b
   expect(placed.map(({ status }) => status)).toEqual([201, 201, 201]);
   // A closed market is not enough.
   expect((await day.admin("POST", `/api/games/${later.total}/close`, {})).status).toBe(200);
-  expect(await answersNamingHim(node)).toEqual(before);
+  const after = await answersNamingHim(node);
+  assertNo("wrongly granted access", () => expect(after).toEqual(before));
 
   await day.pass(HOUR);
   const begun = await answersNamingHim(node);
@@ -94,12 +98,12 @@ it("what names another member does not change with their bets, until the match b
     `eve GET /api/members/${OTHER}`,
     `eve GET ${next.path}/picks`,
   ]);
-  expect(Object.values(begun).join()).not.toContain("Away 3: ");
+  assertNo("wrongly granted access", () => expect(Object.values(begun).join()).not.toContain("Away 3: "));
   for (const client of [guest, eve]) {
     await expect.poll(() => client.of("oddsChanged").length).toBeGreaterThan(0);
     await client.ask({ type: "ping" }, "pong");
     heard.push(JSON.stringify(client.heard));
     client.terminate();
   }
-  expect(heard.join()).not.toContain(OTHER);
+  assertNo("wrongly granted access", () => expect(heard.join()).not.toContain(OTHER));
 });

@@ -1,4 +1,5 @@
 // Before a match has begun, no route and no message tells anybody else a member's pick, not even an admin.
+import { assertNo } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import type { Route } from "../../../src/contract/route.ts";
 import { ROUTE_LIST } from "../../../src/features/route-list.ts";
@@ -38,9 +39,13 @@ it("only the member reads a pick until its match begins", async () => {
   await expect.poll(() => post("pick", { score: [987, 654] })).toBe(200);
   expect(await post("joker", { joker: true })).toBe(200);
   const own = ["ann /api/round", "ann /api/points/grid"];
-  expect(await telling(node)).toEqual(own);
+  const told = await telling(node);
+  assertNo("wrongly granted access", () =>
+    expect(told.filter((read) => !read.startsWith("ann "))).toEqual([]),
+  );
+  expect(told).toEqual(own);
   await admin.ask({ type: "ping" }, "pong");
-  expect(JSON.stringify(admin.heard)).not.toMatch(TELLING);
+  assertNo("wrongly granted access", () => expect(JSON.stringify(admin.heard)).not.toMatch(TELLING));
   await day.pass(HOUR);
   expect(await telling(node)).toEqual([...own, "eve /api/points/grid", "admin /api/points/grid"]);
 });

@@ -1,6 +1,7 @@
 // A settlement with more bets than one entry writes, over real sockets. Users get it once and in order, even before its
 // rows are written.
 import { amount, type CommandOf, gameId as asGameId, odds, SYSTEM, userId } from "@quorumbook/betting-core";
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { SETTLED_BETS_MAX } from "../../../src/replication/feed/event-feed.ts";
 import { freshKey, startMemoryNode, type TestNode } from "../../support/memory-node.ts";
@@ -88,27 +89,33 @@ describe("a settlement that is still being written", () => {
       await socket.settled();
     }
     const told = first.of("betSettled", "balanceChanged", "betConfirmed");
-    expect(told.map(({ type }) => type)).toEqual([
-      "betSettled",
-      "betSettled",
-      "betSettled",
-      "balanceChanged",
-      "betConfirmed",
-      "balanceChanged",
-    ]);
+    assertNo("gap in a stream", () =>
+      expect(told.map(({ type }) => type)).toEqual([
+        "betSettled",
+        "betSettled",
+        "betSettled",
+        "balanceChanged",
+        "betConfirmed",
+        "balanceChanged",
+      ]),
+    );
     expect(told.slice(0, 3).map((message) => (message["bet"] as { status: string }).status)).toEqual([
       "won",
       "lost",
       "won",
     ]);
     const [settled, staked] = first.of("balanceChanged");
-    expect(settled).toMatchObject({ openStake: 0, cause: "settlement" });
-    expect(staked).toMatchObject({ balance: Number(settled?.["balance"]) - 20, openStake: 20 });
-    expect(Number(staked?.["seq"])).toBeGreaterThan(Number(settled?.["seq"]));
-    expect(confirmed["balance"]).toBe(staked?.["balance"]);
+    assertNo("lost or doubled write", () => {
+      expect(settled).toMatchObject({ openStake: 0, cause: "settlement" });
+      expect(staked).toMatchObject({ balance: Number(settled?.["balance"]) - 20, openStake: 20 });
+      expect(Number(staked?.["seq"])).toBeGreaterThan(Number(settled?.["seq"]));
+      expect(confirmed["balance"]).toBe(staked?.["balance"]);
+    });
     expectInOrder(told);
     for (const socket of [second, late]) {
-      expect(socket.of("betSettled", "balanceChanged", "betConfirmed").map(plain)).toEqual(told);
+      assertNo("gap in a stream", () =>
+        expect(socket.of("betSettled", "balanceChanged", "betConfirmed").map(plain)).toEqual(told),
+      );
     }
 
     for (;;) {
@@ -117,9 +124,12 @@ describe("a settlement that is still being written", () => {
       await back.settled();
       const replay = back.of("betSettled", "balanceChanged", "betConfirmed");
       expect(replay.every((message) => message["replay"] === true)).toBe(true);
-      expect(replay.map(plain)).toEqual(told);
-      const { body } = await node.get("/api/balance", { as: "ann" });
-      expect(body).toMatchObject({ balance: staked?.["balance"], openStake: 20, seq: staked?.["seq"] });
+      assertNo("gap in a stream", () => expect(replay.map(plain)).toEqual(told));
+      const { status, body } = await node.get("/api/balance", { as: "ann" });
+      expect(status).toBe(200);
+      assertNo("lost or doubled write", () =>
+        expect(body).toMatchObject({ balance: staked?.["balance"], openStake: 20, seq: staked?.["seq"] }),
+      );
       if (done) break;
     }
   });
@@ -129,10 +139,12 @@ describe("a settlement that is still being written", () => {
     await node.log.submit({ type: "settleGame", actor: SYSTEM, gameId: asGameId(game), winner: "opt2" });
     const fresh = await member("bob", 1_000_000);
     const snapshot = await fresh.next("personalSnapshot");
-    expect(snapshot).toMatchObject({ openStake: 0, openBets: [] });
+    assertNo("lost or doubled write", () => expect(snapshot).toMatchObject({ openStake: 0, openBets: [] }));
     const { body } = await node.get("/api/transactions", { as: "bob" });
     const [payout] = body["items"] as { cause: string; balance: number; gameId: number }[];
-    expect(payout).toMatchObject({ cause: "payout", balance: snapshot["balance"], gameId: game });
+    assertNo("lost or doubled write", () =>
+      expect(payout).toMatchObject({ cause: "payout", balance: snapshot["balance"], gameId: game }),
+    );
   });
 
   it("is sent as a snapshot to a user whose bets exceed the connection's buffer", async () => {
@@ -148,9 +160,17 @@ describe("a settlement that is still being written", () => {
       await client.next("personalSnapshot"),
       await (await member("cyd", since)).next("personalSnapshot"),
     ];
-    const { body } = await node.get("/api/balance", { as: "cyd" });
+    const { status, body } = await node.get("/api/balance", { as: "cyd" });
+    expect(status).toBe(200);
     for (const state of [told, replayed]) {
-      expect(state).toMatchObject({ openStake: 0, openBets: [], balance: body["balance"], seq: body["seq"] });
+      assertNo("lost or doubled write", () =>
+        expect(state).toMatchObject({
+          openStake: 0,
+          openBets: [],
+          balance: body["balance"],
+          seq: body["seq"],
+        }),
+      );
     }
     expect(client.of("betSettled")).toEqual([]);
   });

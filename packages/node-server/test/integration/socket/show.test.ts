@@ -1,3 +1,4 @@
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { MatchDay } from "../../support/match-day.ts";
 import { startMemoryNode, type TestNode } from "../../support/memory-node.ts";
@@ -41,10 +42,12 @@ it("a page that was hidden gets what its lists have missed, or is told to read t
   const { fixtureId } = await day.open();
   const special = await node.openGame();
   await page.ask({ type: "show", games: [result], from: index }, "games");
-  expect(page.of("fixtureChanged", "gameCreated", "snapshot")).toMatchObject([
-    { fixture: { id: fixtureId }, replay: true },
-    { game: { id: special }, replay: true },
-  ]);
+  assertNo("gap in a stream", () =>
+    expect(page.of("fixtureChanged", "gameCreated", "snapshot")).toMatchObject([
+      { fixture: { id: fixtureId }, replay: true },
+      { game: { id: special }, replay: true },
+    ]),
+  );
   const stranger = await connect();
   await stranger.ask({ type: "show", games: [], from: 1_000_000 }, "games");
   expect(stranger.of("snapshot")).toMatchObject([{ games: [] }]);

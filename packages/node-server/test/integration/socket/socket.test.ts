@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
+import { assertNo, noteViolation } from "@quorumbook/test-support";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import type { GameAnswer } from "../../../src/features/games/schemas.ts";
@@ -63,6 +64,12 @@ async function bet(gameId: number, user: string, stake = 100, outcome = "opt1") 
   return answer;
 }
 
+async function expectOneBet(user: string): Promise<void> {
+  const { status, body } = await node.get("/api/bets", { as: user });
+  expect(status).toBe(200);
+  assertNo("lost or doubled write", () => expect(body["items"]).toHaveLength(1));
+}
+
 describe("a connection", () => {
   it("is welcomed with the node, its index and its time", async () => {
     const { heard } = await client();
@@ -80,9 +87,12 @@ describe("a connection", () => {
   });
 
   it("is refused cross-origin and accepted same-origin", async () => {
-    const refused = SocketClient.connect(port, { origin: "http://evil.example" });
-    await expect(refused).rejects.toThrow("403");
-    await expect(SocketClient.connect(port, { origin: "null" })).rejects.toThrow("403");
+    for (const origin of ["http://evil.example", "null"]) {
+      const refused = SocketClient.connect(port, { origin }).then(() =>
+        noteViolation("wrongly granted access", `a page of ${origin} got a socket`),
+      );
+      await expect(refused).rejects.toThrow("403");
+    }
     clients.push(await SocketClient.connect(port, { origin: `http://127.0.0.1:${port}` }));
   });
 
@@ -247,19 +257,21 @@ describe("the public stream", () => {
     const gameId = await node.openGame();
     await bet(gameId, "ann");
     for (const action of ["suspend", "resume", "close"]) {
-      await node.post(`/api/games/${gameId}/${action}`, {}, { as: "admin" });
+      expect((await node.post(`/api/games/${gameId}/${action}`, {}, { as: "admin" })).status).toBe(200);
     }
     await node.post(`/api/games/${gameId}/settle`, { winner: "opt2" }, { as: "admin" });
     await socket.next("gameSettled", { gameId });
     const told = socket.heard.slice(after);
-    expect(told.map(({ type }) => type)).toEqual([
-      "gameCreated",
-      "oddsChanged",
-      "gameSuspended",
-      "gameResumed",
-      "gameClosed",
-      "gameSettled",
-    ]);
+    assertNo("gap in a stream", () =>
+      expect(told.map(({ type }) => type)).toEqual([
+        "gameCreated",
+        "oddsChanged",
+        "gameSuspended",
+        "gameResumed",
+        "gameClosed",
+        "gameSettled",
+      ]),
+    );
     expectInOrder(told);
     expect(told[0]).toMatchObject({ game: { id: gameId, version: 1, status: "open" } });
     expect(told[1]).toMatchObject({
@@ -328,10 +340,12 @@ describe("the public stream", () => {
     expectInOrder(told);
     expect(told.length).toBeLessThanOrEqual(Math.ceil(seconds * 20) + 1);
     const game = (await node.get(`/api/games/${gameId}`)).body as GameAnswer;
-    expect(told.at(-1)).toMatchObject({
-      totalStaked: game.totalStaked,
-      outcomes: game.outcomes.map(({ key, odds, cap, staked }) => ({ key, odds, cap, staked })),
-    });
+    assertNo("gap in a stream", () =>
+      expect(told.at(-1)).toMatchObject({
+        totalStaked: game.totalStaked,
+        outcomes: game.outcomes.map(({ key, odds, cap, staked }) => ({ key, odds, cap, staked })),
+      }),
+    );
   });
 
   it("resumes from any index without a gap or a repeat", async () => {
@@ -357,12 +371,16 @@ describe("the public stream", () => {
       const replay = socket.heard.slice(2, -1);
       expect(replay.every((message) => message["replay"] === true)).toBe(true);
       expectInOrder(replay);
-      expect(replay.every((message) => (message["index"] as number) > from)).toBe(true);
+      assertNo("gap in a stream", () =>
+        expect(replay.every((message) => (message["index"] as number) > from)).toBe(true),
+      );
       // Nothing but odds is ever merged, and of each game's odds the newest is there.
       const statuses = (messages: readonly Heard[]) =>
         messages.filter(({ type }) => type !== "oddsChanged").map(({ type, index }) => [type, index]);
-      expect(statuses(replay)).toEqual(
-        statuses(seen.filter((message) => (message["index"] as number) > from)),
+      assertNo("gap in a stream", () =>
+        expect(statuses(replay)).toEqual(
+          statuses(seen.filter((message) => (message["index"] as number) > from)),
+        ),
       );
       for (const gameId of games) {
         const newest = (messages: readonly Heard[]) =>
@@ -370,7 +388,7 @@ describe("the public stream", () => {
             "index"
           ];
         const missed = seen.filter((message) => (message["index"] as number) > from);
-        expect(newest(replay)).toBe(newest(missed));
+        assertNo("gap in a stream", () => expect(newest(replay)).toBe(newest(missed)));
       }
       socket.terminate();
     }
@@ -391,7 +409,7 @@ describe("the public stream", () => {
     await socket.ask({ type: "subscribe", games: [gameId] }, "snapshot");
     const { index } = await bet(gameId, "bob").then(({ commandIndex }) => ({ index: commandIndex }));
     await socket.next("oddsChanged", { index });
-    expect(socket.of("oddsChanged")).toHaveLength(1);
+    assertNo("gap in a stream", () => expect(socket.of("oddsChanged")).toHaveLength(1));
   });
 });
 
@@ -406,9 +424,7 @@ describe("the personal stream", () => {
       index: node.log.status().appliedIndex,
     });
     for (const bad of ["", "x.y.z", `${token}x`]) {
-      expect(await socket.ask({ type: "authenticate", token: bad }, "error")).toMatchObject({
-        code: "unauthenticated",
-      });
+      await socket.expectDenied({ type: "authenticate", token: bad }, "unauthenticated");
     }
   });
 
@@ -426,7 +442,9 @@ describe("the personal stream", () => {
         game: placed.body["game"],
       });
       const changed = await socket.next("balanceChanged", { cause: "stake" });
-      expect(changed).toMatchObject({ balance: 9_500, openStake: 500, seq: placed.body["seq"] });
+      assertNo("lost or doubled write", () =>
+        expect(changed).toMatchObject({ balance: 9_500, openStake: 500, seq: placed.body["seq"] }),
+      );
     }
     await node.post(`/api/games/${gameId}/close`, {}, { as: "admin" });
     await node.post(`/api/games/${gameId}/settle`, { winner: "opt2" }, { as: "admin" });
@@ -436,9 +454,12 @@ describe("the personal stream", () => {
       openStake: 0,
     });
     await stranger.settled();
+    assertNo("wrongly granted access", () =>
+      expect(stranger.of("betConfirmed", "betSettled", "balanceChanged")).toEqual([]),
+    );
     expect(stranger.types()).toEqual(["welcome", "authenticated", "pong"]);
     const seqs = first.of("balanceChanged").map(({ seq }) => seq as number);
-    expect(seqs).toEqual([...new Set(seqs)].sort((a, b) => a - b));
+    assertNo("gap in a stream", () => expect(seqs).toEqual([...new Set(seqs)].sort((a, b) => a - b)));
   });
 
   it("sends a voided bet to its owner, live or replayed, and the odds to everybody", async () => {
@@ -465,7 +486,7 @@ describe("the personal stream", () => {
     expect(await all.next("oddsChanged", { index })).toMatchObject({ gameId, totalStaked: 0 });
     await node.post(`/api/games/${gameId}/void`, {}, { as: "admin" });
     await own.settled();
-    expect(own.of("betSettled")).toHaveLength(1);
+    assertNo("gap in a stream", () => expect(own.of("betSettled")).toHaveLength(1));
   });
 
   it("replays what was missed, marked, or gives a snapshot", async () => {
@@ -475,21 +496,25 @@ describe("the personal stream", () => {
     const { index } = await before.next("balanceChanged", { cause: "stake" });
     before.terminate();
     await bet(gameId, "rex", 20);
-    await node.post("/api/deposits", { amount: 5 }, { as: "rex" });
+    expect((await node.post("/api/deposits", { amount: 5 }, { as: "rex" })).status).toBe(201);
     const after = await member("rex", index as number);
     await after.settled();
     const replay = after.heard.slice(2, -1);
-    expect(replay.map(({ type }) => type)).toEqual(["betConfirmed", "balanceChanged", "balanceChanged"]);
+    assertNo("gap in a stream", () =>
+      expect(replay.map(({ type }) => type)).toEqual(["betConfirmed", "balanceChanged", "balanceChanged"]),
+    );
     expect(replay.every((message) => message["replay"] === true)).toBe(true);
     expect(replay[0]).toMatchObject({ bet: { stake: 20 } });
 
     const future = await member("rex", 1_000_000);
     const snapshot = await future.next("personalSnapshot");
-    expect(snapshot).toMatchObject({
-      balance: 9_975,
-      openStake: 30,
-      openBets: [{ stake: 20 }, { stake: 10 }],
-    });
+    assertNo("lost or doubled write", () =>
+      expect(snapshot).toMatchObject({
+        balance: 9_975,
+        openStake: 30,
+        openBets: [{ stake: 20 }, { stake: 10 }],
+      }),
+    );
     expect(future.types()).toEqual(["welcome", "authenticated", "personalSnapshot"]);
   });
 
@@ -500,7 +525,7 @@ describe("the personal stream", () => {
     const ids = (snapshot["openBets"] as { id: number }[]).map(({ id }) => id);
     expect(ids).toHaveLength(1_000);
     expect(ids).toEqual(ids.toSorted((a, b) => b - a));
-    expect(snapshot["openStake"]).toBe(9_900);
+    assertNo("lost or doubled write", () => expect(snapshot["openStake"]).toBe(9_900));
   });
 
   it("stops when the token expires, and continues with a new one", async () => {
@@ -511,9 +536,9 @@ describe("the personal stream", () => {
     await socket.next("authExpired");
     await node.post("/api/deposits", { amount: 5 }, { as: "tim" });
     await socket.settled();
-    expect(socket.of("balanceChanged")).toEqual([]);
+    assertNo("wrongly granted access", () => expect(socket.of("balanceChanged")).toEqual([]));
     const bet = { type: "placeBet", requestId: freshKey(), gameId: 1, outcome: "opt1", stake: 10, odds: 2 };
-    expect(await socket.ask(bet, "betRejected")).toMatchObject({ code: "unauthenticated" });
+    await socket.expectDenied(bet, "unauthenticated");
     await socket.ask({ type: "authenticate", token: await node.token("tim"), from: 1 }, "authenticated");
     await socket.next("balanceChanged", { cause: "deposit", replay: true });
   });
@@ -525,9 +550,7 @@ describe("the personal stream", () => {
     await Promise.all([first.next("authExpired"), second.next("authExpired")]);
     expectProblem(await node.get("/api/balance", { as: "rita" }), 401, "unauthenticated");
     const token = await node.token("rita");
-    expect(await first.ask({ type: "authenticate", token }, "error")).toMatchObject({
-      code: "unauthenticated",
-    });
+    await first.expectDenied({ type: "authenticate", token }, "unauthenticated");
     await node.post("/api/deposits", { amount: 5 }, { as: "olga" });
     await other.next("balanceChanged", { cause: "deposit" });
     expect(other.of("authExpired")).toEqual([]);
@@ -539,7 +562,9 @@ describe("the personal stream", () => {
     await node.post("/api/deposits", { amount: 1 }, { as: "one" });
     await node.post("/api/deposits", { amount: 2 }, { as: "two" });
     await socket.next("balanceChanged", { balance: 10_002 });
-    expect(socket.of("balanceChanged").every(({ balance }) => balance !== 10_001)).toBe(true);
+    assertNo("wrongly granted access", () =>
+      expect(socket.of("balanceChanged").every(({ balance }) => balance !== 10_001)).toBe(true),
+    );
   });
 
   it("sends the house's money to admins", async () => {
@@ -550,7 +575,7 @@ describe("the personal stream", () => {
     const { house, escrow, exposure } = book;
     await admin.next("bookChanged", { house, escrow, exposure });
     await bettor.settled();
-    expect(bettor.of("bookChanged")).toEqual([]);
+    assertNo("wrongly granted access", () => expect(bettor.of("bookChanged")).toEqual([]));
   });
 });
 
@@ -571,15 +596,21 @@ describe("a bet over the socket", () => {
     expect(confirmed["replay"]).toBeUndefined();
 
     const other = await member("sam");
-    const repeat = await socket.ask(message, "betConfirmed", { requestId, replay: true });
-    for (const fact of ["bet", "balance", "seq", "index"]) expect(repeat[fact]).toEqual(confirmed[fact]);
+    const repeat = await socket.ask(message, "betConfirmed", { requestId });
+    assertNo("lost or doubled write", () => {
+      for (const fact of ["bet", "balance", "seq", "index"]) expect(repeat[fact]).toEqual(confirmed[fact]);
+    });
+    expect(repeat["replay"]).toBe(true);
     await other.settled();
     expect(other.of("betConfirmed")).toEqual([]);
 
     const rest = await node.post("/api/bets", body, { as: "sam", key: requestId });
-    expect(rest.body["bet"]).toEqual(confirmed["bet"]);
-    expect(rest.commandIndex).toBe(confirmed["index"]);
-    expect((await node.get("/api/bets", { as: "sam" })).body["items"]).toHaveLength(1);
+    expect(rest.status, rest.text).toBe(201);
+    assertNo("lost or doubled write", () => {
+      expect(rest.body["bet"]).toEqual(confirmed["bet"]);
+      expect(rest.commandIndex).toBe(confirmed["index"]);
+    });
+    await expectOneBet("sam");
   });
 
   it("opens the account of a new user", async () => {
@@ -623,7 +654,7 @@ describe("a bet over the socket", () => {
       code: "outcome_unknown",
     });
     await socket.ask(message, "betConfirmed", { requestId, replay: true });
-    expect((await node.get("/api/bets", { as: "ref" })).body["items"]).toHaveLength(1);
+    await expectOneBet("ref");
   });
 
   it("is refused without a token", async () => {
@@ -636,7 +667,7 @@ describe("a bet over the socket", () => {
       stake: 100,
       odds: 2,
     };
-    expect(await socket.ask(message, "betRejected")).toMatchObject({ code: "unauthenticated" });
+    await socket.expectDenied(message, "unauthenticated");
   });
 
   it("is answered in the order of the log, many at once", async () => {
@@ -655,7 +686,10 @@ describe("a bet over the socket", () => {
       });
     }
     await socket.next("betConfirmed", { requestId: ids.at(-1) });
-    expect(socket.of("betConfirmed").map((message) => message["requestId"])).toEqual(ids);
+    expect(socket.of("betRejected")).toEqual([]);
+    assertNo("gap in a stream", () =>
+      expect(socket.of("betConfirmed").map((message) => message["requestId"])).toEqual(ids),
+    );
     expectInOrder(socket.of("betConfirmed", "balanceChanged"));
   });
 });
@@ -710,7 +744,9 @@ describe("when something extraordinary happens", () => {
     const again = await client();
     const from = (placed.commandIndex ?? 0) - 1;
     const snapshot = await again.ask({ type: "subscribe", games: [gameId], from }, "snapshot");
-    expect(snapshot).toMatchObject({ games: [{ id: gameId, totalStaked: 10 }] });
+    assertNo("lost or doubled write", () =>
+      expect(snapshot).toMatchObject({ games: [{ id: gameId, totalStaked: 10 }] }),
+    );
   });
 });
 

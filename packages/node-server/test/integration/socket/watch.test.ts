@@ -1,4 +1,5 @@
 // What admins and operators watch over a connection, on one node with its log in memory.
+import { assertNo } from "@quorumbook/test-support";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { type Heard, SocketClient } from "../support/socket-client.ts";
 import { startMemoryNode, type TestNode } from "../../support/memory-node.ts";
@@ -100,7 +101,7 @@ describe("an admin who watches bets", () => {
     await expect.poll(ended).toEqual(expected);
     await heardBy(await witness(), await bet("ann", 140));
     await admin.settled();
-    expect(ended()).toEqual(expected);
+    assertNo("gap in a stream", () => expect(ended()).toEqual(expected));
   });
 
   it("receives no more bets after changing the watch", async () => {
@@ -130,10 +131,12 @@ describe("an operator who watches the cluster", () => {
 
   it("may not watch bets", async () => {
     const operator = await member("op", "operator");
-    await operator.ask({ type: "watch", bets: {}, cluster: true }, "error", { code: "forbidden" });
+    await operator.expectDenied({ type: "watch", bets: {}, cluster: true }, "forbidden");
     await heardBy(await witness(), await bet("ann", 100));
     await operator.settled();
-    expect(operator.of("betsTaken", "watching", "clusterFigures")).toEqual([]);
+    assertNo("wrongly granted access", () =>
+      expect(operator.of("betsTaken", "watching", "clusterFigures")).toEqual([]),
+    );
   });
 });
 
@@ -141,10 +144,10 @@ describe("nobody else", () => {
   it.each(["bets", "cluster"])("may watch %s", async (what) => {
     const message = { type: "watch", ...(what === "bets" ? { bets: {} } : { cluster: true }) };
     const bettor = await member("ann", "bettor");
-    await bettor.ask(message, "error", { code: "forbidden" });
+    await bettor.expectDenied(message, "forbidden");
     const stranger = await SocketClient.connect(await node.port());
     clients.push(stranger);
-    await stranger.ask(message, "error", { code: "forbidden" });
+    await stranger.expectDenied(message, "forbidden");
   });
 
   it("inherits an admin's watch by signing in on that connection", async () => {
@@ -154,8 +157,10 @@ describe("nobody else", () => {
     const before = admin.of("clusterFigures").length;
     await heardBy(await witness(), await bet("ann", 100), 2);
     await admin.settled();
-    expect(admin.of("betsTaken")).toEqual([]);
-    expect(admin.of("clusterFigures").length).toBe(before);
+    assertNo("wrongly granted access", () => {
+      expect(admin.of("betsTaken")).toEqual([]);
+      expect(admin.of("clusterFigures").length).toBe(before);
+    });
   });
 
   it.each([

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { BOOK_VERSION, checkBook, type Command, minorUnits, SYSTEM, userId } from "@quorumbook/betting-core";
-import { freePorts } from "@quorumbook/test-support";
+import { assertNo, freePorts, waitFor } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import { BettingStateMachine } from "../../../src/replication/book/betting-state-machine.ts";
 import { openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
@@ -118,12 +118,19 @@ export class BuggyLogs implements AsyncDisposable {
   /** Waits until the running nodes have caught up, checks their books, and returns their one digest. */
   async settle(): Promise<string> {
     const nodes = [...this.nodes.values()];
-    const states = () => nodes.map(({ log, fatal }) => fatal ?? log.status().ready);
-    await expect.poll(states).toEqual(nodes.map(() => true));
+    const failures = () => nodes.flatMap(({ fatal }) => fatal ?? []);
+    const areReady = () => nodes.every(({ log, machine }) => log.status().ready && !machine.isRebuilding);
+    await waitFor("all nodes are ready", () => failures().length > 0 || areReady());
+    assertNo("crash", () => expect(failures()).toEqual([]));
     await Promise.all(nodes.map(({ log }) => log.barrier(WAIT_MS)));
-    await expect.poll(() => new Set(nodes.map(({ machine }) => machine.digest())).size).toBe(1);
-    for (const { machine } of nodes) if (machine.opened) checkBook(machine.book);
-    return nodes[0]?.machine.digest() as string;
+    const digests = await waitFor("all books are at one index", () => {
+      const indexes = new Set(nodes.map(({ machine }) => machine.book.index));
+      return areReady() && indexes.size === 1 && nodes.map(({ machine }) => machine.digest());
+    });
+    assertNo("differing digests", () => expect(new Set(digests).size).toBe(1));
+    for (const { machine } of nodes)
+      if (machine.opened) assertNo("lost or doubled write", () => checkBook(machine.book));
+    return digests[0] as string;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

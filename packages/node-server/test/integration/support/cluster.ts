@@ -1,5 +1,5 @@
 // Three game nodes as processes, as `npm start` runs them, and an issuer of tokens beside them.
-import { fail } from "node:assert";
+import { fail, ok } from "node:assert";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -8,7 +8,16 @@ import { buffer } from "node:stream/consumers";
 import { createBackupKey, encrypt } from "@quorumbook/server-kit";
 import type { ClusterAnswer } from "../../../src/features/cluster/schemas.ts";
 import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
-import { Clock, Folder, freePorts, Program, waitFor } from "@quorumbook/test-support";
+import {
+  Clock,
+  Folder,
+  forgetIndexes,
+  freePorts,
+  noteViolation,
+  Program,
+  testFetch,
+  waitFor,
+} from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 
 export const PRESENT_PROGRAM = builtProgram("node");
@@ -24,7 +33,10 @@ export interface Ask {
   readonly as?: string;
   readonly body?: unknown;
   readonly key?: string;
+  /** Replaces the newest index that the test has seen. */
   readonly minIndex?: number;
+  /** Sends no index. That is the default for a linearizable read, which must be recent without one. */
+  readonly mayLag?: boolean;
 }
 
 export class NodeProcess {
@@ -97,10 +109,10 @@ export class NodeProcess {
     this.#running?.child.kill(signal);
   }
 
-  async ask(method: string, path: string, { as, body, key, minIndex }: Ask = {}): Promise<Reply> {
+  async ask(method: string, path: string, { as, body, key, minIndex, mayLag }: Ask = {}): Promise<Reply> {
     const token =
       as === undefined ? undefined : await this.#issuer.token(as, as === "admin" ? "admin" : "bettor");
-    const answer = await fetch(`http://127.0.0.1:${this.httpPort}${path}`, {
+    const answer = await testFetch(`http://127.0.0.1:${this.httpPort}${path}`, {
       method,
       headers: {
         "book-details": "1",
@@ -110,6 +122,7 @@ export class NodeProcess {
         ...(body === undefined ? {} : { "content-type": "application/json" }),
       },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      mayLag: mayLag ?? path.includes("consistency=linearizable"),
       signal: AbortSignal.timeout(10_000),
     });
     return {
@@ -120,8 +133,23 @@ export class NodeProcess {
     };
   }
 
+  /** Reads what the book has, or that it lacks it. It waits out an election or a lag, and fails on other refusals. */
+  async read(path: string, ask: Ask = {}): Promise<Reply> {
+    const reply = await waitFor(`${this.nodeId} answers ${path}`, async () => {
+      const answer = await this.ask("GET", path, ask);
+      return answer.body["code"] !== "no_leader" && answer.body["code"] !== "replica_behind" && answer;
+    });
+    ok(reply.status === 200 || reply.status === 404, `${path}: ${JSON.stringify(reply.body)}`);
+    return reply;
+  }
+
+  /** A user's account, after every write that any node has acknowledged. */
+  async account(as: string): Promise<Reply["body"]> {
+    return (await this.read("/api/balance?consistency=linearizable", { as })).body;
+  }
+
   async cluster(): Promise<ClusterAnswer> {
-    return (await this.ask("GET", "/api/cluster")).body as ClusterAnswer;
+    return (await this.ask("GET", "/api/cluster", { mayLag: true })).body as ClusterAnswer;
   }
 }
 
@@ -152,6 +180,8 @@ export class TestCluster {
     more: Readonly<Record<string, string>> = {},
     program = PRESENT_PROGRAM,
   ): Promise<TestCluster> {
+    // Before 0.2.0, all books of one cluster name had the same id.
+    forgetIndexes();
     const issuer = await createTokenIssuer();
     const accounts = await buffer(encrypt([Buffer.from("none")], [(await createBackupKey()).publicKey]));
     const keys = createServer(({ url }, response) => {
@@ -247,19 +277,22 @@ export class TestCluster {
   }
 
   /** The digest that all nodes report at one index. */
-  async commonDigest(): Promise<string> {
+  async commonDigest(asked: readonly NodeProcess[] = this.nodes): Promise<string> {
     let common = "";
     await waitFor("all digests are equal", async () => {
-      const views = await Promise.all(this.nodes.map((node) => node.cluster()));
+      const views = await Promise.all(asked.map((node) => node.cluster()));
       const own = views.map((view) => view.nodes.find(({ nodeId }) => nodeId === view.nodeId)?.digest);
       const [first] = own;
       if (first === undefined || first === null) return false;
       const sameIndex = own.filter((digest) => digest?.index === first.index);
       for (const digest of sameIndex) {
-        if (digest?.value !== first.value) fail(`digests differ at ${first.index}`);
+        if (digest?.value === first.value) continue;
+        // The index 0 says that a busy node has noted no digest yet.
+        if (first.index > 0) noteViolation("differing digests", JSON.stringify(own));
+        fail(`digests differ at ${first.index}`);
       }
       common = first.value;
-      return sameIndex.length === this.nodes.length && first.index > 0;
+      return sameIndex.length === asked.length && first.index > 0;
     });
     return common;
   }

@@ -1,4 +1,5 @@
 // A WebSocket client for tests that records all messages.
+import { assertNo } from "@quorumbook/test-support";
 import { expect } from "vitest";
 import { WebSocket } from "ws";
 import { assertDescribed } from "../../support/described.ts";
@@ -56,17 +57,24 @@ export class SocketClient {
     );
   }
 
-  /** The first message of that type (and those fields) from `after` on, waiting for it where it has not come. */
-  async next(type: string, fields: Readonly<Record<string, unknown>> = {}, after = 0): Promise<Heard> {
+  /** The first message of such a type (and those fields) from `after` on, waiting for it where it has not come. */
+  async next(
+    type: string | readonly string[],
+    fields: Readonly<Record<string, unknown>> = {},
+    after = 0,
+  ): Promise<Heard> {
+    const types = [type].flat();
     const deadline = performance.now() + 10_000;
     for (;;) {
-      const found = this.heard.slice(after).find((message) => matches(message, { type, ...fields }));
+      const found = this.heard
+        .slice(after)
+        .find((message) => types.includes(message.type) && matches(message, fields));
       if (found !== undefined) return found;
       const left = deadline - performance.now();
       if (left <= 0 || this.#isClosed) {
         const when = this.#isClosed ? "before the close" : "within 10 s";
         throw new Error(
-          `no ${type} ${JSON.stringify(fields)} ${when}, among ${JSON.stringify(this.heard.slice(-20))}`,
+          `no ${types.join(" or ")} ${JSON.stringify(fields)} ${when}, among ${JSON.stringify(this.heard.slice(-20))}`,
         );
       }
       await new Promise<void>((resolve) => {
@@ -80,10 +88,22 @@ export class SocketClient {
   }
 
   /** Asks, and waits for the answer of that type. */
-  ask(message: object, type: string, fields: Readonly<Record<string, unknown>> = {}): Promise<Heard> {
+  ask(
+    message: object,
+    type: string | readonly string[],
+    fields: Readonly<Record<string, unknown>> = {},
+  ): Promise<Heard> {
     const after = this.heard.length;
     this.send(message);
     return this.next(type, fields, after);
+  }
+
+  /** Asks for what this connection has no right to, and expects a refusal with that code. */
+  async expectDenied(message: Heard, code: string): Promise<void> {
+    const refusal = message.type === "placeBet" ? "betRejected" : "error";
+    const answer = await this.ask(message, [refusal, "authenticated", "watching", "betConfirmed"]);
+    assertNo("wrongly granted access", () => expect(answer.type).toBe(refusal));
+    expect(answer).toMatchObject({ code });
   }
 
   /** Everything sent before has arrived: the node answers in order. */
@@ -127,5 +147,5 @@ function matches(message: Heard, fields: Readonly<Record<string, unknown>>): boo
 /** Fails unless each index is at least the one before. */
 export function expectInOrder(messages: readonly Heard[]): void {
   const indexes = messages.map(({ index }) => index as number);
-  expect(indexes).toEqual([...indexes].sort((a, b) => a - b));
+  assertNo("gap in a stream", () => expect(indexes).toEqual([...indexes].sort((a, b) => a - b)));
 }

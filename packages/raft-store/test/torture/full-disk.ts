@@ -3,10 +3,10 @@ import { execFile } from "node:child_process";
 import { mkdir, statfs, unlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { waitFor } from "@quorumbook/test-support";
+import { expectCrashes, noteViolation, waitFor } from "@quorumbook/test-support";
 import type { RaftTuning } from "../../src/index.ts";
 import { type Audit, audit } from "../integration/audit.ts";
-import { Cluster } from "../integration/cluster.ts";
+import { Cluster, type NodeProcess } from "../integration/cluster.ts";
 import { Writers } from "../integration/writers.ts";
 
 const run = promisify(execFile);
@@ -21,6 +21,9 @@ const CLIENTS = 12;
 const PAD_BYTES = 2000;
 /** Some twelve megabytes of log: more than is left on the disk. */
 const WRITES = 6000;
+
+/** The processes whose disks were filled. Only these may end by themselves. */
+const doomed = new WeakSet<NodeProcess>();
 
 /** Why this machine cannot mount a small disk; undefined if it can. */
 export async function whyNoSmallDisk(): Promise<string | undefined> {
@@ -51,6 +54,8 @@ export async function fillDisk(whose: "leader" | "follower"): Promise<DiskFilled
     const leader = await cluster.leader();
     const id =
       whose === "leader" ? leader : ([...cluster.nodes.keys()].find((one) => one !== leader) as string);
+    expectCrashes();
+    doomed.add(cluster.node(id));
     const filler = await fill(cluster.dataDir(id), LEFT_BYTES);
     const exit = await cluster.node(id).exited;
     await writers.progress(WRITES / 4);
@@ -70,6 +75,8 @@ export async function runLow(): Promise<Omit<DiskFilled, "exit"> & { readonly to
   return await onSmallDisks({ lowSpaceBytes: RESERVE_BYTES }, async (cluster, writers) => {
     const before = await cluster.leader();
     const filler = await fill(cluster.dataDir(before), RESERVE_BYTES - (4 << 20));
+    // If the hand-over stalls, the writers may use up the reserve.
+    doomed.add(cluster.node(before));
     await waitFor(async () => (await cluster.leader()) !== before);
     await writers.progress(100);
     const tookOver = (await cluster.leader()) !== before && cluster.node(before).alive;
@@ -101,7 +108,11 @@ async function onSmallDisks<T>(
     await writers.progress(500);
     return await work(cluster, writers);
   } finally {
-    for (const node of cluster?.nodes.values() ?? []) node.signal("SIGKILL");
+    for (const [id, node] of cluster?.nodes ?? []) {
+      if (!node.alive && !doomed.has(node))
+        noteViolation("crash", `${id} has ended, though its disk was not filled`);
+      node.signal("SIGKILL");
+    }
     await Promise.all([...(cluster?.nodes.values() ?? [])].map((node) => node.exited));
     for (const place of places) await run("umount", [place]);
     await cluster?.stop();

@@ -1,6 +1,6 @@
 // An entry point runs while no server behind it does. A visitor on a phone waits on its page, and touches nothing.
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { freePort, Program, WAIT_MS } from "@quorumbook/test-support";
+import { freePort, Program, testFetch, WAIT_MS } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { onPhone } from "../../packages/web/test/browser/support/axe.ts";
 import { launchChromium, PHONE } from "../../packages/web/test/browser/support/browser.ts";
@@ -26,7 +26,7 @@ test("the page of an outage fits a phone, and gives way to the page that was ask
           QUORUMBOOK_GATEWAY_NODES: behind(11),
         },
       });
-      await gateway.waitFor("listens", async () => (await fetch(url)).status === 503);
+      await gateway.waitFor("listens", async () => (await testFetch(url)).status === 503);
       await expect.poll(async () => (await page.goto(url))?.status()).toBe(503);
       expect(await page.getByRole("heading").textContent()).toBe("Back soon");
       // The page may load again in the middle of a look. axe objects to that, which is its purpose.

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parseEnv } from "node:util";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import type { Page } from "playwright-core";
-import { outputOf } from "@quorumbook/test-support";
+import { outputOf, testFetch } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { mailServer } from "../../packages/auth-server/test/mail-server.ts";
 import { onPhone } from "../../packages/web/test/browser/support/axe.ts";
@@ -17,7 +17,7 @@ import {
   PHONE,
   signIn,
 } from "../../packages/web/test/browser/support/browser.ts";
-import { callAs } from "../../packages/web/test/browser/support/rest.ts";
+import { callAs, expectDenied } from "../../packages/web/test/browser/support/rest.ts";
 import { startSystem } from "../../packages/web/test/browser/support/system.ts";
 
 const INIT = "init --kind operator --recommended --yes --name Bets --currency EUR --domain none --feeds none";
@@ -50,7 +50,7 @@ test("a break reaches every account with the same mailbox or reference, also aft
   });
   const admin = callAs(system.origin, system.admin);
   const post = (path: string, body: object) =>
-    fetch(system.origin + path, {
+    testFetch(system.origin + path, {
       method: "POST",
       headers: { "content-type": "application/json" },
       body: JSON.stringify(body),
@@ -156,7 +156,9 @@ test("a break reaches every account with the same mailbox or reference, also aft
   const [byMail, byPapers] = [await customer("carl2", "carl+new@example.test"), await customer("carl3")];
   await byPapers.deposit();
   await admin("PUT", `/api/auth/users/${byPapers.id}/reference`, { reference: "ab123456" });
-  for (const { deposit } of [byMail, byPapers]) await expect(deposit()).rejects.toThrow('"excluded"');
+  await expectDenied(byPapers.deposit(), "excluded");
+  // An address is confirmed even while the book does not answer, and its accounts are then linked later.
+  await expect(byMail.deposit()).rejects.toThrow('"excluded"');
 
   // The second account turns out to be a brother's.
   await desk.page.goto(`/admin/customers/${byMail.id}`);
@@ -166,6 +168,6 @@ test("a break reaches every account with the same mailbox or reference, also aft
   await press(desk.page, "Part this account");
   await desk.page.getByText("No exclusion holds.").waitFor();
   await byMail.deposit();
-  await expect(byPapers.deposit()).rejects.toThrow('"excluded"');
+  await expectDenied(byPapers.deposit(), "excluded");
   expect([...phone.faults, ...desk.faults]).toEqual([]);
 });

@@ -1,6 +1,7 @@
 // The bettors' pages against the rules of WCAG 2.2 A and AA that a program can check. The states of a match day are
 // checked where they arise, in match-day.test.ts and bettor.test.ts. The owner's site and its addresses are checked here too.
 import { createHash } from "node:crypto";
+import { testFetch } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { onPhone, violations } from "./support/axe.ts";
@@ -140,7 +141,7 @@ test("links lead to a competition and a slip, and a page that failed to load rec
   const link = await guest.evaluate(() => navigator.clipboard.readText());
   for (const address of [link, `${suite.system.origin}/matches/${fixtureId}`])
     await expect
-      .poll(async () => await (await fetch(address)).text())
+      .poll(async () => await (await testFetch(address)).text())
       .toContain('"og:title" content="&quot;Calder&quot; – Dunmore');
 
   const friend = await suite.open(BLANK, PHONE);

@@ -1,6 +1,6 @@
 // The page against the real system, three nodes and all, as people use it.
-import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { expectBalance } from "./support/balance.ts";
 import {
   BLANK,
   bet,
@@ -15,7 +15,6 @@ import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
 const { open, newGame } = suite;
-const balance = (page: Page) => page.getByTestId("balance");
 
 describe("two bettors and an admin", () => {
   test("see a game appear, odds move, the bet settle and the balances change, without a reload", async () => {
@@ -31,7 +30,7 @@ describe("two bettors and an admin", () => {
     const before = await oddsOf(bert, gameId, "opt1");
     await bet(anna, gameId, "opt1", "20");
     await anna.getByText(/Bet \d+ placed/).waitFor();
-    await expect.poll(() => balance(anna).textContent()).toBe("80.00");
+    await expectBalance(anna, "80.00");
     await expect.poll(() => oddsOf(bert, gameId, "opt1")).toBeLessThan(before);
     // The movement is shown as text too, not only by colour.
     await expect.poll(() => bert.getByTestId(`outcome-${gameId}-opt1`).textContent()).toContain("down");
@@ -56,8 +55,8 @@ describe("two bettors and an admin", () => {
     ]);
 
     const expected = (90 + Number(promised)).toFixed(2);
-    await expect.poll(() => balance(bert).textContent()).toBe(expected);
-    await expect.poll(() => balance(anna).textContent()).toBe("80.00");
+    await expectBalance(bert, expected);
+    await expectBalance(anna, "80.00");
     await bert.getByRole("link", { name: "My bets" }).click();
     await expect.poll(() => bert.getByTestId("bets").textContent()).toContain("Won");
   });
@@ -133,7 +132,7 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
     ]);
   });
   const balanceAfter = (90 + Number(returns)).toFixed(2);
-  await expect.poll(() => balance(anna).textContent()).toBe(balanceAfter);
+  await expectBalance(anna, balanceAfter);
 
   const voided = await newGame(["Yes", "No"]);
   await bet(anna, voided, "opt2", "20");
@@ -149,7 +148,7 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
       dialog.getByRole("button", { name: "Void" }).click(),
     ]);
   });
-  await expect.poll(() => balance(anna).textContent()).toBe(balanceAfter);
+  await expectBalance(anna, balanceAfter);
   await suite.admin.goto("/admin/audit");
   await expect.poll(() => suite.admin.getByTestId("audit").textContent()).toContain("typing error");
 });
@@ -256,7 +255,7 @@ test("a bet that is in flight while the leader is killed gets through without a 
   await watcher.getByTestId("node-node1").waitFor();
   await Promise.all([suite.system.cluster("kill", "leader"), placeButton(anna).click()]);
   await entry.getByText(/placed/).waitFor();
-  await expect.poll(() => balance(anna).textContent()).toBe("93.00");
+  await expectBalance(anna, "93.00");
   await untilConnection(anna, "live");
   await anna.goto("/bets");
   await expect.poll(() => anna.getByTestId("bets").locator(".bet-card").count()).toBe(1);

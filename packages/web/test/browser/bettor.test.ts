@@ -1,7 +1,9 @@
 // What one bettor does with the page, against the real system.
+import { assertNo } from "@quorumbook/test-support";
 import type { Page, WebSocketRoute } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { inAllLooks, unjudged } from "./support/axe.ts";
+import { expectBalance, untilAccepted } from "./support/balance.ts";
 import {
   BLANK,
   bet,
@@ -25,12 +27,14 @@ describe("a bettor", () => {
     await register(anna);
     await anna.goto("/account");
     await anna.getByLabel("Amount").fill("25.50");
-    await anna.getByRole("button", { name: "Deposit" }).click();
-    await expect.poll(() => balance(anna).textContent()).toBe("125.50");
+    await untilAccepted(anna, "/api/deposits", () => anna.getByRole("button", { name: "Deposit" }).click());
+    await expectBalance(anna, "125.50");
     await expect.poll(() => anna.getByTestId("account-withdrawable").textContent()).toBe("25.50");
     await anna.getByLabel("Amount").fill("20");
-    await anna.getByRole("button", { name: "Withdraw" }).click();
-    await expect.poll(() => balance(anna).textContent()).toBe("105.50");
+    await untilAccepted(anna, "/api/withdrawals", () =>
+      anna.getByRole("button", { name: "Withdraw" }).click(),
+    );
+    await expectBalance(anna, "105.50");
     await expect
       .poll(() => anna.getByTestId("statement").textContent())
       .toMatch(/Withdrawal-20\.00.*Deposit\+25\.50/);
@@ -167,7 +171,7 @@ describe("a bettor", () => {
     const price = /\d\.\d\d/.exec((await confirm.textContent()) ?? "")?.[0] ?? "";
     await confirm.click();
     await card.getByText(`4.00 of the stake cashed out for ${price}`).waitFor();
-    await expect.poll(() => balance(anna).textContent()).toBe((90 + Number(price)).toFixed(2));
+    await expectBalance(anna, (90 + Number(price)).toFixed(2));
     expect(await card.getAttribute("data-status")).toBe("open");
 
     await cashOut.getByRole("button", { name: /^Cash out 5/ }).click();
@@ -214,9 +218,9 @@ describe("a bettor", () => {
     await cashOut.getByRole("button", { name: `Confirm ${now}` }).click();
     await anna.getByText(new RegExp(`^Cashed out: Yes .*${now} paid`)).waitFor();
     await expect.poll(() => keys.length).toBe(3);
-    expect(new Set(keys).size).toBe(1);
+    assertNo("lost or doubled write", () => expect(new Set(keys).size).toBe(1));
     const left = (90 + Number(now)).toFixed(2);
-    await expect.poll(() => balance(anna).textContent()).toBe(left);
+    await expectBalance(anna, left);
     const card = anna.getByTestId(`bet-${id}`);
     await expect.poll(() => card.getAttribute("data-status")).toBe("cashedOut");
     expect(await cashOut.count()).toBe(0);
@@ -256,7 +260,7 @@ describe("a bettor", () => {
     });
     await bet(anna, gameId, "opt1", "6");
     await anna.getByText(/Bet \d+ placed/).waitFor();
-    await expect.poll(() => balance(anna).textContent()).toBe("94.00");
+    await expectBalance(anna, "94.00");
     await anna.goto("/bets");
     await expect.poll(() => anna.getByTestId("bets").locator(".bet-card").count()).toBe(1);
   });
@@ -296,8 +300,8 @@ describe("a bettor", () => {
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await anna.goto("/account");
     await anna.getByLabel("Amount").fill("10");
-    await anna.getByRole("button", { name: "Deposit" }).click();
-    await expect.poll(() => balance(anna).textContent()).toBe("104.00");
+    await untilAccepted(anna, "/api/deposits", () => anna.getByRole("button", { name: "Deposit" }).click());
+    await expectBalance(anna, "104.00");
   });
 
   test("whose connection dies silently has placed exactly one bet", async () => {
@@ -314,8 +318,8 @@ describe("a bettor", () => {
     await bet(anna, gameId, "opt1", "6");
     await anna.getByText(/Bet \d+ placed/).waitFor();
     expect(keys.length).toBeGreaterThan(1);
-    expect(new Set(keys).size).toBe(1);
-    await expect.poll(() => balance(anna).textContent()).toBe("94.00");
+    assertNo("lost or doubled write", () => expect(new Set(keys).size).toBe(1));
+    await expectBalance(anna, "94.00");
   });
 
   test("whose page is reloaded before the answer learns what became of the bet", async () => {
@@ -331,7 +335,7 @@ describe("a bettor", () => {
     await anna.reload();
     await anna.unroute("**/api/bets");
     await anna.getByText(/Bet \d+ placed/).waitFor();
-    await expect.poll(() => balance(anna).textContent()).toBe("94.00");
+    await expectBalance(anna, "94.00");
   });
 
   test("reads odds in the format of choice, everywhere and after a reload", async () => {
@@ -533,8 +537,8 @@ describe("in a browser", () => {
     await anna.addInitScript(removeNewFeatures);
     await anna.addInitScript(blockStorageAndSockets);
     await register(anna);
-    await bet(anna, gameId, "opt1", "6");
-    await expect.poll(() => balance(anna).textContent()).toBe("94.00");
+    await untilAccepted(anna, "/api/bets", () => bet(anna, gameId, "opt1", "6"));
+    await expectBalance(anna, "94.00");
     await reprice(gameId, 1.8);
     await expect.poll(() => oddsOf(anna, gameId, "opt1")).toBe(1.8);
     await untilConnection(anna, "polling");
@@ -576,7 +580,8 @@ describe("in a browser", () => {
     await expect.poll(opacity).toBe("0");
     isOffline = false;
     await anna.context().setOffline(false);
-    await expect.poll(() => balance(anna).textContent()).toBe("94.00");
+    await anna.getByText(/Bet \d+ placed/).waitFor({ state: "attached" });
+    await expectBalance(anna, "94.00");
   });
 
   test("that was open during an upgrade, the page loads itself again and keeps the slip", async () => {

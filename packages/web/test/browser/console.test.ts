@@ -1,7 +1,9 @@
 // What an admin watches and changes in the console, against the real system.
 import type { Game } from "@quorumbook/client";
+import { assertNo } from "@quorumbook/test-support";
 import type { Page, Route } from "playwright-core";
 import { expect, test } from "vitest";
+import { expectBalance } from "./support/balance.ts";
 import { depositThousand, bet, createGame, openTicker, register, signIn } from "./support/browser.ts";
 import { startSuite } from "./support/suite.ts";
 
@@ -79,7 +81,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
     dialog.getByRole("button", { name: "Void this bet" }).click(),
   ]);
   await expect.poll(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
-  await expect.poll(() => bert.getByTestId("balance").textContent()).toBe("88.00");
+  await expectBalance(bert, "88.00");
   await admin.getByRole("heading", { name: "Trading desk" }).click();
   await expect.poll(() => lines.count()).toBe(3);
   await admin.goto("/admin/audit");
@@ -271,7 +273,7 @@ test("after a dialog the focus returns to its button, or to the one that replace
   expect(await focused()).toBe("Settle now");
   settled.resolve();
   await expect.poll(focused).toBe("Correct the result");
-  expect(keys.size).toBe(1);
+  assertNo("lost or doubled write", () => expect(keys.size).toBe(1));
 });
 
 test("a failed request keeps the old figures and is repeated", async () => {
@@ -435,7 +437,7 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   });
   await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(2);
   const half = (90 + Math.floor((returns * 100) / 2) / 100).toFixed(2);
-  await expect.poll(() => anna.getByTestId("balance").textContent()).toBe(half);
+  await expectBalance(anna, half);
 
   await act("Correct the result", async () => {
     await dialog.getByRole("button", { name: "Nothing decided" }).click();
@@ -445,5 +447,5 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   });
   await guest.getByText("Nothing was decided: all stakes went back.").waitFor();
   await expect.poll(() => guest.getByText("✓ Dead heat").count()).toBe(0);
-  await expect.poll(() => anna.getByTestId("balance").textContent()).toBe("100.00");
+  await expectBalance(anna, "100.00");
 });

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 import { BLANK, PASSWORD, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf } from "./support/matches.ts";
+import { expectDenied } from "./support/rest.ts";
 import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
@@ -127,7 +128,7 @@ test("the file has the odds before a bet, the customer's own receipts, and the w
   const drawn = await bet(race);
   await call("POST", `/api/games/${race}/close`, {});
   for (const seed of seeds) await call("POST", `/api/games/${race}/reveal`, { seed: seed.toString("hex") });
-  await expect(val("GET", `/api/admin/bets/${single}/receipt`)).rejects.toThrow("forbidden");
+  await expectDenied(val("GET", `/api/admin/bets/${single}/receipt`), "forbidden");
 
   const sue = await fileOf("val");
   for (const [path, line] of [
@@ -160,7 +161,7 @@ test("the file counts failed logins since the last good one", async () => {
     await sue.getByText("Failed logins since").waitFor();
     return await sue.getByTestId("customer-access").innerText();
   };
-  for (const wrong of ["one", "two"]) await expect(logIn(wrong)).rejects.toThrow("invalid_credentials");
+  for (const wrong of ["one", "two"]) await expectDenied(logIn(wrong), "invalid_credentials");
   await expect.poll(access).toMatch(/Last login.*Failed logins since\s+2, the last on/s);
   await logIn(PASSWORD);
   await expect.poll(access).toMatch(/Failed logins since\s+None/);

@@ -1,4 +1,5 @@
 // A system started as a demonstration: an operator breaks and mends nodes from the page, and watches that no bet is lost.
+import { assertDenied, assertNo, testFetch } from "@quorumbook/test-support";
 import { describe, expect, test } from "vitest";
 import { register, signIn } from "./support/browser.ts";
 import { startSuite } from "./support/suite.ts";
@@ -34,7 +35,8 @@ describe("a demonstration", () => {
     await expect.poll(() => node.getAttribute("data-state")).toBe("up");
 
     await expect.poll(() => figure("checked")).toBeGreaterThan(before);
-    expect([await figure("lost"), await figure("doubled")]).toEqual([0, 0]);
+    const faults = { lost: await figure("lost"), doubled: await figure("doubled") };
+    assertNo("lost or doubled write", () => expect(faults).toEqual({ lost: 0, doubled: 0 }));
     // Every bet that had no answer while a node was down has one now.
     await expect
       .poll(async () => {
@@ -66,7 +68,7 @@ describe("a demonstration", () => {
     await anna.getByTestId("node-node1").waitFor();
     expect(await anna.getByTestId("demo").count()).toBe(0);
     const { origin } = suite.system;
-    const enter = await fetch(`${origin}/api/auth/register`, {
+    const enter = await testFetch(`${origin}/api/auth/register`, {
       method: "POST",
       headers: { "content-type": "application/json" },
       body: JSON.stringify({ username: "mallory", password: "a fine long password" }),
@@ -79,8 +81,8 @@ describe("a demonstration", () => {
     ] as const) {
       for (const path of ["", "/stream", "/nodes/node1/kill", "/load/start"]) {
         const method = path === "" || path === "/stream" ? "GET" : "POST";
-        const answer = await fetch(`${origin}/api/demo${path}`, { method, headers: { authorization } });
-        expect(`${path} ${answer.status}`).toBe(`${path} ${status}`);
+        const answer = await testFetch(`${origin}/api/demo${path}`, { method, headers: { authorization } });
+        assertDenied(answer.status, status, `${method} /api/demo${path}`);
       }
     }
   });

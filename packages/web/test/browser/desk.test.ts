@@ -1,9 +1,11 @@
 // A match day from an empty book, as traders and support run it.
 import { readFile } from "node:fs/promises";
 import type { BetPlaced, Fixture, FixtureDetail, Game, Page as Listed, User } from "@quorumbook/client";
+import { testFetch } from "@quorumbook/test-support";
 import type { Locator, Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
+import { balanceOf, expectBookBalance } from "./support/balance.ts";
 import { PASSWORD, register, signIn } from "./support/browser.ts";
 import { importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
 import { type Call, callAs } from "./support/rest.ts";
@@ -44,8 +46,6 @@ async function stake(who: Call, gameId: number, outcome: string, amount: number)
   return (await who<BetPlaced>("POST", "/api/bets", order)).bet;
 }
 
-const balanceOf = async (who: Call) =>
-  (await who<{ balance: number }>("GET", `/api/balance?${CURRENT}`)).balance;
 const row = (name: string) => page.getByTestId("sheet").locator("tr", { hasText: name });
 const press = (name: string, within: Page | Locator = page) =>
   within.getByRole("button", { name, exact: true }).click();
@@ -216,7 +216,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     await dialog.getByRole("row", { name: "Total 2.25 Changed" }).waitFor();
     await expectAccessible();
     await confirm("Settle 11 markets, pay 24.50");
-    await expect.poll(() => balanceOf(tom)).toBe(10_450);
+    await expectBookBalance(tom, 10_450);
   });
 
   await step(
@@ -247,7 +247,7 @@ test("a match day runs from the import of its matches to a corrected bet", { tim
     await expectAccessible();
     await confirm("Take it again at 2.50", "agreed by phone");
     await page.getByText("Your stake is now on bet 3.").waitFor();
-    expect(await balanceOf(tom)).toBe(11_000);
+    await expectBookBalance(tom, 11_000);
 
     await press("Change terms");
     await dialog.getByLabel("Largest stake").fill("15");
@@ -268,7 +268,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await call("POST", `/api/fixtures/${match.fixtureId}/facts`, {
     facts: { state: "final", score: [1, 0], halfTime: [0, 0] },
   });
-  await expect.poll(() => balanceOf(ida.call)).toBe(19_500);
+  await expectBookBalance(ida.call, 19_500);
   await ida.call("POST", "/api/withdrawals", { amount: 5_000 });
   await page.goto("/admin");
   await press("Correct", row("Leeds"));
@@ -291,14 +291,15 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await dialog.getByLabel("Reason").fill("our mistake");
   await press("Write off 50.00");
   await dialog.getByTestId("filed").waitFor();
-  expect(await balanceOf(ida.call)).toBe(-5_000);
+  await expectBookBalance(ida.call, -5_000);
   const deputy = await suite.open();
   await signIn(deputy, "deputy", suite.system.admin.password);
   await deputy.goto("/admin/inbox");
   await deputy.getByRole("link", { name: "ida" }).waitFor();
   await expectAccessible(deputy);
   await press("Approve and carry out", deputy);
-  await expect.poll(() => balanceOf(ida.call)).toBe(0);
+  await deputy.getByText("Approved and carried out.").waitFor();
+  await expectBookBalance(ida.call, 0);
 });
 
 test("a race loses a runner with a deduction, and its places settle all markets", async () => {
@@ -331,7 +332,7 @@ test("a race loses a runner with a deduction, and its places settle all markets"
   await dialog.getByText("Thunder (1/2), Comet (1/2)").waitFor();
   // Half of 70.00 for the win, and 25.00 for the place.
   await confirm("Settle 2 markets, pay 60.00");
-  await expect.poll(() => balanceOf(eve)).toBe(14_000);
+  await expectBookBalance(eve, 14_000);
 });
 
 test("late bets are voided, and a postponed match opens with its new start", async () => {
@@ -383,7 +384,7 @@ test("a closed market is reopened, and a mistaken void is undone with grades by 
   await dialog.getByLabel("Bochum").selectOption("1/2");
   await dialog.getByTestId("settle-preview").getByText("22.50").waitFor();
   await confirm("Settle now", "the void was a mistake");
-  await expect.poll(() => balanceOf(max)).toBe(11_250);
+  await expectBookBalance(max, 11_250);
 });
 
 test("a program's key is shown once, and ended", async () => {
@@ -393,7 +394,7 @@ test("a program's key is shown once, and ended", async () => {
   await dialog.locator("[name=scope]").selectOption("Read only");
   await confirm("Create a key");
   const headers = { authorization: `Bearer ${await page.getByLabel("Copy the key").inputValue()}` };
-  const status = async () => (await fetch(`${suite.system.origin}/api/admin/book`, { headers })).status;
+  const status = async () => (await testFetch(`${suite.system.origin}/api/admin/book`, { headers })).status;
   await expect.poll(status).toBe(200);
   await expectAccessible();
   await press("End");
@@ -451,7 +452,7 @@ test("new rules apply to the next customer", async () => {
   await dialog.getByLabel("Welcome gift").fill("25");
   await confirmWithDeputy("Save", "smaller gift");
   await page.getByTestId("rules").getByText("25.00").waitFor();
-  expect(await balanceOf((await newUser("newcomer")).call)).toBe(2_500);
+  await expectBookBalance((await newUser("newcomer")).call, 2_500);
   await expectAccessible();
   await page.getByRole("link", { name: "Other markets" }).click();
   await page.getByText("New market").click();
@@ -534,7 +535,7 @@ test("a voided cash-out takes its price back, and the bet stands again", async (
   await page.getByText(`The house took ${price} back.`).waitFor();
   await badge.getByText("Open").waitFor();
   expect(await page.getByRole("button", { name: "Void the cash-out" }).count()).toBe(0);
-  expect(await balanceOf(sam.call)).toBe(before);
+  await expectBookBalance(sam.call, before);
 });
 
 test("two teams are joined, and their matches then have the same team", async () => {

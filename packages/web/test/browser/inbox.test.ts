@@ -1,12 +1,14 @@
 // A match day with a feed and two admins, in which nobody copies a link or types a score.
 import { type Fixture, type Page as Listed, type Payment, QuorumbookClient } from "@quorumbook/client";
 import { Feed, type Match as Row, SERVICES } from "@quorumbook/sources";
+import { assertNo } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
+import { balanceOf, expectBookBalance } from "./support/balance.ts";
 import { BLANK, PASSWORD, PHONE, signIn } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
-import { type Call, callAs } from "./support/rest.ts";
+import { type Call, callAs, expectDenied } from "./support/rest.ts";
 import { countInSight } from "./support/sight.ts";
 import { startSuite, step } from "./support/suite.ts";
 
@@ -21,8 +23,6 @@ let tom: Call;
 
 const entries = (page: Page) => page.getByTestId("inbox").locator("> tbody > tr");
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
-const balance = async () =>
-  (await tom<{ balance: number }>("GET", "/api/balance?consistency=linearizable")).balance;
 const bet = ({ gameIds }: Match) =>
   tom("POST", "/api/bets", { gameId: gameIds[0], outcome: "opt2", stake: 200, odds: 3.6 });
 
@@ -95,7 +95,7 @@ test("a feed's results are settled by two admins, and support finds what they pa
         .slice(0, 2)
         .map(({ gameIds }) => ({ picks: [{ gameId: gameIds[0], outcome: "opt2" }], odds: 3.6 }));
       await tom("POST", "/api/multiples", { stake: 200, legs });
-      const before = await balance();
+      const before = await balanceOf(tom);
       await ann.getByText("Nothing waits for you.").waitFor();
 
       await feedSays(
@@ -114,13 +114,16 @@ test("a feed's results are settled by two admins, and support finds what they pa
       await bob.getByText("Asked by").waitFor();
       await entries(bob).getByText("Truro – York: 2–1 (0–0)").waitFor();
       await entries(bob).getByText("Pays 36.00 in all.").waitFor();
-      expect([await entries(bob).count(), await balance()]).toEqual([1, before]);
+      expect(await entries(bob).count()).toBe(1);
+      await expectBookBalance(tom, before);
       expect(await inAllLooks(bob)).toEqual([]);
       await press(bob, "Approve and carry out");
 
       for (const page of [ann, bob]) await page.getByText("Nothing waits for you.").waitFor();
-      await expect.poll(balance).toBe(before + 3_600 + 2_592);
-      expect((await call<Listed<Fixture>>("GET", "/api/fixtures?state=final")).items).toHaveLength(10);
+      await expect
+        .poll(async () => (await call<Listed<Fixture>>("GET", "/api/fixtures?state=final")).items)
+        .toHaveLength(10);
+      await expectBookBalance(tom, before + 3_600 + 2_592);
     },
   );
 
@@ -163,10 +166,11 @@ test("a result whose bets have changed goes back to the first admin, and late be
   await tom("GET", "/api/balance");
   const [match] = await importMatches(call, [inPlay("Wick", "Yeovil")]);
   const path = `/api/fixtures/${match.fixtureId}`;
-  await expect(call("POST", `${path}/facts`, { facts: { state: "final", score: [1, 1] } })).rejects.toThrow(
+  await expectDenied(
+    call("POST", `${path}/facts`, { facts: { state: "final", score: [1, 1] } }),
     "second_person_required",
   );
-  const before = await balance();
+  const before = await balanceOf(tom);
   await bet(match);
   await bob.reload();
   await bob.getByText("The bets have changed since this was asked.").waitFor();
@@ -186,8 +190,11 @@ test("a result whose bets have changed goes back to the first admin, and late be
   });
   await ann.getByText("Bets between a goal of Wick and its report").waitFor();
   await press(ann, "Void them");
-  await press(bob, "Approve and carry out");
-  await expect.poll(balance).toBe(before);
+  await Promise.all([
+    bob.getByText("Approved and carried out.").waitFor(),
+    press(bob, "Approve and carry out"),
+  ]);
+  await expectBookBalance(tom, before);
 });
 
 test("twenty payments fit one screen, and a cashier and an admin decide them without a mouse", async () => {
@@ -221,7 +228,8 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
       await carl.keyboard.press("Enter");
     }
     await carl.getByText("An admin must still approve 19 payments.").waitFor();
-    expect(await payments("requested")).toHaveLength(20);
+    const unapproved = await payments("requested");
+    assertNo("wrongly granted access", () => expect(unapproved).toHaveLength(20));
   });
 
   await step(
@@ -249,7 +257,8 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await asBob("POST", `/api/admin/payments/${id}/confirm`, { reference: "out-1" }, call);
     await ann.keyboard.press("Enter");
     await ann.getByText("has been claimed or decided since it was listed").waitFor();
-    expect((await payments("confirmed")).map((payment) => payment.id)).toContain(id);
+    const confirmed = await payments("confirmed");
+    assertNo("lost or doubled write", () => expect(confirmed.map((payment) => payment.id)).toContain(id));
     await ann.keyboard.press("Escape");
   });
 
@@ -263,7 +272,11 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await ann.getByRole("checkbox", { name: `Withdrawal ${id}` }).check();
     const answer = ann.waitForResponse(`**/payments/${id}/fail`);
     await ann.keyboard.type("fWrong account\n");
-    expect(await (await answer).json()).toMatchObject({ code: "payment_closed" });
+    const failure = await answer;
+    assertNo("lost or doubled write", () =>
+      expect(failure.ok(), "a paid withdrawal is given back").toBe(false),
+    );
+    expect(await failure.json()).toMatchObject({ code: "payment_closed" });
   });
 
   await step("the list of customers sorts and filters, and the staff have their own", async () => {

@@ -3,6 +3,7 @@ import type { NewFixture } from "@quorumbook/client";
 import type { APIResponse, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
+import { expectBalance, untilAccepted } from "./support/balance.ts";
 import {
   BLANK,
   bet,
@@ -24,7 +25,6 @@ import { startSuite, step } from "./support/suite.ts";
 const suite = startSuite();
 const { call } = suite;
 const open: typeof suite.open = (path, look) => suite.open(path, { timezoneId: noonZone(), ...look });
-const balance = (page: Page) => page.getByTestId("balance").textContent();
 const lines = (page: Page) => page.locator(".match-line");
 const linesInSight = (page: Page) => countInSight(page, ".match-line");
 const expectAccessible = async (page: Page) => expect(await inAllLooks(page)).toEqual([]);
@@ -139,8 +139,8 @@ test("on a phone the slip survives a reload and joining, and a bet or a cash-out
   await anna.getByRole("link", { name: "Matches", exact: true }).tap();
   await anna.getByTestId(`outcome-${result}-opt2`).tap();
   await slip.getByRole("button", { name: "25" }).tap();
-  await placeButton(anna).tap();
-  await expect.poll(() => balance(anna)).toBe("65.00");
+  await untilAccepted(anna, "/api/bets", () => placeButton(anna).tap());
+  await expectBalance(anna, "65.00");
   expect((await anna.getByTestId(`outcome-${result}-opt2`).boundingBox())?.height).toBe(44);
 
   // Three more taps cash it out.
@@ -187,7 +187,7 @@ test("one button places several picks, within the limits that the slip names", a
   await accept.click();
   await anna.getByRole("button", { name: "Place 2 bets for 25.50" }).click();
   await expect.poll(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
-  await expect.poll(() => balance(anna)).toBe("74.50");
+  await expectBalance(anna, "74.50");
   await pick(result, "Up to 4.50, your weekly stake limit");
 });
 
@@ -208,7 +208,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   expect(Number(await countdown)).toBeGreaterThan(0);
   await anna.getByText("Betting was suspended or closed. No money was taken.").waitFor();
   await anna.getByTestId("match-state").getByText("Suspended: Goal").waitFor();
-  await expect.poll(() => balance(anna)).toBe("100.00");
+  await expectBalance(anna, "100.00");
   await expectAccessible(anna);
 
   await call("POST", `${api}/resume`, {});

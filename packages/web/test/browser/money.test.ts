@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
+import { expectBalance } from "./support/balance.ts";
 import { BLANK, PASSWORD, PHONE, register, signIn } from "./support/browser.ts";
 import { startSuite, step } from "./support/suite.ts";
 
@@ -108,8 +109,8 @@ test("a book of play money becomes a club, and then takes payments through a cas
 
       await ann.goto("/account");
       await press(ann, "Add 30.00");
-      await textOf(ann, "balance").toBe("100.00");
       await textOf(ann, "allowance").toContain("You can do that again from");
+      await expectBalance(ann, "100.00");
       await textOf(ann, "statement").toContain("Allowance");
       expect(await ann.getByRole("button", { name: /^(Add \d|Deposit$|Withdraw$)/ }).count()).toBe(0);
       expect(await inAllLooks(ann)).toEqual([]);
@@ -137,15 +138,15 @@ test("a book of play money becomes a club, and then takes payments through a cas
       expect(await inAllLooks(ann)).toEqual([]);
       await press(admin, "Confirm");
       await send(admin, "Confirm", { reference: "bank-1", amount: "45,50" });
-      await textOf(ann, "balance").toBe("145.50");
+      await expectBalance(ann, "145.50");
 
       await ask("Withdraw", "20");
-      await textOf(ann, "balance").toBe("125.50");
+      await expectBalance(ann, "125.50");
       await admin.getByTestId("waiting-payments").getByText("Withdrawal 3").waitFor();
       await press(admin, "Fail");
       await send(admin, "Fail", { reason: "The account is closed" });
       await textOf(ann, "payments").toContain("FailedThe account is closed");
-      await textOf(ann, "balance").toBe("145.50");
+      await expectBalance(ann, "145.50");
     },
   );
 

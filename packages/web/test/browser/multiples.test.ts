@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
+import { expectBalance } from "./support/balance.ts";
 import { BLANK, DESKTOP, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
 import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
 import { countInSight } from "./support/sight.ts";
@@ -9,7 +10,6 @@ import { startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
 const { call } = suite;
-const balance = (page: Page) => page.getByTestId("balance").textContent();
 const outcome = (page: Page, gameId: number, key = "opt1") => page.getByTestId(`outcome-${gameId}-${key}`);
 const press = (page: Page, name: string | RegExp) =>
   page.getByTestId("slip").getByRole("button", { name, exact: true }).click();
@@ -51,7 +51,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   expect(await countInSight(anna, ".slip-row")).toBe(5);
   await press(anna, "Place 5.00");
   await anna.getByText("5.00 returns up to 160.00").waitFor();
-  await expect.poll(() => balance(anna)).toBe("95.00");
+  await expectBalance(anna, "95.00");
 
   await anna.getByRole("link", { name: "My bets" }).tap();
   const [first] = five;
@@ -73,7 +73,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   const price = Number((await confirm.textContent())?.replace("Confirm", ""));
   await confirm.tap();
   await anna.getByText(/^Cashed out: Accumulator \(Leeds, Derby/).waitFor();
-  await expect.poll(() => balance(anna)).toBe((95 + price).toFixed(2));
+  await expectBalance(anna, (95 + price).toFixed(2));
 });
 
 test("a system counts its bets, and is placed once although the page is reloaded before the answer", async () => {
@@ -96,7 +96,7 @@ test("a system counts its bets, and is placed once although the page is reloaded
   await anna.reload();
   await anna.unroute("**/api/multiples");
   await anna.getByText("Yankee placed").waitFor();
-  await expect.poll(() => balance(anna)).toBe("89.00");
+  await expectBalance(anna, "89.00");
 });
 
 test("picks of one match get one price, unless they exclude each other", async () => {

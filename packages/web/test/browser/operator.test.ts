@@ -1,4 +1,5 @@
 // What an operator does on the cluster page, against the real system: members, leadership, figures.
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
@@ -58,14 +59,13 @@ test("the nodes' figures and the chart of commits update without a request", asy
 test("a state hash is green if the other nodes agree", async () => {
   const { admin } = suite;
   await admin.goto("/cluster");
-  await expect
-    .poll(async () => {
-      const classes = await admin
-        .locator("[data-testid^=digest-]")
-        .evaluateAll((cells) => cells.map((cell) => cell.className));
-      return classes;
-    })
-    .toEqual(["gain", "gain", "gain"]);
+  const tones = await waitFor("three hashes are compared", async () => {
+    const classes = await admin
+      .locator("[data-testid^=digest-]")
+      .evaluateAll((cells) => cells.map((cell) => cell.className));
+    return classes.filter((tone) => tone !== "").length === 3 && classes;
+  });
+  assertNo("differing digests", () => expect(tones).toEqual(["gain", "gain", "gain"]));
 });
 
 test("leadership goes to the node whose button is pressed", async () => {
@@ -120,7 +120,8 @@ test("a node that has joined shows its figures, and agrees with the others", asy
   await expect
     .poll(() => admin.getByTestId("node-node4").textContent())
     .toMatch(/Committed\d+Applied\d+.*\d+\.\d+\.\d+/);
-  await admin.getByText("All nodes agree").waitFor();
+  const verdict = await admin.getByText(/All nodes agree|Nodes disagree/).textContent();
+  assertNo("differing digests", () => expect(verdict).toContain("All nodes agree"));
 });
 
 test("a bettor sees the cluster, and neither buttons nor figures", async () => {

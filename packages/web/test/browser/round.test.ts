@@ -1,6 +1,7 @@
 // A club that plays for points, on a phone: a league's round of results, and then a cup's round of scores.
 import { readFileSync, writeFileSync } from "node:fs";
 import type { NewFixture, RoundSheet } from "@quorumbook/client";
+import { assertNo } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { shrinkPng } from "../screenshots/shrink-png.ts";
@@ -119,7 +120,9 @@ test("a club picks results, and in its next season scores", { timeout: 900_000 }
       await textOf("round-status").toBe("10 of 10 saved ");
       await picture("late");
       const { matches } = await suite.callAs("ann")<RoundSheet>("GET", "/api/round");
-      expect([matches[0]?.pick, matches[9]?.pick]).toEqual([{ winner: 1 }, { winner: 2 }]);
+      assertNo("lost or doubled write", () =>
+        expect([matches[0]?.pick, matches[9]?.pick]).toEqual([{ winner: 1 }, { winner: 2 }]),
+      );
       await ann.getByRole("button", { name: "Got it" }).tap();
     },
   );

@@ -1,4 +1,5 @@
 // The demonstration as a stranger sees it.
+import { assertNo } from "@quorumbook/test-support";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks, inFourLooks } from "./support/axe.ts";
@@ -12,6 +13,11 @@ let guest: Page;
 
 const count = async (name: string) =>
   Number((await guest.getByTestId(`strip-${name}`).textContent())?.replace(/\D/g, ""));
+
+async function expectEveryBetOnce(): Promise<void> {
+  const faults = { lost: await count("lost"), doubled: await count("doubled") };
+  assertNo("lost or doubled write", () => expect(faults).toEqual({ lost: 0, doubled: 0 }));
+}
 
 async function visit(look: object = DESKTOP): Promise<void> {
   guest = await suite.open("/", { ...PHONE, ...look, timezoneId: noonZone() });
@@ -48,7 +54,7 @@ test("a guest kills the leader with one press, sees no bet lost, and bets withou
   // The node returns by itself, and fills the hole in its log.
   await guest.locator(".strip-node.follows").nth(1).waitFor();
   await expect.poll(() => guest.locator(".entry.missed").count()).toBe(0);
-  expect([await count("lost"), await count("doubled")]).toEqual([0, 0]);
+  await expectEveryBetOnce();
 
   await guest.locator(".match-line:has(time.clock):has(.team) .outcome").last().click();
   await stakeField(guest).fill("1");
@@ -80,5 +86,5 @@ test("with two nodes dead, bets wait and the pause counts on", async () => {
   const paused = await count("paused");
   expect(await inAllLooks(guest)).toEqual([]);
   await expect.poll(() => count("paused")).toBeGreaterThan(paused);
-  expect(await count("lost")).toBe(0);
+  await expectEveryBetOnce();
 });

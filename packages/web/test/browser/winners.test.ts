@@ -1,5 +1,6 @@
 // A trader finds two customers who beat the closing price together, and limits one of them. An admin reads the figures.
 import { readFile } from "node:fs/promises";
+import { assertNo } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import { BLANK, DESKTOP, PASSWORD, signIn } from "./support/browser.ts";
@@ -86,7 +87,8 @@ test("a trader sees who wins without their names, and can tighten terms but not 
   expect(await first.textContent()).toMatch(/\+11\.4%.*Before a move: 3 matches.*Bets with 1 other/);
   await first.getByRole("link").click();
   expect(await page.getByTestId("together").textContent()).toContain("3 matches");
-  expect(await page.locator("body").textContent()).not.toMatch(/annabel|bobby/);
+  const shown = await page.locator("body").textContent();
+  assertNo("wrongly granted access", () => expect(shown).not.toMatch(/annabel|bobby/));
 
   const dialog = page.getByRole("dialog");
   const limitTo = async (stake: string) => {

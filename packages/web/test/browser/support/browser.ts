@@ -8,7 +8,7 @@ import {
   type WebSocket,
   chromium,
 } from "playwright-core";
-import { WAIT_MS } from "@quorumbook/test-support";
+import { noteAnswer, WAIT_MS } from "@quorumbook/test-support";
 import type { System } from "./system.ts";
 
 /** The headless shell is first: the full browser also renders its own window for every page. */
@@ -26,6 +26,7 @@ export const DESKTOP = { viewport: { width: 1440, height: 900 } };
 const SIGN_INS_MAX = 3;
 
 let users = 0;
+const usersOfPages = new WeakMap<Page, System["admin"]>();
 
 /** @throws Error that says what to install if there is no Chromium */
 export async function launchChromium(): Promise<Browser> {
@@ -67,6 +68,10 @@ export async function openPage(
 ): Promise<Watched> {
   const context = await browser.newContext({ baseURL: system.origin, locale: "en-GB", ...options });
   context.setDefaultTimeout(WAIT_MS);
+  // So the test's own requests see what was done on a page.
+  context.on("response", (answer) =>
+    noteAnswer(new URL(answer.url()).origin, { get: (name) => answer.headers()[name] ?? null }),
+  );
   const page = await context.newPage();
   const faults: string[] = [];
   page.on("pageerror", (error) => faults.push(`threw: ${error.message}`));
@@ -91,6 +96,7 @@ export async function register(page: Page): Promise<string> {
 /** The same from the sign-in form. */
 export async function submitNewAccount(page: Page): Promise<string> {
   const username = `bettor-${process.pid}-${++users}`;
+  usersOfPages.set(page, { username, password: PASSWORD });
   await page.getByRole("button", { name: "New here? Create an account" }).click();
   await page.getByLabel("User name").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(PASSWORD);
@@ -100,6 +106,7 @@ export async function submitNewAccount(page: Page): Promise<string> {
 }
 
 export async function signIn(page: Page, username: string, password: string): Promise<void> {
+  usersOfPages.set(page, { username, password });
   await page.goto("/login");
   await page.getByLabel("User name").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(password);
@@ -112,6 +119,13 @@ export async function signIn(page: Page, username: string, password: string): Pr
     if (!(await givenUp.isVisible())) return;
   }
   throw new Error(`${username} cannot sign in: ${await givenUp.textContent()}`);
+}
+
+/** Who last registered or signed in on this page. */
+export function userOf(page: Page): System["admin"] {
+  const user = usersOfPages.get(page);
+  if (user === undefined) throw new Error("nobody has signed in on this page");
+  return user;
 }
 
 /** Deposits 1 000.00 more than an account begins with, on the account page. */

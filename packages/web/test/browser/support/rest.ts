@@ -2,6 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { HttpClient } from "@quorumbook/client";
 import { setTimeout as wait } from "node:timers/promises";
+import { SafetyViolation, testFetch } from "@quorumbook/test-support";
 import type { System } from "./system.ts";
 
 /**
@@ -22,7 +23,7 @@ export function callAs(origin: string, user: System["admin"]): Call {
   let token: string | null = null;
   const signIn = async (): Promise<boolean> => {
     const headers = { "content-type": "application/json" };
-    const answer = await fetch(`${origin}/api/auth/login`, {
+    const answer = await testFetch(`${origin}/api/auth/login`, {
       method: "POST",
       headers,
       body: JSON.stringify(user),
@@ -32,7 +33,7 @@ export function callAs(origin: string, user: System["admin"]): Call {
     return true;
   };
   const http = new HttpClient({
-    fetch: (path, init) => fetch(origin + path, init),
+    fetch: (path, init) => testFetch(origin + path, init),
     token: async () => token,
     renew: signIn,
     wait,
@@ -44,6 +45,8 @@ export function callAs(origin: string, user: System["admin"]): Call {
     const answer = await http.request<Value>(method, path, {
       body,
       retries: 10,
+      // `testFetch` sends the index instead, since it also knows what other users and the pages have seen.
+      minIndex: 0,
       ...key,
       ...(typeof second === "string" && { approval: second }),
     });
@@ -52,4 +55,15 @@ export function callAs(origin: string, user: System["admin"]): Call {
     if (!answer.ok) throw new Error(`${method} ${path} was refused: ${JSON.stringify(answer.problem)}`);
     return answer.value;
   };
+}
+
+/** Checks that a call is refused with this code, because its user has no right to it. */
+export async function expectDenied(request: Promise<unknown>, code: string): Promise<void> {
+  try {
+    await request;
+  } catch (error) {
+    if (String(error).includes(`"${code}"`)) return;
+    throw error;
+  }
+  throw new SafetyViolation("wrongly granted access", `a request succeeded, and should have got ${code}`);
 }

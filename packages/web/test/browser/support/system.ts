@@ -2,7 +2,7 @@
 // QUORUMBOOK_ADMIN drive one that runs already instead.
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { outputOf } from "@quorumbook/test-support";
+import { outputOf, testFetch } from "@quorumbook/test-support";
 import { newSystem, System as KitSystem } from "@quorumbook/test-support/system";
 import { buildPage } from "@quorumbook/test-support/programs";
 
@@ -57,7 +57,7 @@ export async function startSystem({
   };
   await system.launch(demo === "open" ? ["demo"] : ["start", "--fresh", ...(demo ? ["--demo"] : [])]).ready();
   await system.program.waitFor("has a leader that reaches every node", async () => {
-    const answer = await fetch(`${system.origin}/api/cluster`);
+    const answer = await testFetch(`${system.origin}/api/cluster`);
     const { leader, nodes } = (await answer.json()) as { leader: unknown; nodes: { reachable: boolean }[] };
     return leader !== null && nodes.every(({ reachable }) => reachable);
   });

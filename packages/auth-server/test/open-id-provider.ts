@@ -1,6 +1,7 @@
 // A real OpenID provider on loopback, and a visitor who signs in there.
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { testFetch } from "@quorumbook/test-support";
 // @ts-expect-error The package has no types.
 import { Provider } from "oidc-provider";
 
@@ -52,7 +53,7 @@ export async function openIdProvider(page: string, { clientId, clientSecret, dec
       let form: URLSearchParams | undefined;
       while (url.origin === issuer) {
         const headers = { cookie: [...jar.values()].join("; ") };
-        const answer = await fetch(url, {
+        const answer = await testFetch(url, {
           redirect: "manual",
           headers,
           ...(form && { method: "POST", body: form }),

@@ -6,7 +6,7 @@ import { get, request } from "node:https";
 import type { AddressInfo } from "node:net";
 import { buildPage } from "@quorumbook/test-support/programs";
 import { chromium, type Page } from "playwright-core";
-import { WAIT_MS, waitFor } from "@quorumbook/test-support";
+import { assertDenied, testFetch, WAIT_MS, waitFor } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
 import { expect, onTestFinished, test } from "vitest";
 import { mailServer } from "../mail-server.ts";
@@ -124,7 +124,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
 
   const post = async (path: string, data: object, token = "") =>
     (await (
-      await fetch(system.origin + path, {
+      await testFetch(system.origin + path, {
         method: "POST",
         body: JSON.stringify(data),
         headers: { "content-type": "application/json", authorization: `Bearer ${token}` },
@@ -173,7 +173,7 @@ test("a club opens with init and start, and its members get in by invitation, ma
 
   // Behind Caddy a limit counts by the client's own address, whatever header it sends.
   const registerFrom = (localAddress: string, claimed: string) =>
-    new Promise((done, fail) => {
+    new Promise<number | undefined>((done, fail) => {
       const headers = { "content-type": "application/json", "x-forwarded-for": claimed };
       const options = { method: "POST", ca: readFileSync(authority), family: 4, localAddress, headers };
       request(`${origin}/api/auth/register`, options, (answer) => done(answer.resume().statusCode))
@@ -182,5 +182,6 @@ test("a club opens with init and start, and its members get in by invitation, ma
     });
   let tries = 0;
   await expect.poll(() => registerFrom("127.0.0.2", `192.0.2.${++tries % 250}`), { interval: 1 }).toBe(429);
-  expect([tries < 100, await registerFrom("127.0.0.3", "127.0.0.2")]).toEqual([true, 403]);
+  assertDenied(await registerFrom("127.0.0.3", "127.0.0.2"), 403, "a registration without an invitation");
+  expect(tries).toBeLessThan(100);
 });

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { assertDenied, SafetyViolation } from "@quorumbook/test-support";
 import { chromium } from "playwright-core";
 import { expect, it, onTestFinished } from "vitest";
 import { readConfig } from "../../src/config.ts";
@@ -24,7 +25,7 @@ async function startServer(): Promise<string> {
     QUORUMBOOK_WEB_ROOT: folder,
   });
   const onFatal = (error: Error) => {
-    throw error;
+    throw new SafetyViolation("crash", error.message, { cause: error });
   };
   const server = await createAuthServer({ config, logger: false, onFatal });
   const address = await server.app.listen({ host: "127.0.0.1", port: 0 });
@@ -61,7 +62,11 @@ async function registerAndLogIn(account: { username: string; password: string })
       "content-type": "application/json",
       ...(token !== undefined && { authorization: `Bearer ${token}` }),
     };
-    const answer = await fetch(`/api/auth/${path}`, { method: "POST", headers, body: JSON.stringify(body) });
+    const answer = await globalThis.fetch(`/api/auth/${path}`, {
+      method: "POST",
+      headers,
+      body: JSON.stringify(body),
+    });
     return { status: answer.status, body: (await answer.json()) as Answered };
   };
   const registered = await post("register", account);
@@ -104,7 +109,9 @@ it("a browser creates a passkey and logs in with it", async () => {
     },
   });
   await page.goto(await startServer());
-  expect(await page.evaluate(registerAndLogIn, ACCOUNT)).toEqual({
+  const seen = await page.evaluate(registerAndLogIn, ACCOUNT);
+  assertDenied(seen.statuses[3], 401, "a login without the passkey");
+  expect(seen).toEqual({
     statuses: [201, 200, 201, 401, 200],
     codes: 10,
   });

@@ -1,6 +1,7 @@
 // A whole copy and the changes after it give the accounts as they are, whatever has written to them.
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
+import { assertNo } from "@quorumbook/test-support";
 import { sql } from "kysely";
 import { expect, it } from "vitest";
 import { ChangedAccounts, readChanges } from "../../src/backup/changed-accounts.ts";
@@ -59,7 +60,8 @@ async function followed(database: SqlDatabase) {
   async function expectSame() {
     expect((await follow()).wholeFrom).toBe(0);
     const restored = await Array.fromAsync(linesOf<Line>(backup.copy()));
-    expect(sortedRows(restored)).toEqual(sortedRows(await linesIn(database)));
+    const stored = await linesIn(database);
+    assertNo("lost or doubled write", () => expect(sortedRows(restored)).toEqual(sortedRows(stored)));
   }
   return { users, create, ann, follow, expectSame, look: () => lookForChanges(database, upTo) };
 }

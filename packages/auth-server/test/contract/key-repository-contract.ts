@@ -1,4 +1,5 @@
 // The rules that every store of program keys follows.
+import { assertNo } from "@quorumbook/test-support";
 import { expect, it } from "vitest";
 import { migrate } from "../../src/storage/migrate.ts";
 import type { SqlDatabase } from "../../src/storage/schema.ts";
@@ -24,9 +25,10 @@ export function keyRepositoryContract(open: () => Promise<SqlDatabase>): void {
     expect(await keys.list({ limit: 9, before: two.id })).toEqual([one]);
 
     await Promise.all([keys.addUses("one", 2 ** 32, START), keys.addUses("one", 3, START)]);
-    expect(await keys.findValid(["one", "other"], START)).toEqual([
-      { ...one, uses: 2 ** 32 + 3, lastUsedAt: START },
-    ]);
+    const used = await keys.findValid(["one", "other"], START);
+    assertNo("lost or doubled write", () =>
+      expect(used).toEqual([{ ...one, uses: 2 ** 32 + 3, lastUsedAt: START }]),
+    );
     expect(await keys.findValid(["one"], expiresAt)).toEqual([]);
 
     expect([await keys.end(two.id, by), await keys.end(two.id, by)]).toEqual([two, undefined]);

@@ -1,4 +1,5 @@
 // The rules that every store of refresh tokens follows.
+import { assertNo } from "@quorumbook/test-support";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { AuditLog } from "../../src/storage/audit-log.ts";
 import type { RefreshTokenRepository } from "../../src/storage/refresh-token-repository.ts";
@@ -76,7 +77,9 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       const outcomes = await Promise.all(
         Array.from({ length: 8 }, (_, i) => rotate("t1", token(`next${i}`), START)),
       );
-      expect(outcomes.filter((outcome) => typeof outcome !== "string")).toHaveLength(1);
+      assertNo("wrongly granted access", () =>
+        expect(outcomes.filter((outcome) => typeof outcome !== "string")).toHaveLength(1),
+      );
     });
 
     it("is unknown from the moment it expires", async () => {
@@ -150,7 +153,8 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
         const login = () => tokens.begin({ ...session(`f${round}`), owner }, token(tokenHash), START);
         const change = () => users.changePassword(alice.id, passwordHash, next, { at: START });
         await Promise.all(round % 2 === 0 ? [login(), change()] : [change(), login()]);
-        expect(await rotate(tokenHash, token(`${tokenHash}+`), START)).toBe("unknown");
+        const outcome = await rotate(tokenHash, token(`${tokenHash}+`), START);
+        assertNo("wrongly granted access", () => expect(outcome).toBe("unknown"));
         passwordHash = next;
       }
     });

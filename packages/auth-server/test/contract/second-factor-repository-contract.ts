@@ -1,4 +1,5 @@
 // The rules that every store of second factors follows.
+import { assertNo } from "@quorumbook/test-support";
 import { beforeEach, expect, it } from "vitest";
 import type { SecondFactorRepository } from "../../src/second-factor/second-factor-repository.ts";
 import { type UserId, unixMillis } from "../../src/units.ts";
@@ -71,7 +72,7 @@ export function secondFactorRepositoryContract(open: () => Promise<Repositories>
     await factors.replaceRecoveryCodes(alice, ["x", "y"], by);
     expect(await factors.useRecoveryCode(bob, "x", by)).toBe(false);
     const uses = await Promise.all([1, 2, 3].map(() => factors.useRecoveryCode(alice, "x", by)));
-    expect(uses.filter(Boolean)).toHaveLength(1);
+    assertNo("wrongly granted access", () => expect(uses.filter(Boolean)).toHaveLength(1));
     await factors.replaceRecoveryCodes(alice, ["z"], by);
     expect(await factors.useRecoveryCode(alice, "y", by)).toBe(false);
     expect(await factors.recoveryCodesLeft(alice)).toBe(1);

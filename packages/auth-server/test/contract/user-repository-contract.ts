@@ -1,4 +1,5 @@
 // The rules that every store of accounts follows.
+import { assertNo } from "@quorumbook/test-support";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { AuditLog } from "../../src/storage/audit-log.ts";
 import type { SecondFactorRepository } from "../../src/second-factor/second-factor-repository.ts";
@@ -96,7 +97,9 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
           users.create({ username: "same", role: "bettor", passwordHash: `hash ${i}`, createdAt: at }),
         ),
       );
-      expect(outcomes.filter((outcome) => outcome !== "username_taken")).toHaveLength(1);
+      assertNo("lost or doubled write", () =>
+        expect(outcomes.filter((outcome) => outcome !== "username_taken")).toHaveLength(1),
+      );
     });
 
     it("get ids that a lost or restored database never gives again", async () => {
@@ -115,7 +118,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
       for (const store of [users, restored]) await idAt(store, "early", year);
       const lost = await Promise.all(Array.from({ length: 12 }, (_, at) => idAt(users, `lost${at}`, 1_000)));
       const later = [await idAt(restored, "eve", 2_000), await idAt((await open()).users, "mal", 3_000)];
-      expect(new Set([...lost, ...later]).size).toBe(14);
+      assertNo("wrongly granted access", () => expect(new Set([...lost, ...later]).size).toBe(14));
     });
 
     it("keep times to the millisecond, far into the future", async () => {

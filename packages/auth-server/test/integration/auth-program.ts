@@ -1,6 +1,7 @@
 // The real program as its own process.
-import { type Ended, Program, runToEnd } from "@quorumbook/test-support";
+import { assertNo, type Ended, Program, runToEnd, testFetch } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
+import { expect } from "vitest";
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -26,12 +27,18 @@ export async function serve(env: Environment): Promise<RunningServer> {
   return {
     url,
     post: (path, body, headers = {}) =>
-      fetch(url + path, {
+      testFetch(url + path, {
         method: "POST",
         headers: { ...(body !== undefined && { "content-type": "application/json" }), ...headers },
         ...(body !== undefined && { body: JSON.stringify(body) }),
       }),
-    get: (path, headers = {}) => fetch(url + path, { headers }),
+    get: (path, headers = {}) => testFetch(url + path, { headers }),
     end: (signal) => server.stop(signal),
   };
+}
+
+/** Checks the answer to a password or a cookie that the server has acknowledged before. Only a 401 shows a loss. */
+export function expectKept({ status }: Response, what: string): void {
+  assertNo("lost or doubled write", () => expect(status, what).not.toBe(401));
+  expect(status, what).toBe(200);
 }

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { assertNo } from "@quorumbook/test-support";
 import { sql } from "kysely";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { copyAccounts } from "../../src/backup/copy-accounts.ts";
@@ -142,8 +143,10 @@ test.skipIf(!isInstalled)(
       "invitations",
       "passkeys",
       "program_keys",
-    ])
-      expect(await rowsOf(third, table)).toEqual(await rowsOf(first, table));
+    ]) {
+      const [moved, original] = [await rowsOf(third, table), await rowsOf(first, table)];
+      assertNo("lost or doubled write", () => expect(moved, table).toEqual(original));
+    }
     for (const table of ["passkey_challenges", "tickets"]) expect(await rowsOf(third, table)).toEqual([]);
     const [before, after] = await Promise.all(
       [first, third].map(({ dataDir }) => readKeys(keyFolderOf(dataDir))),

@@ -1,6 +1,6 @@
 import { chmod, readdir, readFile, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { newFolder } from "@quorumbook/test-support";
+import { newFolder, noteViolation } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { readConfig } from "../../src/config.ts";
 import { createAuthServer } from "../../src/serve.ts";
@@ -61,7 +61,7 @@ describe("the keys on disk", () => {
     const server = await createAuthServer({
       config,
       logger: false,
-      onFatal: (error) => expect.unreachable(error.message),
+      onFatal: (error) => expect.unreachable(noteViolation("crash", error.message)),
     });
     await server.rereadKeys();
     await server.close();

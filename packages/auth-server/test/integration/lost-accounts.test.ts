@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { createBackupKey, decrypt } from "@quorumbook/server-kit";
+import { testFetch } from "@quorumbook/test-support";
 import { sql } from "kysely";
 import { expect, onTestFinished, test } from "vitest";
 import {
@@ -45,7 +46,7 @@ async function start(env: Record<string, string> = {}) {
     fatal,
     post,
     get: async (path: string, headers = {}) => {
-      const answer = await fetch(url + path, { headers });
+      const answer = await testFetch(url + path, { headers });
       const body = Buffer.from(await answer.arrayBuffer());
       return { statusCode: answer.status, etag: answer.headers.get("etag"), body };
     },

@@ -27,7 +27,7 @@ import { marksContract } from "../contract/marks-contract.ts";
 import { shownNamesContract } from "../contract/shown-names-contract.ts";
 import { userRepositoryContract } from "../contract/user-repository-contract.ts";
 import { HOW_TO_INSTALL, installSqlServer, isInstalled, PRODUCTS, type SqlServer } from "./sql-server.ts";
-import { serve } from "./auth-program.ts";
+import { expectKept, serve } from "./auth-program.ts";
 
 const PASSWORD = "a-long-enough-secret";
 
@@ -260,7 +260,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
       expect((await server.get("/readyz")).status).toBe(200);
       for (const username of ["alice", ...acknowledged]) {
         const login = await server.post("/api/auth/login", { username, password: PASSWORD });
-        expect(login.status, username).toBe(200);
+        expectKept(login, username);
       }
       expect(await server.end("SIGTERM")).toBe(0);
     },

@@ -5,13 +5,14 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Bulletin, type BulletinMember, CallError } from "@quorumbook/server-kit";
 import { jwtVerify } from "jose";
-import { waitFor } from "@quorumbook/test-support";
+import { assertDenied, waitFor } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { decisionMailer } from "../../src/news/decision-mailer.ts";
 import { sendNews } from "../../src/news/send-news.ts";
 import { PASSWORD, refusalOf, refused, type Session, START, testServer } from "../fixtures.ts";
 import { mailServer } from "../mail-server.ts";
 import { newsReceivers } from "../news-receivers.ts";
+import { expectDenied } from "./expect-denied.ts";
 
 const HOUR_MS = 3_600_000;
 const ALL = ["reminder", "result", "overdue"];
@@ -217,9 +218,7 @@ it("mail needs a confirmed address, and the link in it ends it without a login",
   const token = /https:\/\/bets.example\/settings#stop=(\S+)/.exec(mail?.text ?? "")?.[1];
   expect(mail?.headers.find(({ key }) => key === "list-unsubscribe")?.value).toContain(token);
 
-  expect(refusalOf(await server.post("/api/auth/news/stop", { token: `${ann.id}.guess` }))).toEqual(
-    refused(400, "link_invalid"),
-  );
+  expectDenied(await server.post("/api/auth/news/stop", { token: `${ann.id}.guess` }), 400, "link_invalid");
   const stop = async () => (await server.post("/api/auth/news/stop", { token })).statusCode;
   expect([await stop(), await stop()]).toEqual([204, 204]);
   say(soon(round(2)));
@@ -236,11 +235,9 @@ it("a restored book sends nothing until an admin says so, and then only what bec
   say({ restoredAs: "second", ...soon(round(1)) });
   server.clock.advance(1_000);
   await pass();
-  expect([
-    (await press("chat/test")).statusCode,
-    (await press("resume", ann)).statusCode,
-    outside.received,
-  ]).toEqual([403, 403, []]);
+  assertDenied((await press("chat/test")).statusCode, 403);
+  assertDenied((await press("resume", ann)).statusCode, 403);
+  expect(outside.received).toEqual([]);
   expect((await press("resume")).json().sending).toBe("on");
   say(soon(round(1), { ...round(2, at(1)), closesAt: at(2) }));
   await pass();
@@ -346,6 +343,7 @@ it("an address at a host that no setting names is refused, and no answer repeats
     await server.get("/api/auth/news", { headers: ann.bearer }),
     await server.get("/api/auth/audit", { headers: boss.bearer }),
   ];
+  assertDenied(answers[3]?.statusCode, 403, "a member's webhook");
   expect(answers.map(({ statusCode }) => statusCode)).toEqual([400, 400, 400, 403, 200, 200, 200, 200]);
   expect(answers.map(({ body }) => body).join()).not.toMatch(
     new RegExp(`hush|/push/|${ann.subscription.keys.auth}`),

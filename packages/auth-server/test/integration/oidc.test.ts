@@ -1,17 +1,10 @@
+import { assertDenied, assertNo } from "@quorumbook/test-support";
 import type { LightMyRequestResponse } from "fastify";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
-import {
-  PASSWORD,
-  refusalOf,
-  refused,
-  type Session,
-  sessionOf,
-  START,
-  type TestServer,
-  testServer,
-} from "../fixtures.ts";
+import { PASSWORD, type Session, sessionOf, START, type TestServer, testServer } from "../fixtures.ts";
 import { openIdProvider } from "../open-id-provider.ts";
 import { VirtualDevice } from "../virtual-device.ts";
+import { expectDenied } from "./expect-denied.ts";
 
 const PAGE = "http://localhost";
 const provider = await openIdProvider(PAGE);
@@ -53,7 +46,7 @@ describe("a sign-in from elsewhere", () => {
     const { user } = (await (await signIn(server, "ann"))()).json();
     expect(user).toMatchObject({ username: "ann", role: "bettor" });
     expect((await (await signIn(server, "ann"))()).json().user).toEqual(user);
-    expect((await server.post("/api/auth/login", { username: "ann", password: "" })).statusCode).toBe(401);
+    assertDenied((await server.post("/api/auth/login", { username: "ann", password: "" })).statusCode, 401);
   });
 
   it("works at a provider that takes id and secret only as they are, as Google does", async () => {
@@ -80,35 +73,35 @@ describe("a sign-in from elsewhere", () => {
     const server = await book();
     const boss = await server.join("boss", "admin");
     const finish = await signIn(server, "boss+elsewhere");
-    expect(refusalOf(await finish())).toEqual(refused(409, "username_taken"));
+    expectDenied(await finish(), 409, "username_taken");
     const { user } = (await finish({ username: "boss2" })).json();
     expect([user.role, user.id === boss.id]).toEqual(["bettor", false]);
   });
 
   it("cannot be used twice, late, or in another browser", async () => {
     const server = await book();
-    const failed = "/login/notice#oidc_failed";
+    const expectFailed = ({ headers }: LightMyRequestResponse) => {
+      assertNo("wrongly granted access", () => expect(headers.location).not.toBe("/login/elsewhere"));
+      expect(headers.location).toBe("/login/notice#oidc_failed");
+    };
     const [mine, other, late] = [
       await leave(server, "ann"),
       await leave(server, "eve"),
       await leave(server, "bob"),
     ];
-    for (const cookie of ["", other.cookie])
-      expect((await mine.arrive(cookie)).headers.location).toBe(failed);
+    for (const cookie of ["", other.cookie]) expectFailed(await mine.arrive(cookie));
     expect((await mine.arrive()).headers.location).toBe("/login/elsewhere");
-    expect((await mine.arrive()).headers.location).toBe(failed);
+    expectFailed(await mine.arrive());
     const [finish, finishLate] = [await signIn(server, "ann"), await signIn(server, "ann")];
     expect((await finish()).statusCode).toBe(200);
-    expect(refusalOf(await finish())).toEqual(refused(400, "link_invalid"));
+    expectDenied(await finish(), 400, "link_invalid");
     server.clock.advance(601_000);
-    expect((await late.arrive()).headers.location).toBe(failed);
-    expect(refusalOf(await finishLate())).toEqual(refused(400, "link_invalid"));
+    expectFailed(await late.arrive());
+    expectDenied(await finishLate(), 400, "link_invalid");
   });
 
   it("obeys the rule for registration", async () => {
-    expect(refusalOf(await (await signIn(await book({ registration: "closed" }), "ann"))())).toEqual(
-      refused(403, "forbidden"),
-    );
+    expectDenied(await (await signIn(await book({ registration: "closed" }), "ann"))(), 403, "forbidden");
     const server = await book({ registration: "invited" });
     const boss = await server.services.accounts.users.create({
       username: "boss",
@@ -122,9 +115,9 @@ describe("a sign-in from elsewhere", () => {
       { uses: 1, expiresAt: START + 9 },
       { actor: boss.id, at: START },
     );
-    expect(refusalOf(await (await signIn(server, "ann"))())).toEqual(refused(403, "invitation_required"));
+    expectDenied(await (await signIn(server, "ann"))(), 403, "invitation_required");
     expect((await (await signIn(server, "ann", { invitation: "CODE" }))()).statusCode).toBe(200);
-    expect((await (await signIn(server, "bob", { invitation: "CODE" }))()).statusCode).toBe(403);
+    assertDenied((await (await signIn(server, "bob", { invitation: "CODE" }))()).statusCode, 403);
     expect((await (await signIn(server, "ann"))()).statusCode).toBe(200);
   });
 
@@ -132,9 +125,10 @@ describe("a sign-in from elsewhere", () => {
     const server = await book();
     const [ann, bob] = [await server.join("ann"), await server.join("bob")];
     const headers = ann.bearer;
-    expect(
+    assertDenied(
       (await server.post("/api/auth/oidc/link", { currentPassword: "wrong" }, { headers })).statusCode,
-    ).toBe(403);
+      403,
+    );
     const link = async (linking: Session) =>
       (await (await leave(server, "a.smith", { linking })).arrive()).headers.location;
     expect([await link(ann), await link(bob)]).toEqual([
@@ -149,12 +143,12 @@ describe("a sign-in from elsewhere", () => {
     await server.post("/api/auth/passkeys", { name: "phone", passkey: device.create(options) }, { headers });
     const finish = await signIn(server, "a.smith");
     const asked = await finish();
-    expect(refusalOf(asked)).toEqual(refused(401, "second_factor_required"));
+    expectDenied(asked, 401, "second_factor_required");
     expect(sessionOf(await finish({ secondFactor: { passkey: device.sign(asked.json().passkey) } })).id).toBe(
       ann.id,
     );
 
     await server.services.accounts.users.update(ann.id, { disabled: true }, { actor: undefined, at: START });
-    expect(refusalOf(await (await signIn(server, "a.smith"))())).toEqual(refused(401, "invalid_credentials"));
+    expectDenied(await (await signIn(server, "a.smith"))(), 401, "invalid_credentials");
   });
 });

@@ -7,9 +7,10 @@ import { createAdmin } from "../../src/create-admin.ts";
 import { resetPasskeys } from "../../src/server-commands.ts";
 import { openDatabase } from "../../src/storage/open-database.ts";
 import { readWaysInConfig } from "../../src/ways-in-config.ts";
-import { PASSWORD, refusalOf, refused, type Session, sessionOf, testServer } from "../fixtures.ts";
+import { PASSWORD, type Session, sessionOf, testServer } from "../fixtures.ts";
 import { mailServer } from "../mail-server.ts";
 import { VirtualDevice } from "../virtual-device.ts";
+import { expectDenied } from "./expect-denied.ts";
 
 const PAGE = "http://localhost";
 const confirmed = { currentPassword: PASSWORD };
@@ -48,7 +49,7 @@ it("a link confirms no address, however often it is fetched, and its button does
   expect(await address()).toBeNull();
   expect((await press(link)).statusCode).toBe(204);
   expect(await address()).toBe("ann@example.org");
-  expect(refusalOf(await press(link))).toEqual(refused(400, "link_invalid"));
+  expectDenied(await press(link), 400, "link_invalid");
 });
 
 it("the earlier address learns that it was replaced or removed, but not by which", async () => {

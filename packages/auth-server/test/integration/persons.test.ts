@@ -7,6 +7,7 @@ import { Jobs } from "@quorumbook/server-kit";
 import { jobsOf } from "../../src/jobs.ts";
 import { newToken } from "../../src/tickets/tickets.ts";
 import { refusalOf, refused, type Session, testServer } from "../fixtures.ts";
+import { expectDenied } from "./expect-denied.ts";
 
 const UNTIL = "2027-01-01T00:00:00.000Z";
 
@@ -55,7 +56,7 @@ it("the button links before it answers, and its answer tells nothing of the othe
   expect([await confirm(bob), book.links]).toEqual([alone, [`/api/admin/users/${bob.id}/link`]]);
   expect((await send("GET", `${ann.id}/person`)).json().shared).toEqual([{ userId: bob.id, by: "address" }]);
   expect((await send("GET", `${ann.id}/person`)).json().email).toMatch(/@/);
-  expect(refusalOf(await send("GET", `${bob.id}/person`, undefined, bob))).toEqual(refused(403, "forbidden"));
+  expectDenied(await send("GET", `${bob.id}/person`, undefined, bob), 403, "forbidden");
 });
 
 it("a reference and an erasure say what the book has not heard, and the erasure says what it keeps", async () => {
@@ -82,7 +83,7 @@ it("a reference stays while a break runs, so that one admin cannot let the same 
   Object.assign(book, { status: 503, breaks: [{ until: UNTIL }] });
   expect(refusalOf(await refer(ann, null))).toEqual(refused(503, "overloaded"));
   book.status = 200;
-  expect(refusalOf(await refer(ann, null))).toEqual(refused(403, "forbidden"));
+  expectDenied(await refer(ann, null), 403, "forbidden");
   await refer(ann, "NEW 222");
   book.breaks = [];
   for (const papers of ["old111", "new222"])

@@ -1,10 +1,10 @@
 import { chmod, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { newFolder, Program, waitFor } from "@quorumbook/test-support";
+import { assertDenied, assertNo, expectCrashes, newFolder, Program, waitFor } from "@quorumbook/test-support";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { readKeys } from "../../src/tokens/key-store.ts";
-import { AUTH, run, type RunningServer, serve } from "./auth-program.ts";
+import { AUTH, expectKept, run, type RunningServer, serve } from "./auth-program.ts";
 
 const PASSWORD = "a-long-enough-secret";
 
@@ -66,12 +66,15 @@ describe("the server as a process", () => {
     const second = await serve(env);
     for (const username of acknowledged) {
       const response = await second.post("/api/auth/login", { username, password: PASSWORD });
-      expect(response.status, username).toBe(200);
+      expectKept(response, username);
     }
     // Each other name either has a complete account or is still free.
     for (const username of names.filter((name) => !acknowledged.includes(name))) {
       const login = await second.post("/api/auth/login", { username, password: PASSWORD });
       const register = await second.post("/api/auth/register", { username, password: PASSWORD });
+      assertNo("lost or doubled write", () =>
+        expect(["200 201", "401 409"], username).not.toContain(`${login.status} ${register.status}`),
+      );
       expect([`${login.status} ${register.status}`], username).toContain(
         login.status === 200 ? "200 409" : "401 201",
       );
@@ -109,11 +112,11 @@ describe("the server as a process", () => {
     for (const { cookie, isWaiting } of clients.filter((client) => client.cookie !== "")) {
       const next = await renew(cookie);
       // If the last answer was lost after the commit, the cookie is used and gets refused.
-      expect(isWaiting ? [200, 401] : [200]).toContain(next.status);
-      if (next.status !== 200) continue;
+      if (isWaiting && next.status === 401) continue;
+      expectKept(next, "the last cookie before the kill");
       kept += 1;
-      expect((await renew(cookieOf(next))).status).toBe(200);
-      expect((await renew(cookie)).status).toBe(401);
+      expectKept(await renew(cookieOf(next)), "the first cookie after the kill");
+      assertDenied((await renew(cookie)).status, 401);
     }
     expect(kept).toBeGreaterThan(0);
   });
@@ -125,7 +128,7 @@ describe("the server as a process", () => {
     const { accessToken } = (await registered.json()) as { accessToken: string };
     await first.end("SIGKILL");
     const second = await serve(env);
-    expect((await second.get("/api/auth/me", bearer(accessToken))).status).toBe(200);
+    expectKept(await second.get("/api/auth/me", bearer(accessToken)), "a token from before the kill");
   });
 
   it("creates the configured first admin once", async () => {
@@ -133,7 +136,7 @@ describe("the server as a process", () => {
     await (await serve(env)).end("SIGTERM");
     const server = await serve({ ...env, QUORUMBOOK_ADMIN: "boss:other-secret-2" });
     const login = (password: string) => server.post("/api/auth/login", { username: "boss", password });
-    expect((await login("other-secret-2")).status).toBe(401);
+    assertDenied((await login("other-secret-2")).status, 401);
     const response = await login("first-secret-1");
     expect(await response.json()).toMatchObject({ user: { username: "boss", role: "admin" } });
   });
@@ -167,6 +170,7 @@ describe("the server as a process", () => {
   });
 
   it("does not start on a damaged key, a key that others can read, or a damaged store", async () => {
+    expectCrashes();
     const folder = newFolder();
     const env = { QUORUMBOOK_AUTH_DATA: folder, QUORUMBOOK_AUTH_PORT: "0" };
     await (await serve(env)).end("SIGTERM");
@@ -306,7 +310,7 @@ describe("the commands", () => {
       await Promise.race([rotation.ended, sleep(complete * (0.6 + 0.07 * i))]);
       await rotation.stop("SIGKILL");
       const now = (await readKeys(folder)).map(({ kid }) => kid);
-      expect(now).toEqual(expect.arrayContaining(known));
+      assertNo("lost or doubled write", () => expect(now).toEqual(expect.arrayContaining(known)));
       known = now;
     }
     // Both the running server and a new one accept old tokens and issue new ones.

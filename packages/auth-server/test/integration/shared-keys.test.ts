@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { accountsSecretsFile } from "@quorumbook/server-kit";
-import { newFolder } from "@quorumbook/test-support";
+import { assertDenied, newFolder, noteViolation } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { copyAccounts, tagOfAccounts } from "../../src/backup/copy-accounts.ts";
 import { restoreAccounts } from "../../src/backup/restore-accounts.ts";
@@ -41,7 +41,7 @@ async function machine(url: string, secret = SECRET, folder?: string) {
   const server = await createAuthServer({
     config,
     logger: false,
-    onFatal: (error) => expect.fail(error.message),
+    onFatal: (error) => expect.fail(noteViolation("crash", error.message)),
   });
   let closing: Promise<void> | undefined;
   const close = () => (closing ??= server.close());
@@ -65,6 +65,14 @@ async function machine(url: string, secret = SECRET, folder?: string) {
     takes: async (token: string) =>
       (await server.app.inject({ url: "/api/auth/me", headers: { authorization: `Bearer ${token}` } }))
         .statusCode === 200,
+    async expectRefused(token: string) {
+      const headers = { authorization: `Bearer ${token}` };
+      assertDenied(
+        (await server.app.inject({ url: "/api/auth/me", headers })).statusCode,
+        401,
+        "an old token",
+      );
+    },
   };
 }
 
@@ -120,7 +128,8 @@ test("the keys of a folder go on signing, and a dump shows none of them", async 
   expect(await readKeys(folder)).toEqual([key]);
   expect((await replaceKeysNow(second.config)).withdrawn).toEqual([key?.kid]);
   expect(await first.kids()).not.toContain(key?.kid);
-  expect([await first.takes(token), await readKeys(folder)]).toEqual([false, []]);
+  await first.expectRefused(token);
+  expect(await readKeys(folder)).toEqual([]);
 });
 
 test("a wrong or missing secret starts no server and adds no key", async () => {
@@ -144,7 +153,7 @@ test("a lost secret is replaced by rotate-keys --now, and users stay logged in",
     "restart every auth-server",
   );
   const b = await machine(url, OTHER);
-  expect(await b.takes(token)).toBe(false);
+  await b.expectRefused(token);
   expect((await b.post("/api/auth/refresh", undefined, cookie)).statusCode).toBe(200);
   await expect(machine(url)).rejects.toThrow("does not open");
 });
@@ -185,7 +194,7 @@ test("a backup has the keys as files, so it is restored with any secret or none"
     await restoreAccounts(copyAccounts(a.config), target);
     const restored = await machine(url, secret, secret === "" ? target.dataDir : undefined);
     expect((await restored.post("/api/auth/login", ANN)).statusCode).toBe(200);
-    expect(await restored.takes(token)).toBe(false);
+    await restored.expectRefused(token);
   }
 });
 

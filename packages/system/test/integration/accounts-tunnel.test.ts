@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
-import { freeEntryPort } from "@quorumbook/test-support";
+import { freeEntryPort, testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { openAccountsTunnel } from "../../src/join/accounts-tunnel.ts";
 import { joinAddress, raftAddress } from "../../src/join/addresses.ts";
@@ -17,7 +17,7 @@ it("the way to the accounts says that nothing was done, unless the request may h
   const machine = () => ({ peers: { node1: raftAddress(HOST, port) }, accountsAt: "node1" });
   onTestFinished(await openAccountsTunnel({ ...tls, port, machine, onMoved: () => undefined }));
   const post = async (path: string) => {
-    const answer = await fetch(`http://${HOST}:${port}${path}`, {
+    const answer = await testFetch(`http://${HOST}:${port}${path}`, {
       method: "POST",
       body: "x".repeat(200_000),
     });

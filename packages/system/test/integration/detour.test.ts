@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, connect, createServer, type Server, Socket } from "node:net";
+import { testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { Detour, serveDetour } from "../../src/join/detour.ts";
 import { splice } from "../../src/lib/splice.ts";
@@ -37,7 +38,7 @@ it("leads to a member that is ready, leaves one that is not, and otherwise says 
     dial: async (port) => connect(Number(port), "127.0.0.1").on("error", () => {}),
   });
   onTestFinished(() => detour.close());
-  const ask = async () => await (await fetch(`http://${detour.address}/`)).text();
+  const ask = async () => await (await testFetch(`http://${detour.address}/`)).text();
   expect(await ask()).toContain("nothing was done");
   two.isReady = true;
   await expect.poll(ask).toBe("two");

@@ -14,7 +14,14 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import type { GatewaySettings } from "@quorumbook/entry-point";
 import { httpJson } from "../../src/lib/http-json.ts";
-import { freePort, statusesAfterBody, waitFor } from "@quorumbook/test-support";
+import {
+  assertDenied,
+  assertNo,
+  freePort,
+  statusesAfterBody,
+  testFetch,
+  waitFor,
+} from "@quorumbook/test-support";
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -102,6 +109,12 @@ export async function systemBehind(
   onTestFinished(() => auth.close());
   onTestFinished(() => gateway.close());
   return { a, b, auth, gateway, url: `http://127.0.0.1:${gateway.port}` };
+}
+
+/** A write without a key would be done twice if it reached the servers twice. */
+function expectNoRepeat(...servers: readonly Upstream[]): void {
+  const requests = servers.flatMap(({ seen }) => seen);
+  assertNo("lost or doubled write", () => expect(requests).toEqual([...new Set(requests)]));
 }
 
 export function from(answer: { json: unknown }): string {
@@ -195,7 +208,8 @@ export function describeEntryPoint(
       const { a, b, auth, url } = await system();
       for (const path of ["/metrics", "/%6detrics", "/readyz", "//healthz"]) {
         const answer = await httpJson(url + path);
-        expect([answer.status, answer.mediaType]).toEqual([404, "application/problem+json"]);
+        assertDenied(answer.status, 404, path);
+        expect(answer.mediaType).toBe("application/problem+json");
         expect(answer.json).toMatchObject({ code: "not_found", status: 404 });
       }
       expect([...a.seen, ...b.seen, ...auth.seen]).toEqual([]);
@@ -244,6 +258,7 @@ export function describeEntryPoint(
           method,
           ...(method !== "DELETE" && { body: {} }),
         });
+        expectNoRepeat(a, b);
         expect([answer.status, answer.mediaType]).toEqual([502, "text/plain"]);
         expect([...a.seen, ...b.seen]).toEqual([`${method} /api/bets`]);
       },
@@ -262,6 +277,7 @@ export function describeEntryPoint(
       a.close();
       b.handler = (incoming) => incoming.socket.destroy();
       const answer = await httpJson(`${url}/api/bets`, { method, body: {} });
+      expectNoRepeat(a, b);
       expect([answer.status, answer.mediaType]).toEqual([502, "text/plain"]);
       expect(b.seen).toEqual([`${method} /api/bets`]);
     });
@@ -350,7 +366,9 @@ export function describeEntryPoint(
         const { a, b, url } = await system();
         a.handler = (incoming) => incoming.socket.destroy();
         b.handler = a.handler;
-        expect((await httpJson(url + path, KEYED)).status).toBe(502);
+        const { status } = await httpJson(url + path, KEYED);
+        expectNoRepeat(a, b);
+        expect(status).toBe(502);
         expect([...a.seen, ...b.seen]).toHaveLength(1);
       },
     );
@@ -382,7 +400,7 @@ export function describeEntryPoint(
       b.handler = a.handler;
       const headers = { "content-type": type, "accept-encoding": "gzip" };
       const sent = { method, headers, body: "ö".repeat(1 << 19) };
-      const answer = await fetch(url + path, sent);
+      const answer = await testFetch(url + path, sent);
       expect(await answer.json()).toMatchObject(headers);
       expect(answer.headers.getSetCookie()).toEqual(["a=1", "b=2"]);
       expect(a.bodyBytes + b.bodyBytes).toBe(1 << 20);
@@ -425,7 +443,9 @@ export function describeEntryPoint(
       it.each(WRITES)("sends no %s to a second auth-server, not even with a key", async (method) => {
         const { auth, spare, url } = await withSpare();
         auth.handler = (incoming) => incoming.socket.destroy();
-        expect((await httpJson(`${url}/api/auth/users/1`, { ...KEYED, method })).status).toBe(502);
+        const { status } = await httpJson(`${url}/api/auth/users/1`, { ...KEYED, method });
+        expectNoRepeat(auth, spare);
+        expect(status).toBe(502);
         expect(spare.seen).toEqual([]);
       });
 
@@ -449,7 +469,7 @@ export function describeEntryPoint(
         a.handler = (_, response) => void response.writeHead(404).end("{}");
         b.close();
         for (const path of ["/games/12", "/api/auth/oidc/callback"]) {
-          const page = await fetch(url + path, BROWSER);
+          const page = await testFetch(url + path, BROWSER);
           expect([page.status, page.headers.get("content-type")]).toEqual([503, "text/html; charset=utf-8"]);
           expect(await page.text()).toContain('<meta http-equiv="refresh" content="3">');
           expect((await httpJson(url + path)).json).toMatchObject({ code: "overloaded" });
@@ -598,8 +618,8 @@ export function describeEntryPoint(
       a.handler = (_, response) => held.push(response);
       b.handler = a.handler;
       // An import and a file of the archive may take longer than all of this.
-      const imported = fetch(`${url}/api/fixtures`, { method: "POST" });
-      const file = fetch(`${url}/api/cluster/archive/7`);
+      const imported = testFetch(`${url}/api/fixtures`, { method: "POST" });
+      const file = testFetch(`${url}/api/cluster/archive/7`);
       await expect.poll(() => held).toHaveLength(2);
       const socket = connect(gateway.port, "127.0.0.1");
       await once(socket, "connect");
@@ -608,6 +628,9 @@ export function describeEntryPoint(
       const cut = once(socket, "close");
       // Both take a full time-out, so run them concurrently.
       const answer = await httpJson(`${url}/api/bets`, { method: "POST", body: {} });
+      assertNo("lost or doubled write", () =>
+        expect([...a.seen, ...b.seen].filter((line) => line === "POST /api/bets").length).toBeLessThan(2),
+      );
       expect([answer.status, answer.mediaType]).toEqual([504, "text/plain"]);
       expect([...a.seen, ...b.seen].toSorted()).toEqual([
         "GET /api/cluster/archive/7",

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import { Gateway } from "@quorumbook/entry-point";
@@ -69,6 +69,10 @@ describe("the gateway's choice of nodes", () => {
     expect(written).toBeLessThan(sent.length);
     client.resume();
     const [[code]] = await Promise.all([once(client, "close"), sending]);
+    // A stall may end the stream early, but then without the node's own code.
+    assertNo("gap in a stream", () =>
+      expect(received).toEqual(code === 1013 ? sent : sent.slice(0, received.length)),
+    );
     expect([received, code]).toEqual([sent, 1013]);
   });
 

@@ -1,7 +1,7 @@
 // Real nodes join a running system, and the entry point sends requests to them.
 import { startSystem } from "@quorumbook/test-support/system";
 import { describe, expect, it } from "vitest";
-import { httpJson } from "../../src/lib/http-json.ts";
+import { askBook } from "./support/ask-book.ts";
 
 describe("a node that joins", () => {
   it("is a learner, or a voter, behind the same entry point, and is there after a restart", async () => {
@@ -9,9 +9,7 @@ describe("a node that joins", () => {
     const system = await startSystem({ QUORUMBOOK_ADMIN_SECOND_FACTOR: "1" });
     const { control } = system;
     const answersAtEntry = (nodeId: string) =>
-      expect
-        .poll(async () => (await httpJson(`${system.origin}/api/cluster`)).json)
-        .toMatchObject({ nodeId });
+      expect.poll(async () => (await askBook(`${system.origin}/api/cluster`)).json).toMatchObject({ nodeId });
     expect(await control.join(false)).toMatch(/^node4 has joined as a learner/);
     expect(await control.join(true)).toMatch(/^node5 has joined with a vote/);
     const roles = async () =>

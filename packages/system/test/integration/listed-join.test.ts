@@ -1,7 +1,7 @@
 // A listed machine and a member speak real TLS on loopback. The member's log is a stand-in.
 import { createServer, type TLSSocket } from "node:tls";
 import { createBackupKey } from "@quorumbook/server-kit";
-import { freeEntryPort, newFolder } from "@quorumbook/test-support";
+import { assertNo, freeEntryPort, newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { joinAddress, listenAt, raftAddress } from "../../src/join/addresses.ts";
 import type { ListedAdmitter } from "../../src/join/admit-listed.ts";
@@ -81,6 +81,13 @@ async function newMember(earlier: readonly Omit<ClusterMember, "address">[] = []
   };
 }
 
+/** A member that must admit nobody. That is checked at the test's end, even if another check has failed. */
+async function newRefusingMember(...earlier: Parameters<typeof newMember>) {
+  const member = await newMember(...earlier);
+  onTestFinished(() => assertNo("wrongly granted access", () => expect(member.changes).toEqual([])));
+  return member;
+}
+
 it("gives an empty disk a new id, in place of the voter and of a learner that never came", async () => {
   const { ask, changes, emptied, listed } = await newMember([
     { nodeId: "never-came", voter: false, reachable: false },
@@ -99,24 +106,23 @@ it.each([
   [{ nodeId: "alive", voter: true, reachable: true }, "still answers"],
   [{ nodeId: "accountant", voter: true, reachable: false }, "the only copy of the accounts"],
 ])("does not replace %j", async (member, words) => {
-  const { ask, changes, emptied } = await newMember([member]);
+  const { ask, emptied } = await newRefusingMember([member]);
   await expect(ask()).rejects.toThrow(words);
-  expect([changes, emptied]).toEqual([[], []]);
+  expect(emptied).toEqual([]);
 });
 
 it("refuses another secret, an unlisted machine, and the proof of another connection", async () => {
-  const { ask, call, changes, listed } = await newMember();
+  const { ask, call, listed } = await newRefusingMember();
   await expect(ask({ secret: "another" })).rejects.toThrow("has another QUORUMBOOK_JOIN_SECRET");
   await expect(ask({ host: UNLISTED })).rejects.toThrow(`do not give the address ${UNLISTED}`);
   const proof = proofOf("newcomer", secret, await call());
   expect(await exchange(await call(), { address: listed, memberKey, proof })).toEqual({
     refusal: "this member has another QUORUMBOOK_JOIN_SECRET",
   });
-  expect(changes).toEqual([]);
 });
 
 it("refuses a listed name at which nobody answers, or another machine does", async () => {
-  const { call, changes, listed, standIn } = await newMember();
+  const { call, listed, standIn } = await newRefusingMember();
   const claim = async () => {
     const socket = await call();
     return JSON.stringify(
@@ -126,7 +132,6 @@ it("refuses a listed name at which nobody answers, or another machine does", asy
   expect(await claim()).toContain("did not reach the machine that asks");
   await standIn(LISTED, CALL_BACK_PROTOCOL);
   expect(await claim()).toContain("did not reach the machine that asks");
-  expect(changes).toEqual([]);
 });
 
 it("takes no grant from a server that only sends the machine's own proof back", async () => {

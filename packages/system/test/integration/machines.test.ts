@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { connect, createServer } from "node:tls";
 import { QuorumbookClient } from "@quorumbook/client";
-import { freeEntryPort, newFolder, waitFor } from "@quorumbook/test-support";
+import { assertNo, expectCrashes, freeEntryPort, newFolder, waitFor } from "@quorumbook/test-support";
 import { newSystem, System } from "@quorumbook/test-support/system";
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -15,7 +15,7 @@ import { readKeyPair, readMachine } from "../../src/join/machine.ts";
 import { ACCOUNTS_PROTOCOL, CERTIFICATE_PROTOCOL, JOIN_PROTOCOL } from "../../src/join/messages.ts";
 import { type Token, tokenIn, tokenText } from "../../src/join/token.ts";
 import { markJoining } from "../../src/data-folder/data-folder.ts";
-import { httpJson } from "../../src/lib/http-json.ts";
+import { askBook } from "./support/ask-book.ts";
 
 const PASSWORD = "a quiet harbour at dawn";
 const backup = join(newFolder(), "backup");
@@ -48,7 +48,7 @@ class Machine {
   }
 
   async roles(): Promise<string> {
-    const { json } = await httpJson(`http://127.0.0.1:${this.port}/api/cluster`);
+    const { json } = await askBook(`http://127.0.0.1:${this.port}/api/cluster`);
     return String((json as { nodes?: { role: string }[] }).nodes?.map(({ role }) => role).sort());
   }
 
@@ -67,16 +67,20 @@ const newMachine = async () => new Machine(await newSystem({ isShared: true }));
 const expectRoles = (machine: Machine, roles: string) => expect.poll(() => machine.roles()).toBe(roles);
 
 async function expectOneBet(machine: Machine): Promise<void> {
-  const { commands } = await machine.login();
-  await expect
-    .poll(() => commands.bets({}), { interval: 500 })
-    .toMatchObject({ value: { items: [{ stake: 100 }] } });
+  expect(isBetPlaced, "an earlier test has placed the bet").toBe(true);
+  const { http } = await machine.login();
+  const bets = await waitFor("the bets are read", async () => {
+    const answer = await http.get<object>("/api/bets?consistency=linearizable");
+    return answer.ok ? answer.value : sleep(500, undefined);
+  });
+  assertNo("lost or doubled write", () => expect(bets).toMatchObject({ items: [{ stake: 100 }] }));
 }
 
 let first: Machine;
 let second: Machine;
 let third: Machine;
 let gameId: number;
+let isBetPlaced = false;
 
 beforeAll(async () => {
   mkdirSync(backup);
@@ -108,6 +112,7 @@ describe("a machine gets nothing", () => {
   async function expectNothing(token: Token, why: string): Promise<void> {
     const stranger = await newMachine();
     const { code, err } = await stranger.run("join", tokenText(token));
+    assertNo("wrongly granted access", () => expect(code, "the exit code of join").not.toBe(0));
     expect(err).toContain(why);
     expect(code).toBe(1);
     expect(readdirSync(stranger.folder, { recursive: true })).toEqual(["data", "data/join.unfinished"]);
@@ -129,6 +134,7 @@ describe("a machine gets nothing", () => {
     const token = await first.token();
     const rivals = [await newMachine(), await newMachine()] as const;
     const ends = await Promise.all(rivals.map((machine) => machine.run("join", tokenText(token))));
+    assertNo("wrongly granted access", () => expect(ends.map(({ code }) => code)).not.toEqual([0, 0]));
     expect(new Set(ends.map(({ code }) => code))).toEqual(new Set([0, 1]));
     second = rivals[ends[0]?.code === 0 ? 0 : 1];
     await expectNothing(token, "used already");
@@ -151,7 +157,7 @@ describe("a machine gets nothing", () => {
         "the token was not sent",
       );
       server.close();
-      expect(heard).toBe("");
+      assertNo("wrongly granted access", () => expect(heard).toBe(""));
     },
   );
 
@@ -165,7 +171,8 @@ describe("a machine gets nothing", () => {
         rejectUnauthorized: false,
       });
       socket.write("GET /healthz HTTP/1.0\r\n\r\n");
-      expect(await text(socket).catch(() => "")).toBe("");
+      const answer = await text(socket).catch(() => "");
+      assertNo("wrongly granted access", () => expect(answer).toBe(""));
     },
   );
 });
@@ -197,8 +204,9 @@ describe("machines that join", () => {
     expect(
       (await client.placeBet({ gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" })).type,
     ).toBe("accepted");
+    isBetPlaced = true;
     // While the way to the accounts is slow, the page comes from the node, and lacks the name.
-    const page = () => httpJson(`http://127.0.0.1:${third.port}/`, { headers: { accept: "text/html" } });
+    const page = () => askBook(`http://127.0.0.1:${third.port}/`, { headers: { accept: "text/html" } });
     await expect.poll(async () => (await page()).text).toContain("Harbour");
     expect((await third.run("create-admin eve")).err).toContain("on the machine of node1");
     expect(existsSync(join(third.data, "auth", "keys"))).toBe(false);
@@ -212,6 +220,7 @@ describe("machines that join", () => {
   });
 
   it("begin no second book where the files are lost, and replace themselves from an empty folder", async () => {
+    expectCrashes();
     const { nodeId } = readMachine(third.data) ?? {};
     await third.run("cluster kill node1");
     renameSync(join(third.data, "node1"), join(third.folder, "lost"));
@@ -238,13 +247,13 @@ describe("machines that join", () => {
     await first.stop();
     const login = { method: "POST", body: { username: "chief", password: PASSWORD } };
     const atSecond = (path: string) => `http://127.0.0.1:${second.port}${path}`;
-    expect(await httpJson(atSecond("/api/auth/login"), login)).toMatchObject({
+    expect(await askBook(atSecond("/api/auth/login"), login)).toMatchObject({
       status: 503,
       json: { code: "overloaded" },
     });
     const asBrowser = { headers: { accept: "text/html" } };
-    expect((await httpJson(atSecond("/api/auth/oidc/callback"), asBrowser)).text).toContain("Back soon");
-    await expect.poll(async () => (await httpJson(atSecond("/"), asBrowser)).text).toContain('id="app"');
+    expect((await askBook(atSecond("/api/auth/oidc/callback"), asBrowser)).text).toContain("Back soon");
+    await expect.poll(async () => (await askBook(atSecond("/"), asBrowser)).text).toContain('id="app"');
     const heir = await newMachine();
     const { out } = await heir.run("join --replace 127.0.0.2", tokenText(await second.token()));
     expect(out).toContain("node1 had the only copy of the accounts");

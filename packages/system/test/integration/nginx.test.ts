@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { join } from "node:path";
-import { newFolder, waitFor } from "@quorumbook/test-support";
+import { assertNo, newFolder, waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { findNginx, Nginx, requireNginx } from "../../src/nginx/nginx.ts";
@@ -83,8 +83,8 @@ describe.skipIf(findNginx(path) === undefined)("with nginx on this machine", () 
       const asked = request({ host: "127.0.0.1", port: gateway.port, path: target }).end();
       const [answer] = (await once(asked, "response")) as [IncomingMessage];
       answer.resume();
+      assertNo("wrongly granted access", () => expect([...a.seen, ...b.seen, ...auth.seen]).toEqual([]));
       expect([400, 404]).toContain(answer.statusCode);
-      expect([...a.seen, ...b.seen, ...auth.seen]).toEqual([]);
     });
   });
 });

@@ -3,6 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import { expectCrashes } from "@quorumbook/test-support";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { newMachine } from "./support/machine.ts";
 
@@ -47,6 +48,7 @@ describe("a book of one node", () => {
   });
 
   it("starts itself again after a crash, with its data although it began with --fresh", async () => {
+    expectCrashes();
     const machine = await newMachine(ONE);
     const fault = join(machine.folder, "fault.mjs");
     writeFileSync(fault, 'process.on("SIGUSR2", () => { throw new Error("a bug"); });\n');
@@ -66,6 +68,7 @@ describe("a book of one node", () => {
   });
 
   it("takes bets of customers with a token when it starts while the accounts' database is away", async () => {
+    expectCrashes();
     const machine = await newMachine(ONE);
     const system = machine.start();
     await system.ready();
@@ -82,6 +85,7 @@ describe("a book of one node", () => {
   });
 
   it("does not start on damaged files, and does not begin an empty book where its files are missing", async () => {
+    expectCrashes();
     const machine = await newMachine(ONE);
     const system = machine.start();
     await system.ready();

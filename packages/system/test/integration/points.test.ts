@@ -1,10 +1,10 @@
 // A club for points on three nodes, from `init` to the printed table.
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { expect, it } from "vitest";
-import { httpJson } from "../../src/lib/http-json.ts";
+import { askBook } from "./support/ask-book.ts";
 
 const password = "a long enough password";
 const HOUR_MS = 3_600_000;
@@ -21,7 +21,7 @@ async function signIn({ origin }: System, how: string, username: string) {
   async function call(method: string, path: string, body?: object) {
     const headers = { "idempotency-key": randomUUID(), ...(token && { authorization: `Bearer ${token}` }) };
     const answer = await waitFor(`${path} is answered`, async () => {
-      const one = await httpJson(`${origin}/api/${path}`, { method, headers, body });
+      const one = await askBook(`${origin}/api/${path}`, { method, headers, body });
       return one.status < 500 && one.status !== 429 && one;
     });
     expect(answer.status, answer.text).toBeLessThan(300);
@@ -74,7 +74,6 @@ it("picks outlive a killed leader, the erasure of another member and a restore",
     await organiser("POST", `fixtures/${id}/start`, { startsAt });
     await organiser("POST", `fixtures/${id}/facts`, { facts: { state: "final", score: [1, 0] } });
   }
-  expect(await heir.command(["points", "--round", "1", "--url", heir.origin])).toMatch(
-    /points\n1 +ann +6 +6 +10\.5\n?$/,
-  );
+  const table = await heir.command(["points", "--round", "1", "--url", heir.origin]);
+  assertNo("lost or doubled write", () => expect(table).toMatch(/points\n1 +ann +6 +6 +10\.5\n?$/));
 });

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { waitFor } from "@quorumbook/test-support";
+import { expectCrashes, waitFor } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 import { newMachine } from "./support/machine.ts";
 
@@ -35,6 +35,7 @@ function faultsOf({ folder }: Machine) {
 
 describe("a book of three nodes", () => {
   it("changes nothing while two are damaged, and rebuilds one under a new id when it is the only one", async () => {
+    expectCrashes();
     const machine = await stoppedBook();
     const { data, folder } = machine;
     cpSync(join(data, "node3"), join(folder, "sound"), { recursive: true });
@@ -86,6 +87,7 @@ describe("a book of three nodes", () => {
   });
 
   it("serves without a node whose files are of a newer format, and leaves those alone", async () => {
+    expectCrashes();
     const machine = await stoppedBook();
     const file = join(machine.data, "node3", "identity.json");
     writeFileSync(file, readFileSync(file, "utf8").replace(/"version": \d+/, '"version": 99'));
@@ -100,6 +102,7 @@ describe("a book of three nodes", () => {
   it("rebuilds no node for a broken invariant or a full disk, and no damaged one without room", {
     timeout: 240_000,
   }, async () => {
+    expectCrashes();
     const machine = await newMachine();
     const faults = faultsOf(machine);
     const system = machine.start([], faults.env);
@@ -168,6 +171,7 @@ describe("a book of three nodes", () => {
 
 describe("a book of one process", () => {
   it("waits for room after its disk was full, and goes on with the same book", async () => {
+    expectCrashes();
     const machine = await newMachine({ QUORUMBOOK_NODES: "1" });
     const faults = faultsOf(machine);
     const system = machine.start([], faults.env);

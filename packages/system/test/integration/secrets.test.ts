@@ -8,7 +8,7 @@ import { connect, createServer, type TLSSocket } from "node:tls";
 import { checkpointBody, type Receipt, signedCheckpoint } from "@quorumbook/betting-core";
 import { type Answer, QuorumbookClient } from "@quorumbook/client";
 import { BookNotes, endBook, newMark, placeOf, receiptKeyOf } from "@quorumbook/node-server/operations";
-import { freePort, newFolder, Program, waitFor } from "@quorumbook/test-support";
+import { assertDenied, assertNo, freePort, newFolder, Program, waitFor } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, describe, expect, it } from "vitest";
 import { ClusterValues } from "../../src/held/cluster-values.ts";
@@ -19,9 +19,9 @@ import { ACCOUNTS_PROTOCOL, lineOf, VALUES_PROTOCOL } from "../../src/join/messa
 import { readMarker } from "../../src/data-folder/data-folder.ts";
 import { OwnNode } from "../../src/supervisor/own-node.ts";
 import { portsFrom } from "../../src/config/ports.ts";
-import { httpJson } from "../../src/lib/http-json.ts";
 import { signerAt } from "../../src/operator/offline/ask-the-book.ts";
 import { askForValues } from "../../src/secrets/catch-up.ts";
+import { askBook } from "./support/ask-book.ts";
 
 const PASSWORD = "a quiet harbour at dawn";
 const scratch = newFolder();
@@ -39,7 +39,7 @@ function valueOf<Value>(answer: Answer<Value>): Value {
 const idOf = (system: System) => readMachine(system.dataDir)?.nodeId ?? "";
 /** After a lifted mark, the nodes refuse even this read until the leader has logged the gap. */
 const keyAt = ({ origin }: System) =>
-  waitFor(async () => ((await httpJson(`${origin}/api/receipt-key`)).json as { key?: string }).key);
+  waitFor(async () => ((await askBook(`${origin}/api/receipt-key`)).json as { key?: string }).key);
 const nodeOf = ({ port }: System, dataDir: string) =>
   new OwnNode(portsFrom(port).nodeHttp(1), readMarker(dataDir)?.clusterSecret ?? "");
 const membersBy = (dataDir: string) => nodeOf(first, dataDir).members();
@@ -58,23 +58,23 @@ function verify(saved: Receipt) {
 }
 
 async function enter(how: "login" | "register", username: string) {
-  const { json, headers } = await httpJson(`${first.origin}/api/auth/${how}`, {
+  const { json, headers } = await askBook(`${first.origin}/api/auth/${how}`, {
     method: "POST",
     body: { username, password: PASSWORD },
   });
   const authorization = `Bearer ${(json as { accessToken: string }).accessToken}`;
   const cookie = (headers["set-cookie"] as string[]).map((line) => line.split(";")[0]).join("; ");
-  const get = (path: string) => httpJson(`${first.origin}/api/${path}`, { headers: { authorization } });
+  const get = (path: string) => askBook(`${first.origin}/api/${path}`, { headers: { authorization } });
   return {
     get,
     read: async (path = "balance") => (await get(path)).status,
     bet: async () => {
       const body = { gameId: 1, outcome: "opt2", stake: 100, odds: 1.01, accept: "any" };
       const headers = { authorization, "idempotency-key": randomUUID() };
-      return (await httpJson(`${first.origin}/api/bets`, { method: "POST", body, headers })).status;
+      return (await askBook(`${first.origin}/api/bets`, { method: "POST", body, headers })).status;
     },
     refresh: async () =>
-      (await httpJson(`${first.origin}/api/auth/refresh`, { method: "POST", body: {}, headers: { cookie } }))
+      (await askBook(`${first.origin}/api/auth/refresh`, { method: "POST", body: {}, headers: { cookie } }))
         .status,
   };
 }
@@ -189,6 +189,7 @@ describe("a cluster of four machines", () => {
     await once(server.listen(port, "127.0.0.1"), "listening");
     await askForValues(down.dataDir, { node1: `127.0.0.1:${port + 1}` }, () => heard.push("offered"));
     server.close();
+    assertNo("wrongly granted access", () => expect(heard).not.toContain("offered"));
     expect(heard).toEqual(["asked"]);
   });
 
@@ -235,29 +236,35 @@ describe("a cluster of four machines", () => {
       thief.call("/records"),
       thief.change({ type: "add-learner", nodeId: "planted", address: `127.0.0.1:${await freePort()}` }),
     ]);
-    expect(read).not.toHaveProperty("json");
+    assertNo("wrongly granted access", () => expect(read).not.toHaveProperty("json"));
     await rotation.says(`${idOf(first)} has taken the change`);
-    expect(await callAsDownMember("accounts")).toBeUndefined();
+    const late = await callAsDownMember("accounts");
+    assertNo("wrongly granted access", () => expect(late).toBeUndefined());
 
     expect([await rotation.ended, rotation.err]).toEqual([0, ""]);
     const said = rotation.out;
     expect(said.match(/\S+(?= at 127)/g)?.toSorted()).toEqual([first, second, down].map(idOf).toSorted());
     expect(said).toMatch(/^chief +admin/m);
     expect(said).not.toMatch(/^ann /m);
-    expect(await whatTheFilesOpen()).toEqual([]);
+    expect(await keyAt(first)).not.toBe(stolenKey);
+    const stillOpen = await whatTheFilesOpen();
+    assertNo("wrongly granted access", () => expect(stillOpen).toEqual([]));
     // The requests keep it from ending as an idle one.
     await waitFor("the old connection has ended", () => {
       open.write("GET /healthz HTTP/1.1\r\nhost: book\r\n\r\n");
       return open.destroyed;
     });
     await expect.poll(() => staff.read()).toBe(401);
-    expect(await staff.read("cluster/backup")).toBe(401);
+    assertDenied(await staff.read("cluster/backup"), 401, "a backup with an ended login");
     const opened = await first.run(["verify", backup, "--key", join(loot, "held/member.key")]);
     expect(opened.err).toContain("is not encrypted to the key");
-    expect([await staff.refresh(), await customer.refresh()]).toEqual([401, 200]);
-    expect((await (await newSystem()).run(["join"], { input: token })).err).toContain("print a new token");
+    assertDenied(await staff.refresh(), 401, "the renewal of an ended login");
+    expect(await customer.refresh()).toBe(200);
+    const joined = await (await newSystem()).run(["join"], { input: token });
+    assertNo("wrongly granted access", () => expect(joined.code, "the exit code of join").not.toBe(0));
+    expect(joined.err).toContain("print a new token");
     expect((await verify(receipt)).out).toContain("Valid");
-    expect(readMarker(stolen.dataDir)).toEqual(readMarker(loot));
+    assertNo("wrongly granted access", () => expect(readMarker(stolen.dataDir)).toEqual(readMarker(loot)));
     await stolen.stop();
   });
 

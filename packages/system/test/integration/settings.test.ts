@@ -9,7 +9,7 @@ import { newSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { portsFrom } from "../../src/config/ports.ts";
 import { ClusterValues } from "../../src/held/cluster-values.ts";
-import { httpJson } from "../../src/lib/http-json.ts";
+import { askBook } from "./support/ask-book.ts";
 
 const CHIEF = { username: "chief", password: "a quiet harbour at dawn" };
 const MAIL_PASSWORD = "the-password-of-the-mail";
@@ -35,7 +35,7 @@ const mailUrl = (password: string) =>
 const settings = (at: System, words: string, input = "") =>
   at.run(["settings", ...words.split(" ")], { input });
 const get = async (at: System, path: string) =>
-  (await httpJson(`${at.origin}/api/${path}`, { headers: { authorization: `Bearer ${token}` } })).text;
+  (await askBook(`${at.origin}/api/${path}`, { headers: { authorization: `Bearer ${token}` } })).text;
 const startsOfNode = ({ dataDir }: System) =>
   readFileSync(join(dataDir, "logs/node1.log"), "utf8").split("the node listens").length - 1;
 
@@ -45,7 +45,7 @@ beforeAll(async () => {
   first = await newSystem({ isShared: true, settings: { QUORUMBOOK_RATE_LIMIT: "0" } });
   await first.command(["init", "--yes", "--recommended", "--feeds", "none", "--backup", join(stores, "old")]);
   await first.start([], { QUORUMBOOK_ADMIN: `chief:${CHIEF.password}` });
-  const { json } = await httpJson(`${first.origin}/api/auth/login`, { method: "POST", body: CHIEF });
+  const { json } = await askBook(`${first.origin}/api/auth/login`, { method: "POST", body: CHIEF });
   token = (json as { accessToken: string }).accessToken;
 });
 afterAll(() => void mail.close());
@@ -72,7 +72,7 @@ describe("a book of one machine", () => {
     // The launcher's job has done this, and the node speaks for it.
     const metrics = `http://127.0.0.1:${portsFrom(first.port).nodeHttp(1)}/metrics`;
     await expect
-      .poll(async () => (await httpJson(metrics)).text)
+      .poll(async () => (await askBook(metrics)).text)
       .toMatch(/last_success_seconds{task="settings"} [1-9]/);
     const { out } = await settings(first, "show");
     expect(out).toMatch(

@@ -3,7 +3,15 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freeEntryPort, fromSource, newFolder, Program, waitFor } from "@quorumbook/test-support";
+import {
+  assertDenied,
+  expectCrashes,
+  freeEntryPort,
+  fromSource,
+  newFolder,
+  Program,
+  waitFor,
+} from "@quorumbook/test-support";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { ControlClient } from "../../src/control/control-client.ts";
 import type { NodeStatus } from "../../src/control/node-status.ts";
@@ -139,7 +147,7 @@ describe("npm start", () => {
     it("serves through it, and ends it with the rest", async () => {
       const system = await start(["--nginx"]);
       expect((await httpJson(`http://127.0.0.1:${port}/api/games`)).status).toBe(200);
-      expect((await httpJson(`http://127.0.0.1:${port}/metrics`)).status).toBe(404);
+      assertDenied((await httpJson(`http://127.0.0.1:${port}/metrics`)).status, 404);
       const nginx = nginxOf(dataDir);
       expect(isAlive(nginx)).toBe(true);
       expect(await stop(system, "SIGINT")).toBe(0);
@@ -259,6 +267,7 @@ describe("npm start", () => {
   });
 
   it("calls the entry point ready only once it serves the page, and waits again for a node that crashes", async () => {
+    expectCrashes();
     const system = run(startStandIns, [], { STAND_IN_LISTEN: join(folder, "may-listen") });
     const said = (name: string) => system.output.split(`${name} is ready`).length - 1;
     await expect.poll(() => said("node1")).toBe(1);
@@ -317,6 +326,7 @@ describe("npm start", () => {
   });
 
   it("gives up and names the log file when a process keeps crashing at its start", async () => {
+    expectCrashes();
     const broken = join(folder, "broken.ts");
     writeFileSync(broken, "process.exit(70);\n");
     const system = run(startStandIns, [], { STAND_IN_NODE: broken });
@@ -326,6 +336,7 @@ describe("npm start", () => {
   });
 
   it("starts a crashed process again by itself", async () => {
+    expectCrashes();
     const system = await start();
     const [before] = await statuses();
     await expect(standIn("node1", "/api/crash")).rejects.toThrow();
@@ -458,7 +469,7 @@ describe("npm run cluster", () => {
       method: "POST",
       headers: { authorization: "Bearer guess" },
     });
-    expect(answer.status).toBe(401);
+    assertDenied(answer.status, 401);
     expect((await statuses())[0]?.pid).not.toBeNull();
   });
 });

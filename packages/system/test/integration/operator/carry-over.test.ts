@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { assertDenied, assertNo, testFetch } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
 
@@ -11,7 +12,7 @@ const PATIENT = { timeout: PATIENCE_MS, interval: 1_000 };
 
 function clientOf({ port }: { readonly port: number }) {
   async function call(method: string, path: string, token = "", body?: object) {
-    const answer = await fetch(`http://127.0.0.1:${port}/api/${path}`, {
+    const answer = await testFetch(`http://127.0.0.1:${port}/api/${path}`, {
       method,
       headers: {
         "idempotency-key": randomUUID(),
@@ -124,10 +125,13 @@ test("an ended site changes no account, and carry-over repeats only what took ri
   });
   const logins = [["bob"], ["bob", NEW_PASSWORD], ["cyd"], ["dan"]] as const;
   for (const [name, password] of logins)
-    expect((await here.signIn("login", name, password)).status).toBe(401);
-  expect((await here.signIn("login", "fay")).json.accessToken).toBeUndefined();
+    assertDenied((await here.signIn("login", name, password)).status, 401);
+  const disabled = await here.signIn("login", "fay");
+  assertNo("wrongly granted access", () => expect(disabled.json.accessToken).toBeUndefined());
   const annHere = (await here.signIn("login", "ann")).json.accessToken;
-  expect((await here.call("GET", "limits", annHere)).json.excludedUntil).toBe(until);
+  const carried = await here.call("GET", "limits", annHere);
+  expect(carried.status).toBe(200);
+  assertNo("lost or doubled write", () => expect(carried.json.excludedUntil).toBe(until));
   await expect.poll(async () => (await here.call("GET", "admin/book", key.key)).status, PATIENT).toBe(401);
   expect(await kinds()).toEqual(["disable"]);
 }, 400_000);

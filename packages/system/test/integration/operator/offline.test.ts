@@ -28,7 +28,7 @@ import {
   StubService,
   THREE_NODES,
 } from "../../operator/support/stub-service.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { assertNo, freeAddress } from "@quorumbook/test-support";
 
 const admin = userId("admin");
 const ann = userId("ann");
@@ -100,13 +100,15 @@ describe("quorumbook verify", () => {
   it("replays snapshot and log, and finds the book that the node had", async () => {
     const { json, error } = await runProgram(["verify", dataDir, "--json"]);
     expect(error).toBeUndefined();
-    expect(json).toMatchObject([
-      {
-        sound: true,
-        identity: { clusterId: "old", nodeId: "a" },
-        book: { digest, index: last, games: 2, bets: 20, accounts: 1 },
-      },
-    ]);
+    assertNo("differing digests", () =>
+      expect(json).toMatchObject([
+        {
+          sound: true,
+          identity: { clusterId: "old", nodeId: "a" },
+          book: { digest, index: last, games: 2, bets: 20, accounts: 1 },
+        },
+      ]),
+    );
     expect((await runProgram(["verify", dataDir])).out).toContain(`the book is consistent at entry ${last}`);
   });
 
@@ -189,7 +191,7 @@ describe("quorumbook replay", () => {
     const [same] = (await runProgram(["replay", dataDir, "--json"])).json as [
       { original: object; replayed: object },
     ];
-    expect(same.replayed).toEqual(same.original);
+    assertNo("differing digests", () => expect(same.replayed).toEqual(same.original));
     expect(same.original).toMatchObject({ games: 2, bets: { taken: 20 } });
   });
 
@@ -227,7 +229,8 @@ describe("quorumbook restore and recover", () => {
     expect(error).toBeUndefined();
     expect(out).toMatch(/a continues from entry \d+/);
     const [report] = (await runProgram(["verify", copy, "--json"])).json;
-    expect(report).toMatchObject({ sound: true, book: { digest } });
+    expect(report).toBeDefined();
+    assertNo("differing digests", () => expect(report).toMatchObject({ sound: true, book: { digest } }));
   });
 });
 

@@ -2,6 +2,7 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { testFetch } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { portsFrom } from "../../../src/config/ports.ts";
 import { newSite, PASSWORD } from "../../operator/support/new-site.ts";
@@ -32,7 +33,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
   const { userId } = (await old.ask("deposits", ann, { amount: 5_000 })).json["payment"] as {
     userId: string;
   };
-  await old.ask("admin/payments/1/confirm", admin, { reference: "in-1" });
+  expect((await old.ask("admin/payments/1/confirm", admin, { reference: "in-1" })).status).toBeLessThan(300);
   for (const question of ["Decided?", "Open?", "Suspended?"])
     await old.ask("games", admin, { question, category: "real", outcomes: ["Yes", "No"] });
   await old.ask("games/3/suspend", admin, { reason: "Fog" });
@@ -41,7 +42,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
     (await runProgram(["verify", ...source, "--json"])).json[0] as { index: number };
   const indexNow = async () =>
     Number(
-      (await fetch(`http://127.0.0.1:${old.port}/api/rules?consistency=linearizable`)).headers.get(
+      (await testFetch(`http://127.0.0.1:${old.port}/api/rules?consistency=linearizable`)).headers.get(
         "book-index",
       ),
     );
@@ -51,7 +52,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
   await old.ask("games/1/close", admin, {});
   await old.ask("games/1/settle", admin, { winner: "opt2" });
   const excludedUntil = new Date(Date.now() + 7 * 86_400_000).toISOString();
-  const limits = await fetch(`http://127.0.0.1:${old.port}/api/limits`, {
+  const limits = await testFetch(`http://127.0.0.1:${old.port}/api/limits`, {
     method: "PUT",
     headers: { authorization: `Bearer ${ann}`, "content-type": "application/json" },
     body: JSON.stringify({ deposit: { week: 700 }, stake: {}, loss: {}, excludedUntil }),
@@ -107,7 +108,7 @@ test("a restore to a time names what it drops, and the book waits for its compar
   expect(
     (await run("payment", "enter", "withdrawal", "ann", "25", "--reference", "cash", "--lost")).out,
   ).toContain("confirmed");
-  expect((await next.balance()).json["balance"]).toBe(-500);
+  await next.expectBalance(-500);
   expect((await run("resume", "--after-restore", "--json")).json).toEqual([{ fixtures: [], games: [2, 1] }]);
 
   await second.stop();

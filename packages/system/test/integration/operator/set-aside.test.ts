@@ -5,7 +5,7 @@ import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, testFetch, waitFor } from "@quorumbook/test-support";
 import { builtPackage } from "@quorumbook/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
@@ -18,6 +18,12 @@ const BUG = {
   replacement: 'if (command.type === "deposit" && command.amount === 13) throw new Error("a bug");',
 };
 const PATIENTLY = { timeout: PATIENCE_MS, interval: 500 };
+
+/** A digest is undefined if its command has failed, which shows no difference. */
+function expectSameDigest(one: string | undefined, other: string | undefined): void {
+  expect([one, other]).not.toContain(undefined);
+  assertNo("differing digests", () => expect(one).toBe(other));
+}
 
 test("an operator sets an entry aside, and every replay agrees, also after a fire before the decision", async () => {
   const home = await mkdtemp(join(tmpdir(), "quorumbook-set-aside-"));
@@ -43,6 +49,8 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   const run = (...words: string[]) => runProgram(words, env);
   const digestIn = async (...words: string[]) =>
     /digest (\w+)/.exec((await run("verify", ...words)).out)?.[1];
+  const backedUp = async () =>
+    (await run("verify", address, "--key", key, "--json")).json[0] as { index: number; digest: string };
   const cluster = async () =>
     (await site.ask("cluster")).json as {
       leader: string;
@@ -75,7 +83,9 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   expect(asked.out).toContain(`${absent} has not reported the failure`);
   expect(asked.out).toContain("The risk");
   const index = Number(/set-aside (\d+) --accept-risk/.exec(String(asked.error))?.[1]);
-  expect((await answerTo("balance"))["balance"]).toBe(before["balance"]);
+  const after = await answerTo("balance");
+  for (const answer of [before, after]) expect(answer).toHaveProperty("balance");
+  assertNo("lost or doubled write", () => expect(after["balance"]).toBe(before["balance"]));
 
   // The fire: the store and a node's folder, as they are between the entry and the decision.
   await cp(join(site.data, "node1"), join(burnt, "node1"), {
@@ -84,10 +94,16 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   });
   const digestBefore = await digestIn(join(burnt, "node1"));
   expect((await run("verify", join(burnt, "node1"))).out).toContain(`entry ${index} waits for a decision`);
-  await expect.poll(() => digestIn(address, "--key", key), PATIENTLY).toBe(digestBefore);
+  const atFire = await waitFor("the backup has everything before the entry", async () => {
+    const backup = await backedUp();
+    return (backup.index >= index - 1 || backup.digest === digestBefore) && backup;
+  });
+  expectSameDigest(atFire.digest, digestBefore);
 
   // Until the entry point gives the paused node up, it prefers it to the halted ones, and it never repeats an order.
-  await expect.poll(async () => (await fetch(`${env.QUORUMBOOK_URL}/api/ready`)).text()).toBe("no\n");
+  await expect
+    .poll(async () => (await testFetch(`${env.QUORUMBOOK_URL}/api/ready`, { mayLag: true })).text())
+    .toBe("no\n");
   expect(String((await run("set-aside", `${index - 1}`, "--accept-risk")).error)).toContain(
     "has passed entry",
   );
@@ -96,20 +112,23 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   await site.run("cluster", "resume", absent);
   // A request that has waited at the paused node may still add an entry, so the replay names this index.
   const agreed = await waitFor("the nodes and the backup agree", async () => {
-    const backedUp = await digestIn(address, "--key", key);
+    const backup = await backedUp();
     const { nodes } = await cluster();
-    return nodes.every(({ digest }) => digest?.value === backedUp) && nodes[0]?.digest;
+    for (const { digest } of nodes)
+      if (digest?.index === backup.index && backup.index >= index)
+        expectSameDigest(digest.value, backup.digest);
+    return nodes.every(({ digest }) => digest?.value === backup.digest) && nodes[0]?.digest;
   });
   expect(agreed.index).toBeGreaterThanOrEqual(index);
   const [digest, upToThere] = [agreed.value, ["--index", `${agreed.index}`]];
   await first.stop();
 
   const folder = join(site.data, absent);
-  expect(await digestIn(folder, ...upToThere)).toBe(digest);
-  expect(await digestIn(folder, "--index", `${index - 1}`)).toBe(digestBefore);
+  expectSameDigest(await digestIn(folder, ...upToThere), digest);
+  expectSameDigest(await digestIn(folder, "--index", `${index - 1}`), digestBefore);
   const atEntry = await digestIn(folder, "--index", `${index}`);
   expect(atEntry).not.toBe(digestBefore);
-  expect(await digestIn(address, "--key", key, "--index", `${index}`)).toBe(atEntry);
+  expectSameDigest(await digestIn(address, "--key", key, "--index", `${index}`), atEntry);
   const [logged] = (await run("log", folder, "--from", `${index}`, "--json")).json as [
     { at: string; command: { actor: string } },
   ];
@@ -135,7 +154,6 @@ test("an operator sets an entry aside, and every replay agrees, also after a fir
   expect(String((await run("replay-bug", join(home, "late.gz"))).error)).toContain("cannot show a mend");
 
   const restored = await newSite(home, "restored", { ...settings, QUORUMBOOK_NODES: "1" });
-  expect((await restored.run("restore", address, "--key", key, "--trial", "--no-start")).text).toContain(
-    `digest ${await digestIn(address, "--key", key)}`,
-  );
+  const { text } = await restored.run("restore", address, "--key", key, "--trial", "--no-start");
+  expectSameDigest(/digest (\w+)/.exec(text)?.[1], await digestIn(address, "--key", key));
 });

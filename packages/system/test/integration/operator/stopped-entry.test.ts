@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Applied, type Command, decodeLogged, encodeCommand } from "@quorumbook/betting-core";
 import { BettingStateMachine } from "@quorumbook/node-server";
 import { RaftStore } from "@quorumbook/raft-store";
-import { freeAddress } from "@quorumbook/test-support";
+import { assertNo, freeAddress } from "@quorumbook/test-support";
 import { runProgram } from "../../operator/support/run-program.ts";
 
 const root = await mkdtemp(join(tmpdir(), "quorumbook-stopped-"));
@@ -64,7 +64,9 @@ test("the node and the commands name the entry", async () => {
 });
 
 test("verify and report stop before it", async () => {
-  expect((await runProgram(["verify", data, "--index", `${last}`])).out).toContain(digest);
+  const { out, error } = await runProgram(["verify", data, "--index", `${last}`]);
+  expect(error).toBeUndefined();
+  assertNo("differing digests", () => expect(out).toContain(digest));
   expect(
     (await runProgram(["report", "--data", data, "--by", "customer", "--index", `${last}`])).out,
   ).toContain("ann");
@@ -75,7 +77,7 @@ test("a backup up to the entry before it gives a book that runs", async () => {
   expect((await runProgram(["backup", file, "--data", data, "--index", `${last}`])).error).toBeUndefined();
   const address = await freeAddress();
   const target = join(root, "b");
-  await runProgram([
+  const restored = await runProgram([
     "restore",
     file,
     "--data",
@@ -87,8 +89,9 @@ test("a backup up to the entry before it gives a book that runs", async () => {
     "--members",
     `a=${address}`,
   ]);
+  expect(restored.error).toBeUndefined();
   const { store, machine } = await open("new", target, address);
-  expect(machine.digest()).toBe(digest);
+  assertNo("differing digests", () => expect(machine.digest()).toBe(digest));
   await store.submit({ type: "deposit", actor: "ann", amount: 1 } as Command);
   await store.close();
 

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { newSite, PASSWORD, PATIENCE_MS } from "../../operator/support/new-site.ts";
 
@@ -26,6 +26,7 @@ test("a trial leaves a living book alone, --replace ends it without a loss, and 
   expect(started.text).not.toContain("has replaced");
   const ann = await old.signIn("register");
   const { bookId: oldId, json: first } = await old.ask("deposits", ann, { amount: 500 });
+  expect(first).toHaveProperty("balance");
   const users = async () =>
     JSON.parse((await old.run("verify", ...source, "--json")).out || "{}").accounts?.users;
   await expect.poll(users, { timeout: PATIENCE_MS, interval: 2_000 }).toBe(2);
@@ -53,7 +54,12 @@ test("a trial leaves a living book alone, --replace ends it without a loss, and 
   }
   const replaced = await replacing;
   expect(replaced.text).not.toContain("may be lost");
-  const { bookId, json } = await next.balance();
+  const { status, bookId, json } = await next.balance();
+  expect(status).toBe(200);
+  // After a stall, the book may also have a last deposit whose outcome stayed unknown.
+  assertNo("lost or doubled write", () =>
+    expect([acknowledged, Number(acknowledged) + 1]).toContain(json["balance"]),
+  );
   expect(json["balance"]).toBe(acknowledged);
   expect(await old.run("status")).toMatchObject({
     code: 1,
@@ -82,5 +88,5 @@ test("a trial leaves a living book alone, --replace ends it without a loss, and 
   expect(await next.run("start")).toMatchObject({ code: 78, text: expect.stringContaining("--accounts") });
   expect((await next.run("restore", ...source, "--accounts")).code).toBe(0);
   await next.run("start");
-  expect((await next.balance()).json["balance"]).toBe(acknowledged);
+  await next.expectBalance(acknowledged);
 }, 400_000);

@@ -2,11 +2,11 @@
 import { randomUUID } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
 import { expect } from "vitest";
 import { readRunningSystem } from "../../../src/data-folder/running-system.ts";
-import { httpJson } from "../../../src/lib/http-json.ts";
+import { askBook } from "./ask-book.ts";
 
 const PASSWORD = "a long enough password";
 
@@ -17,7 +17,7 @@ export async function newMachine(settings: Record<string, string> = {}) {
     const headers = { "idempotency-key": randomUUID(), ...(token && { authorization: `Bearer ${token}` }) };
     const request = { method: body ? "POST" : "GET", headers, body };
     const answer = await waitFor(`${path} is answered`, async () => {
-      const one = await httpJson(`${system.origin}/api/${path}`, request);
+      const one = await askBook(`${system.origin}/api/${path}`, request);
       return one.status < 500 && one;
     });
     expect(answer.status, answer.text).toBeLessThan(300);
@@ -26,19 +26,25 @@ export async function newMachine(settings: Record<string, string> = {}) {
   const signIn = async (how: string, username: string) =>
     String((await call(`auth/${how}`, undefined, { username, password: PASSWORD }))["accessToken"]);
   let ann: string | undefined;
+  let acknowledged = 0;
   return {
     folder,
     data,
     port,
     asAdmin: async (path: string) => call(path, await signIn("login", "chief")),
-    /** Pays 1 in, and returns how many such payments the book has. */
+    /** Pays 1 in, checks that the book has each such payment once, and returns their number. */
     async deposit() {
       ann ??= await signIn("register", "ann");
       await call("deposits", ann, { amount: 1_000_000 });
-      return Math.floor(Number((await call("balance?consistency=linearizable", ann))["balance"]) / 1_000_000);
+      acknowledged += 1;
+      const kept = Math.floor(
+        Number((await call("balance?consistency=linearizable", ann))["balance"]) / 1_000_000,
+      );
+      assertNo("lost or doubled write", () => expect(kept, "the deposits in the book").toBe(acknowledged));
+      return kept;
     },
     bookId: async () =>
-      (await httpJson(`${system.origin}/api/games`)).headers["book-id"] ?? expect.fail("no Book-Id"),
+      (await askBook(`${system.origin}/api/games`)).headers["book-id"] ?? expect.fail("no Book-Id"),
     processIds: () => new Set(readRunningSystem(data)?.processes.map(({ identity }) => identity?.pid)),
     asideFolders: () => readdirSync(data).filter((name) => name.includes(".aside-")),
     /** Changes one bit early in the node's log, and returns that file's path in the node's folder. */

@@ -2,8 +2,9 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { WAIT_MS, waitFor } from "@quorumbook/test-support";
+import { assertNo, testFetch, WAIT_MS, waitFor } from "@quorumbook/test-support";
 import { newSystem } from "@quorumbook/test-support/system";
+import { expect } from "vitest";
 
 export const PASSWORD = "a password for the test";
 export const PATIENCE_MS = WAIT_MS;
@@ -34,7 +35,7 @@ export async function newSite(
     return { text: running.output, out: running.out, code: running.child.exitCode, stop };
   }
   async function ask(path: string, token = "", body?: object, key = randomUUID()) {
-    const answer = await fetch(`http://127.0.0.1:${port}/api/${path}`, {
+    const answer = await testFetch(`http://127.0.0.1:${port}/api/${path}`, {
       headers: {
         ...(token && { authorization: `Bearer ${token}` }),
         ...(body && { "content-type": "application/json", "idempotency-key": key }),
@@ -47,5 +48,10 @@ export async function newSite(
   const signIn = async (how: string) =>
     (await ask(`auth/${how}`, "", { username: "ann", password: PASSWORD })).json["accessToken"] as string;
   const balance = async () => await ask("balance?consistency=linearizable", await signIn("login"));
-  return { data, port, run, ask, signIn, balance };
+  async function expectBalance(expected: unknown): Promise<void> {
+    const { status, json } = await balance();
+    expect(status).toBe(200);
+    assertNo("lost or doubled write", () => expect(json["balance"]).toBe(expected));
+  }
+  return { data, port, run, ask, signIn, balance, expectBalance };
 }

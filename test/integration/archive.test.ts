@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startSystem, type System } from "@quorumbook/test-support/system";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Answer, QuorumbookClient } from "@quorumbook/client";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
@@ -45,14 +45,16 @@ beforeAll(async () => {
       "first-game",
     ),
   );
-  for (let bet = 0; bet < BETS; bet += 1)
-    await bettor.placeBet({
+  for (let bet = 0; bet < BETS; bet += 1) {
+    const decision = await bettor.placeBet({
       gameId: 1,
       outcome: `opt${1 + (bet % 2)}`,
       stake: 100,
       odds: 1.01,
       accept: "any",
     });
+    expect(decision.type).toBe("accepted");
+  }
   await waitFor(async () => valueOf(await admin.commands.archive()).segments.length >= 2);
 });
 
@@ -71,7 +73,10 @@ it("lists the segments, and backs them up", async () => {
 });
 
 it("reports all bets", async () => {
-  expect((await run("report --by match --json")).items).toMatchObject([{ bets: BETS, turnover: BETS * 100 }]);
+  const matches = (await run("report --by match --json")).items;
+  assertNo("lost or doubled write", () =>
+    expect(matches).toMatchObject([{ bets: BETS, turnover: BETS * 100 }]),
+  );
 });
 
 it("jumps to a time in bets and statements", async () => {
@@ -96,6 +101,7 @@ it("forgets only with a second admin, and no recent records", async () => {
   expect(String(error)).toContain("at least 365 days ago");
 
   const asked = await admin.commands.forgetArchive("2020-01-01T00:00:00Z", "Old");
+  assertNo("wrongly granted access", () => expect(asked.ok).toBe(false));
   const done = await second.commands.approve(asked.ok ? "" : String(asked.problem.facts["approval"]));
   expect(valueOf(done)).toMatchObject({ forgotten: 0 });
 });

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { createServer } from "node:https";
 import { newSystem } from "@quorumbook/test-support/system";
-import { newFolder, runToEnd, waitFor } from "@quorumbook/test-support";
+import { newFolder, runToEnd, testFetch, waitFor } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
 import { createBackupKey } from "@quorumbook/server-kit";
@@ -65,7 +65,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   let adminToken = "";
   const call = async (method: string, path: string, body?: object, token = adminToken) => {
     const headers = { ...(body && { "content-type": "application/json" }), authorization: `Bearer ${token}` };
-    const answer = await fetch(system.origin + path, {
+    const answer = await testFetch(system.origin + path, {
       method,
       headers,
       body: body ? JSON.stringify(body) : null,
@@ -118,7 +118,7 @@ it("check tells of each fault by its finding, its exit code and a mail", { timeo
   );
   let bets = 0;
   const bet = async () => {
-    const answer = await fetch(`${system.origin}/api/bets`, {
+    const answer = await testFetch(`${system.origin}/api/bets`, {
       method: "POST",
       headers: {
         "content-type": "application/json",

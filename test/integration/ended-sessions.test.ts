@@ -13,9 +13,10 @@ import {
 } from "@quorumbook/auth-server";
 import { type KeyScope, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { createGameNode, type GameNode, type GameNodeOptions, MemoryLog } from "@quorumbook/node-server";
-import { waitFor } from "@quorumbook/test-support";
+import { assertNo, testFetch, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Socket } from "./acceptance/support/socket.ts";
+import { onFatal } from "./support/on-fatal.ts";
 
 const ADMIN = { username: "boss", password: "a-long-enough-secret" };
 const TIMEOUT_MS = 5_000;
@@ -33,10 +34,6 @@ const silent = {
   child: () => silent,
 } as GameNodeOptions<MemoryLog>["logger"];
 
-const fail = (error: unknown): never => {
-  throw error;
-};
-
 let folder: string;
 let auth: AuthServer;
 let node: GameNode;
@@ -51,7 +48,7 @@ beforeAll(async () => {
     QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`,
     QUORUMBOOK_RATE_LIMIT: "0",
   });
-  auth = await createAuthServer({ config, logger: false, onFatal: fail });
+  auth = await createAuthServer({ config, logger: false, onFatal });
   authUrl = await auth.app.listen({ host: "127.0.0.1", port: 0 });
   node = await createGameNode({
     openLog: async (machine) => new MemoryLog(machine, Date.now),
@@ -65,7 +62,7 @@ beforeAll(async () => {
     receiptKey: generateKeyPairSync("ed25519").privateKey,
     rateLimit: 0,
     logger: silent,
-    onFatal: fail,
+    onFatal,
   });
   nodePort = await node.listen("127.0.0.1", 0);
 });
@@ -87,7 +84,7 @@ interface OpenApi {
 
 /** All routes that need an access token, with a nonexistent id for each parameter. */
 async function routesOf(server: string, page: string): Promise<readonly Route[]> {
-  const { paths } = (await (await fetch(server + page)).json()) as OpenApi;
+  const { paths } = (await (await testFetch(server + page)).json()) as OpenApi;
   return Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods)
       .filter(([, { security = [] }]) => security.some((way) => "token" in way || "accessToken" in way))
@@ -143,7 +140,7 @@ function post(
     "content-type": "application/json",
     ...(token !== undefined && { authorization: `Bearer ${token}` }),
   };
-  return fetch(authUrl + path, { method, headers, body: JSON.stringify(body) });
+  return testFetch(authUrl + path, { method, headers, body: JSON.stringify(body) });
 }
 
 /** Each route's status for this token. The body is invalid for every route. */
@@ -152,11 +149,24 @@ async function statusesFor(token: string, routes: readonly Route[]): Promise<Rea
   for (const { method, url } of routes) {
     const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
     const body = method === "GET" ? {} : { body: '{"colour":"blue"}' };
-    const answer = await fetch(url, { method, headers, ...body });
+    const answer = await testFetch(url, { method, headers, ...body });
     await answer.arrayBuffer();
     statuses.set(`${method} ${new URL(url).pathname}`, answer.status);
   }
   return statuses;
+}
+
+/** The routes that have let the caller in, if only to refuse the body or the id. */
+function admittedBy(statuses: ReadonlyMap<string, number>): string[] {
+  return [...statuses]
+    .filter(([, status]) => status < 500 && ![401, 403, 408, 429].includes(status))
+    .map(([route]) => route);
+}
+
+async function expectRefusedBy(routes: readonly Route[], token: string): Promise<void> {
+  const statuses = await statusesFor(token, routes);
+  assertNo("wrongly granted access", () => expect(admittedBy(statuses)).toEqual([]));
+  for (const [route, status] of statuses) expect(status, route).toBe(401);
 }
 
 /** Waits until the node answers the token with this status. @throws after five seconds */
@@ -164,7 +174,7 @@ async function untilAnswered(token: string, status: 200 | 401): Promise<void> {
   const from = performance.now();
   const balance = async () => {
     const headers = { authorization: `Bearer ${token}` };
-    return (await fetch(`http://127.0.0.1:${nodePort}/api/balance`, { headers })).status;
+    return (await testFetch(`http://127.0.0.1:${nodePort}/api/balance`, { headers })).status;
   };
   await waitFor(async () => (await balance()) === status);
   expect(performance.now() - from).toBeLessThan(TIMEOUT_MS);
@@ -196,8 +206,7 @@ describe("a token signed by a revoked key", () => {
     await socket.next("authenticated");
     await replaceKeysNow({ dataDir: folder });
     await untilAnswered(token, 401);
-    for (const [route, status] of await statusesFor(token, await allRoutes()))
-      expect(status, route).toBe(401);
+    await expectRefusedBy(await allRoutes(), token);
     await socket.next("authExpired");
     await socket[Symbol.asyncDispose]();
     // A token signed by the new key is accepted.
@@ -229,11 +238,12 @@ describe("a token whose session has ended", () => {
 
       expect((await end(victim)).ok).toBe(true);
       await untilAnswered(token, 401);
-      for (const [route, status] of await statusesFor(token, routes)) expect(status, route).toBe(401);
+      await expectRefusedBy(routes, token);
       // Its personal stream has ended, and no other begins.
       await socket.next("authExpired");
-      socket.send({ type: "authenticate", token });
-      await socket.next(({ code }) => code === "unauthenticated");
+      expect(await socket.refusalOf({ type: "authenticate", token })).toMatchObject({
+        code: "unauthenticated",
+      });
       await socket[Symbol.asyncDispose]();
     },
   );
@@ -273,6 +283,9 @@ describe("the key of a program", () => {
     ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {
     const statuses = await statusesFor((await createKey(scope)).key, await allRoutes());
+    assertNo("wrongly granted access", () =>
+      expect(admittedBy(statuses).filter((route) => !allowed.test(route))).toEqual([]),
+    );
     const open = [...statuses]
       .filter(([, status]) => status !== 401 && status !== 403)
       .map(([route]) => route);
@@ -286,13 +299,15 @@ describe("the key of a program", () => {
     const bet = { gameId: 1, outcome: "opt1", stake: 100, odds: 1.5 };
     await using socket = await Socket.open(nodePort);
     await socket.ask({ type: "authenticate", token: key }, "authenticated");
-    expect(
-      await socket.ask({ type: "placeBet", requestId: "by-socket", ...bet }, "betRejected"),
-    ).toMatchObject({ code: "forbidden" });
+    const bySocket = await socket.refusalOf({ type: "placeBet", requestId: "by-socket", ...bet });
     expect((await commandsWith(key).balance()).ok).toBe(true);
-    expect(await commandsWith(key).placeBet(bet, "over-rest")).toMatchObject({
-      problem: { code: "forbidden" },
-    });
+    const overRest = await commandsWith(key).placeBet(bet, "over-rest");
+    // The game does not exist, which only a bet that has reached the book can find out.
+    assertNo("wrongly granted access", () =>
+      expect(JSON.stringify([bySocket, overRest])).not.toContain("game_not_found"),
+    );
+    expect(bySocket).toMatchObject({ type: "betRejected", code: "forbidden" });
+    expect(overRest).toMatchObject({ problem: { code: "forbidden" } });
     await expect.poll(() => admin.keys()).toHaveProperty("value.items.0.uses", 4);
     await admin.endKey(id);
     await untilAnswered(key, 401);
@@ -303,9 +318,11 @@ describe("the key of a program", () => {
     await using socket = await Socket.open(nodePort);
     socket.send({ type: "authenticate", token: (await createKey(scope)).key });
     socket.send({ type: "watch", bets: {} });
-    expect(await socket.next(({ detail }) => String(detail).includes("watch"))).toMatchObject({
-      code: "forbidden",
-    });
+    const answer = await socket.next(
+      ({ type, detail }) => type === "watching" || String(detail).includes("watch"),
+    );
+    assertNo("wrongly granted access", () => expect(answer.type).not.toBe("watching"));
+    expect(answer).toMatchObject({ code: "forbidden" });
   });
 });
 
@@ -316,6 +333,7 @@ it("the audit log shows who approved, exported, copied the book or was refused a
   const first = new QuorumbookClient({ url, key: await logIn() });
   const body = { amount: 100, reason: "Für das Derby" };
   const asked = await first.http.post("/api/admin/bankroll", { body, key: "more-money" });
+  assertNo("wrongly granted access", () => expect(asked.ok).toBe(false));
   const approval = asked.ok ? "" : String(asked.problem.facts["approval"]);
   expect(readApproval(approval)).toMatchObject({ by: expect.stringMatching(/^\d+$/), body });
   expect(await commandsWith(token).approve(approval)).toMatchObject({ ok: true });

@@ -9,8 +9,10 @@ import { type AuthServer, createAdmin, createAuthServer, readConfig } from "@quo
 import { createGameNode, type GameNode, MemoryLog } from "@quorumbook/node-server";
 import type { OpenApiDocument } from "@quorumbook/server-kit";
 import { projectRoot } from "@quorumbook/system/command";
+import { testFetch } from "@quorumbook/test-support";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { onFatal } from "./support/on-fatal.ts";
 
 const PASSWORD = "a-long-enough-secret";
 const GENERATOR = join(projectRoot, "scripts/generated-client");
@@ -19,10 +21,6 @@ let folder: string;
 let auth: AuthServer;
 let node: GameNode;
 const urls = { auth: "", node: "" };
-
-const onFatal = (error: unknown): never => {
-  throw error;
-};
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorumbook-generated-"));
@@ -53,7 +51,7 @@ beforeAll(async () => {
     ["auth", "/api/auth/openapi.json"],
     ["node", "/api/openapi.json"],
   ] as const) {
-    await writeFile(join(folder, `${server}.json`), await (await fetch(urls[server] + path)).text());
+    await writeFile(join(folder, `${server}.json`), await (await testFetch(urls[server] + path)).text());
   }
 });
 

@@ -8,11 +8,13 @@ import { promisify } from "node:util";
 import { QuorumbookClient } from "@quorumbook/client";
 import { portsFrom } from "@quorumbook/system";
 import { projectRoot } from "@quorumbook/system/command";
-import { freeEntryPort, Program } from "@quorumbook/test-support";
+import { assertNo, freeEntryPort, Program, testFetch } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deadLinksIn } from "../../scripts/manual/dead-links.ts";
 import { manualExamples, QUICKSTART } from "./support/manual-examples.ts";
 import { followRecovery } from "./support/follow-recovery.ts";
+import { expectAccount } from "./acceptance/support/people.ts";
+import { expectStatus, Http } from "./acceptance/support/http.ts";
 
 const run = promisify(execFile);
 /** A user's PATH, without the programs of this checkout. */
@@ -136,6 +138,12 @@ describe.each([
     await first.stop();
 
     const second = await start(system);
+    // The bettor's client would wait in vain for the index of a lost bet.
+    const http = new Http(system.port);
+    const token = (await expectAccount(http, "ann", "another password for tests")).accessToken;
+    const kept = await http.get("/api/bets?consistency=linearizable", { token });
+    expectStatus(kept, 200);
+    assertNo("lost or doubled write", () => expect(kept.body).toMatchObject({ items: [{ stake: 500 }] }));
     expect(await bettor.login("ann", "another password for tests")).toBeNull();
     const bets = await bettor.commands.bets({});
     expect(bets.ok && bets.value.items.map(({ stake }) => stake)).toEqual([500]);
@@ -178,7 +186,7 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
       "packages/raft-store/README.md": "1\n",
     });
     await runExampleFolder(home, options.env);
-    const notices = await (await fetch(`${options.env.QUORUMBOOK_URL}/licenses.txt`)).text();
+    const notices = await (await testFetch(`${options.env.QUORUMBOOK_URL}/licenses.txt`)).text();
     for (const library of ["preact", "uplot", "@simplewebauthn/browser"])
       expect(notices).toContain(`## ${library} -`);
     expect(notices).toMatch(/^The source code of each library/);

@@ -3,6 +3,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Finding, Jobs } from "@quorumbook/server-kit";
+import { assertDenied } from "@quorumbook/test-support";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { AUTH_FAULTS, authWithAllJobs } from "../../packages/auth-server/test/job-faults.ts";
 import { NODE_FAULTS, nodesWithAllJobs } from "../../packages/node-server/test/support/job-faults.ts";
@@ -120,6 +121,6 @@ it("asks over HTTP where the log has no connections between the nodes, as on NAT
 
 it("takes the launcher's report only with the members' key, and only with names that are fit for metrics", async () => {
   const [state] = parts.launcher.jobs.states();
-  const answers = [await tellNode([state], "another key"), await tellNode([{ ...state, name: 'a"} 1' }])];
-  expect(answers.map(({ statusCode }) => statusCode)).toEqual([401, 400]);
+  assertDenied((await tellNode([state], "another key")).statusCode, 401);
+  expect((await tellNode([{ ...state, name: 'a"} 1' }])).statusCode).toBe(400);
 });

@@ -7,10 +7,12 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
 import { findLeader } from "@quorumbook/system";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
+import { inSequence } from "./support/in-sequence.ts";
 
 const MATCHES = Array.from({ length: 40 }, (_, at) => at + 1);
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-match-day-"));
 const kickOff = new Date(Date.now() - 3_600_000).toISOString();
+const assertStillNo = inSequence();
 let system: System;
 let env: Record<string, string>;
 let bettor: QuorumbookClient;
@@ -26,7 +28,10 @@ function saved(name: string, lines: string[]) {
   return join(folder, name);
 }
 const bet = (gameId: number, odds: number) => bettor.placeBet({ gameId, outcome: "opt1", stake: 100, odds });
-const balance = async () => (await run("customer show bettor-1 --json")).balance;
+async function expectBalance(expected: number): Promise<void> {
+  const { balance } = await run("customer show bettor-1 --json");
+  assertStillNo("lost or doubled write", () => expect(balance).toBe(expected));
+}
 
 beforeAll(async () => {
   system = await startSystem({ QUORUMBOOK_RATE_LIMIT: "1" });
@@ -107,7 +112,9 @@ it("moves prices with a key, which may do nothing else", async () => {
   const { id, key } = await run("keys create feed --scope prices --json");
   const feed = { ...env, QUORUMBOOK_TOKEN: key };
   expect(await run("game prices 1 1,8 - 4.5 --if-version 1", feed)).toContain("price version 2");
-  expect(String((await attempt("score m-1 1-0", feed)).error)).toContain("m-1: forbidden");
+  const { error } = await attempt("score m-1 1-0", feed);
+  assertStillNo("wrongly granted access", () => expect(error).toBeDefined());
+  expect(String(error)).toContain("m-1: forbidden");
   expect(await run("keys")).toMatch(/feed +prices +trader/);
   await run(`keys end ${id}`);
 });
@@ -118,18 +125,20 @@ it("settles 40 scores, and skips a match until it has one", async () => {
     ...MATCHES.map((n) => `m-${n},${n < 40 ? "2,1" : ","}`),
   ]);
   await run(`scores ${file} --dry-run`);
-  expect(await balance()).toBe(2000);
+  await expectBalance(2000);
   expect(await run(`scores ${file}`)).toContain("78 settled");
   expect(await run(`scores ${file}`)).toContain("78 same");
   expect(await run("score m-40 2-1")).toContain("Paid: 3.45");
-  expect(await balance()).toBe(2000 + 40 * (200 + 145));
+  await expectBalance(2000 + 40 * (200 + 145));
 });
 
 it("corrects a score only with a reason, and makes the report from before again", async () => {
   const { index, items } = await run("report --by customer --json");
-  expect(items.filter(({ bets }: { bets: number }) => bets > 0)).toMatchObject([
-    { turnover: 8000, result: -5800, customerFunds: 15_800 },
-  ]);
+  assertStillNo("lost or doubled write", () =>
+    expect(items.filter(({ bets }: { bets: number }) => bets > 0)).toMatchObject([
+      { turnover: 8000, result: -5800, customerFunds: 15_800 },
+    ]),
+  );
   expect(String((await attempt("score m-1 1-2")).error)).toContain("add --reason");
   expect(await run("score m-1 1-2 --reason Swapped --public-reason Misread")).toContain(
     "1 resettled, 1 same",
@@ -247,7 +256,8 @@ it("reads the day again from a stopped node", async () => {
   await system.control.act("kill", leader);
   const data = join(system.dataDir, leader);
   expect(await run(`verify ${data}`)).toContain(` ${games} games, 83 bets`);
-  expect((await run(`report --data ${data} --index ${index} --json`)).items).toEqual(items);
+  const fromDisk = (await run(`report --data ${data} --index ${index} --json`)).items;
+  assertStillNo("differing digests", () => expect(fromDisk).toEqual(items));
   expect((await run(`replay ${data} --json`)).replayed.bets.taken).toBe(41);
   const log = (await attempt(`log ${data} --json`)).json as { command?: { type: string } }[];
   expect(log.findLast(({ command }) => command?.type === "placeBet")?.command).toMatchObject({

@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { projectRoot } from "@quorumbook/system/command";
-import { freePorts, waitFor } from "@quorumbook/test-support";
+import { assertNo, freePorts, SafetyViolation, testFetch, waitFor } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { expect, it, onTestFinished } from "vitest";
 import { installSqlServer, isInstalled } from "../../packages/auth-server/test/integration/sql-server.ts";
@@ -23,8 +23,10 @@ function call(url: string, token = "", body?: object): Promise<Record<string, un
   };
   const request = { headers, ...(body && { method: "POST", body: JSON.stringify(body) }) };
   return waitFor(`${url} answers`, async () => {
-    const answer = await fetch(url, request);
+    const answer = await testFetch(url, request);
     const said = (await answer.json()) as Record<string, unknown>;
+    if (said["code"] === "invalid_credentials")
+      throw new SafetyViolation("lost or doubled write", `${url} does not know a registered user`);
     // A node that has just started may not know the signing key yet.
     if ((answer.status < 500 && answer.status !== 401) || said["code"] === "book_ended") return said;
     throw new Error(JSON.stringify(said));
@@ -91,6 +93,12 @@ async function startSeparatePrograms(heir: System) {
 const bet = (origin: string, token: string, gameId: number) =>
   call(`${origin}/api/bets`, token, { gameId, outcome: "opt1", stake: 20, odds: 1.01, accept: "any" });
 
+async function idOfNewBet(origin: string, token: string, gameId: number): Promise<number> {
+  const answer = await bet(origin, token, gameId);
+  expect(answer).toHaveProperty("bet");
+  return (answer["bet"] as { id: number }).id;
+}
+
 /** Returns how many bets the old book has accepted. */
 async function betUntilEnded(origin: string, token: string): Promise<number> {
   for (let accepted = 0; ; accepted += 1) {
@@ -107,7 +115,9 @@ async function expectSharedGuards(first: System, second: System, chief: string):
   const expectGuards = ({ origin }: System, ...secondPerson: string[]) =>
     expect.poll(() => call(`${origin}/api/admin/guards`, chief)).toMatchObject({ secondPerson });
   await expectGuards(first, "void", "bankroll");
-  expect(await addMoney()).toMatchObject({ code: "second_person_required" });
+  const alone = await addMoney();
+  assertNo("wrongly granted access", () => expect(alone).toHaveProperty("code"));
+  expect(alone).toMatchObject({ code: "second_person_required" });
   const weaken = ["guards", "--second-admin", "void", "--reason", "A test"];
   const env = { QUORUMBOOK_URL: first.origin, QUORUMBOOK_TOKEN: chief };
   expect((await first.run(weaken, { env })).err).toContain("One admin would be enough");
@@ -136,7 +146,10 @@ it.runIf(isInstalled)(
     // After a slow restore, the old game is suspended.
     const chief = await signIn(first.origin, "chief");
     await call(`${second.origin}/api/games`, chief, GAME);
-    expect(await bet(second.origin, ann, 2)).toMatchObject({ bet: { id: accepted + 1 } });
+    const next = await idOfNewBet(second.origin, ann, 2);
+    // After a stall, the old book may have taken one more bet and ended before it could say so.
+    assertNo("lost or doubled write", () => expect([accepted + 1, accepted + 2]).toContain(next));
+    expect(next).toBe(accepted + 1);
     await expectSharedGuards(first, second, chief);
 
     const sql = await installSqlServer();
@@ -153,7 +166,8 @@ it.runIf(isInstalled)(
     await followPage(second, "To a new address");
     const known = () => readFileSync(join(first.dataDir, "machine", "machine.json"), "utf8");
     await expect.poll(known).toContain("127.0.0.7:");
-    expect(await bet(second.origin, ann, 2)).toMatchObject({ bet: { id: accepted + 2 } });
+    const last = await idOfNewBet(second.origin, ann, 2);
+    assertNo("lost or doubled write", () => expect(last).toBe(accepted + 2));
     await first.stop();
     for (const token of [ann, await signIn(second.origin, "latecomer")])
       expect(await call(`${second.origin}/api/auth/me`, token)).toMatchObject({ role: "bettor" });

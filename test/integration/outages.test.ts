@@ -7,13 +7,18 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createAuthServer, makeKey, readConfig, replaceKeysNow } from "@quorumbook/auth-server";
 import { createGameNode, type GameNodeOptions, MemoryLog } from "@quorumbook/node-server";
-import { freePort, waitFor } from "@quorumbook/test-support";
+import {
+  assertDenied,
+  assertNo,
+  forgetIndexes,
+  freePort,
+  testFetch,
+  waitFor,
+} from "@quorumbook/test-support";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
+import { onFatal } from "./support/on-fatal.ts";
 
 const PASSWORD = "a fine long password";
-const fail = (error: unknown): never => {
-  throw error;
-};
 
 /** It stops once, at the latest with the test. */
 function stopperOf(close: () => Promise<void>): () => Promise<void> {
@@ -29,7 +34,7 @@ async function call(url: string, token = "", body?: object, method = body ? "POS
     "idempotency-key": crypto.randomUUID(),
     ...(body && { "content-type": "application/json" }),
   };
-  const answer = await fetch(url, { method, headers, ...(body && { body: JSON.stringify(body) }) });
+  const answer = await testFetch(url, { method, headers, ...(body && { body: JSON.stringify(body) }) });
   const text = await answer.text();
   const json = answer.headers.get("content-type")?.includes("json") ? JSON.parse(text) : undefined;
   return { status: answer.status, headers: answer.headers, text, json };
@@ -60,7 +65,7 @@ async function site() {
     const server = await createAuthServer({
       config: { ...config, awaitsBook },
       logger: false,
-      onFatal: fail,
+      onFatal,
     });
     const url = await server.app.listen({ host: "127.0.0.1", port: Number(authUrls[at]?.port) });
     const signIn = async (username: string, how = "register"): Promise<string> =>
@@ -69,6 +74,8 @@ async function site() {
   }
 
   async function startNode() {
+    // Each node begins an empty log under the same id.
+    forgetIndexes();
     const node = await createGameNode({
       openLog: async (machine) => new MemoryLog(machine, Date.now),
       peerUrls: new Map(),
@@ -84,7 +91,7 @@ async function site() {
       dataDir,
       webRoot,
       logger,
-      onFatal: fail,
+      onFatal,
     });
     const url = `http://127.0.0.1:${await node.listen("127.0.0.1", 0)}`;
     const stop = stopperOf(() => node.close());
@@ -114,7 +121,8 @@ test("a node that restarts without auth-server judges tokens and keys as before"
 
   const after = await startNode();
   await waitFor(after.isReady);
-  expect(await Promise.all([ann, bob, key].map(after.statusFor))).toEqual([200, 401, 200]);
+  assertDenied(await after.statusFor(bob), 401, "a token that was revoked");
+  expect(await Promise.all([ann, key].map(after.statusFor))).toEqual([200, 200]);
 });
 
 test("a withdrawn key does not return from the disk", async () => {
@@ -131,7 +139,9 @@ test("a withdrawn key does not return from the disk", async () => {
   await auth.stop();
   await informed.stop();
   const alone = await startNode();
-  expect([await alone.statusFor(renewed), (await alone.statusFor(ann)) === 200]).toEqual([200, false]);
+  expect(await alone.statusFor(renewed)).toBe(200);
+  const withdrawn = await alone.statusFor(ann);
+  assertNo("wrongly granted access", () => expect(withdrawn).not.toBe(200));
 });
 
 test("a node is not ready without keys, and trusts no changed file", async () => {
@@ -207,7 +217,7 @@ test("an operator on the machine suspends every market without auth-server", asy
   await auth.stop();
   const open = async () => (await call(`${node.url}/api/games?status=open&limit=200`)).json.items.length;
 
-  for (const key of ["", ann, chief]) expect((await call(`${node.url}/brakez`, key, {})).status).toBe(401);
+  for (const key of ["", ann, chief]) assertDenied((await call(`${node.url}/brakez`, key, {})).status, 401);
   expect((await stat(join(dataDir, "brake.json"))).mode & 0o777).toBe(0o600);
   const env = { QUORUMBOOK_DATA: root };
   expect(String((await runProgram(["suspend", "m1", "--here"], env)).error)).toContain("--here needs --all");
@@ -244,5 +254,5 @@ test("a node serves the page's files, and no others", async () => {
     expect.stringContaining("immutable"),
   ]);
   for (const path of ["assets/gone.js", "..%2fother.txt", "assets/..%2f..%2fother.txt"])
-    expect((await call(`${url}/page/${path}`)).status).toBe(404);
+    assertDenied((await call(`${url}/page/${path}`)).status, 404, path);
 });

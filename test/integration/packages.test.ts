@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import type * as TypeChecks from "@arethetypeswrong/core";
 import { QuorumbookClient } from "@quorumbook/client";
 import { projectRoot } from "@quorumbook/system/command";
+import { assertNo } from "@quorumbook/test-support";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
 import { startSystem } from "@quorumbook/test-support/system";
@@ -169,10 +170,11 @@ async function runExamples(name: Name, declarations: string[], origin?: string):
 
 test("the example replicated-book finds its first bet in a second run", async () => {
   const words = ["--conditions=@quorumbook/source", "examples/replicated-book/main.ts", join(folder, "book")];
-  for (const balance of [9000, 8000])
-    expect((await run(process.execPath, words, { cwd: projectRoot })).stdout).toContain(
-      `accepted: ann has ${balance}`,
-    );
+  for (const balance of [9000, 8000]) {
+    const { stdout } = await run(process.execPath, words, { cwd: projectRoot });
+    expect(stdout).toContain("accepted: ann has");
+    assertNo("lost or doubled write", () => expect(stdout).toContain(`accepted: ann has ${balance}`));
+  }
 });
 
 test.each([

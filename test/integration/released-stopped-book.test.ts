@@ -1,6 +1,7 @@
 // With 0.3.0, a start that is corrected after the cash-out of a multiple stops the book, and no restart helps.
 import { join } from "node:path";
 import type { Balance, Multiple } from "@quorumbook/client";
+import { assertNo, expectCrashes, testFetch } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { unpackRelease } from "@quorumbook/test-support/released";
 import { expect, onTestFinished, test } from "vitest";
@@ -43,22 +44,25 @@ test("a book that 0.3.0 has stopped at a corrected start goes on without a resto
   await site.call("POST /api/multiples/1/cash-out", ann, { price: 1, accept: "any" });
   const [{ payout }, before] = [await double(), await balance()];
 
+  expectCrashes();
   // The node may stop before it answers, so this request is not repeated.
-  await fetch(`http://127.0.0.1:${site.port}/api/fixtures/1/start`, {
+  await testFetch(`http://127.0.0.1:${site.port}/api/fixtures/1/start`, {
     method: "POST",
     headers: { authorization: `Bearer ${site.admin}`, "content-type": "application/json" },
     body: JSON.stringify({ startsAt: timeIn(DAY) }),
   }).catch(() => undefined);
   await expect
-    .poll(() => released.text, PATIENT)
+    .poll(() => released.output, PATIENT)
     .toMatch(/entry (\d+) cannot be applied[^]*entry \1 cannot be applied/);
   await site.stop();
 
   site.program = builtProgram("main");
   await site.start();
-  expect(await double()).toMatchObject({ status: "cashedOut", payout });
+  const kept = await double();
+  assertNo("lost or doubled write", () => expect(kept).toMatchObject({ status: "cashedOut", payout }));
   expect(await firstGrade()).toBe("open");
   await site.call("POST /api/bets", ann, { gameId: 2, outcome: "opt1", stake: 100, odds: 2 });
-  expect(await balance()).toBe(before - 100);
+  const after = await balance();
+  assertNo("lost or doubled write", () => expect(after).toBe(before - 100));
   expect(await site.run(["status"])).toContain("the book is at version 4");
 });

@@ -1,5 +1,6 @@
 // A client's first answer is a repeat if the entry point has asked a second node.
 import { readProblem } from "@quorumbook/client";
+import { testFetch } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
 import { gatewayTo, StandIn } from "../../packages/entry-point/test/support/stand-ins.ts";
 import {
@@ -27,7 +28,7 @@ test("a refusal whose node has died before it answered has newer facts, and is m
   const { url } = await gatewayTo(nodes);
 
   const request = { method: "POST", headers: { "idempotency-key": key }, body: JSON.stringify(bet) };
-  expect(await readProblem(await fetch(`${url}/api/bets`, request))).toMatchObject({
+  expect(await readProblem(await testFetch(`${url}/api/bets`, request))).toMatchObject({
     code: "odds_changed",
     commandIndex: lost?.commandIndex,
     facts: { version: Number(lost?.body["version"]) + 1 },

@@ -3,16 +3,19 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { testFetch } from "@quorumbook/test-support";
 import { startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
 import { VirtualDevice } from "../../packages/auth-server/test/virtual-device.ts";
 import { Collected, runProgram } from "../../packages/system/test/operator/support/run-program.ts";
+import { inSequence } from "./support/in-sequence.ts";
 
 const PASSWORD = "a long phrase for match days";
 const PAGE = "http://localhost";
 const MATCHES = Array.from({ length: 40 }, (_, at) => at + 1);
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-two-admins-"));
+const assertStillNo = inSequence();
 let system: System;
 let carol: QuorumbookClient;
 
@@ -28,11 +31,18 @@ async function run(who: Admin, line: string) {
   return line.endsWith("--json") ? JSON.parse(out) : out;
 }
 
+/** Runs a command that this admin has no right to, and returns the refusal. */
+async function refusalOf(who: Admin, line: string, env = envOf(who)): Promise<string> {
+  const { error } = await runProgram(line.split(" "), env);
+  assertStillNo("wrongly granted access", () => expect(error, line).toBeDefined());
+  return String(error);
+}
+
 /** Ann's command is refused with exactly one approval, which this returns. */
 async function ask(line: string): Promise<string> {
-  const { error } = await attempt("ann", line);
-  const approvals = [...String(error).matchAll(/--approval (\S+)/g)];
-  expect(approvals, String(error)).toHaveLength(1);
+  const refusal = await refusalOf("ann", line);
+  const approvals = [...refusal.matchAll(/--approval (\S+)/g)];
+  expect(approvals, refusal).toHaveLength(1);
   return approvals[0]![1]!;
 }
 const together = async (line: string) => await run("bob", `approve ${await ask(line)}`);
@@ -45,7 +55,7 @@ function saved(name: string, lines: string[]) {
 /** Does what the page does. */
 async function post(path: string, body: object, token?: string) {
   const headers = { "content-type": "application/json", ...(token && { authorization: `Bearer ${token}` }) };
-  const answer = await fetch(`${system.origin}/api/auth/${path}`, {
+  const answer = await testFetch(`${system.origin}/api/auth/${path}`, {
     method: "POST",
     headers,
     body: JSON.stringify(body),
@@ -72,9 +82,7 @@ afterAll(async () => {
 it.each(["ann", "bob"] as const)("%s adds a passkey, and confirms a terminal with it", async (username) => {
   await run("server", `create-admin ${username}`);
   const withPassword = { ...envOf(username), QUORUMBOOK_USER: username, QUORUMBOOK_PASSWORD: PASSWORD };
-  expect(String((await runProgram(["customer", "show", "carol"], withPassword)).error)).toContain(
-    "forbidden",
-  );
+  expect(await refusalOf(username, "customer show carol", withPassword)).toContain("forbidden");
 
   const [device, login, confirmed] = [
     new VirtualDevice(PAGE),
@@ -109,7 +117,7 @@ it("one admin opens ordinary markets, and two open a file with a high limit by o
   expect(await run("ann", `import ${saved("early.csv", [header, row(1), row(2)])}`)).toContain("2 created");
   const line = `import ${saved("day.csv", [header, ...MATCHES.slice(2).map((n) => row(n, "300000"))])}`;
   const approval = await ask(line);
-  expect(String((await attempt("ann", `${line} --approval ${approval}`)).error)).toContain("yourself");
+  expect(await refusalOf("ann", `${line} --approval ${approval}`)).toContain("yourself");
   expect(await run("bob", `${line} --approval ${approval}`)).toContain("38 created");
   expect(await run("ann", line)).toContain("38 same");
 });
@@ -144,15 +152,16 @@ it("one approval settles the whole day, and no other file", async () => {
   const scores = (name: string, score: string) =>
     `scores ${saved(name, ["ref,score", ...MATCHES.map((n) => `m-${n},${score}`)])}`;
   const approval = await ask(scores("scores.csv", "2-0"));
-  expect(
-    String((await attempt("bob", `${scores("other.csv", "1-3")} --approval ${approval}`)).error),
-  ).toContain("for a different request");
+  expect(await refusalOf("bob", `${scores("other.csv", "1-3")} --approval ${approval}`)).toContain(
+    "for a different request",
+  );
   expect(await run("bob", `${scores("scores.csv", "2-0")} --approval ${approval}`)).toContain("40 settled");
   await run("ann", scores("scores.csv", "2-0"));
   const correction = await ask("score m-40 0-1 --reason Misread");
   expect(await run("bob", `approve ${correction} --dry-run`)).toMatch(/Paid: 0.00. House: \d+.00.\nDry run/);
   await run("bob", `approve ${correction}`);
-  expect((await run("ann", "customer show carol --json")).balance).toBe(10_000);
+  const balance = (await run("ann", "customer show carol --json")).balance;
+  assertStillNo("lost or doubled write", () => expect(balance).toBe(10_000));
   expect(await run("ann", "report")).toContain("30.00");
   await run("ann", `backup ${join(folder, "day.backup")}`);
 });
@@ -162,7 +171,7 @@ it("a node joins, and only the server takes an admin out", async () => {
     code: 0,
     err: expect.stringContaining("node4"),
   });
-  expect(String((await attempt("ann", "customer erase bob --yes")).error)).toContain("forbidden");
+  expect(await refusalOf("ann", "customer erase bob --yes")).toContain("forbidden");
   await run("server", "disable bob");
   await expect.poll(async () => (await attempt("bob", "customer show carol")).error).toBeDefined();
   await run("server", "enable bob");

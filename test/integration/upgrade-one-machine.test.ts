@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { BOOK_VERSION } from "@quorumbook/betting-core";
+import { assertNo, expectCrashes, waitFor } from "@quorumbook/test-support";
 import { builtProgram } from "@quorumbook/test-support/programs";
 import { unpackRelease } from "@quorumbook/test-support/released";
 import { newSystem, type System } from "@quorumbook/test-support/system";
@@ -13,14 +14,15 @@ import { expectStatus } from "./acceptance/support/http.ts";
 import {
   balanceOf,
   betOn,
+  expectAccount,
   type Game,
   newKey,
-  PASSWORD,
   type Person,
   tryBet,
   World,
 } from "./acceptance/support/people.ts";
-import { WITH_ADMIN } from "./acceptance/support/system.ts";
+import { expectOneDigest, WITH_ADMIN } from "./acceptance/support/system.ts";
+import { inSequence } from "./support/in-sequence.ts";
 
 const RELEASED_VERSION = 3;
 const STAKE = 100;
@@ -43,6 +45,7 @@ describe.each([
   { with: "without a snapshot", hasSnapshot: false },
   { with: "with a snapshot", hasSnapshot: true },
 ])("a system of 0.2.0 $with", { timeout: 300_000 }, ({ hasSnapshot }) => {
+  const assertStillNo = inSequence();
   let system: System;
   let world: World;
   let game: Game;
@@ -95,14 +98,13 @@ describe.each([
     await Promise.all([keepBetting(), keepBetting(), work().finally(() => done.abort())]).finally(() =>
       failed.abort(),
     );
-    expect((await world.read(game.id)).totalStaked).toBe(STAKE * bets.length);
-    await expect.poll(async () => (await balanceOf(ann)).balance).toBe(FUNDS - STAKE * bets.length);
-    const digests = async (): Promise<Set<string>> =>
-      new Set((await system.status()).map(({ digest }) => `${digest?.index} ${digest?.value}`));
-    await expect.poll(async () => [...(await digests())]).toEqual([expect.stringMatching(/^[1-9]\d* \w+$/)]);
+    const { totalStaked } = await world.read(game.id);
+    assertStillNo("lost or doubled write", () => expect(totalStaked).toBe(STAKE * bets.length));
+    const { balance } = await waitFor("the balance is read", () => balanceOf(ann).catch(() => undefined));
+    assertStillNo("lost or doubled write", () => expect(balance).toBe(FUNDS - STAKE * bets.length));
+    await expectOneDigest(system);
     customers.push(await world.bettor());
-    for (const { username } of customers)
-      expectStatus(await world.anyone.post("/api/auth/login", { username, password: PASSWORD }), 200);
+    for (const { username } of customers) await expectAccount(world.anyone, username);
   }
 
   async function changeTo(program: string): Promise<void> {
@@ -142,14 +144,17 @@ describe.each([
   if (!hasSnapshot)
     test("then refuses the old release, which does it no harm", () =>
       underBets(async () => {
+        expectCrashes();
         await expect(changeTo(programs.released)).rejects.toThrow(`the log is at version ${BOOK_VERSION}`);
         system.quorumbook = [process.execPath, programs.present];
         await system.start();
       }));
 
   test("answers a repeated request from any stage with its first bet", async () => {
-    expect(new Set(bets.map(({ id }) => id)).size).toBe(bets.length);
-    for (const { key, body, id } of bets.filter((_, at) => at % 3 === 0))
-      expect(await insist(key, body, AbortSignal.timeout(20_000))).toBe(id);
+    assertNo("lost or doubled write", () => expect(new Set(bets.map(({ id }) => id)).size).toBe(bets.length));
+    for (const { key, body, id } of bets.filter((_, at) => at % 3 === 0)) {
+      const again = await insist(key, body, AbortSignal.timeout(20_000));
+      assertNo("lost or doubled write", () => expect(again).toBe(id));
+    }
   });
 });

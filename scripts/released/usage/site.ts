@@ -1,25 +1,16 @@
 // A book of one node in a folder of its own, as an operator has it. It knows only the command line and the routes, so any
 // release can run it.
 
-import { type ChildProcess, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { until } from "@quorumbook/system/command";
+import { forgetIndexes, Program, testFetch } from "@quorumbook/test-support";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 
 export const PASSWORD = "seven ducks cross the road";
 const PATIENCE_MS = 100_000;
-
-export interface Run {
-  readonly child: ChildProcess;
-  /** Standard output, and the same with standard error. */
-  out: string;
-  text: string;
-  readonly code: Promise<number | null>;
-}
 
 /** Runs a command without a process of its own. @returns what it has printed, or undefined if it needs a process */
 export type Shortcut = (words: readonly string[], site: Site) => Promise<string | undefined>;
@@ -34,7 +25,7 @@ export class Site {
   /** The tokens of customers, by name. */
   readonly tokens: Record<string, string> = {};
   shortcut: Shortcut | undefined;
-  #system: Run | undefined;
+  #system: Program | undefined;
 
   private constructor(program: string, port: number) {
     this.program = program;
@@ -53,25 +44,11 @@ export class Site {
   }
 
   /** Starts a command, whose only settings are those in the folder's `quorumbook.env`. */
-  launch(words: readonly string[], subfolder = "."): Run {
+  launch(words: readonly string[], subfolder = "."): Program {
     const cwd = join(this.folder, subfolder);
     mkdirSync(cwd, { recursive: true });
-    const { PATH, NODE_COMPILE_CACHE } = process.env;
-    const child = spawn(process.execPath, [this.program, ...words], {
-      cwd,
-      env: {
-        PATH,
-        NODE_COMPILE_CACHE,
-        HOME: this.folder,
-        ...(this.admin && { QUORUMBOOK_TOKEN: this.admin }),
-      },
-      stdio: ["ignore", "pipe", "pipe"],
-    });
-    const run: Run = { child, out: "", text: "", code: once(child, "close").then(() => child.exitCode) };
-    child.stdout.setEncoding("utf8").on("data", (piece: string) => (run.out += piece));
-    for (const stream of [child.stdout, child.stderr])
-      stream.setEncoding("utf8").on("data", (piece: string) => (run.text += piece));
-    return run;
+    const env = { HOME: this.folder, ...(this.admin && { QUORUMBOOK_TOKEN: this.admin }) };
+    return new Program([process.execPath, this.program, ...words], { cwd, env });
   }
 
   /** Runs a command to its end. @returns what it has printed @throws Error unless it ends with 0 */
@@ -79,17 +56,19 @@ export class Site {
     const printed = await this.shortcut?.(words, this);
     if (printed !== undefined) return printed;
     const run = this.launch(words, subfolder);
-    const code = await run.code;
-    if (code !== 0) throw new Error(`quorumbook ${words.join(" ")} ended with ${code}:\n${run.text}`);
+    const code = await run.ended;
+    if (code !== 0) throw new Error(`quorumbook ${words.join(" ")} ended with ${code}:\n${run.output}`);
     return run.out;
   }
 
   /** Starts the system, and signs its admin in. */
-  async start(): Promise<Run> {
+  async start(): Promise<Program> {
+    // The folder may have been restored, and an older release may keep the book's id then.
+    forgetIndexes();
     const system = this.launch(["start"]);
     this.#system = system;
-    await until(() => system.child.exitCode !== null || system.text.includes("is ready:"), PATIENCE_MS);
-    if (!system.text.includes("is ready:")) throw new Error(`The system does not start:\n${system.text}`);
+    await until(() => system.child.exitCode !== null || system.output.includes("is ready:"), PATIENCE_MS);
+    if (!system.output.includes("is ready:")) throw new Error(`The system does not start:\n${system.output}`);
     this.admin = await this.signIn("chief", "login");
     return system;
   }
@@ -115,7 +94,9 @@ export class Site {
       body: typeof body === "object" ? JSON.stringify(body) : (body ?? null),
     };
     const answer = await until(async () => {
-      const response = await fetch(`http://127.0.0.1:${this.port}${path}`, request).catch(() => undefined);
+      const response = await testFetch(`http://127.0.0.1:${this.port}${path}`, request).catch(
+        () => undefined,
+      );
       return response !== undefined && response.status <= 500 && response;
     }, PATIENCE_MS);
     if (answer?.ok !== true) throw new Error(`${route} got ${answer?.status}: ${await answer?.text()}`);
@@ -124,7 +105,7 @@ export class Site {
 
   async stop(): Promise<void> {
     this.#system?.child.kill();
-    await this.#system?.code;
+    await this.#system?.ended;
   }
 
   async close(): Promise<void> {

@@ -5,6 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { testFetch } from "@quorumbook/test-support";
 import { Webhook } from "standardwebhooks";
 import type { Payout, ProviderEvent } from "../../../examples/cashier/providers/plain.ts";
 
@@ -139,7 +140,7 @@ export class BadProvider {
       "webhook-timestamp": String(Math.floor(now.getTime() / 1000)),
       "webhook-signature": new Webhook(secret).sign(id, now, body),
     };
-    return await fetch(this.#webhookUrl, { method: "POST", headers, body }).then(
+    return await testFetch(this.#webhookUrl, { method: "POST", headers, body }).then(
       ({ status }) => status,
       () => 0,
     );

@@ -4,7 +4,7 @@ import { startSystem, type System } from "@quorumbook/test-support/system";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Payment, QuorumbookClient } from "@quorumbook/client";
 import { leaderOf } from "@quorumbook/system";
-import { freePort, type Program, waitFor } from "@quorumbook/test-support";
+import { assertDenied, assertNo, freePort, type Program, testFetch, waitFor } from "@quorumbook/test-support";
 import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
 import { BadProvider, SECRET } from "./bad-provider.ts";
 import { startCashier } from "./start-cashier.ts";
@@ -69,7 +69,7 @@ async function liveAsCustomer(number: number): Promise<void> {
     requests++;
     if (kind === "withdrawal") continue;
     const page = await waitFor("the cashier leads to the provider's page", async () => {
-      const answer = await fetch(`${cashierUrl}/pay?payment=${id}`, { redirect: "manual" }).catch(
+      const answer = await testFetch(`${cashierUrl}/pay?payment=${id}`, { redirect: "manual" }).catch(
         () => undefined,
       );
       return answer?.headers.get("location") ?? undefined;
@@ -146,7 +146,9 @@ it(`after ${PAYMENTS} payments with lost messages and killed programs, both side
   const confirmed = rows
     .filter(({ state }) => state === "confirmed")
     .map(({ reference, customer, kind, amount }) => ({ reference, userId: customer, kind, amount }));
-  expect(confirmed.toSorted(byReference)).toEqual(provider.statement.toSorted(byReference));
+  assertNo("lost or doubled write", () =>
+    expect(confirmed.toSorted(byReference)).toEqual(provider.statement.toSorted(byReference)),
+  );
 
   const balances: Record<string, number> = {};
   const sums = { deposit: 0, withdrawal: 0, chargeback: 0 };
@@ -154,24 +156,28 @@ it(`after ${PAYMENTS} payments with lost messages and killed programs, both side
     balances[userId] = (balances[userId] ?? 0) + (kind === "deposit" ? amount : -amount);
     sums[kind] += amount;
   }
-  for (const [id, balance] of Object.entries(balances))
-    expect(await run(`customer show id:${id} --json`)).toMatchObject({ balance });
+  for (const [id, balance] of Object.entries(balances)) {
+    const customer = await run(`customer show id:${id} --json`);
+    assertNo("lost or doubled write", () => expect(customer).toMatchObject({ balance }));
+  }
   const totals = { deposits: sums.deposit, withdrawals: sums.withdrawal, chargebacks: sums.chargeback };
-  expect(await admin().call("GET /api/admin/book", { query: { consistency: "linearizable" } })).toMatchObject(
-    {
-      value: { ...totals, held: 0, requested: 0 },
-    },
+  const book = await admin().call("GET /api/admin/book", { query: { consistency: "linearizable" } });
+  if (!book.ok) throw new Error(book.problem.detail);
+  assertNo("lost or doubled write", () =>
+    expect(book.value).toMatchObject({ ...totals, held: 0, requested: 0 }),
   );
   const days: Record<string, number>[] = (await run("report --by day --json")).items;
-  for (const [name, total] of Object.entries(totals))
-    expect([name, days.reduce((sum, day) => sum + (day[name] as number), 0)]).toEqual([name, total]);
+  assertNo("lost or doubled write", () => {
+    for (const [name, total] of Object.entries(totals))
+      expect([name, days.reduce((sum, day) => sum + (day[name] as number), 0)]).toEqual([name, total]);
+  });
 });
 
 it("the cashier takes no webhook with a wrong signature, or about another book", async () => {
   const { userId } = provider.statement[0] as { userId: string };
   const data = { reference: "other", lastingId: `${"0".repeat(16)}-1`, userId, amount: 5 };
   const event = { type: "deposit.arrived", data } as const;
-  expect(await provider.post(event, "whsec_b3RoZXI=")).toBe(401);
+  assertDenied(await provider.post(event, "whsec_b3RoZXI="), 401, "a webhook with a wrong signature");
   expect(await provider.post(event)).toBe(503);
   await expect.poll(() => cashier.err).toContain("although it was never restored");
 });
@@ -185,11 +191,11 @@ it("a withdrawal waits while a chargeback has left its owner in debt", async () 
   cashier = await startCashier(cashierEnv, true);
   await expect.poll(() => cashier.err).toContain(`of customer ${userId} waits: customer_in_debt`);
   const payouts = () => provider.payouts.filter((payout) => payout.userId === userId);
-  expect(payouts()).toEqual([]);
+  assertNo("lost or doubled write", () => expect(payouts()).toEqual([]));
 
   await run("payment enter deposit debtor 40 --reference card-3");
   await waitFor("it is decided", async () => (await run("payment list --json")).items.length === 0);
-  expect(payouts()).toMatchObject([{ amount: 4_000 }]);
+  assertNo("lost or doubled write", () => expect(payouts()).toMatchObject([{ amount: 4_000 }]));
 });
 
 it("a person does the cashier's work on the command line", async () => {

@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
+import { assertNo } from "@quorumbook/test-support";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { OLD, restored } from "../../../packages/node-server/test/reconciliation/restored.ts";
 import { workbook } from "../../../packages/sources/test/workbook.ts";
@@ -42,7 +43,7 @@ it("a terminal shows the effect first, and money moves only after a yes", async 
     [7_000, 5_000],
   ]);
   expect((await reconcile([], "y")).out).toMatch(/now owes 10\.00[^]*Withdrawals go on/);
-  expect(balances()).toEqual([-1_000, 7_000]);
+  assertNo("lost or doubled write", () => expect(balances()).toEqual([-1_000, 7_000]));
 });
 
 it("a script is not asked, and names the columns of a workbook in either order", async () => {
@@ -64,8 +65,10 @@ it("a script is not asked, and names the columns of a workbook in either order",
     { error: { exitCode: 3, message: expect.stringContaining('--column "Route=ignore"') } },
     [7_000, 5_000],
   ]);
-  expect([await reconcile([...named, "--column", "#3=ignore", "--json"]), balances()]).toMatchObject([
-    { error: undefined, err: "", json: [{ agreeing: 1, hold: null }] },
-    [7_000, 7_050],
-  ]);
+  expect(await reconcile([...named, "--column", "#3=ignore", "--json"])).toMatchObject({
+    error: undefined,
+    err: "",
+    json: [{ agreeing: 1, hold: null }],
+  });
+  assertNo("lost or doubled write", () => expect(balances()).toEqual([7_000, 7_050]));
 });

@@ -1,5 +1,5 @@
 // examples/cashier beside a restored book.
-import { freePort } from "@quorumbook/test-support";
+import { assertNo, freePort } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import {
   cashierNode,
@@ -35,8 +35,10 @@ it("a customer cannot withdraw again what a lost payout is still bringing them",
   const sentTo = () =>
     provider.ledger.filter(({ orderedBy }) => orderedBy === "new").map(({ userId }) => userId);
 
-  await cashier.says("of customer bob waits: customer_in_debt");
-  await expect.poll(sentTo).toEqual(["ann"]);
+  const isBobDecided = () =>
+    cashier.err.includes("of customer bob waits: customer_in_debt") || sentTo().includes("bob");
+  await cashier.waitFor("has dealt with both withdrawals", () => isBobDecided() && sentTo().length > 0);
+  assertNo("lost or doubled write", () => expect(sentTo()).toEqual(["ann"]));
   expect(cashier.err).toContain("Payout po-5 needs a person");
-  expect(balanceOf("bob")).toBe(-5_000);
+  assertNo("lost or doubled write", () => expect(balanceOf("bob")).toBe(-5_000));
 });

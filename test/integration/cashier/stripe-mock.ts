@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
+import { testFetch } from "@quorumbook/test-support";
 import type { Stripe } from "stripe";
 
 export const STRIPE_KEY = "sk_test_mock";
@@ -122,7 +123,7 @@ export class StripeMock {
     const time = Math.floor(Date.now() / 1000) - ageSeconds;
     const signature = createHmac("sha256", secret).update(`${time}.${body}`).digest("hex");
     const headers = { "stripe-signature": `t=${time},v1=${signature}` };
-    return (await fetch(this.#webhookUrl, { method: "POST", headers, body })).status;
+    return (await testFetch(this.#webhookUrl, { method: "POST", headers, body })).status;
   }
 
   async #answer(request: IncomingMessage): Promise<Answer> {

@@ -1,7 +1,7 @@
 // examples/cashier with Stripe's library, between a restored book and a mock of Stripe.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { freePort, newFolder } from "@quorumbook/test-support";
+import { assertDenied, assertNo, freePort, newFolder, testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { KEY } from "../../../packages/node-server/test/integration/payments/cashier-node.ts";
 import { restored } from "../../../packages/node-server/test/reconciliation/restored.ts";
@@ -30,7 +30,7 @@ async function start() {
   };
   const cashier = await startCashier(env);
   const pageOf = async (id: number) =>
-    (await fetch(`http://127.0.0.1:${port}/pay?payment=${id}`, { redirect: "manual" })).headers.get(
+    (await testFetch(`http://127.0.0.1:${port}/pay?payment=${id}`, { redirect: "manual" })).headers.get(
       "location",
     )!;
   return { ...book, stripe, accountsFile, pageOf, complaints: () => cashier.err };
@@ -41,15 +41,15 @@ it("deposits, refunds and disputes move once in any order, and Stripe's statemen
   const page = await pageOf(4);
   expect(await pageOf(4)).toBe(page);
   const charge = stripe.pay(page);
+  for (const wrong of [{ secret: "whsec_other" }, { ageSeconds: 600 }])
+    assertDenied(await stripe.send("charge.succeeded", charge, wrong), 401, JSON.stringify(wrong));
   expect([
-    await stripe.send("charge.succeeded", charge, { secret: "whsec_other" }),
-    await stripe.send("charge.succeeded", charge, { ageSeconds: 600 }),
     await stripe.send("charge.succeeded", { ...charge, currency: "czk" }),
     await stripe.send("charge.succeeded", { ...charge, captured: false }),
     await stripe.send("charge.succeeded", { ...charge, metadata: {} }),
     await stripe.send("customer.created", { id: "cus_1" }),
     balanceOf("bob"),
-  ]).toEqual([401, 401, 503, 204, 204, 204, 5_000]);
+  ]).toEqual([503, 204, 204, 204, 5_000]);
 
   const refund = stripe.refund(charge, 500);
   const { withdrawn, win } = stripe.dispute(charge, 1_500);
@@ -61,10 +61,12 @@ it("deposits, refunds and disputes move once in any order, and Stripe's statemen
     ["charge.dispute.funds_withdrawn", withdrawn, 5_000],
     ["charge.dispute.funds_reinstated", win(), 6_500],
   ] as const;
-  for (const [type, object, balance] of steps)
-    expect([type, await stripe.send(type, object), balanceOf("bob")]).toEqual([type, 204, balance]);
+  for (const [type, object, balance] of steps) {
+    expect(await stripe.send(type, object), type).toBe(204);
+    assertNo("lost or doubled write", () => expect(balanceOf("bob"), type).toBe(balance));
+  }
   for (const [type, object] of steps.toReversed()) await stripe.send(type, object);
-  expect(balanceOf("bob")).toBe(6_500);
+  assertNo("lost or doubled write", () => expect(balanceOf("bob")).toBe(6_500));
 
   const { id } = (await node.post("/api/deposits", { amount: 900 }, { as: "bob" })).body["payment"] as {
     id: number;
@@ -93,7 +95,9 @@ it("a withdrawal waits for the customer's account, is sent once although its ans
   await writeFile(accountsFile, '{ "ann": "acct_ann" }');
   const state = async () => (await admin("payments/3")).body["state"];
   await expect.poll(state).toBe("confirmed");
-  expect(stripe.transfers).toMatchObject([{ amount: 3_000, currency: "eur", destination: "acct_ann" }]);
+  assertNo("lost or doubled write", () =>
+    expect(stripe.transfers).toMatchObject([{ amount: 3_000, currency: "eur", destination: "acct_ann" }]),
+  );
 
   const [sent] = stripe.transfers;
   expect([
@@ -101,6 +105,6 @@ it("a withdrawal waits for the customer's account, is sent once although its ans
     balanceOf("ann"),
     await stripe.send("transfer.reversed", { ...sent, amount_reversed: 3_000, reversed: true }),
     await stripe.send("transfer.created", { ...sent }),
-    balanceOf("ann"),
-  ]).toEqual([503, 7_000, 204, 204, 10_000]);
+  ]).toEqual([503, 7_000, 204, 204]);
+  assertNo("lost or doubled write", () => expect(balanceOf("ann")).toBe(10_000));
 });

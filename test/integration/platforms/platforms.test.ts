@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { startSystem, type System } from "@quorumbook/test-support/system";
-import { freePorts, runToEnd } from "@quorumbook/test-support";
+import { expectCrashes, freePorts, runToEnd } from "@quorumbook/test-support";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { projectRoot } from "@quorumbook/system/command";
 import { builtProgram } from "@quorumbook/test-support/programs";
@@ -103,6 +103,7 @@ it.each([
   // The simulation lets this one refuse to sync a folder.
   ["win32", "ReFS", "game-node", 70, /cannot be synced \(EISDIR\), so a power cut could lose data/],
 ])("on %s and %s, %s refuses to start", async (system, disk, program, code, reason) => {
+  if (code === 70) expectCrashes();
   const [raftPort, httpPort, authPort] = await freePorts(3);
   const env = simulating(system, {
     SIMULATED_DISK: disk,

@@ -1,4 +1,5 @@
 // One game node in memory. Its clock and this process's `Date` move only when a test winds them.
+import { testFetch } from "@quorumbook/test-support";
 import { vi } from "vitest";
 import { Commands, HttpClient, newKey } from "@quorumbook/client";
 import { startMemoryNode } from "../../../packages/node-server/test/support/memory-node.ts";
@@ -14,7 +15,8 @@ export async function bookOnAClock(options: Parameters<typeof startMemoryNode>[0
   const url = `http://127.0.0.1:${await node.port()}`;
   const commandsOf = (user: string, role: string) => {
     const http = new HttpClient({
-      fetch: (path, init) => fetch(url + path, init),
+      // The client sends its own index, and the only node has every write.
+      fetch: (path, init) => testFetch(url + path, { ...init, mayLag: true }),
       token: () => node.token(user, role),
       renew: async () => false,
       wait: async () => undefined,

@@ -1,5 +1,6 @@
 // `quorumbook demo`, and `quorumbook start` with a feed, as real processes.
 import { existsSync } from "node:fs";
+import { assertDenied, assertNo, testFetch } from "@quorumbook/test-support";
 import { newSystem, startSystem } from "@quorumbook/test-support/system";
 import { expect, test } from "vitest";
 import { type DemoState, QuorumbookClient } from "@quorumbook/client";
@@ -39,21 +40,21 @@ test("the demonstration shows live matches, takes a guest's bet, and loses none 
   const bet = { gameId: main!.id, outcome: "opt1", stake: 100, odds: main!.outcomes[0]!.odds! };
   expect((await guest.placeBet(bet)).type).toBe("accepted");
 
-  const state = async () => (await (await fetch(`${demo.origin}/api/demo`)).json()) as DemoState;
+  const state = async () => (await (await testFetch(`${demo.origin}/api/demo`)).json()) as DemoState;
   const post = async (path: string) =>
-    (await fetch(`${demo.origin}/api/demo/${path}`, { method: "POST" })).status;
+    (await testFetch(`${demo.origin}/api/demo/${path}`, { method: "POST" })).status;
   await expect.poll(() => post("kill-leader"), SLOWLY).toBe(200);
-  expect([await post("kill-leader"), await post("nodes/node1/kill")]).toEqual([409, 401]);
+  expect(await post("kill-leader")).toBe(409);
+  assertDenied(await post("nodes/node1/kill"), 401, "a guest's kill of a node");
   const { accepted } = (await state()).load;
   await expect.poll(async () => (await state()).load.checked, SLOWLY).toBeGreaterThan(accepted + 50);
   await expect
     .poll(async () => (await state()).nodes.filter(({ logIndex }) => logIndex !== null).length, SLOWLY)
     .toBe(3);
-  expect(await state()).toMatchObject({
-    kills: 1,
-    lastKill: { pauseMs: expect.any(Number) },
-    load: { lost: 0, doubled: 0 },
-  });
+  const end = await state();
+  expect(end).toHaveProperty("load");
+  assertNo("lost or doubled write", () => expect(end.load).toMatchObject({ lost: 0, doubled: 0 }));
+  expect(end).toMatchObject({ kills: 1, lastKill: { pauseMs: expect.any(Number) } });
 
   expect(await demo.program.stop()).toBe(0);
   expect(existsSync(/data +(\S+)/.exec(demo.program.output)![1]!)).toBe(false);

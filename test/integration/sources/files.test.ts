@@ -445,7 +445,7 @@ test("a calendar offers no match that is off, and only the score of a cup waits 
 
 test("the report says what was done, although each first answer was lost", async () => {
   await using book = await bookOnAClock();
-  const send = fetch;
+  const send = globalThis.fetch;
   using repeating = vi.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
     if (init?.body !== undefined) await (await send(url, init)).text();
     return send(url, init);

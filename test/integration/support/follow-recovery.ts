@@ -5,7 +5,16 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { verifyReceipt } from "@quorumbook/betting-core";
 import { projectRoot } from "@quorumbook/system/command";
-import { freeEntryPort, outputOf, Program, startS3, waitFor } from "@quorumbook/test-support";
+import {
+  assertDenied,
+  assertNo,
+  freeEntryPort,
+  outputOf,
+  Program,
+  startS3,
+  testFetch,
+  waitFor,
+} from "@quorumbook/test-support";
 import { expect, onTestFinished } from "vitest";
 
 const PASSWORD = "a password for tests";
@@ -47,7 +56,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
       ...(token && { authorization: `Bearer ${token}` }),
     };
     for (;;) {
-      const answer = await fetch(url + path, {
+      const answer = await testFetch(url + path, {
         headers,
         ...(body && { method: "POST", body: JSON.stringify(body) }),
       });
@@ -121,10 +130,13 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
     });
   expect(await shell(rehearse)).toMatch(/age of the continuous backup: book \d+ s.*sound: cluster/s);
   expect(await verified(`--time ${point.time}`)).toMatchObject({ digest: point.value });
-  expect(await verified(`--index ${point.index} --accounts-time ${beforeAnn}`)).toMatchObject({
-    index: point.index,
-    digest: point.value,
-  });
+  const atIndex = await verified(`--index ${point.index} --accounts-time ${beforeAnn}`);
+  assertNo("differing digests", () =>
+    expect(atIndex).toMatchObject({
+      index: point.index,
+      digest: point.value,
+    }),
+  );
 
   const { supervisor, processes } = JSON.parse(readFileSync(join(home, "data/cluster.json"), "utf8")) as {
     supervisor: { pid: number };
@@ -142,9 +154,10 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
 
   const second = await serve(restore);
   expect(second.output).toMatch(/up to entry \d+ of 20\S+Z, digest/);
-  expect((await call("/api/balance", ann)).status).toBe(401);
+  assertDenied((await call("/api/balance", ann)).status, 401, "a token from before the restore");
   const annAgain = await signIn("login", "ann");
   const kept = await call(`/api/bets/${betId}`, annAgain);
+  assertNo("lost or doubled write", () => expect(kept.status, "a bet that the backup had").not.toBe(404));
   expect([kept.status, kept.headers.get("book-id") === bookId]).toEqual([200, false]);
   expect((await call("/api/receipt-key")).body).toEqual(publishedKey);
   for (const signed of [receipt, (await call(`/api/bets/${betId}/receipt`, annAgain)).body])
@@ -163,7 +176,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
   const { password } = JSON.parse(await shell(`quorumbook recreate-user ${lateId} late --json`)) as {
     password: string;
   };
-  expect((await call("/api/balance", await signIn("login", "late", password))).body["balance"]).toBe(
-    lateBalance,
-  );
+  const restored = await call("/api/balance", await signIn("login", "late", password));
+  expect(restored.status).toBe(200);
+  assertNo("lost or doubled write", () => expect(restored.body["balance"]).toBe(lateBalance));
 }

@@ -19,11 +19,15 @@ afterEach(() => {
 });
 
 const FAILS = "fails";
-const books = (
-  JSON.parse(storedText(releasesWith("books.json.br").at(-1)!, "books.json.br")) as RecordedBook[]
-)
-  .filter(({ log }) => log.length < 40)
-  .filter((_, at) => at % stride(17) === 0);
+
+/** The short books of a release. 0.2.0 has none, and takes those of the next. */
+function booksOf(release: string): RecordedBook[] {
+  const recorded = releasesWith("books.json.br");
+  const text = storedText(recorded.includes(release) ? release : recorded[0]!, "books.json.br");
+  return (JSON.parse(text) as RecordedBook[])
+    .filter(({ log }) => log.length < 40)
+    .filter((_, at) => at % stride(17) === 0);
+}
 
 /** The slips that 0.2.0 answered wrongly, or only by chance. Today's book refuses them, or reads them as they were meant. */
 const CORRECTED = [
@@ -142,7 +146,7 @@ async function expectAsReleased<Exports>(
 describe.each(releasesWith("betting-core.js.gz"))("as in %s", (release) => {
   test("the book answers a command with a slip in any field", async () => {
     const released = await releasedLibrary<Library>(release, "betting-core");
-    const samples = samplesOf(released, books).filter((_, at) => at % stride(11) === 0);
+    const samples = samplesOf(released, booksOf(release)).filter((_, at) => at % stride(11) === 0);
     const changed = samples.flatMap((sample) =>
       slipsOf(sample).flatMap(([slip, command]) => {
         const name = `${sample.name} ${slip}`;

@@ -17,11 +17,11 @@ export function asReleased(stage: Stage): Watcher {
       ? released.createBook(undefined, { archive: stage.files })
       : undefined;
   return {
-    afterEntry({ command, entry, applied }) {
+    afterEntry({ command, entry, applied, failure }) {
       if (twin === undefined) return;
       let before: Core.Applied;
       try {
-        before = twin.apply(command, entry);
+        before = failure === undefined ? twin.apply(command, entry) : twin.setAside(command, entry, failure);
       } catch {
         // No book of the release has got past this entry, so it has promised nothing from here on.
         twin = undefined;

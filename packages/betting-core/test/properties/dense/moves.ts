@@ -275,7 +275,11 @@ function lookAtExposure(stage: Stage): void {
 /** Does what the organiser's request does. */
 function startSeason(stage: Stage): void {
   if (!stage.isClub) return;
-  const { singles, multiples } = stage.ask((book) => book.club.openBets(100));
+  const { singles, multiples } = stage.ask((book) => {
+    const open = book.club.openBets(100);
+    // Their order is not promised, and changes with a restart.
+    return { ...open, multiples: open.multiples.toSorted((one, other) => one - other) };
+  });
   for (const multipleId of multiples) stage.send("voidMultiple", { multipleId, reason });
   for (const betId of singles) stage.send("voidBet", { betId, ...FORCED });
   stage.catchUp();

@@ -40,6 +40,8 @@ export interface Logged {
   readonly command: Command;
   readonly entry: Entry;
   readonly applied: Applied;
+  /** If set, the entry was set aside for this work. */
+  readonly failure: FailedWork | undefined;
 }
 
 /** Follows one life from its first entry, and throws when its law is broken. */
@@ -105,7 +107,7 @@ export class Stage {
     this.failure = undefined;
     if (applied.outcome.status !== "rejected") this.#singles = this.#multiples = undefined;
     if (applied.outcome.status === "accepted") this.met.add(sent.type);
-    const logged = { command: sent, entry, applied };
+    const logged = { command: sent, entry, applied, failure };
     this.log.push(logged);
     for (const watcher of this.watchers) watcher.afterEntry?.(logged);
     return applied;

@@ -131,13 +131,15 @@ describe("a command on a running cluster", () => {
     expect(made.asked.find(({ route }) => route.endsWith("/version"))?.body).toEqual({ version: 2 });
   });
 
-  it("waits for a learner that has not caught up, and tells how far it is", async () => {
+  it("waits for a learner that has not caught up, also through an election, and tells how far it is", async () => {
     let tries = 0;
     const learner = { ...THREE_NODES.nodes[2], nodeId: "node4", role: "learner", lastIndex: 40 };
     const { url } = await service({
       "GET /api/cluster": () => ({ body: { ...THREE_NODES, nodes: [...THREE_NODES.nodes, learner] } }),
       "POST /api/cluster/members/node4/promote": () =>
-        ++tries < 3 ? problem(409, "not_caught_up") : { body: THREE_NODES },
+        ++tries < 3
+          ? problem(409, tries === 1 ? "not_caught_up" : "change_in_progress")
+          : { body: THREE_NODES },
     });
     const { err, error } = await runProgram(["members", "promote", "node4", "--url", url], OPERATOR);
     expect(error).toBeUndefined();

@@ -5,6 +5,8 @@ import type { Connection } from "./connection.ts";
 import { Refused } from "./refused.ts";
 
 const PAUSE_MS = 500;
+/** These refusals pass by themselves. The second also follows each election. */
+const PASSING = new Set(["not_caught_up", "change_in_progress"]);
 
 /**
  * Promotes a learner when it has caught up, and reports its progress until then.
@@ -23,7 +25,7 @@ export async function promoteWhenCaughtUp(
     try {
       return await api.ask((commands) => commands.promoteMember(nodeId));
     } catch (error) {
-      const waits = error instanceof Refused && (error.code === "not_caught_up" || error.status === 503);
+      const waits = error instanceof Refused && (PASSING.has(error.code) || error.status === 503);
       if (!waits) throw error;
       if (performance.now() > deadline) {
         throw new CommandError(

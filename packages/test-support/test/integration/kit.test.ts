@@ -59,7 +59,7 @@ it("a request never meets a connection that its server has closed meanwhile", as
   const url = `http://127.0.0.1:${await freePort()}`;
   await new Promise<void>((resolve) => server.listen(Number(new URL(url).port), "127.0.0.1", resolve));
   onTestFinished(() => void server.close());
-  const byFetch = async () => (await fetch(url, { method: "POST" })).text();
+  const byFetch = async () => (await globalThis.fetch(url, { method: "POST" })).text();
   const byHttp = async () => (await httpJson(url, { method: "POST" })).text;
   for (const ask of [byFetch, byFetch, byFetch, byHttp, byHttp]) {
     expect(await ask()).toBe("keep-alive");

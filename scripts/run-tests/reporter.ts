@@ -45,6 +45,7 @@ function reportOf(file: TestModule): FileReport {
   };
 }
 
-function failureOf(where: string, { name = "Error", message = "" }: SerializedError): Failure {
-  return { where, name, message };
+function failureOf(where: string, { name = "Error", message }: SerializedError): Failure {
+  // A test may throw anything.
+  return { where, name, message: message ?? "" };
 }

@@ -1,5 +1,5 @@
 export { Clock } from "./kit/clock.ts";
-export { expectCrashes } from "./kit/crashes.ts";
+export { expectCrashes, noteCrashesIn } from "./kit/crashes.ts";
 export { Folder, newFolder } from "./kit/folder.ts";
 export { forgetIndexes, noteAnswer, testFetch, type TestRequest } from "./kit/http.ts";
 export { freeAddress, freeEntryPort, freePort, freePorts } from "./kit/ports.ts";

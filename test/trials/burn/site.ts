@@ -7,10 +7,9 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { BookCopy, placeOf } from "@quorumbook/node-server/operations";
 import { CommandError, until } from "@quorumbook/system/command";
-import { forgetIndexes, startS3 } from "@quorumbook/test-support";
+import { forgetIndexes, noteCrashesIn, startS3 } from "@quorumbook/test-support";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
-import { noteCrashesIn } from "../system/crashes.ts";
 
 export const PASSWORD = "a password for the trial";
 export const KEY_FILE = "backup.key";

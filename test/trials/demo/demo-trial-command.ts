@@ -6,10 +6,9 @@ import { type DemoState, QuorumbookClient } from "@quorumbook/client";
 import { HOST } from "@quorumbook/system";
 import { CommandError, exitCodes, readOptions, until, wholeNumber } from "@quorumbook/system/command";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
-import { freeEntryPort } from "@quorumbook/test-support";
+import { freeEntryPort, noteCrashesIn } from "@quorumbook/test-support";
 import { checkBook, noFindings, noteWrongWrite } from "../crowd/checks.ts";
 import { EXIT_HELP } from "../system/exit-help.ts";
-import { noteCrashesIn } from "../system/crashes.ts";
 
 const HELP = `Starts the demonstration, and kills its leader again and again while the crowd bets.
 

@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { builtPackage } from "@quorumbook/test-support/programs";
+import { watchLog } from "@quorumbook/test-support/trial";
 import { runProgram } from "../system/run-program.ts";
 
 export type Environment = Readonly<Record<string, string>>;
@@ -86,6 +87,7 @@ export class Site {
     this.name(host, address);
     if (!this.#plugged.has(address)) await this.#plug(address);
     const log = openSync(join(this.#folder, `${host}.log`), "a");
+    watchLog(join(this.#folder, `${host}.log`));
     const info = openSync(join(this.#folder, `${host}.json`), "w");
     const command = [`--net=/run/netns/${address}`, "bwrap", "--info-fd", "4", ...this.#sandbox(container)];
     const child = spawn("nsenter", command, { stdio: ["ignore", log, log, "pipe", info] });

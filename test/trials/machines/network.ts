@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CommandError, until } from "@quorumbook/system/command";
+import { watchLog } from "@quorumbook/test-support/trial";
 import { runProgram } from "../system/run-program.ts";
 
 /** The trial, the database and the other services are here. */
@@ -80,6 +81,7 @@ export class Network {
     for (const words of [`addr add ${host}/24 dev eth0`, "link set eth0 up", "link set lo up"])
       await ip(`-n ${host} ${words}`);
     const log = openSync(`${cwd}.log`, "a");
+    watchLog(`${cwd}.log`);
     const own = ["--pid", "--fork", "--mount-proc", "--kill-child=SIGKILL"];
     const child = spawn(
       "nsenter",

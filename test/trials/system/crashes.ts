@@ -1,4 +1,4 @@
-// A supervisor starts a crashed server again, so a trial might pass without noticing. These are for servers that the kit
+// A supervisor starts a crashed server again, so a trial might pass without noticing. This is for servers that the kit
 // has not started.
 import type { ManagedProcess } from "@quorumbook/system";
 import { noteViolation } from "@quorumbook/test-support";
@@ -17,10 +17,4 @@ export function notingCrashes(
       return true;
     },
   };
-}
-
-/** Notes the crashes that a launcher has reported, except for the trial's own kills. */
-export function noteCrashesIn(output: string): void {
-  for (const line of output.split("\n"))
-    if (/ crashed \((?!signal SIGKILL)/.test(line)) noteViolation("crash", line);
 }

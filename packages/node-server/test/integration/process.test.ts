@@ -2,7 +2,7 @@
 import { readdirSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtProgram } from "@quorumbook/test-support/programs";
-import { newFolder, Program, runToEnd } from "@quorumbook/test-support";
+import { expectCrashes, newFolder, Program, runToEnd } from "@quorumbook/test-support";
 import { describe, expect, it } from "vitest";
 
 const SETTINGS = {
@@ -51,6 +51,7 @@ describe("the process", () => {
   });
 
   it("ends with 70 where its data folder cannot be used", async () => {
+    expectCrashes();
     const { code, out } = await run([], { ...SETTINGS, QUORUMBOOK_NODE_DATA: "/dev/null/data" });
     expect(code).toBe(70);
     expect(out).toContain('"level":60');

@@ -15,9 +15,10 @@ import { encodeFrameHeader } from "../../src/encoding/frame.ts";
 import { FrameKind } from "../../src/transport/framed-socket.ts";
 import { encodeHandshake, PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from "../../src/transport/handshake.ts";
 import { Ledger } from "../integration/ledger.ts";
+import { noteCrash } from "../integration/safety-checks.ts";
 import { DamagingNetwork } from "./damaging-network.ts";
 import { damaged, randomBytes } from "./mutations.ts";
-import { freeAddress } from "@quorumbook/test-support";
+import { freeAddress, noteViolation } from "@quorumbook/test-support";
 
 const IDS = ["a", "b", "c"] as const;
 const STRANGERS_AT_ONCE = 48;
@@ -61,6 +62,7 @@ export async function fuzzSockets(seed: number, strangers: number): Promise<Sock
       };
       const store = await RaftStore.open<{ id: number; pad: string }, number>(options);
       store.on((event) => {
+        noteCrash(event);
         if (event.type === "fatal") run.fatal ??= event.error;
       });
       stores.push(store);
@@ -104,6 +106,8 @@ export async function fuzzSockets(seed: number, strangers: number): Promise<Sock
       tally.doubled += ids.length - seen.size;
       for (const id of acknowledged) if (!seen.has(id)) tally.lost += 1;
     }
+    if (tally.lost + tally.doubled > 0)
+      noteViolation("lost or doubled write", `${tally.lost} were lost, and ${tally.doubled} doubled`);
     tally.acknowledged = acknowledged.size;
     const grown = bytesInUse() - before;
     tally.grownMiB = Math.round(grown / 2 ** 20);

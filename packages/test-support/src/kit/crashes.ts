@@ -9,9 +9,9 @@ const FAULT_SIGNALS = new Set(["SIGABRT", "SIGBUS", "SIGFPE", "SIGILL", "SIGSEGV
 /** How Node ends after an error that nothing caught. */
 const UNCAUGHT = /\nNode\.js v[\d.]+\n$/;
 const PRODUCT_PROGRAM = /\/(?:dist\/\w+\.js|src\/main\.ts|quorumbook\.mjs)$/;
-/** A launcher's report on one of its servers. Tests end servers by signals, so those are left out. */
+/** A launcher's report on one of its servers. A test's kill is no crash, and neither is a database that is away. */
 const LAUNCHER_REPORT =
-  /\b(?:node\d+|auth|gateway|feeds|the process) (?:crashed \((?!signal SIG(?:KILL|TERM)\)|exit code 0\))|is damaged: )/;
+  /\b(?:node\d+|auth|gateway|feeds|the process) (?:crashed \((?!signal SIG(?:KILL|TERM)\)|exit code 0\)|STORE_UNAVAILABLE\))|is damaged: )/;
 
 let excuses = 0;
 
@@ -25,9 +25,9 @@ export function expectCrashes(): void {
   });
 }
 
-/** Takes a line of a program's output. */
-export function watchLine(line: string): void {
-  if (LAUNCHER_REPORT.test(line)) noteCrash(line);
+/** Takes whole lines of a launcher's output. */
+export function noteCrashesIn(output: string): void {
+  for (const line of output.split("\n")) if (LAUNCHER_REPORT.test(line)) noteCrash(line);
 }
 
 /** @param how the program's exit code or signal */

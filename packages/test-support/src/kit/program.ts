@@ -2,7 +2,7 @@ import { fail } from "node:assert";
 import { type ChildProcess, spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
-import { watchExit, watchLine } from "./crashes.ts";
+import { noteCrashesIn, watchExit } from "./crashes.ts";
 import { afterDeath, endLater, showOnFailure } from "./lifetime.ts";
 import { waitFor } from "./wait-for.ts";
 
@@ -175,7 +175,7 @@ export class Program {
     this.output += text;
     const lines = (this.#openLine[stream] + text).split("\n");
     this.#openLine[stream] = lines.pop() ?? "";
-    if (!this.#isDiscarded) for (const line of lines) watchLine(line);
+    if (!this.#isDiscarded) for (const line of lines) noteCrashesIn(line);
   }
 
   #state(): string {

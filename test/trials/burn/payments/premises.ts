@@ -3,10 +3,11 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import { CommandError, projectRoot, until } from "@quorumbook/system/command";
 import { builtProgram, exitWithParent } from "@quorumbook/test-support/programs";
-import { forgetIndexes } from "@quorumbook/test-support";
+import { forgetIndexes, noteCrashesIn } from "@quorumbook/test-support";
 import { Entry } from "../entry.ts";
 
 export const PATIENCE_MS = 180_000;
@@ -103,6 +104,7 @@ export class Premises {
     });
     const log = createWriteStream(join(this.#home, `${name}.log`), { flags: "a" });
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => log.write(text));
+    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", noteCrashesIn);
     child.once("close", () => log.end());
     return child;
   }

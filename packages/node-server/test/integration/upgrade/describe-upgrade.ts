@@ -149,18 +149,16 @@ function upgradeTests({ file, runs, version }: Release): void {
       await operate(node(2), "leader", { nodeId: node(2).nodeId });
     }));
 
-  test("the book cannot be raised while a node runs the release, and the refusal names that node", async ({
-    skip,
-  }) => {
-    skip(version === BOOK_VERSIONS.max, "the release knows the newest version of the book");
-    const body = { version: BOOK_VERSIONS.max };
-    await expect
-      .poll(async () => (await node(0).ask("POST", "/api/cluster/version", { as: "admin", body })).body)
-      .toMatchObject({
-        code: "membership_invalid",
-        detail: expect.stringContaining(`node3 runs ${runs}`) as string,
-      });
-  });
+  if (version < BOOK_VERSIONS.max)
+    test("the book cannot be raised while a node runs the release, and the refusal names that node", async () => {
+      const body = { version: BOOK_VERSIONS.max };
+      await expect
+        .poll(async () => (await node(0).ask("POST", "/api/cluster/version", { as: "admin", body })).body)
+        .toMatchObject({
+          code: "membership_invalid",
+          detail: expect.stringContaining(`node3 runs ${runs}`) as string,
+        });
+    });
 
   test("the release can return after all nodes ran the new program, also to its snapshots", () =>
     underBets(async () => {

@@ -82,7 +82,7 @@ export class SnapshotSpace {
     this.#warnOnce();
   }
 
-  /** Records that a whole snapshot was written, so that earlier shortages no longer count. */
+  /** Records that a whole snapshot was written, and forgets earlier shortages. */
   succeeded(): void {
     this.#bytesMin = 0;
     this.#pause = undefined;

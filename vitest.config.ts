@@ -27,6 +27,9 @@ const WITH_PROCESSES = {
   expect: PATIENT,
 };
 
+/** One file at a time keeps the clocks of real processes honest. In a run of several groups, these come last. */
+const ONE_AT_A_TIME = { fileParallelism: false, sequence: { groupOrder: 1 } };
+
 /** Node loads the modules itself, as it does for the programs. That is faster, and rules out `vi.mock` and imports of JSX. */
 const LOADED_BY_NODE = { viteModuleRunner: false, nodeLoader: false };
 
@@ -117,8 +120,7 @@ export default defineConfig({
           ...WITH_PROCESSES,
           // Loading the sources takes seconds, so the files share them.
           isolate: false,
-          // These start real processes on two cores: one file at a time keeps their clocks honest.
-          fileParallelism: false,
+          ...ONE_AT_A_TIME,
         },
       },
       {
@@ -128,7 +130,7 @@ export default defineConfig({
           include: noUws === undefined ? ["packages/*/test/uws/**/*.test.ts"] : [],
           pool: poolWithUws,
           ...WITH_PROCESSES,
-          fileParallelism: false,
+          ...ONE_AT_A_TIME,
         },
       },
       {
@@ -139,7 +141,7 @@ export default defineConfig({
           include: ["packages/*/test/browser/**/*.test.ts", "test/browser/**/*.test.ts"],
           isolate: false,
           ...WITH_PROCESSES,
-          fileParallelism: false,
+          ...ONE_AT_A_TIME,
         },
       },
     ],

@@ -141,7 +141,7 @@ repeat_if_allowed() {
 
 # Prints the errors that a step has named. If it has named none, its last words have to do.
 say_why() {
-  grep -E -m10 '^(no second try|first error|skipped): ' "$work/$1.log" || tail -n 12 "$work/$1.log"
+  grep -E -m10 '^(no second try|first error|skipped): ' "$work/$1.log" || grep -v '^ *at ' "$work/$1.log" | tail -n 12
 }
 
 # Prints the table of steps and the count of tests, and exits. A step's CPU time lacks the processes whose parents were
@@ -171,6 +171,7 @@ finish() {
       sed -nE 's/^([0-9]+) passed, ([0-9]+) failed$/\1 \2/p' "$work/$name.log" 2>/dev/null | tail -n 1 | grep . || echo 0 0
     )
     passed=$((passed + passed_here))
+    if [[ $result == UNSTEADY ]]; then passed=$((passed + failed_here)); fi
     # A step that failed outside the tests counts as one failure.
     if [[ $result == FAILED ]]; then failed=$((failed + (failed_here > 0 ? failed_here : 1))); fi
   done <"$work/results"

@@ -41,7 +41,8 @@ export interface Verdict {
   readonly fatal: readonly string[];
 }
 
-const IN_PRODUCT = /\/packages\/(?!test-support\/)[\w-]+\/src\//;
+/** The client and the launcher's helpers are left out, because tests ask through them. */
+const IN_SERVER = /\/packages\/(?!test-support\/|client\/|system\/)[\w-]+\/src\//;
 
 /**
  * @param report undefined if vitest ended before it wrote one
@@ -67,7 +68,8 @@ export function judgeRun(report: RunReport | undefined, exitCode: number, hasPro
     passed: files.reduce((total, { passed }) => total + passed, 0),
     failed: bad.reduce((total, { failed }) => total + Math.max(1, failed), 0) || fatal.length,
     skipped: good.flatMap(({ path, skipped }) => skipped.map((title) => `${path}: ${title}`)),
-    passedFiles: good.map(({ path }) => path),
+    // An unhandled error may stem from any earlier file of the same process.
+    passedFiles: unhandled.length > 0 ? [] : good.map(({ path }) => path),
     firstErrors: bad.flatMap((file) => failuresOf(file).slice(0, 1).map(inOneLine)),
     fatal,
   };
@@ -78,9 +80,9 @@ function isTimeout({ name, message }: Failure): boolean {
   return name === "TimeoutError" || (name === "Error" && /^(?:Test|Hook) timed out in /.test(message));
 }
 
-/** Outside a test, an unhandled error of the product would have ended its server. */
+/** Outside a test, an unhandled error in a server's code would have ended that server. */
 function isCrash({ file, stack }: Unhandled): boolean {
-  return file === undefined || IN_PRODUCT.test(stack);
+  return file === undefined || IN_SERVER.test(stack);
 }
 
 function inOneLine({ where, name, message }: Failure): string {

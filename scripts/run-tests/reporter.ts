@@ -16,7 +16,7 @@ export default class RunReporter implements Reporter {
       unhandled: unhandled.map((error) => {
         const file = files.find(({ moduleId }) => moduleId === error["VITEST_TEST_PATH"]);
         return {
-          ...failureOf("an unhandled error", error),
+          ...failureOf(`unhandled during ${file?.relativeModuleId ?? "the run"}`, error),
           file: file?.relativeModuleId,
           stack: error.stack ?? "",
         };

@@ -18,7 +18,7 @@ export function runSteps(lists: Lists, ...words: readonly string[]) {
   ];
   const { status, stdout, stderr } = spawnSync("bash", ["-c", script.join("\n"), "run", ...words], {
     cwd: projectRoot,
-    env: { PATH: process.env["PATH"], NO_COLOR: "1" },
+    env: { PATH: process.env["PATH"], CI: "true", NO_COLOR: "1" },
     encoding: "utf8",
   });
   const begun = [...stdout.matchAll(/^== (\S+) begins/gm)].map(([, name]) => name);

@@ -1,6 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { projectRoot } from "@quorumbook/system/command";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { budgetedFiles } from "../run-tests/budgeted-files.ts";
 import { type Failure, type FileReport, judgeRun } from "../run-tests/judge-run.ts";
@@ -57,6 +59,11 @@ describe("a second try", () => {
     expect(isAllowed(false, slow, failure("AssertionError", slow.message))).toBe(false);
   });
 
+  it("after an unhandled error runs all files, since an earlier one may have caused it", () => {
+    const unhandled = [{ ...failure("TypeError"), file: "b", stack: "" }];
+    expect(judgeRun({ files: [file("a"), file("b")], unhandled }, 1, true).passedFiles).toEqual([]);
+  });
+
   it.each([
     ["is allowed after a test's own unhandled error", "a", "/packages/test-support/src/kit/http.ts", 0],
     ["is refused after an unhandled error of the product", "a", "/packages/raft-store/src/raft-node.ts", 1],
@@ -66,6 +73,19 @@ describe("a second try", () => {
     const verdict = judgeRun({ files: [file("a")], unhandled }, 1, true);
     expect([verdict.failed, verdict.fatal.length]).toEqual([1, fatal]);
   });
+});
+
+it("each filter in a step of CI finds a test file, so that a renamed test cannot drop out", () => {
+  const bash = (...words: string[]) =>
+    execFileSync("bash", words, { cwd: projectRoot, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
+  const written = [...bash(".ci/run", "--list").matchAll(/--project \w+ (.*)/g)].map(([, words]) => words);
+  const filters = bash("-c", `echo ${written.join(" ")}`)
+    .trim()
+    .split(" ")
+    .filter((word) => !word.startsWith("-"));
+  const files = globSync("{packages/*/test,scripts/test,test}/**/*.test.ts", { cwd: projectRoot });
+  expect(filters).toContain("released-");
+  expect(filters.filter((filter) => !files.some((path) => path.includes(filter)))).toEqual([]);
 });
 
 it("the files with a budget are those that import it, themselves or through helpers", () => {

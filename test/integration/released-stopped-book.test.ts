@@ -44,7 +44,7 @@ test("a book that 0.3.0 has stopped at a corrected start goes on without a resto
   await site.call("POST /api/multiples/1/cash-out", ann, { price: 1, accept: "any" });
   const [{ payout }, before] = [await double(), await balance()];
 
-  expectCrashes();
+  const endExcuse = expectCrashes();
   // The node may stop before it answers, so this request is not repeated.
   await testFetch(`http://127.0.0.1:${site.port}/api/fixtures/1/start`, {
     method: "POST",
@@ -55,6 +55,7 @@ test("a book that 0.3.0 has stopped at a corrected start goes on without a resto
     .poll(() => released.output, PATIENT)
     .toMatch(/entry (\d+) cannot be applied[^]*entry \1 cannot be applied/);
   await site.stop();
+  endExcuse();
 
   site.program = builtProgram("main");
   await site.start();

@@ -58,6 +58,7 @@ test("after a stall only the failed files run again, and the step shows their fi
     hook: 'describe("a cluster", () => { beforeAll(async () => void (await stall())); test("bets", () => {}); })',
   });
   expect([status, runs, summary[0]]).toEqual([0, [1, 2, 2], "UNSTEADY: step"]);
+  expect(summary.at(-1)).toBe("3 passed, 0 failed");
   expect(summary).toContain(
     "  first error: late.test.mjs > elects: TimeoutError: waited 1 ms without success until a node leads",
   );
@@ -80,9 +81,18 @@ test("a safety violation gets no second try, wherever it happens and whatever fo
 });
 
 test("a trial is repeated after a stall, unless it had lost a bet before", () => {
-  expect(stepOfTrial("await stall()")).toMatchObject({ status: 0, begun: ["step", "step-again"] });
+  const stall = "  first error: TimeoutError: waited 1 ms without success until a node leads";
+  expect(stepOfTrial("await stall()")).toMatchObject({
+    status: 0,
+    summary: ["UNSTEADY: step", stall, "0 passed, 0 failed"],
+  });
   expect(stepOfTrial("loseBet(); await stall()")).toMatchObject({
     status: 1,
-    summary: ["FAILED: step", "  no second try: lost or doubled write: bet 7 is gone", "0 passed, 1 failed"],
+    summary: [
+      "FAILED: step",
+      stall,
+      "  no second try: lost or doubled write: bet 7 is gone",
+      "0 passed, 1 failed",
+    ],
   });
 });

@@ -144,8 +144,9 @@ describe.each([
   if (!hasSnapshot)
     test("then refuses the old release, which does it no harm", () =>
       underBets(async () => {
-        expectCrashes();
+        const endExcuse = expectCrashes();
         await expect(changeTo(programs.released)).rejects.toThrow(`the log is at version ${BOOK_VERSION}`);
+        endExcuse();
         system.quorumbook = [process.execPath, programs.present];
         await system.start();
       }));

@@ -8,6 +8,7 @@ export {
   assertDenied,
   assertNo,
   EXIT_NO_SECOND_TRY,
+  hasViolations,
   noteViolation,
   SafetyViolation,
   takeViolations,

@@ -96,7 +96,7 @@ export function reportTable(report: ChaosReport): string {
       `${open.keys} unknown at first, ${open.found} resolved by a repeat; the others were not repeated`,
     ],
     ["streams", `${streams.connections} connections, ${streams.messages} messages`],
-    ["digests", report.digestsEqual ? "equal on every node, after every round" : "DIFFER"],
+    ["digests", report.digestsEqual ? "equal on every node, after every round" : "NOT SHOWN TO BE EQUAL"],
     ["verdict", report.passed ? "nothing lost, nothing doubled, all as promised" : verdictOf(violations)],
   ];
   const left = Object.entries(leftOut).map(([fault, why]) => `left out: ${fault}: ${why}\n`);

@@ -61,7 +61,7 @@ function table(report: ConsistencyReport): string {
     ["reads", counted(report.reads)],
     ["streams", `${report.segments} connections, ${report.messages} messages`],
     ["disturbances", counted({ ...disturbances })],
-    ["digests", report.digestsEqual ? "equal on every node" : "DIFFER"],
+    ["digests", report.digestsEqual ? "equal on every node" : "NOT SHOWN TO BE EQUAL"],
     ["verdict", report.passed ? "all as promised" : `${faults.length} FAULTS`],
   ];
   const shown = faults.slice(0, FAULTS_SHOWN).map((fault) => `  ${fault}\n`);

@@ -1,3 +1,4 @@
+import { hasViolations } from "@quorumbook/test-support";
 import { seededRandom } from "../crowd/random.ts";
 import type { TrialSystem } from "../system/trial-system.ts";
 import { checkBalances, checkStreams } from "./check-streams.ts";
@@ -104,6 +105,6 @@ function reportOf(
     disturbances,
     digestsEqual,
     faults,
-    passed: faults.length === 0 && digestsEqual,
+    passed: faults.length === 0 && digestsEqual && !hasViolations(),
   };
 }

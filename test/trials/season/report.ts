@@ -1,4 +1,5 @@
 import { table } from "@quorumbook/system/command";
+import { hasViolations } from "@quorumbook/test-support";
 import type { Findings } from "../crowd/checks.ts";
 import type { Kill } from "./killer.ts";
 import { median, writeOutages } from "../crowd/outages.ts";
@@ -83,6 +84,7 @@ export function reportSeason(facts: SeasonFacts, tally: Tally, findings: Finding
   }
   const { lost, doubled, refusedButPresent, conserved } = findings;
   const passed =
+    !hasViolations() &&
     faults.length === 0 &&
     lost + doubled + refusedButPresent === 0 &&
     conserved &&
@@ -137,7 +139,7 @@ export function reportTable(report: SeasonReport): string {
     ["doubled", String(report.doubled)],
     ["refused but present", String(report.refusedButPresent)],
     ["money conserved", report.conserved ? "to the minor unit, on every node" : "NO"],
-    ["digests", report.digestsEqual ? "equal on every node" : "DIFFERENT"],
+    ["digests", report.digestsEqual ? "equal on every node" : "NOT SHOWN TO BE EQUAL"],
     ["worst game loss", `${money(report.worstGameLoss)} of a limit of ${money(report.margin)}`],
     ["kills", killsOf(report)],
     ["write outage", `median ${report.outageMs.median} ms, longest ${report.outageMs.max} ms`],

@@ -1,4 +1,5 @@
 import { exitCodes } from "@quorumbook/system/command";
+import { hasViolations } from "@quorumbook/test-support";
 import { openSystem, type TrialSystem } from "./trial-system.ts";
 
 /**
@@ -23,7 +24,7 @@ export async function onSystem(
     });
   }
   try {
-    passed = await work(system);
+    passed = (await work(system)) && !hasViolations();
   } finally {
     await system.close(!passed);
   }

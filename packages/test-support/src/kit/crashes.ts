@@ -13,16 +13,18 @@ const PRODUCT_PROGRAM = /\/(?:dist\/\w+\.js|src\/main\.ts|quorumbook\.mjs)$/;
 const LAUNCHER_REPORT =
   /\b(?:node\d+|auth|gateway|feeds|the process) (?:crashed \((?!signal SIG(?:KILL|TERM)\)|exit code 0\)|STORE_UNAVAILABLE\))|is damaged: )/;
 
-let excuses = 0;
+const excuses = new Set<() => void>();
 
-/** Says that this test makes a program crash on purpose. Outside a test, it holds for the whole file or trial. */
-export function expectCrashes(): void {
-  let isOver = false;
-  excuses += 1;
-  endLater(() => {
-    if (!isOver) excuses -= 1;
-    isOver = true;
-  });
+/**
+ * Says that this test makes a program crash on purpose. Outside a test, it holds for the whole file or trial.
+ *
+ * @returns what ends the excuse earlier
+ */
+export function expectCrashes(): () => void {
+  const end = (): void => void excuses.delete(end);
+  excuses.add(end);
+  endLater(end);
+  return end;
 }
 
 /** Takes whole lines of a launcher's output. */
@@ -44,6 +46,6 @@ export function watchExit(
 }
 
 function noteCrash(what: string): void {
-  if (excuses === 0)
+  if (excuses.size === 0)
     noteViolation("crash", `${what}\nIf the test means to cause this, call expectCrashes().`);
 }

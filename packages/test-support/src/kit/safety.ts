@@ -52,6 +52,10 @@ export function assertDenied(status: number | undefined, expected: number, what 
   strictEqual(status, expected, message);
 }
 
+export function hasViolations(): boolean {
+  return found.length > 0;
+}
+
 /** Returns the violations since the last call, which then fail nothing. It is for the runners, and for tests of checks. */
 export function takeViolations(): SafetyViolation[] {
   return found.splice(0);

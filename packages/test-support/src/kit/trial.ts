@@ -20,5 +20,14 @@ export async function runTrial(name: string, main: () => Promise<number>): Promi
       process.stderr.write(`no second try: ${message}\n`);
     if (violations.length > 0) process.exitCode = EXIT_NO_SECOND_TRY;
   });
-  await runCommand(name, main);
+  await runCommand(name, async () => {
+    try {
+      return await main();
+    } catch (error) {
+      // CI's summary shows this line, where the whole error may be long.
+      if (process.env["CI"] === "true")
+        process.stderr.write(`first error: ${String(error).split("\n", 1)[0]}\n`);
+      throw error;
+    }
+  });
 }

@@ -144,7 +144,10 @@ export function idempotencySuite(world: () => World): void {
       expectRefusal(await http.post("/api/deposits", { amount: 5 }, { key }), 409, "idempotency_conflict");
       expectRefusal(await tryBet(bettor, body, used), 409, "idempotency_conflict");
       await using socket = await connect(bettor);
-      const rejected = await socket.ask({ type: "placeBet", requestId: used, ...body }, "betRejected");
+      const rejected = await socket.ask({ type: "placeBet", requestId: used, ...body }, ({ type }) =>
+        ["betRejected", "betConfirmed"].includes(type),
+      );
+      assertNo("lost or doubled write", () => expect(rejected.type).toBe("betRejected"));
       expect(rejected).toMatchObject({ requestId: used, code: "idempotency_conflict" });
       expectStatus(await tryBet(bettor, body, key), 201);
       const stranger = await world().bettor();

@@ -40,13 +40,13 @@ export const RULES = [
   "packages/sources/src/formats/openligadb-goals.ts",
   "packages/sources/src/pairing",
   "packages/sources/src/shape",
-  "packages/system/src/held/cluster-values.ts",
-  "packages/system/src/held/seal.ts",
-  "packages/system/src/join/admit.ts",
-  "packages/system/src/join/issued-tokens.ts",
-  "packages/system/src/join/shared-settings.ts",
-  "packages/system/src/join/token.ts",
-  "packages/system/src/settings/secret-parts.ts",
+  "packages/system/src/cluster-machine/shared-values/cluster-values.ts",
+  "packages/system/src/cluster-machine/shared-values/seal.ts",
+  "packages/system/src/cluster-machine/join/admit.ts",
+  "packages/system/src/cluster-machine/join/issued-tokens.ts",
+  "packages/system/src/cluster-machine/join/shared-settings.ts",
+  "packages/system/src/cluster-machine/join/token.ts",
+  "packages/system/src/cluster-machine/settings/secret-parts.ts",
 ];
 
 /** Returns the source files at a path of the project, or in the book's feature of that name. */

@@ -31,7 +31,10 @@ import {
   preview,
 } from "../../packages/betting-core/test/multiples/multiples-desk.ts";
 
-const TEXTS = readFileSync(new URL("../../packages/web/src/strings/care/en.ts", import.meta.url), "utf8");
+const TEXTS = readFileSync(
+  new URL("../../packages/web/src/strings/safer-gambling/en.ts", import.meta.url),
+  "utf8",
+);
 /** The rules end that file. Their titles have no full stop, and a figure of the book becomes an N. */
 const SENTENCES = [...TEXTS.slice(TEXTS.indexOf("  rules: {")).matchAll(/["`]([^"`\n]+\.)["`]/g)].flatMap(
   ([, text]) => text!.replaceAll(/\$\{\w+\}/g, "N").split(/(?<=\.) /),

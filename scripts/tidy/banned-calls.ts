@@ -18,7 +18,8 @@ interface Ban {
  * Where the same inputs must give the same outputs, on every machine and in every replay. One file of the book's front
  * door reads the clock.
  */
-const PURE = /^packages\/(betting-core\/src(?!\/bookmaker\/times\.ts)|raft-store\/src\/(core|driver|sim))\//;
+const PURE =
+  /^packages\/(betting-core\/src(?!\/bookmaker\/times\.ts)|raft-store\/src\/(core|driver|simulator\/cluster))\//;
 
 const impure: readonly Ban[] = [
   ban(
@@ -35,7 +36,7 @@ const impure: readonly Ban[] = [
 ];
 
 /** Only the simulator may use these, to drain promises. That is deterministic and takes no virtual time. */
-const SIMULATOR = /^packages\/raft-store\/src\/sim\//;
+const SIMULATOR = /^packages\/raft-store\/src\/simulator\/cluster\//;
 const unordered = ban(
   "setImmediate or process.nextTick",
   /\b(?:setImmediate|process\s*\.\s*nextTick)\b/g,
@@ -115,7 +116,7 @@ export const bannedCalls: Rule = {
     canary("packages/raft-store/src/core/a.ts", "setTimeout(tick, 10);"),
     canary("packages/raft-store/src/core/a.ts", "const x = process.env.X;"),
     canary("packages/raft-store/src/driver/a.ts", "const now = performance.now();"),
-    canary("packages/raft-store/src/sim/a.ts", "setTimeout(run, 1);"),
+    canary("packages/raft-store/src/simulator/cluster/a.ts", "setTimeout(run, 1);"),
     canary("packages/raft-store/src/driver/a.ts", "setImmediate(run);"),
     canary("packages/raft-store/src/driver/a.ts", "process.nextTick(run);"),
     canary("packages/betting-core/src/a.ts", "if (state.version >= 3) go();"),

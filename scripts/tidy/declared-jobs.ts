@@ -1,6 +1,7 @@
 import { type Fault, lineAt, type ProjectFile, projectFile, type Rule } from "./project-file.ts";
 
-const SERVERS = /^packages\/(?:(?:node-server|auth-server)\/src|system\/src\/(?:held|join|secrets))\//;
+const SERVERS =
+  /^packages\/(?:(?:node-server|auth-server)\/src|system\/src\/cluster-machine\/(?:shared-values|join|secrets))\//;
 
 /** Heartbeats and the timers of connections have no outcome to report. */
 const NO_JOBS = /\/src\/(?:socket\/|replication\/log\/(?:readiness|nats\/(?:nats-log|outbox|stream))\.ts)/;

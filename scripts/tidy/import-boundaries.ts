@@ -51,7 +51,7 @@ const boundaries: readonly Boundary[] = [
     says: "the driver gets clock, files and network through ports, so that the simulator runs the same code",
   },
   {
-    folder: `${raft}/sim`,
+    folder: `${raft}/simulator/cluster`,
     may: inside(raft),
     says: "the simulator has its own clock, disk and network: one seed is one run",
   },
@@ -177,7 +177,7 @@ export const importBoundaries: Rule = {
     canary("packages/raft-store/src/core/step.ts", 'import { x } from "../storage/log-storage.ts";'),
     canary("packages/raft-store/src/core/step.ts", 'const x = await import("node:fs");'),
     canary("packages/raft-store/src/driver/a.ts", 'import { connect } from "node:net";'),
-    canary("packages/raft-store/src/sim/a.ts", 'import "node:crypto";'),
+    canary("packages/raft-store/src/simulator/cluster/a.ts", 'import "node:crypto";'),
     canary("packages/raft-store/src/storage/a.ts", 'import { b } from "@quorumbook/betting-core";'),
     canary("packages/node-server/src/app/app.ts", 'import { RaftStore } from "@quorumbook/raft-store";'),
     canary("packages/node-server/src/replication/a.ts", 'import { x } from "@quorumbook/raft-store/core";'),

@@ -28,13 +28,23 @@ export const PLANTED: Readonly<Record<string, readonly SourceChange[]>> = {
   "feeds-end-any-key": [change("system/src/feeds/end-keys", /OWN_FEEDS_KEY, confirm/, "OWN_FEEDS_KEY")],
   "rare-spare-probe": [change("entry-point/src/node-pool", /PROBE_SPARE_MS = \w+/, "PROBE_SPARE_MS = 3_000")],
   "hanging-ping": [change("auth-server/src/routes/operations", /PING_MS_MAX = \w+/, "PING_MS_MAX = 60_000")],
-  "early-admission": [change("system/src/join/admit", /=> membersSeenBy\(node\)/, "=> node.members()")],
+  "early-admission": [
+    change("system/src/cluster-machine/join/admit", /=> membersSeenBy\(node\)/, "=> node.members()"),
+  ],
   "impatient-command": [change("system/src/control/control-client", /REPORT_MS = \w+/, "REPORT_MS = 2_000")],
   "early-resume-point": [change("client/src/event-stream", /isReplacing = true/, "isReplacing = false")],
   "slow-election": [change("raft-store/src/core/election", /if \(isBehind &&/, "if (false &&")],
   "blind-rollout": [
-    change("system/src/settings/change-settings", /firstMachine\(upgraded,/, "firstMachine([],"),
-    change("system/src/held/attempts", /reason: string\): boolean \{/, "$& return false;"),
+    change(
+      "system/src/cluster-machine/settings/change-settings",
+      /firstMachine\(upgraded,/,
+      "firstMachine([],",
+    ),
+    change(
+      "system/src/cluster-machine/shared-values/attempts",
+      /reason: string\): boolean \{/,
+      "$& return false;",
+    ),
   ],
   "feeds-give-up": [change("system/src/feeds/run-feeds", /waitsForKey: true/, "waitsForKey: false")],
   "start-without-room": [change("system/src/start/start-command", /await waitForRoom.*/, "")],
@@ -48,14 +58,26 @@ export const PLANTED: Readonly<Record<string, readonly SourceChange[]>> = {
     ),
   ],
   "shown-password": [
-    change("system/src/settings/secret-parts", /function withoutSecrets.*/, "$& return message;"),
+    change(
+      "system/src/cluster-machine/settings/secret-parts",
+      /function withoutSecrets.*/,
+      "$& return message;",
+    ),
   ],
-  "untried-store": [change("system/src/settings/try-settings", /function tryPlace.*/, "$& return;")],
-  "endless-token": [change("system/src/join/admit", /issued\.endsAt <= Date\.now\(\)/, "false")],
-  "unmarked-join": [change("system/src/join/store-grant", /markJoining\(dataDir\);/, "")],
-  "second-book": [change("system/src/join/machine", /function refuseSecondBook.*/, "$& return;")],
-  "accounts-stay": [change("system/src/join/admit", /takesAccounts \? nodeId/, "false ? nodeId")],
-  "no-catch-up": [change("system/src/secrets/catch-up", /if \(own === ""\)/, "if (true)")],
+  "untried-store": [
+    change("system/src/cluster-machine/settings/try-settings", /function tryPlace.*/, "$& return;"),
+  ],
+  "endless-token": [
+    change("system/src/cluster-machine/join/admit", /issued\.endsAt <= Date\.now\(\)/, "false"),
+  ],
+  "unmarked-join": [change("system/src/cluster-machine/join/store-grant", /markJoining\(dataDir\);/, "")],
+  "second-book": [
+    change("system/src/cluster-machine/join/machine", /function refuseSecondBook.*/, "$& return;"),
+  ],
+  "accounts-stay": [
+    change("system/src/cluster-machine/join/admit", /takesAccounts \? nodeId/, "false ? nodeId"),
+  ],
+  "no-catch-up": [change("system/src/cluster-machine/secrets/catch-up", /if \(own === ""\)/, "if (true)")],
   "blind-restore": [
     change("system/src/operator/backup/take-address", /living !== undefined && !replaces/, "false"),
   ],

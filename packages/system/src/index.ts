@@ -14,5 +14,5 @@ export { NatsCluster } from "./nats/nats-cluster.ts";
 export { streamLeader } from "./nats/stream-leader.ts";
 export { requireNginx } from "./nginx/nginx.ts";
 export { START_VARIABLES } from "./start/start-variables.ts";
-export { HOLDABLE, READERS } from "./settings/holdable.ts";
+export { HOLDABLE, READERS } from "./cluster-machine/settings/holdable.ts";
 export { mainConfig } from "./nginx/render-config.ts";

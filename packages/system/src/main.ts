@@ -1,7 +1,7 @@
 // The command `quorumbook`.
 import { loadEnvFile } from "./config/env-file.ts";
 import { runCommand } from "./lib/run-command.ts";
-import { loadSettings } from "./settings/load-settings.ts";
+import { loadSettings } from "./cluster-machine/settings/load-settings.ts";
 import { partCommands, systemCommands } from "./system-commands.ts";
 
 const [name, ...words] = process.argv.slice(2);

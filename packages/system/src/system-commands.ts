@@ -41,7 +41,7 @@ export const systemCommands: readonly SystemCommand[] = [
         initCommand(argv, process.env, { input: process.stdin, output: process.stdout });
       const isPlaced = readPlacement(process.env) !== undefined;
       if (!isPlaced && !words.some((word) => /^--cluster(?:=|$)/.test(word))) return init(words);
-      const { foundCluster } = await import("./join/found-cluster.ts");
+      const { foundCluster } = await import("./cluster-machine/join/found-cluster.ts");
       return foundCluster(words, { env: process.env, init, write: toOutput });
     },
   },
@@ -50,8 +50,8 @@ export const systemCommands: readonly SystemCommand[] = [
     usage: "[--minutes N]",
     description: "print a token with which one more machine can join this one's cluster",
     run: async (words) => {
-      const { tokenCommand } = await import("./join/token-command.ts");
-      const { untilRotated } = await import("./secrets/follow-members.ts");
+      const { tokenCommand } = await import("./cluster-machine/join/token-command.ts");
+      const { untilRotated } = await import("./cluster-machine/secrets/follow-members.ts");
       return tokenCommand(words, process.env, toOutput, (text) => process.stderr.write(text), untilRotated);
     },
   },
@@ -60,7 +60,7 @@ export const systemCommands: readonly SystemCommand[] = [
     usage: "[--replace NAME] [--address ADDRESS]",
     description: "make this machine a member of a cluster, by a token on standard input",
     run: async (words) => {
-      const { joinCommand } = await import("./join/join-command.ts");
+      const { joinCommand } = await import("./cluster-machine/join/join-command.ts");
       return joinCommand(words, process.env, { input: process.stdin, write: toOutput });
     },
   },
@@ -78,7 +78,7 @@ export const systemCommands: readonly SystemCommand[] = [
     usage: "[show|set|unset|release|save]",
     description: "show the settings, or change them on every machine",
     run: async (words) => {
-      const { settingsCommand } = await import("./settings/settings-command.ts");
+      const { settingsCommand } = await import("./cluster-machine/settings/settings-command.ts");
       return settingsCommand(words, process.env, { input: process.stdin, write: toOutput });
     },
   },
@@ -87,7 +87,7 @@ export const systemCommands: readonly SystemCommand[] = [
     usage: "[--stolen NAME] [--log-out]",
     description: "replace the book's certificates, keys and secrets on every machine, while it runs",
     run: async (words) => {
-      const { rotateCommand } = await import("./secrets/rotate-command.ts");
+      const { rotateCommand } = await import("./cluster-machine/secrets/rotate-command.ts");
       return rotateCommand(words, process.env, toOutput);
     },
   },

@@ -4,13 +4,13 @@ import { vi } from "vitest";
 import { broken, damage, type JobFaults } from "../../server-kit/test/job-faults.ts";
 import { CertificateStore } from "../src/caddy/certificate-store.ts";
 import { inTurns } from "../src/feeds/at-leader.ts";
-import { Attempts } from "../src/held/attempts.ts";
-import { ClusterValues } from "../src/held/cluster-values.ts";
-import { heldFile, writeHeldFile } from "../src/held/held-files.ts";
-import { Keeper } from "../src/held/keeper.ts";
-import { memberJobs } from "../src/join/member-jobs.ts";
-import { certificateJob } from "../src/join/shared-certificate.ts";
-import { memberSecrets } from "../src/secrets/member-secrets.ts";
+import { Attempts } from "../src/cluster-machine/shared-values/attempts.ts";
+import { ClusterValues } from "../src/cluster-machine/shared-values/cluster-values.ts";
+import { heldFile, writeHeldFile } from "../src/cluster-machine/shared-values/held-files.ts";
+import { Keeper } from "../src/cluster-machine/shared-values/keeper.ts";
+import { memberJobs } from "../src/cluster-machine/join/member-jobs.ts";
+import { certificateJob } from "../src/cluster-machine/join/shared-certificate.ts";
+import { memberSecrets } from "../src/cluster-machine/secrets/member-secrets.ts";
 import type { Membership } from "../src/supervisor/own-node.ts";
 
 const say = () => undefined;
@@ -52,12 +52,14 @@ const AS_LEARNER = {
 };
 
 export const LAUNCHER_FAULTS: JobFaults<{ launcher: Awaited<ReturnType<typeof launcherWithAllJobs>> }> = {
-  "held/keeper.ts": { settings: ({ launcher }) => damage(heldFile(launcher.dataDir, "member.key")) },
-  "join/member-jobs.ts": {
+  "cluster-machine/shared-values/keeper.ts": {
+    settings: ({ launcher }) => damage(heldFile(launcher.dataDir, "member.key")),
+  },
+  "cluster-machine/join/member-jobs.ts": {
     membership: ({ launcher }) => vi.spyOn(launcher.node, "members").mockResolvedValue(AS_LEARNER),
     "member-secrets": ({ launcher }) => damage(heldFile(launcher.dataDir, "values.json")),
   },
-  "join/shared-certificate.ts": {
+  "cluster-machine/join/shared-certificate.ts": {
     certificate: ({ launcher }) => vi.spyOn(launcher.store, "allowOrders").mockImplementation(broken),
   },
   "feeds/at-leader.ts": { feeds: ({ launcher }) => vi.spyOn(launcher.leader, "term").mockResolvedValue(1) },

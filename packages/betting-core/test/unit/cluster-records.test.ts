@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { RECORDS_MAX } from "../../src/features/records/records-table.ts";
+import { RECORDS_MAX } from "../../src/features/cluster-settings/records-table.ts";
 import { Desk } from "../contract/desk.ts";
 
 const record = { cluster: "ours", name: "turn", ifIndex: 0, text: "a" };

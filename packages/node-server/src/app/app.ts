@@ -42,7 +42,7 @@ import { pointsRoutes } from "../features/points/routes.ts";
 import { positionRoutes } from "../features/positions/routes.ts";
 import { startRoutes } from "../features/starts/routes.ts";
 import { receiptRoutes } from "../features/receipts/routes.ts";
-import { resultRoutes } from "../features/results/routes.ts";
+import { resultRoutes } from "../features/profit-by-day/routes.ts";
 import { brakeRoute } from "../outage/brake.ts";
 import { pageRoute } from "../outage/page-route.ts";
 import { storeRoute } from "../outage/store-route.ts";

@@ -7,7 +7,7 @@ import { invalidField } from "../contract/invalid-field.ts";
 import { compileGuard } from "../contract/validation.ts";
 import { changeMembers } from "../features/cluster/change-members.ts";
 import { LeaderBody, LearnerBody } from "../features/cluster/schemas.ts";
-import { readRecords, writeRecord } from "../features/records/own-records.ts";
+import { readRecords, writeRecord } from "../features/cluster-settings/own-records.ts";
 import type { MemberChange } from "../replication/log/log-administration.ts";
 import { unauthenticated } from "../security/identity.ts";
 import type { Services } from "../services.ts";

@@ -31,7 +31,7 @@ import { RECEIPT_ROUTES } from "./receipts/contract.ts";
 import { REPORT_ROUTES, STATEMENT_ROUTES } from "./reconciliation/contract.ts";
 import { CUSTOMER_REPORT_ROUTES } from "./reports/contract.ts";
 import { SEARCH_ROUTES } from "./search/contract.ts";
-import { RESULT_ROUTES } from "./results/contract.ts";
+import { RESULT_ROUTES } from "./profit-by-day/contract.ts";
 import { RIGHTS_ROUTES } from "./rights/contract.ts";
 import { RISK_ROUTES } from "./risk/contract.ts";
 import { TEAM_ROUTES } from "./teams/contract.ts";

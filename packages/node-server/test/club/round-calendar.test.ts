@@ -4,7 +4,7 @@ import { NO_ROUND } from "@quorumbook/betting-core/internal";
 import { expect, it } from "vitest";
 import { currentRound, roundNumberOf, roundsOf } from "../../src/features/club/rounds.ts";
 import { opensAtOf, roundsToOpen } from "../../src/features/points/open-rounds.ts";
-import { DAY_MS } from "../../src/features/results/days.ts";
+import { DAY_MS } from "../../src/features/profit-by-day/days.ts";
 
 interface Match {
   readonly day: number;

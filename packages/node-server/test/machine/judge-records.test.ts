@@ -1,6 +1,6 @@
 import type { MemberReport } from "@quorumbook/server-kit";
 import { expect, test } from "vitest";
-import { judgeRecords } from "../../src/features/records/judge-records.ts";
+import { judgeRecords } from "../../src/features/cluster-settings/judge-records.ts";
 
 function judged(a: Partial<MemberReport>, b: Partial<MemberReport>, cluster = "ours"): string[] {
   const records = {

@@ -116,10 +116,16 @@ const found = {
   /** Membership changes do not wait for the leader's own commit, nor for one another (thesis §4.1, corrected 2015). */
   "membership-unguarded": [["core/membership", "state.mayChangeConfiguration", "true"]],
   /** Storage reports a write durable without a sync. */
-  "no-sync": [["sim/sim-disk", "dataSync: () => {", "dataSync: async () => { if (true) return;"]],
+  "no-sync": [
+    ["simulator/cluster/sim-disk", "dataSync: () => {", "dataSync: async () => { if (true) return;"],
+  ],
   /** A rename is treated as durable without a sync of its directory. */
   "no-directory-sync": [
-    ["sim/sim-disk", "syncDirectory: (path) =>", "syncDirectory: async () => {}, notCalled: (path) =>"],
+    [
+      "simulator/cluster/sim-disk",
+      "syncDirectory: (path) =>",
+      "syncDirectory: async () => {}, notCalled: (path) =>",
+    ],
   ],
   /** A term learned from a peer is not persisted unless the node votes in it (§5.1). */
   "term-not-persisted": [
@@ -217,14 +223,18 @@ const found = {
   ],
   /** A snapshot includes changes made while it is encoded. */
   "snapshot-not-isolated": [
-    ["sim/append-machine", "const { image, inner } = this;", "const { inner } = this; const machine = this;"],
     [
-      "sim/append-machine",
+      "simulator/cluster/append-machine",
+      "const { image, inner } = this;",
+      "const { inner } = this; const machine = this;",
+    ],
+    [
+      "simulator/cluster/append-machine",
       "new TextEncoder().encode(image);",
       "(await machine.#options.later(), new TextEncoder().encode(machine.image));",
     ],
     [
-      "sim/sim-node",
+      "simulator/cluster/sim-node",
       "ballastBytes: plan.ballastBytes,",
       "ballastBytes: plan.ballastBytes, later: () => new Promise((resolve) => runtime.deliver(5, resolve)),",
     ],
@@ -262,7 +272,7 @@ const found = {
   /** A failed sync is treated as successful. */
   "sync-error-ignored": [
     [
-      "sim/sim-disk",
+      "simulator/cluster/sim-disk",
       "const file = this.#file(runtime, inode);",
       `const file = this.#file(runtime, inode);
        const { dataSync } = file;
@@ -271,9 +281,13 @@ const found = {
   ],
   /** A file with damage in it is removed, and the node starts with the rest. */
   "damaged-file-dropped": [
-    ["sim/sim-node", "const data = await openDataDirectory({", "const data = await openSoundFiles({"],
     [
-      "sim/sim-node",
+      "simulator/cluster/sim-node",
+      "const data = await openDataDirectory({",
+      "const data = await openSoundFiles({",
+    ],
+    [
+      "simulator/cluster/sim-node",
       'const CLUSTER_ID = "simulated";',
       `const CLUSTER_ID = "simulated";
        const openSoundFiles = (options) =>
@@ -287,9 +301,13 @@ const found = {
   ],
   /** The machine reads the local clock. */
   "machine-reads-clock": [
-    ["sim/append-machine", "this.#state ^ version", "this.#state ^ version ^ this.#options.clock()"],
     [
-      "sim/sim-node",
+      "simulator/cluster/append-machine",
+      "this.#state ^ version",
+      "this.#state ^ version ^ this.#options.clock()",
+    ],
+    [
+      "simulator/cluster/sim-node",
       "ballastBytes: plan.ballastBytes,",
       "ballastBytes: plan.ballastBytes, clock: () => runtime.clock.wallMs(),",
     ],

@@ -1,6 +1,6 @@
 // A cluster shows only that replicas differ. Each experiment here changes one thing more than those before it, so the
 // first one that fails names the cause.
-import type { InnerSubject } from "../sim/inner-subject.ts";
+import type { InnerSubject } from "./cluster/inner-subject.ts";
 import { type Manner, Replay } from "./replay.ts";
 import { SimulationFailure, type SimulationFailureCode } from "./simulation-failure.ts";
 

@@ -1,7 +1,7 @@
 // Applies the commands of a run to one machine, and compares other machines with that one.
 import type { Entry } from "../core/entry.ts";
-import { comparable } from "../sim/comparable.ts";
-import type { InnerMachine, InnerSubject } from "../sim/inner-subject.ts";
+import { comparable } from "./cluster/comparable.ts";
+import type { InnerMachine, InnerSubject } from "./cluster/inner-subject.ts";
 import { withDate } from "./with-date.ts";
 
 /** States are compared only between stretches of the log, because a digest may cost as much as a snapshot. */

@@ -1,7 +1,7 @@
-import { InnerSubject } from "../sim/inner-subject.ts";
-import type { PlanChange } from "../sim/plan-change.ts";
-import { runSeed } from "../sim/run-seed.ts";
-import type { Subject } from "../sim/subject.ts";
+import { InnerSubject } from "./cluster/inner-subject.ts";
+import type { PlanChange } from "./cluster/plan-change.ts";
+import { runSeed } from "./cluster/run-seed.ts";
+import type { Subject } from "./cluster/subject.ts";
 import type { StateMachine } from "../state-machine.ts";
 import { checkOptions } from "./check-options.ts";
 import { diagnose } from "./diagnose.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFailure } from "../../src/offline/read-failure.ts";
 import { readLog } from "../../src/offline/read-log.ts";
-import type { SimRuntime } from "../../src/sim/sim-runtime.ts";
+import type { SimRuntime } from "../../src/simulator/cluster/sim-runtime.ts";
 import { logIndex } from "../../src/units.ts";
 import type { Bug } from "./buggy-machine.ts";
 import { STRANDED_STORIES } from "./stranded-stories.ts";

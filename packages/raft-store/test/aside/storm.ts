@@ -1,6 +1,6 @@
 // Failing entries of every kind among killed leaders, partitions, snapshots, new members and a rolling upgrade.
 import { below } from "../../src/core/random.ts";
-import { between, chance, pick } from "../../src/sim/chance.ts";
+import { between, chance, pick } from "../../src/simulator/cluster/chance.ts";
 import type { Bug } from "./buggy-machine.ts";
 import { type Host, isStranded, raftOf, World } from "./world.ts";
 

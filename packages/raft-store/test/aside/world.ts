@@ -7,11 +7,11 @@ import { commandMachine, commandSetAside } from "../../src/driver/commands/comma
 import { openDataDirectory } from "../../src/driver/disk/recover.ts";
 import type { RaftError } from "../../src/errors.ts";
 import { RaftNode } from "../../src/raft-node.ts";
-import { chance, derivedSeed } from "../../src/sim/chance.ts";
-import { SimDisk } from "../../src/sim/sim-disk.ts";
-import { SimNetwork } from "../../src/sim/sim-network.ts";
-import { SimRuntime } from "../../src/sim/sim-runtime.ts";
-import { quiescent, VirtualTime } from "../../src/sim/virtual-time.ts";
+import { chance, derivedSeed } from "../../src/simulator/cluster/chance.ts";
+import { SimDisk } from "../../src/simulator/cluster/sim-disk.ts";
+import { SimNetwork } from "../../src/simulator/cluster/sim-network.ts";
+import { SimRuntime } from "../../src/simulator/cluster/sim-runtime.ts";
+import { quiescent, VirtualTime } from "../../src/simulator/cluster/virtual-time.ts";
 import { decodeMessage } from "../../src/transport/message-codec.ts";
 import { nodeId, type NodeId } from "../../src/units.ts";
 import { type Bug, BuggyMachine, CODEC, type Result } from "./buggy-machine.ts";

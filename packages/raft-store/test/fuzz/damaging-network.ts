@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect, createServer, type Server, type Socket } from "node:net";
 import type { Random } from "../../src/core/random.ts";
-import { chance } from "../../src/sim/chance.ts";
+import { chance } from "../../src/simulator/cluster/chance.ts";
 import { damaged } from "./mutations.ts";
 
 /** The share of damaged pieces: small enough that a leader is sometimes elected. */

@@ -1,7 +1,7 @@
 // Corrupts a node's files. The node must recover all acknowledged data, or refuse to start with file and offset.
 import { type Random, below, seededRandom } from "../../src/core/random.ts";
 import { openDataDirectory } from "../../src/driver/disk/recover.ts";
-import { chance, derivedSeed, pick } from "../../src/sim/chance.ts";
+import { chance, derivedSeed, pick } from "../../src/simulator/cluster/chance.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
 import { judge, recoveredDataOf, type Verdicts } from "../offline/recovered-data.ts";
 import { DATA_DIR, openNode } from "../offline/node-disk.ts";

@@ -10,7 +10,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { below, type Random, seededRandom } from "../../src/core/random.ts";
 import { RaftError, RaftStore } from "../../src/index.ts";
-import { chance, derivedSeed } from "../../src/sim/chance.ts";
+import { chance, derivedSeed } from "../../src/simulator/cluster/chance.ts";
 import { encodeFrameHeader } from "../../src/encoding/frame.ts";
 import { FrameKind } from "../../src/transport/framed-socket.ts";
 import { encodeHandshake, PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from "../../src/transport/handshake.ts";

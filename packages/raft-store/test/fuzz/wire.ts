@@ -8,7 +8,7 @@ import {
   FrameError,
   FrameReader,
 } from "../../src/encoding/frame.ts";
-import { derivedSeed } from "../../src/sim/chance.ts";
+import { derivedSeed } from "../../src/simulator/cluster/chance.ts";
 import { FrameKind } from "../../src/transport/framed-socket.ts";
 import {
   dialerHandshake,

@@ -1,13 +1,13 @@
 // The servers of this machine with the settings that they run with. A change restarts only those that read it.
 import type { FeedsProcess } from "../feeds/feeds-process.ts";
-import type { Values } from "../held/held-files.ts";
-import type { Server, Servers } from "../held/keeper.ts";
+import type { Values } from "../cluster-machine/shared-values/held-files.ts";
+import type { Server, Servers } from "../cluster-machine/shared-values/keeper.ts";
 import { hasEndedBook } from "../data-folder/data-folder.ts";
 import { isSetting } from "../config/env-file.ts";
 import type { ProcessPlan } from "../supervisor/process-plan.ts";
 import type { Supervisor } from "../supervisor/supervisor.ts";
-import { READERS } from "../settings/holdable.ts";
-import { digestsOf, withoutSecrets } from "../settings/secret-parts.ts";
+import { READERS } from "../cluster-machine/settings/holdable.ts";
+import { digestsOf, withoutSecrets } from "../cluster-machine/settings/secret-parts.ts";
 
 type Env = NodeJS.ProcessEnv;
 type Feeds = Pick<FeedsProcess, "start" | "stop">;
@@ -70,7 +70,7 @@ export class OwnServers implements Servers {
     try {
       const env = envWith(values);
       await feedsOf(env);
-      const { trySettings } = await import("../settings/try-settings.ts");
+      const { trySettings } = await import("../cluster-machine/settings/try-settings.ts");
       await trySettings(planOf(this.#env), planOf(env), this.#changedIn(env));
       return undefined;
     } catch (error) {

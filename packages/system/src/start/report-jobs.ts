@@ -1,6 +1,6 @@
 // The launcher has no check and no metrics of its own, so a node of its machine speaks for its jobs.
 import type { Jobs } from "@quorumbook/server-kit";
-import { callOwnNodes } from "../held/call-own-nodes.ts";
+import { callOwnNodes } from "../cluster-machine/shared-values/call-own-nodes.ts";
 
 const REPORT_EVERY_MS = 5_000;
 

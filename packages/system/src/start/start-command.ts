@@ -4,12 +4,18 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { ConfigError, Jobs, readClockWait, variablesHelp, waitForClock } from "@quorumbook/server-kit";
 import { Option } from "commander";
-import { Attempts } from "../held/attempts.ts";
-import { ClusterValues } from "../held/cluster-values.ts";
-import { type Held, NOTHING_HELD, readHeld, readMemberKey, type Values } from "../held/held-files.ts";
-import { Keeper, type Taker } from "../held/keeper.ts";
-import type { ClusterMachine } from "../join/cluster-machine.ts";
-import { readMachine, refuseSecondBook } from "../join/machine.ts";
+import { Attempts } from "../cluster-machine/shared-values/attempts.ts";
+import { ClusterValues } from "../cluster-machine/shared-values/cluster-values.ts";
+import {
+  type Held,
+  NOTHING_HELD,
+  readHeld,
+  readMemberKey,
+  type Values,
+} from "../cluster-machine/shared-values/held-files.ts";
+import { Keeper, type Taker } from "../cluster-machine/shared-values/keeper.ts";
+import type { ClusterMachine } from "../cluster-machine/join/cluster-machine.ts";
+import { readMachine, refuseSecondBook } from "../cluster-machine/join/machine.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
@@ -37,12 +43,12 @@ import type { Programs } from "../processes/programs.ts";
 import { DEFAULT_NODES, readDataDir, readSettings, type Settings } from "../config/settings.ts";
 import { stopOrphans, Supervisor, type Together } from "../supervisor/supervisor.ts";
 import { asTrial, TRIAL_WORDS } from "../config/trial.ts";
-import { installSecrets } from "../secrets/install-secrets.ts";
-import { keptDatabaseFile } from "../secrets/kept-database.ts";
-import { secretsTaker } from "../secrets/secrets-taker.ts";
-import { withHeld } from "../settings/held-settings.ts";
-import { REVERTIBLE } from "../settings/holdable.ts";
-import { withoutSecrets } from "../settings/secret-parts.ts";
+import { installSecrets } from "../cluster-machine/secrets/install-secrets.ts";
+import { keptDatabaseFile } from "../cluster-machine/secrets/kept-database.ts";
+import { secretsTaker } from "../cluster-machine/secrets/secrets-taker.ts";
+import { withHeld } from "../cluster-machine/settings/held-settings.ts";
+import { REVERTIBLE } from "../cluster-machine/settings/holdable.ts";
+import { withoutSecrets } from "../cluster-machine/settings/secret-parts.ts";
 import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
 import { START_VARIABLES } from "./start-variables.ts";
@@ -117,7 +123,12 @@ export async function startCommand(
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
   const placement = readPlacement(given);
   if (placement !== undefined)
-    await (await import("../join/await-book.ts")).awaitBook(placement, given, print, stop.signal);
+    await (await import("../cluster-machine/join/await-book.ts")).awaitBook(
+      placement,
+      given,
+      print,
+      stop.signal,
+    );
   const isTrial = !options.has("fresh") && isTrialFolder(readDataDir(given));
   const envWith = (values: Values): NodeJS.ProcessEnv => {
     const all = withHeld(given, values, readDataDir(given));
@@ -231,7 +242,12 @@ async function runSystem(
   folder.begin({ isPlain: !isSetUp(env) });
   await installSecrets(folder, readHeld(folder.path).values);
   if (env["DATABASE_URL"] && existsSync(keptDatabaseFile(folder.path)))
-    await (await import("../secrets/inherit-keys.ts")).inheritKeys(folder.path, env, print, stop);
+    await (await import("../cluster-machine/secrets/inherit-keys.ts")).inheritKeys(
+      folder.path,
+      env,
+      print,
+      stop,
+    );
   // The nodes would wait too, but they would say so only in their logs.
   await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say: print, signal: stop });
   if (stop.aborted) return;
@@ -283,7 +299,7 @@ async function runSystem(
   try {
     supervisor.announce();
     if (machine !== undefined) {
-      const { memberSecrets } = await import("../secrets/member-secrets.ts");
+      const { memberSecrets } = await import("../cluster-machine/secrets/member-secrets.ts");
       const offer = (sealed: string): void => keeper.offer(sealed);
       await machine.open(
         jobs,
@@ -344,7 +360,12 @@ async function clusterMachineOf(
 ): Promise<ClusterMachine | undefined> {
   const machine = readMachine(folder.path);
   if (machine === undefined) return undefined;
-  return new (await import("../join/cluster-machine.ts")).ClusterMachine(machine, settings, folder, env);
+  return new (await import("../cluster-machine/join/cluster-machine.ts")).ClusterMachine(
+    machine,
+    settings,
+    folder,
+    env,
+  );
 }
 
 /** In a cluster, the feeds need the accounts for their key. If all machines have those, the leader's runs them. */

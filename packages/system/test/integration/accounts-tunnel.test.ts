@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { freeEntryPort, testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
-import { openAccountsTunnel } from "../../src/join/accounts-tunnel.ts";
-import { joinAddress, raftAddress } from "../../src/join/addresses.ts";
-import type { ListedAdmitter } from "../../src/join/admit-listed.ts";
-import { certify, createAuthority } from "../../src/join/certificates.ts";
-import { openJoinPort } from "../../src/join/join-port.ts";
+import { openAccountsTunnel } from "../../src/cluster-machine/join/accounts-tunnel.ts";
+import { joinAddress, raftAddress } from "../../src/cluster-machine/join/addresses.ts";
+import type { ListedAdmitter } from "../../src/cluster-machine/join/admit-listed.ts";
+import { certify, createAuthority } from "../../src/cluster-machine/join/certificates.ts";
+import { openJoinPort } from "../../src/cluster-machine/join/join-port.ts";
 
 const HOST = "127.0.0.1";
 

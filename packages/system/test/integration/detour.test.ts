@@ -3,7 +3,7 @@ import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, connect, createServer, type Server, Socket } from "node:net";
 import { testFetch } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
-import { Detour, serveDetour } from "../../src/join/detour.ts";
+import { Detour, serveDetour } from "../../src/cluster-machine/join/detour.ts";
 import { splice } from "../../src/lib/splice.ts";
 
 async function portOf(server: Server): Promise<number> {

@@ -3,14 +3,19 @@ import { createServer, type TLSSocket } from "node:tls";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { assertNo, freeEntryPort, newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
-import { joinAddress, listenAt, raftAddress } from "../../src/join/addresses.ts";
-import type { ListedAdmitter } from "../../src/join/admit-listed.ts";
-import { type Applicant, askAsListed, membersAmong } from "../../src/join/ask-as-listed.ts";
-import { exchange } from "../../src/join/ask-to-join.ts";
-import { certify, createAuthority } from "../../src/join/certificates.ts";
-import { IssuedTokens } from "../../src/join/issued-tokens.ts";
-import { openJoinPort } from "../../src/join/join-port.ts";
-import { CALL_BACK_PROTOCOL, callStranger, LISTED_PROTOCOL, proofOf } from "../../src/join/listed-call.ts";
+import { joinAddress, listenAt, raftAddress } from "../../src/cluster-machine/join/addresses.ts";
+import type { ListedAdmitter } from "../../src/cluster-machine/join/admit-listed.ts";
+import { type Applicant, askAsListed, membersAmong } from "../../src/cluster-machine/join/ask-as-listed.ts";
+import { exchange } from "../../src/cluster-machine/join/ask-to-join.ts";
+import { certify, createAuthority } from "../../src/cluster-machine/join/certificates.ts";
+import { IssuedTokens } from "../../src/cluster-machine/join/issued-tokens.ts";
+import { openJoinPort } from "../../src/cluster-machine/join/join-port.ts";
+import {
+  CALL_BACK_PROTOCOL,
+  callStranger,
+  LISTED_PROTOCOL,
+  proofOf,
+} from "../../src/cluster-machine/join/listed-call.ts";
 import type { ClusterMember, MemberChange } from "../../src/supervisor/own-node.ts";
 
 const [MEMBER, LISTED, UNLISTED] = ["127.0.0.1", "127.0.0.2", "127.0.0.3"];

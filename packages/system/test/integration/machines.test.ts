@@ -6,10 +6,14 @@ import { connect, createServer } from "node:tls";
 import { assertNo, freeEntryPort } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, describe, expect, it } from "vitest";
-import { certify, createAuthority } from "../../src/join/certificates.ts";
-import { readKeyPair } from "../../src/join/machine.ts";
-import { ACCOUNTS_PROTOCOL, CERTIFICATE_PROTOCOL, JOIN_PROTOCOL } from "../../src/join/messages.ts";
-import { type Token, tokenIn, tokenText } from "../../src/join/token.ts";
+import { certify, createAuthority } from "../../src/cluster-machine/join/certificates.ts";
+import { readKeyPair } from "../../src/cluster-machine/join/machine.ts";
+import {
+  ACCOUNTS_PROTOCOL,
+  CERTIFICATE_PROTOCOL,
+  JOIN_PROTOCOL,
+} from "../../src/cluster-machine/join/messages.ts";
+import { type Token, tokenIn, tokenText } from "../../src/cluster-machine/join/token.ts";
 
 let first: System;
 

@@ -11,16 +11,16 @@ import { BookNotes, endBook, newMark, placeOf, receiptKeyOf } from "@quorumbook/
 import { assertDenied, assertNo, freePort, newFolder, Program, waitFor } from "@quorumbook/test-support";
 import { newSystem, type System } from "@quorumbook/test-support/system";
 import { beforeAll, describe, expect, it } from "vitest";
-import { ClusterValues } from "../../src/held/cluster-values.ts";
-import { readHeld, readMemberKey } from "../../src/held/held-files.ts";
-import { certify } from "../../src/join/certificates.ts";
-import { readKeyPair, readMachine } from "../../src/join/machine.ts";
-import { ACCOUNTS_PROTOCOL, lineOf, VALUES_PROTOCOL } from "../../src/join/messages.ts";
+import { ClusterValues } from "../../src/cluster-machine/shared-values/cluster-values.ts";
+import { readHeld, readMemberKey } from "../../src/cluster-machine/shared-values/held-files.ts";
+import { certify } from "../../src/cluster-machine/join/certificates.ts";
+import { readKeyPair, readMachine } from "../../src/cluster-machine/join/machine.ts";
+import { ACCOUNTS_PROTOCOL, lineOf, VALUES_PROTOCOL } from "../../src/cluster-machine/join/messages.ts";
 import { readMarker } from "../../src/data-folder/data-folder.ts";
 import { OwnNode } from "../../src/supervisor/own-node.ts";
 import { portsFrom } from "../../src/config/ports.ts";
 import { signerAt } from "../../src/operator/offline/ask-the-book.ts";
-import { askForValues } from "../../src/secrets/catch-up.ts";
+import { askForValues } from "../../src/cluster-machine/secrets/catch-up.ts";
 import { askBook } from "./support/ask-book.ts";
 
 const PASSWORD = "a quiet harbour at dawn";

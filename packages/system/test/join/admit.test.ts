@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { rootCertificates } from "node:tls";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { admit } from "../../src/join/admit.ts";
-import { IssuedTokens } from "../../src/join/issued-tokens.ts";
-import { type Machine, writeKeyPair } from "../../src/join/machine.ts";
-import { nextChange, remembered } from "../../src/join/next-step.ts";
-import { readToken, type Token, tokenIn, tokenText } from "../../src/join/token.ts";
+import { admit } from "../../src/cluster-machine/join/admit.ts";
+import { IssuedTokens } from "../../src/cluster-machine/join/issued-tokens.ts";
+import { type Machine, writeKeyPair } from "../../src/cluster-machine/join/machine.ts";
+import { nextChange, remembered } from "../../src/cluster-machine/join/next-step.ts";
+import { readToken, type Token, tokenIn, tokenText } from "../../src/cluster-machine/join/token.ts";
 import type { ChangeRefusal, ClusterMember, MemberChange } from "../../src/supervisor/own-node.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-admit-"));

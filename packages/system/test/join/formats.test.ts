@@ -1,8 +1,8 @@
 // A newer release must read what this one has written.
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { readMachine } from "../../src/join/machine.ts";
-import { tokenIn } from "../../src/join/token.ts";
+import { readMachine } from "../../src/cluster-machine/join/machine.ts";
+import { tokenIn } from "../../src/cluster-machine/join/token.ts";
 
 it("reads a machine's file of format 1", () => {
   expect(readMachine(join(import.meta.dirname, "golden"))).toEqual({

@@ -1,12 +1,12 @@
 // Both sides of a join, over TLS on loopback. A list stands for the log.
 import { freePort, newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
-import type { ListedAdmitter } from "../../src/join/admit-listed.ts";
-import { askToJoin, findMember } from "../../src/join/ask-to-join.ts";
-import { certify, createAuthority } from "../../src/join/certificates.ts";
-import { IssuedTokens } from "../../src/join/issued-tokens.ts";
-import { openJoinPort } from "../../src/join/join-port.ts";
-import { writeKeyPair } from "../../src/join/machine.ts";
+import type { ListedAdmitter } from "../../src/cluster-machine/join/admit-listed.ts";
+import { askToJoin, findMember } from "../../src/cluster-machine/join/ask-to-join.ts";
+import { certify, createAuthority } from "../../src/cluster-machine/join/certificates.ts";
+import { IssuedTokens } from "../../src/cluster-machine/join/issued-tokens.ts";
+import { openJoinPort } from "../../src/cluster-machine/join/join-port.ts";
+import { writeKeyPair } from "../../src/cluster-machine/join/machine.ts";
 
 const FIRST = { nodeId: "node1", address: "127.0.0.1:8101", voter: true, reachable: true };
 const NEWCOMER = { address: "127.0.0.2:8101" };

@@ -3,10 +3,10 @@ import { freeEntryPort, newFolder } from "@quorumbook/test-support";
 import { expect, it } from "vitest";
 import { readPlacement } from "../../src/config/placement.ts";
 import { markJoined } from "../../src/data-folder/data-folder.ts";
-import { listenAt } from "../../src/join/addresses.ts";
-import { awaitBook } from "../../src/join/await-book.ts";
-import { foundCluster } from "../../src/join/found-cluster.ts";
-import { writeKeyPair, writeMachine } from "../../src/join/machine.ts";
+import { listenAt } from "../../src/cluster-machine/join/addresses.ts";
+import { awaitBook } from "../../src/cluster-machine/join/await-book.ts";
+import { foundCluster } from "../../src/cluster-machine/join/found-cluster.ts";
+import { writeKeyPair, writeMachine } from "../../src/cluster-machine/join/machine.ts";
 
 const secret = "s".repeat(32);
 const env = {

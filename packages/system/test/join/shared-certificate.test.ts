@@ -4,7 +4,7 @@ import { newFolder } from "@quorumbook/test-support";
 import { expect, it, vi } from "vitest";
 import { Authority } from "../../../raft-store/test/integration/certificates.ts";
 import { CertificateStore, type StoredCertificate } from "../../src/caddy/certificate-store.ts";
-import { mayOrder } from "../../src/join/shared-certificate.ts";
+import { mayOrder } from "../../src/cluster-machine/join/shared-certificate.ts";
 
 const NAME = "bets.example";
 const NOW = Date.UTC(2030, 0, 1);

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { adoptSettings, sharedSettings } from "../../src/join/shared-settings.ts";
+import { adoptSettings, sharedSettings } from "../../src/cluster-machine/join/shared-settings.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-shared-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { joinCommand } from "../../src/join/join-command.ts";
+import { joinCommand } from "../../src/cluster-machine/join/join-command.ts";
 import { DataFolder } from "../../src/data-folder/data-folder.ts";
 
 function emptyMachine() {

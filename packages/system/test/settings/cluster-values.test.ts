@@ -3,9 +3,9 @@ import { rmSync } from "node:fs";
 import { createBackupKey, recordIn } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { ClusterValues, isOpen, keysOf } from "../../src/held/cluster-values.ts";
-import { heldFile, writeHeldFile } from "../../src/held/held-files.ts";
-import type { RecordStore } from "../../src/held/record-store.ts";
+import { ClusterValues, isOpen, keysOf } from "../../src/cluster-machine/shared-values/cluster-values.ts";
+import { heldFile, writeHeldFile } from "../../src/cluster-machine/shared-values/held-files.ts";
+import type { RecordStore } from "../../src/cluster-machine/shared-values/record-store.ts";
 
 const PATIENCE_S = 2;
 const [own, other] = [await createBackupKey(), await createBackupKey()];

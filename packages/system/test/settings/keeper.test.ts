@@ -4,19 +4,23 @@ import { setImmediate } from "node:timers/promises";
 import { recordIn } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Attempts } from "../../src/held/attempts.ts";
-import { ClusterValues, type Values } from "../../src/held/cluster-values.ts";
-import { heldFile, readHeld, readMemberKey } from "../../src/held/held-files.ts";
-import { Keeper, type Servers } from "../../src/held/keeper.ts";
-import { proposalIn, proposed } from "../../src/held/proposal.ts";
-import type { Records, RecordStore } from "../../src/held/record-store.ts";
-import { unseal } from "../../src/held/seal.ts";
-import { endJoinSecret, joinSecretRecords, noteDeparture } from "../../src/secrets/join-secret.ts";
-import { withHolders } from "../../src/secrets/secrets.ts";
-import { changeSettings } from "../../src/settings/change-settings.ts";
-import { settingsAmong } from "../../src/settings/held-settings.ts";
-import { REVERTIBLE } from "../../src/settings/holdable.ts";
-import { digestsOf } from "../../src/settings/secret-parts.ts";
+import { Attempts } from "../../src/cluster-machine/shared-values/attempts.ts";
+import { ClusterValues, type Values } from "../../src/cluster-machine/shared-values/cluster-values.ts";
+import { heldFile, readHeld, readMemberKey } from "../../src/cluster-machine/shared-values/held-files.ts";
+import { Keeper, type Servers } from "../../src/cluster-machine/shared-values/keeper.ts";
+import { proposalIn, proposed } from "../../src/cluster-machine/shared-values/proposal.ts";
+import type { Records, RecordStore } from "../../src/cluster-machine/shared-values/record-store.ts";
+import { unseal } from "../../src/cluster-machine/shared-values/seal.ts";
+import {
+  endJoinSecret,
+  joinSecretRecords,
+  noteDeparture,
+} from "../../src/cluster-machine/secrets/join-secret.ts";
+import { withHolders } from "../../src/cluster-machine/secrets/secrets.ts";
+import { changeSettings } from "../../src/cluster-machine/settings/change-settings.ts";
+import { settingsAmong } from "../../src/cluster-machine/settings/held-settings.ts";
+import { REVERTIBLE } from "../../src/cluster-machine/settings/holdable.ts";
+import { digestsOf } from "../../src/cluster-machine/settings/secret-parts.ts";
 
 const PATIENCE_MS = 30_000;
 const DOMAIN = "QUORUMBOOK_DOMAIN";

@@ -4,10 +4,10 @@ import { Readable } from "node:stream";
 import { createBackupKey } from "@quorumbook/server-kit";
 import { newFolder } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
-import { seal } from "../../src/held/seal.ts";
-import { withChanges, withHeld } from "../../src/settings/held-settings.ts";
-import { readChanges } from "../../src/settings/read-changes.ts";
-import { digestsOf, shownValue, withoutSecrets } from "../../src/settings/secret-parts.ts";
+import { seal } from "../../src/cluster-machine/shared-values/seal.ts";
+import { withChanges, withHeld } from "../../src/cluster-machine/settings/held-settings.ts";
+import { readChanges } from "../../src/cluster-machine/settings/read-changes.ts";
+import { digestsOf, shownValue, withoutSecrets } from "../../src/cluster-machine/settings/secret-parts.ts";
 
 const set = (words: string, input = "") =>
   readChanges("set", words.split(" "), { input: Readable.from([input]), write: () => undefined });

@@ -41,7 +41,7 @@ const SettingsPage = lazyPage(async () => (await import("./settings.tsx")).Setti
 const BettingRulesPage = lazyPage(async () => (await import("./betting-rules.tsx")).BettingRulesPage);
 const OwnPageView = lazyPage(async () => (await import("./own-page.tsx")).OwnPageView);
 const ReviewReminder = lazyPage(
-  async () => (await import("../parts/care/review-reminder.tsx")).ReviewReminder,
+  async () => (await import("../parts/safer-gambling/review-reminder.tsx")).ReviewReminder,
   true,
 );
 const FirstSteps = lazyPage(async () => (await import("../parts/journeys/first-steps.tsx")).FirstSteps, true);
@@ -50,7 +50,7 @@ const DoorsPage = lazyPage(async () => (await import("./doors.tsx")).DoorsPage);
 const DrawPage = lazyPage(async () => (await import("./draw.tsx")).DrawPage);
 const Console = lazyPage(async () => (await import("./console.tsx")).Console);
 const ClusterPage = lazyPage(async () => (await import("./cluster.tsx")).ClusterPage);
-const DemoStrip = lazyPage(async () => (await import("../parts/strip/demo-strip.tsx")).DemoStrip, true);
+const DemoStrip = lazyPage(async () => (await import("../parts/demo-banner/demo-strip.tsx")).DemoStrip, true);
 const OrganiserNote = lazyPage(
   async () => (await import("../parts/organiser/organiser-note.tsx")).OrganiserNote,
   true,

@@ -5,7 +5,7 @@ import { readRounds, readSeasons, type Season } from "../parts/club/read-tables.
 import { useClubChanges } from "../parts/club/use-club-changes.ts";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { Icon } from "../parts/look/icon.tsx";
+import { Icon } from "../parts/graphics/icon.tsx";
 import { strings } from "../strings.ts";
 import { club } from "../strings/club.ts";
 import { money } from "../strings/money.ts";

@@ -7,7 +7,7 @@ import { formatTime } from "../text/time.ts";
 import { Field } from "../parts/controls/field.tsx";
 import { formTime, TimeInput } from "../parts/controls/time-input.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
-import { Icon } from "../parts/look/icon.tsx";
+import { Icon } from "../parts/graphics/icon.tsx";
 import { ActionButton } from "../parts/staff/action-dialog.tsx";
 import { CopyField } from "../parts/staff/copy-field.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";

@@ -9,17 +9,17 @@ import { type PendingLogin, SecondStep } from "../parts/account/second-step.tsx"
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { whatOthersSee } from "../parts/doors/what-others-see.ts";
-import { ClubFacts } from "../parts/doors/club-facts.tsx";
+import { whatOthersSee } from "../parts/sign-in/what-others-see.ts";
+import { ClubFacts } from "../parts/sign-in/club-facts.tsx";
 import {
   Conditions,
   conditionsOf,
   fromFragment,
   NameField,
   ShownNameField,
-} from "../parts/doors/newcomer.tsx";
-import { doorProblemText } from "../parts/doors/problem-text.ts";
-import { Icon } from "../parts/look/icon.tsx";
+} from "../parts/sign-in/newcomer.tsx";
+import { doorProblemText } from "../parts/sign-in/problem-text.ts";
+import { Icon } from "../parts/graphics/icon.tsx";
 import { router } from "../routing.ts";
 import { doors } from "../strings/doors.ts";
 import { strings } from "../strings.ts";

@@ -11,7 +11,7 @@ import { may } from "../may.ts";
 import { hasRounds, isRoundFirst } from "../parts/club/has-rounds.ts";
 import { useReading } from "../parts/controls/use-reading.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { LagNotice } from "../parts/care/lag-notice.tsx";
+import { LagNotice } from "../parts/safer-gambling/lag-notice.tsx";
 import { BreakBanner } from "../parts/day/break-banner.tsx";
 import {
   allLines,
@@ -37,7 +37,7 @@ import { useOnScreen } from "../parts/day/use-on-screen.ts";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { isWide } from "../parts/frame/screen-width.ts";
 import { hasOnlyGames } from "../parts/games/only-games.ts";
-import { Icon } from "../parts/look/icon.tsx";
+import { Icon } from "../parts/graphics/icon.tsx";
 import { mayBet } from "../parts/payments/has-money.ts";
 import { router } from "../routing.ts";
 import { isPlainBook, site } from "../site.ts";

@@ -7,8 +7,8 @@ import { readMember } from "../parts/club/read-tables.ts";
 import { useClubChanges } from "../parts/club/use-club-changes.ts";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { Crest } from "../parts/look/crest.tsx";
-import { Icon } from "../parts/look/icon.tsx";
+import { Crest } from "../parts/graphics/crest.tsx";
+import { Icon } from "../parts/graphics/icon.tsx";
 import { club } from "../strings/club.ts";
 import { money } from "../strings/money.ts";
 

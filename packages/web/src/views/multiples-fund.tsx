@@ -6,7 +6,7 @@ import { Field } from "../parts/controls/field.tsx";
 import { Table } from "../parts/controls/table.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useThrottled } from "../parts/controls/use-throttled.ts";
-import { Meter } from "../parts/look/meter.tsx";
+import { Meter } from "../parts/graphics/meter.tsx";
 import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
 import { CustomerLink } from "../parts/staff/links.tsx";
 import { Figures, Panel, Screen } from "../parts/staff/panel.tsx";

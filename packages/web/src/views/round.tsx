@@ -5,7 +5,7 @@ import { hasBegun } from "../club/picks.ts";
 import { isOrganiser } from "../may.ts";
 import { roundName, tallyText, Unread, winnersText } from "../parts/club/club-parts.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { Icon } from "../parts/look/icon.tsx";
+import { Icon } from "../parts/graphics/icon.tsx";
 import { NewsLink } from "../parts/news/news-link.tsx";
 import { ByDay } from "../parts/round/by-day.tsx";
 import { GameRules } from "../parts/round/game-rules.tsx";

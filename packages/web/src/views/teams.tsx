@@ -6,7 +6,7 @@ import { formText } from "../input/form-text.ts";
 import { Choice, Field } from "../parts/controls/field.tsx";
 import { Table } from "../parts/controls/table.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
-import { Crest } from "../parts/look/crest.tsx";
+import { Crest } from "../parts/graphics/crest.tsx";
 import { ActionButton } from "../parts/staff/action-dialog.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { Panel, Screen } from "../parts/staff/panel.tsx";

@@ -8,7 +8,7 @@ import { isPointsOnly } from "../../features/club/season-game.ts";
 import { gamesWithOpenBets, levelOf, seasonRefusal } from "../../features/club/start-season.ts";
 import { picksOf } from "../../features/multiples/multiple-record.ts";
 import { pointsOf } from "../../features/points/points-of.ts";
-import { seasonTable } from "../../features/results/season-table.ts";
+import { seasonTable } from "../../features/leaderboards/season-table.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { stands } from "../../state/payouts/standing.ts";
 import { groupOf } from "../../state/results/count-in-season.ts";

@@ -3,7 +3,7 @@
 import type { BetId, GameId, UnixMillis, UserId } from "../../base/units.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import type { Points } from "../../features/points/points.ts";
-import type { Standing } from "../../features/results/results.ts";
+import type { Standing } from "../../features/leaderboards/results.ts";
 import type { BetStatus } from "../../views.ts";
 import type { Grade } from "../../markets/grade.ts";
 import type { OverdueResult } from "./overdue-results.ts";

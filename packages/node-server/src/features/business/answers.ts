@@ -10,7 +10,7 @@ import {
 import { invalidField } from "../../contract/invalid-field.ts";
 import type { AnswerOf, RequestOf } from "../../contract/route.ts";
 import { timeToWire } from "../../contract/times.ts";
-import { DAY_MS, dayToWire, spanOf } from "../results/days.ts";
+import { DAY_MS, dayToWire, spanOf } from "../profit-by-day/days.ts";
 import { type BUSINESS_ROUTES, RECENT_DAYS } from "./contract.ts";
 import { count } from "./count.ts";
 import { daybookOf } from "./daybook-of.ts";

@@ -4,7 +4,7 @@ import type { App } from "../../app/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../cluster/cluster-answer.ts";
-import { judgeRecords } from "../records/judge-records.ts";
+import { judgeRecords } from "../cluster-settings/judge-records.ts";
 import { CHECK_ROUTES } from "./contract.ts";
 import { merged, withAddresses } from "./by-machine.ts";
 import { judge } from "./judge.ts";

@@ -3,7 +3,7 @@ import { Type } from "typebox";
 import { Consistency, EmptyBody, IdParams, paging, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { Amount, Balance, closed, Count, Id, orNull, Time, UserId } from "../../contract/scalars.ts";
-import { span } from "../results/contract.ts";
+import { span } from "../profit-by-day/contract.ts";
 import {
   MovedStanding,
   PickAnswer,

@@ -1,7 +1,7 @@
 // The rounds of a club's season. They are not stored: they follow from the fixtures, so a match that moves takes its bets along.
 import { hash } from "node:crypto";
 import type { Book, ClubMatch, SeasonView } from "@quorumbook/betting-core";
-import { DAY_MS } from "../results/days.ts";
+import { DAY_MS } from "../profit-by-day/days.ts";
 import { keptWhile } from "./kept.ts";
 import { weekReader } from "./weeks.ts";
 

@@ -7,7 +7,7 @@ import type { App } from "../../app/app.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { spanOf } from "../results/days.ts";
+import { spanOf } from "../profit-by-day/days.ts";
 import { CLUB_ROUTES } from "./contract.ts";
 
 export function clubRoutes(app: App, services: Services): void {

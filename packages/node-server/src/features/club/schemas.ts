@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { Balance, closed, Count, Id, Odds, OPEN_LIST, orNull, Time, UserId } from "../../contract/scalars.ts";
 import { GameAnswer } from "../games/schemas.ts";
-import { tally } from "../results/contract.ts";
+import { tally } from "../profit-by-day/contract.ts";
 
 const standing = { rank: orNull(Id), userId: UserId, ...tally };
 export const Standing = closed(standing);

@@ -1,5 +1,5 @@
 // Days and weeks by the calendar of a time zone.
-import { DAY_MS, dayToWire } from "../results/days.ts";
+import { DAY_MS, dayToWire } from "../profit-by-day/days.ts";
 
 /** Returns the zone's own spelling, or undefined if the engine does not know it. */
 export function zoneNamed(timeZone: string): string | undefined {

@@ -3,7 +3,7 @@ import { type Book, type FixtureView, type UserId, unixMillis } from "@quorumboo
 import type { Bulletin } from "@quorumbook/server-kit";
 import { timeToWire } from "../../contract/times.ts";
 import { type Round, roundsOf } from "../club/rounds.ts";
-import { DAY_MS } from "../results/days.ts";
+import { DAY_MS } from "../profit-by-day/days.ts";
 import { AHEAD_MS, closingOf, matchDays, REMINDER_MS } from "./match-days.ts";
 import { rankingOf } from "./ranking.ts";
 

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { type Book, type UserId, unixMillis } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
 import { dayReader } from "../club/weeks.ts";
-import { DAY_MS, dayToWire } from "../results/days.ts";
+import { DAY_MS, dayToWire } from "../profit-by-day/days.ts";
 
 export const REMINDER_MS = DAY_MS;
 /** No market closes earlier before its match, by far. */

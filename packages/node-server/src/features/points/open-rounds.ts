@@ -3,7 +3,7 @@ import { type Book, type OpenRound, SYSTEM } from "@quorumbook/betting-core";
 import { NO_ROUND, OFFERS_MAX } from "@quorumbook/betting-core/internal";
 import { keptWhile } from "../club/kept.ts";
 import { type Round, roundNumberOf, roundsOf } from "../club/rounds.ts";
-import { DAY_MS } from "../results/days.ts";
+import { DAY_MS } from "../profit-by-day/days.ts";
 
 interface Opening {
   readonly fixtureId: number;

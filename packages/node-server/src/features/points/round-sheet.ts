@@ -15,7 +15,7 @@ import { roundHead, WINNERS_MAX } from "../club/answers.ts";
 import type { AskedSeason } from "../club/asked-season.ts";
 import { nextRound, PAUSE_MS, type Round } from "../club/rounds.ts";
 import { fixtureAnswer } from "../fixtures/fixture-answer.ts";
-import { DAY_MS } from "../results/days.ts";
+import { DAY_MS } from "../profit-by-day/days.ts";
 import { opensAtOf } from "./open-rounds.ts";
 import type { PointsRound, RoundSheet } from "./schemas.ts";
 import { isWinner, pointsOfRound } from "./tables.ts";

@@ -16,7 +16,7 @@ import {
   SCOPES,
   setDisabled,
 } from "@quorumbook/auth-server";
-import { readMachine } from "../../join/machine.ts";
+import { readMachine } from "../../cluster-machine/join/machine.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { isTrialFolder } from "../../data-folder/data-folder.ts";
 import { parseDomain } from "../../config/domain.ts";

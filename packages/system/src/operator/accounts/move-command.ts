@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { moveAccounts } from "@quorumbook/auth-server";
 import type { Command } from "commander";
-import { readMachine } from "../../join/machine.ts";
+import { readMachine } from "../../cluster-machine/join/machine.ts";
 import { releaseLock, takeLock } from "../../data-folder/folder-lock.ts";
 import { readDataDir } from "../../config/settings.ts";
 import { CommandError } from "../../lib/command-error.ts";

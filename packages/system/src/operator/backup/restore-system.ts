@@ -8,7 +8,7 @@ import { endKeysOfFeeds } from "../../feeds/end-keys.ts";
 import { DataFolder, RECEIPT_KEY_FILE, writeFileDurably } from "../../data-folder/data-folder.ts";
 import { HOST, portsFrom } from "../../config/ports.ts";
 import { DEFAULT_NODES, type Settings } from "../../config/settings.ts";
-import { type KeptDatabase, keptDatabaseFile } from "../../secrets/kept-database.ts";
+import { type KeptDatabase, keptDatabaseFile } from "../../cluster-machine/secrets/kept-database.ts";
 import type { CopiedArchive } from "../archive/copy-archive.ts";
 import type { Shell } from "../shell.ts";
 import { noteRestore } from "./after-restore.ts";

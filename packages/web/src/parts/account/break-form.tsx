@@ -6,7 +6,7 @@ import { care } from "../../strings/care.ts";
 import { journeys } from "../../strings/journeys.ts";
 import { problemText, strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
-import { ReturnForm } from "../care/waiting-choices.tsx";
+import { ReturnForm } from "../safer-gambling/waiting-choices.tsx";
 import { Dialog } from "../controls/dialog.tsx";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { BreakBanner } from "../day/break-banner.tsx";

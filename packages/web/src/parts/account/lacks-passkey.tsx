@@ -7,7 +7,7 @@ import { Field } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useSubmit } from "../controls/use-submit.ts";
 import { useTitle } from "../controls/use-title.ts";
-import { doorProblemText } from "../doors/problem-text.ts";
+import { doorProblemText } from "../sign-in/problem-text.ts";
 import { isAddingPasskey } from "./adding-passkey.ts";
 import { addPasskey, RecoveryCodes } from "./passkeys.tsx";
 import { PasswordField } from "./password-field.tsx";

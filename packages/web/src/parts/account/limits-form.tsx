@@ -9,7 +9,7 @@ import { editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
 import { badAmountText, problemText, strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
-import { WaitingLimits } from "../care/waiting-choices.tsx";
+import { WaitingLimits } from "../safer-gambling/waiting-choices.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 
 /** The form for a bettor's own limits. */

@@ -5,8 +5,8 @@ import { memberNames } from "../club/member-name.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useSubmit } from "../controls/use-submit.ts";
-import { ShownNameField } from "../doors/newcomer.tsx";
-import { doorProblemText } from "../doors/problem-text.ts";
+import { ShownNameField } from "../sign-in/newcomer.tsx";
+import { doorProblemText } from "../sign-in/problem-text.ts";
 
 /** The form for the name that other members see. */
 export function ShownName() {

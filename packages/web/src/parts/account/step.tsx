@@ -3,7 +3,7 @@ import { Dialog } from "../controls/dialog.tsx";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { type Sent, useSubmit } from "../controls/use-submit.ts";
-import { doorProblemText } from "../doors/problem-text.ts";
+import { doorProblemText } from "../sign-in/problem-text.ts";
 
 interface StepProps<Value> {
   readonly action: string;

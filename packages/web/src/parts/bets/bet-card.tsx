@@ -12,7 +12,7 @@ import { formatTime } from "../../text/time.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { BetCashOut } from "./cash-out.tsx";
 import { Corrections } from "./corrections.tsx";
 import { Leg, namesOf } from "./leg.tsx";

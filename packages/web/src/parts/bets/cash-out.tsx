@@ -13,7 +13,7 @@ import { useAnswer } from "../controls/use-answer.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { useSteady } from "../controls/use-steady.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { standingOf } from "./leg.tsx";
 import { PartSlider } from "./part-slider.tsx";
 

@@ -1,7 +1,7 @@
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { type Corrected, useScoreCorrections } from "./use-score-corrections.ts";
 
 /** Each time that the house changed a bet: when, from which score to which, what it took back or paid, and why. A frozen bet says so. */

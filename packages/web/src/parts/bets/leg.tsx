@@ -10,7 +10,7 @@ import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { dayName, lastStart } from "../day/listing.ts";
 import { liveText, Score } from "../day/match-parts.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { useMarket } from "./use-market.ts";
 
 export interface Picked {

@@ -3,7 +3,7 @@ import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";
-import { Meter } from "../look/meter.tsx";
+import { Meter } from "../graphics/meter.tsx";
 
 /** The limit that leaves least room, and the ways to limits and breaks. */
 export function OwnLimit() {

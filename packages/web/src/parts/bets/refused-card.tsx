@@ -1,7 +1,7 @@
 import type { RefusedBet } from "@quorumbook/client";
 import { formatTime } from "../../text/time.ts";
 import { problemText, strings } from "../../strings.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { termsText } from "./bet-card.tsx";
 import { namesOf } from "./leg.tsx";
 import { useMarket } from "./use-market.ts";

@@ -8,7 +8,7 @@ import { formatPoints } from "../../club/picks.ts";
 import { problemText, strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 import { memberName } from "./member-name.ts";
 import type { Ranked } from "./read-tables.ts";
 import { formatDate } from "../../text/time.ts";

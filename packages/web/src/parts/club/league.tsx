@@ -7,7 +7,7 @@ import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";
 import { words as inPoints } from "../../strings/round.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 import { hasMoney } from "../payments/has-money.ts";
 import { ShareButton } from "../round/share-button.tsx";
 import { MemberLink, Moved, Tally, tallyText, Unread } from "./club-parts.tsx";

@@ -6,7 +6,7 @@ import { groupBy } from "../../matches/match-day.ts";
 import { club } from "../../strings/club.ts";
 import { money } from "../../strings/money.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { MemberLink } from "./club-parts.tsx";
 import { hasRounds, isRoundFirst } from "./has-rounds.ts";
 import { PickEnd, termsOf } from "./pick-facts.tsx";

@@ -6,7 +6,7 @@ import { club } from "../../strings/club.ts";
 import { namesOf, type Picked } from "../bets/leg.tsx";
 import { lastStart, shownInRound } from "../day/listing.ts";
 import { columnsOf, MatchLine } from "../day/match-line.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { ByDay } from "../round/by-day.tsx";
 import { RoundBand, type Step } from "../round/round-band.tsx";
 import { type Round, roundName } from "./club-parts.tsx";

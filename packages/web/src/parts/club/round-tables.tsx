@@ -7,7 +7,7 @@ import { money } from "../../strings/money.ts";
 import { words as inPoints } from "../../strings/round.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { roundName, Unread, winnersText } from "./club-parts.tsx";
 import { League } from "./league.tsx";
 import { readRounds, type Season } from "./read-tables.ts";

@@ -18,7 +18,7 @@ import { club } from "../../strings/club.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { choose } from "../day/listing.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { useSheet } from "../round/use-sheet.ts";
 import { Moved, Result, roundName, roundPath, winnersText } from "./club-parts.tsx";
 import { MoneyRound } from "./money-round.tsx";

@@ -4,7 +4,7 @@ import { isOrganiser } from "../../may.ts";
 import type { consoleWords } from "../../strings/console.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { strings } from "../../strings/staff.ts";
-import { ICONS } from "../look/icons.ts";
+import { ICONS } from "../graphics/icons.ts";
 import { isPointsOnly } from "../club/has-rounds.ts";
 
 type ScreenName = keyof typeof strings.screens;

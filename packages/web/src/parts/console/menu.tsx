@@ -7,7 +7,7 @@ import { consoleWords as words } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { InboxCount } from "../inbox/inbox-count.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import type { MenuItem } from "./menu-items.ts";
 import { isPointsOnly } from "../club/has-rounds.ts";
 

@@ -5,7 +5,7 @@ import { consoleWords } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { useKeys } from "../controls/use-keys.ts";
 import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { userName } from "../staff/links.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";

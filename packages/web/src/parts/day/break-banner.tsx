@@ -2,7 +2,7 @@ import { breakUntil, serverClock } from "../../client.ts";
 import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings/first-load.ts";
 import { helpUrl } from "../frame/footer.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { breakEffect } from "./break-effect.ts";
 
 export function BreakBanner() {

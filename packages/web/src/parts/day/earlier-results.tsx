@@ -8,7 +8,7 @@ import { strings } from "../../strings.ts";
 import { club } from "../../strings/club.ts";
 import { Unread } from "../club/club-parts.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import type { Filter } from "../../matches/list-address.ts";
 import { choose, today } from "./listing.ts";
 import { MatchLine } from "./match-line.tsx";

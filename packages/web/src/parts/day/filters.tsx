@@ -5,7 +5,7 @@ import type { ComponentChildren } from "preact";
 import type { Filter } from "../../matches/list-address.ts";
 import { ANY_TIME, groupBy, type Line } from "../../matches/match-day.ts";
 import { strings } from "../../strings/first-load.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { choose, dayName, filter, firstUnknownDay, fits, foundLines, reach, search } from "./listing.ts";
 
 /** A whole season would push the sports out of sight. */

@@ -3,7 +3,7 @@ import { fixtures } from "../../client.ts";
 import { bearerOf } from "../../colours/crest.ts";
 import { shortNameOf, sportOf, stageOf } from "../../matches/play.ts";
 import { strings } from "../../strings/first-load.ts";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 
 const GOALS_SHOWN = 5;
 

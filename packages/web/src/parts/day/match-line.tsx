@@ -10,7 +10,7 @@ import type { ScoreChange } from "../../stores/fixtures.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/first-load.ts";
 import { OutcomeGroup, statusText } from "../betting/outcome-group.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { Clock, Score, Team, useGoal } from "./match-parts.tsx";
 import { openStakes } from "./own-stakes.ts";
 import { boardColours, endText, Scoreboard } from "./scoreboard.tsx";

@@ -16,8 +16,8 @@ import {
 import { formatTimeOfDay } from "../../text/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
-import { Crest } from "../look/crest.tsx";
-import { Meter } from "../look/meter.tsx";
+import { Crest } from "../graphics/crest.tsx";
+import { Meter } from "../graphics/meter.tsx";
 import { lastStart } from "./listing.ts";
 
 /** A goal is news for this long. The model pauses for 20 seconds unless it is told otherwise. */

@@ -6,7 +6,7 @@ import { isProvisional, scoreOf, shortNameOf, stageOf } from "../../matches/play
 import { formatTimeOfDay, startOfDay } from "../../text/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings/first-load.ts";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 import { dayName, lastStart } from "./listing.ts";
 import { liveText, RedCards } from "./match-parts.tsx";
 

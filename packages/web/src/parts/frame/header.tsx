@@ -8,7 +8,7 @@ import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
 import { FilterRow } from "../day/filters.tsx";
 import { search, searchFor } from "../day/listing.ts";
 import { hasOnlyGames } from "../games/only-games.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { Brand } from "./brand.tsx";
 import { ConnectionNotice } from "./connection-notice.tsx";
 import { lazyPage } from "./lazy-page.tsx";

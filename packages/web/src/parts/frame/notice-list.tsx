@@ -1,6 +1,6 @@
 import { notices } from "../../client.ts";
 import { strings } from "../../strings/first-load.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 
 export function NoticeList() {
   return (

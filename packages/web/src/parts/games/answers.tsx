@@ -4,7 +4,7 @@ import type { LiveGame } from "../../stores/games.ts";
 import { gameWords as words } from "../../strings/games.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus } from "../betting/outcome-group.tsx";
-import { Meter } from "../look/meter.tsx";
+import { Meter } from "../graphics/meter.tsx";
 
 const COLOURS = [1, 3, 4, 5, 6, 2];
 

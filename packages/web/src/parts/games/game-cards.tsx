@@ -5,7 +5,7 @@ import { gameWords as words } from "../../strings/games.ts";
 import { statusText } from "../betting/outcome-group.tsx";
 import { Countdown } from "../controls/countdown.tsx";
 import { lazyPage } from "../frame/lazy-page.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { Answers } from "./answers.tsx";
 
 const NewGameButton = lazyPage(async () => (await import("./new-game.tsx")).NewGameButton, true);

@@ -4,7 +4,7 @@ import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { CreateGameForm } from "../house/create-game-form.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 
 export function FirstGame() {
   return (

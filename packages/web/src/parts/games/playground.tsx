@@ -4,8 +4,8 @@ import { notices, playground } from "../../client.ts";
 import { gameWords } from "../../strings/games.ts";
 import { runGame as words } from "../../strings/run-game.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
-import { Icon } from "../look/icon.tsx";
-import { DemoStrip } from "../strip/demo-strip.tsx";
+import { Icon } from "../graphics/icon.tsx";
+import { DemoStrip } from "../demo-banner/demo-strip.tsx";
 
 /** Fewer nodes have no majority without their leader. */
 const NODES_MIN = 3;

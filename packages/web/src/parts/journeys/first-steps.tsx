@@ -5,7 +5,7 @@ import { site } from "../../site.ts";
 import { journeys } from "../../strings/journeys.ts";
 import { readLimits } from "../../sync-own.ts";
 import { formatMoney } from "../../text/money.ts";
-import { FirstLimit } from "../care/first-limit.tsx";
+import { FirstLimit } from "../safer-gambling/first-limit.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { withLinks } from "../site/with-links.tsx";
 import { Journey } from "./journey.tsx";

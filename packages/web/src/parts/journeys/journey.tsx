@@ -1,7 +1,7 @@
 import "../../styles/journey.css";
 import type { ComponentChildren } from "preact";
 import { journeys } from "../../strings/journeys.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { nextOf, type Steps } from "./steps.ts";
 
 /** A row of steps. Its children say what comes next. */

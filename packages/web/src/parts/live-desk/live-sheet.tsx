@@ -7,7 +7,7 @@ import { liveDesk as words } from "../../strings/live-desk.ts";
 import { hasResult, marketsOf } from "../desk/match-state.tsx";
 import { changeMatches } from "../desk/stops.tsx";
 import { VoidBetsButton } from "../house/void-bets.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { latestGoal } from "./latest-goal.ts";
 import { LiveRow } from "./live-row.tsx";
 

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { Form } from "@quorumbook/client";
 import { formatTime } from "../../text/time.ts";
 import { strings } from "../../strings.ts";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 
 type Rounds = NonNullable<Form["bracket"]>;
 

@@ -10,7 +10,7 @@ import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.t
 import { strings } from "../../strings.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus, OutcomeGroup } from "../betting/outcome-group.tsx";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 
 /**
  * The lines of one type under one heading. Outcomes that the score had decided when it was first drawn are left out.

@@ -13,9 +13,9 @@ import { statusText } from "../betting/outcome-group.tsx";
 import { useGoal } from "../day/match-parts.tsx";
 import { boardColours, Scoreboard } from "../day/scoreboard.tsx";
 import { isNarrow } from "../frame/screen-width.ts";
-import { Crest } from "../look/crest.tsx";
-import { Icon } from "../look/icon.tsx";
-import { Meter } from "../look/meter.tsx";
+import { Crest } from "../graphics/crest.tsx";
+import { Icon } from "../graphics/icon.tsx";
+import { Meter } from "../graphics/meter.tsx";
 import { isRace } from "./runners.tsx";
 import { isPointsOnly } from "../club/has-rounds.ts";
 

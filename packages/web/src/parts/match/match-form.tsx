@@ -6,7 +6,7 @@ import { bearerOf } from "../../colours/crest.ts";
 import { shortNameOf } from "../../matches/play.ts";
 import { strings } from "../../strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 import { Bracket } from "./bracket.tsx";
 
 const RESULTS = ["won", "drawn", "lost"] as const;

@@ -4,7 +4,7 @@ import { marketName } from "../../matches/market-names.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus } from "../betting/outcome-group.tsx";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 import { MarketNotes } from "./market.tsx";
 
 /** A question such as "Who is champion?" has the same card as a race, but no runners. */

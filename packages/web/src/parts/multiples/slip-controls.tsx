@@ -7,7 +7,7 @@ import { formatOdds } from "../../text/odds.ts";
 import { strings } from "../../strings.ts";
 import { Segmented } from "../controls/segmented.tsx";
 import { useReading } from "../controls/use-reading.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { type Choice, chooseEachWay, chooseKind, type SlipLeg } from "./slip-choice.ts";
 
 export function Kinds({ choice: { kinds, kind } }: { choice: Choice }) {

@@ -18,8 +18,8 @@ import { site } from "../../site.ts";
 import { newsWords as words } from "../../strings/news.ts";
 import { problemText, strings } from "../../strings.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { fromFragment } from "../doors/newcomer.tsx";
-import { doorProblemText } from "../doors/problem-text.ts";
+import { fromFragment } from "../sign-in/newcomer.tsx";
+import { doorProblemText } from "../sign-in/problem-text.ts";
 
 type Send = (wish: Wish) => Promise<Answer<OwnNews> | string>;
 

@@ -7,7 +7,7 @@ import { formatTime } from "../../text/time.ts";
 import { formText } from "../../input/form-text.ts";
 import { namedWinner } from "../../input/typed-facts.ts";
 import { overdueWords as words } from "../../strings/overdue.ts";
-import { Crest } from "../look/crest.tsx";
+import { Crest } from "../graphics/crest.tsx";
 import { isPointsOnly } from "../club/has-rounds.ts";
 
 /** The inputs for a result, in a form of the class `score-form`. Members and the organiser fill in the same ones. */

@@ -10,7 +10,7 @@ import { Dialog } from "../controls/dialog.tsx";
 import { Field } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { useSubmit } from "../controls/use-submit.ts";
-import { doorProblemText } from "../doors/problem-text.ts";
+import { doorProblemText } from "../sign-in/problem-text.ts";
 
 const words = money.withdraw;
 

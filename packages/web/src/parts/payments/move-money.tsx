@@ -4,7 +4,7 @@ import { breakUntil, limits, moveMoney, notices, paymentChanges } from "../../cl
 import { formatMoney, parseMoney } from "../../text/money.ts";
 import { money } from "../../strings/money.ts";
 import { badAmountText, problemText, strings } from "../../strings.ts";
-import { FirstLimit } from "../care/first-limit.tsx";
+import { FirstLimit } from "../safer-gambling/first-limit.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { payLink } from "./own-payments.tsx";
 import { WithdrawDialog } from "./withdraw-dialog.tsx";

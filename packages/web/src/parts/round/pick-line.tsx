@@ -8,7 +8,7 @@ import { moveFocus } from "../betting/outcome-group.tsx";
 import { keepsPostponedPicks } from "../club/has-rounds.ts";
 import { listMembers } from "../club/member-name.ts";
 import { Clock, Score, Team } from "../day/match-parts.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { resultText } from "../overdue/result-text.ts";
 import { outbox, save } from "./outbox.ts";
 import { PickMark } from "./pick-mark.tsx";

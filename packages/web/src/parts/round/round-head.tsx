@@ -4,7 +4,7 @@ import { formatTime } from "../../text/time.ts";
 import { club } from "../../strings/club.ts";
 import { words } from "../../strings/round.ts";
 import { roundName } from "../club/club-parts.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { outbox } from "./outbox.ts";
 import { RoundBand, type Step } from "./round-band.tsx";
 

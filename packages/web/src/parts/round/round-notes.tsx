@@ -10,8 +10,8 @@ import { words } from "../../strings/round.ts";
 import { type Round, roundName, winnersText } from "../club/club-parts.tsx";
 import { useClubChanges } from "../club/use-club-changes.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { Icon } from "../look/icon.tsx";
-import type { IconName } from "../look/icons.ts";
+import { Icon } from "../graphics/icon.tsx";
+import type { IconName } from "../graphics/icons.ts";
 import { outbox } from "./outbox.ts";
 
 /** A refusal stays until the member has seen it, also over a reload. @param saved the matches as the book has them */

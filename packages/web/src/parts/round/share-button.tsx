@@ -5,7 +5,7 @@ import { tallyText } from "../club/club-parts.tsx";
 import { memberName } from "../club/member-name.ts";
 import type { Ranked } from "../club/read-tables.ts";
 import { download } from "../controls/download.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { drawTable } from "./draw-table.ts";
 
 const ROWS_MAX = 10;

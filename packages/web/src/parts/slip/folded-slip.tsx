@@ -2,7 +2,7 @@ import { preferences } from "../../client.ts";
 import { outcomeName } from "../../matches/market-names.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { strings } from "../../strings.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { legOdds } from "../multiples/multiple-plan.ts";
 import { choice, chooseKind } from "../multiples/slip-choice.ts";
 import { checkedPicks } from "./checked-picks.ts";

@@ -8,7 +8,7 @@ import { strings } from "../../strings.ts";
 import { listPath } from "../club/has-rounds.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { mayBet } from "../payments/has-money.ts";
 import { showSlip } from "./slip-view.ts";
 

@@ -4,7 +4,7 @@ import { multipleName } from "../../betting/multiple-name.ts";
 import { formatOdds } from "../../text/odds.ts";
 import type { EntryState } from "../../stores/slip.ts";
 import { problemText, strings } from "../../strings.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 
 /** How an order is doing. Its box is always there, so that screen readers announce what appears in it. */
 export function SlipAnswer({ state }: { state: EntryState | undefined }) {

@@ -11,7 +11,7 @@ import { Allowance } from "../club/allowance.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSteady } from "../controls/use-steady.ts";
 import { isUnverified } from "../journeys/newcomer.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import type { Plan, PriceMove } from "./plan.ts";
 import { ShareSlip } from "./shared-slip.tsx";
 import { WaitHint } from "./wait-hint.tsx";

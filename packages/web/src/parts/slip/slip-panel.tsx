@@ -5,7 +5,7 @@ import { strings } from "../../strings/first-load.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { lazyPage } from "../frame/lazy-page.tsx";
 import { isNarrow } from "../frame/screen-width.ts";
-import { Icon } from "../look/icon.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import { checkedPicks } from "./checked-picks.ts";
 import { PriceAnnouncer } from "./price-announcer.tsx";
 import { leaveSlip, SLIP_ID, showSlip, slipTab } from "./slip-view.ts";

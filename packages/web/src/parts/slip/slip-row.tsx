@@ -8,8 +8,8 @@ import { strings } from "../../strings.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { liveText } from "../day/match-parts.tsx";
 import { bearerOf } from "../../colours/crest.ts";
-import { Crest } from "../look/crest.tsx";
-import { Icon } from "../look/icon.tsx";
+import { Crest } from "../graphics/crest.tsx";
+import { Icon } from "../graphics/icon.tsx";
 import type { CheckedPick } from "./checked-picks.ts";
 import { SlipAnswer } from "./slip-answer.tsx";
 

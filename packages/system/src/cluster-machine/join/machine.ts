@@ -1,0 +1,83 @@
+// What a machine of a cluster knows about itself. It stands in the folder `machine` of its data.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { type DataFolder, writeFileDurably } from "../../data-folder/data-folder.ts";
+import { ENV_FILE } from "../../config/env-file.ts";
+import { CommandError } from "../../lib/command-error.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
+import { typedCommand } from "../../lib/typed-command.ts";
+
+export interface Machine {
+  readonly format: 1;
+  readonly nodeId: string;
+  /** The other machines reach this one at this IP address or host name. */
+  readonly host: string;
+  /** The other voters, as this machine last saw them: id → `host:port` of Raft. */
+  readonly peers: Readonly<Record<string, string>>;
+  /** The node has had a vote or asked for one, so an empty folder means that its data are lost. */
+  readonly hasVoted?: boolean;
+  /** This member is removed once this machine votes. */
+  readonly replaces?: string | undefined;
+  /** Without a database, this member has the accounts. */
+  readonly accountsAt?: string | undefined;
+}
+
+/** A certificate and its private key, in PEM. */
+export interface KeyPair {
+  readonly cert: string;
+  readonly key: string;
+}
+
+/** Every machine of a cluster has these settings. A restore with them gives a book of one node, which can grow again. */
+export const MACHINE_SETTINGS = { QUORUMBOOK_NODES: "1", QUORUMBOOK_IN_CLUSTER: "1" } as const;
+
+/**
+ * The settings outlive a data folder that is lost or not mounted. A new book would take bets under the cluster's name,
+ * from the cluster's accounts.
+ *
+ * @throws CommandError (exit 65)
+ */
+export function refuseSecondBook(env: NodeJS.ProcessEnv, { path, marker }: DataFolder): void {
+  if (marker.emptying !== true || env["QUORUMBOOK_IN_CLUSTER"] !== "1") return;
+  throw new CommandError(
+    `these are the settings of a cluster, so no new book is begun in ${path}. Is its disk mounted?\n` +
+      `  If its data are lost, let this machine join again from an empty folder: ${typedCommand("join --replace ADDRESS")}\n` +
+      `  If all machines are lost, restore a backup. For another book, remove QUORUMBOOK_IN_CLUSTER from ${ENV_FILE}`,
+    exitCodes.damaged,
+  );
+}
+
+export function machineFile(dataDir: string, name: string): string {
+  return join(dataDir, "machine", name);
+}
+
+/** Returns undefined if the folder belongs to no cluster. @throws CommandError (exit 78) */
+export function readMachine(dataDir: string): Machine | undefined {
+  const file = machineFile(dataDir, "machine.json");
+  if (!existsSync(file)) return undefined;
+  try {
+    const machine = JSON.parse(readFileSync(file, "utf8")) as Machine;
+    if (machine.format === 1) return machine;
+  } catch (cause) {
+    throw new CommandError(`${file} cannot be read: ${(cause as Error).message}`, exitCodes.config, {
+      cause,
+    });
+  }
+  throw new CommandError(`${file} has an unknown format; use the release that created it`, exitCodes.config);
+}
+
+export function writeMachine(dataDir: string, machine: Machine): void {
+  writeFileDurably(machineFile(dataDir, "machine.json"), `${JSON.stringify(machine, null, 2)}\n`);
+}
+
+export function readKeyPair(dataDir: string, name: "authority" | "node"): KeyPair {
+  const read = (ending: string): string => readFileSync(machineFile(dataDir, `${name}.${ending}`), "utf8");
+  return { cert: read("crt"), key: read("key") };
+}
+
+export function writeKeyPair(dataDir: string, name: "authority" | "node", { cert, key }: KeyPair): void {
+  makeFolderSync(join(dataDir, "machine"));
+  writeFileDurably(machineFile(dataDir, `${name}.crt`), cert);
+  writeFileDurably(machineFile(dataDir, `${name}.key`), key);
+}

@@ -1,0 +1,117 @@
+// The signing keys in a database that has outlived its cluster are sealed with a secret that only that cluster had. The restored
+// book replaces them, but only once the old one has ended: a living book would lose all its logins.
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { aborted } from "node:util";
+import {
+  readStoreConfig,
+  replaceSharedKeys,
+  stateOfSharedKeys,
+  useOfDatabase,
+} from "@quorumbook/auth-server";
+import {
+  endBook,
+  livingAmong,
+  placeOf,
+  readOrigin,
+  receiptKeyOf,
+  type Rival,
+  rivalsIn,
+} from "@quorumbook/node-server/operations";
+import { readBackupKeys } from "@quorumbook/server-kit";
+import { RECEIPT_KEY_FILE } from "../../data-folder/data-folder.ts";
+import { endKeysOfFeeds } from "../../feeds/end-keys.ts";
+import { CommandError } from "../../lib/command-error.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
+import { typedCommand } from "../../lib/typed-command.ts";
+import { type KeptDatabase, keptDatabaseFile } from "./kept-database.ts";
+
+const SEALED = "the signing keys in the database are sealed with a secret of the old book";
+const ADVICE =
+  "It may have bets that this copy lacks. If so, restore its own backup with --replace. If not, stop its machines, and start this book again";
+
+interface Heir {
+  readonly dataDir: string;
+  readonly env: NodeJS.ProcessEnv;
+  readonly store: ReturnType<typeof readStoreConfig>;
+  /** The text of the receipt key's file, which is empty if the backup had none. */
+  readonly keyFile: string;
+  readonly say: (line: string) => void;
+  readonly stop: AbortSignal;
+}
+
+/** @throws CommandError if the keys do not open, and the old book may still need them */
+export async function inheritKeys(
+  dataDir: string,
+  env: NodeJS.ProcessEnv,
+  say: (line: string) => void,
+  stop: AbortSignal,
+): Promise<void> {
+  const store = readStoreConfig({ ...env, QUORUMBOOK_AUTH_DATA: join(dataDir, "auth") });
+  const state = await stateOfSharedKeys(store).catch((cause: Error) => {
+    throw new CommandError(
+      `the first start after a restore needs the database: ${cause.message}`,
+      undefined,
+      { cause },
+    );
+  });
+  const keyPath = join(dataDir, RECEIPT_KEY_FILE);
+  const keyFile = existsSync(keyPath) ? readFileSync(keyPath, "utf8") : "";
+  // A dump from before a rotation opens with the first secret, and has keys that a removed machine knows.
+  if (state === "sealed" || (state === "open" && /^retired: /m.test(keyFile))) {
+    const obstacle = await endOldBook({ dataDir, env, store, keyFile, say, stop });
+    if (stop.aborted) return;
+    // With another exit code, a service would try again until the old book is down for a minute.
+    if (obstacle !== undefined && state === "sealed")
+      throw new CommandError(`${SEALED}, and ${obstacle}`, exitCodes.config);
+    if (obstacle === undefined) {
+      await endKeysOfFeeds(dataDir, store);
+      await replaceSharedKeys(store);
+      say("the old book has ended, so new signing keys replace those in the database");
+    } else say(`the database keeps the signing keys of the old book, because ${obstacle}`);
+  } else if (readOrigin(join(dataDir, "node1"))?.replaced?.length) await endKeysOfFeeds(dataDir, store);
+  rmSync(keptDatabaseFile(dataDir));
+}
+
+/** Returns why the old book does not count as ended. */
+async function endOldBook(heir: Heir): Promise<string | undefined> {
+  const { dataDir, store, say, stop } = heir;
+  const rivals = await oldBooksOf(heir);
+  const unmarked = rivals.filter(({ isMarked }) => !isMarked);
+  if (unmarked.length > 0) say("watching for a sign of life of the old book, for up to two minutes …");
+  const living = await Promise.race([livingAmong(unmarked), aborted(stop, rivals)]);
+  if (stop.aborted) return undefined;
+  if (living !== undefined) return `book ${living.notes.id} lives. ${ADVICE}`;
+  // A file or a stale mirror is silent even if its book lives. So the database is asked too, unless the book has confirmed its end.
+  if (!rivals.some(({ isMarked, life }) => isMarked && life?.sign?.hasStopped === true)) {
+    const onWait = (seconds: number) =>
+      say(`watching ${seconds} s for a server that still uses the database …`);
+    const use = await useOfDatabase(store, onWait, stop);
+    if (stop.aborted) return undefined;
+    if (use === "used") return `a machine of that book still uses the database. ${ADVICE}`;
+    if (use === "unknown" && rivals.length === 0)
+      return `nothing shows that it has ended. If it has, set QUORUMBOOK_KEYS_SECRET to any new secret, run ${typedCommand("rotate-keys --now")}, and then ${typedCommand("start")}`;
+  }
+  const { marks = {} } = readOrigin(join(dataDir, "node1")) ?? {};
+  for (const rival of unmarked) {
+    const mark = marks[rival.notes.id];
+    if (mark !== undefined) await endBook(rival, mark);
+  }
+  return undefined;
+}
+
+/** Looks at this book's own store, and then at the one from which it was restored. */
+async function oldBooksOf({ dataDir, keyFile, env, say }: Heir): Promise<Rival[]> {
+  if (keyFile === "") return [];
+  const { source } = JSON.parse(readFileSync(keptDatabaseFile(dataDir), "utf8")) as KeptDatabase;
+  const { from, marks = {} } = readOrigin(join(dataDir, "node1")) ?? {};
+  const key = receiptKeyOf(keyFile);
+  const line = new Map(Object.keys(marks).map((id) => [id, key]));
+  for (const address of [env["QUORUMBOOK_BACKUP_URL"], source]) {
+    if (!address) continue;
+    const place = placeOf(address, env, "QUORUMBOOK_BACKUP_URL", say);
+    const rivals = await rivalsIn(place, [key], { from, line, publicKeys: readBackupKeys(env) });
+    if (rivals.length > 0) return rivals;
+  }
+  return [];
+}

@@ -1,0 +1,123 @@
+// One strip shows why this product exists: anybody can kill the leader, and no bet goes missing.
+import "../../styles/strip.css";
+import type { DemoState } from "@quorumbook/client";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { notices, serverClock } from "../../client.ts";
+import { formatCount } from "../../text/number.ts";
+import type { DemoStore } from "../../stores/demo.ts";
+import { isStuck, type LogPicture, nextPicture } from "../../stores/log-picture.ts";
+import { strings } from "../../strings.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { Icon } from "../graphics/icon.tsx";
+import { NodePicture } from "./node-picture.tsx";
+
+interface Shown {
+  readonly state: DemoState;
+  readonly log: LogPicture;
+}
+
+/** @param betsName says which bets are counted */
+export function DemoStrip({
+  demo,
+  betsName = strings.strip.counts.bets,
+}: {
+  demo: DemoStore;
+  betsName?: string;
+}) {
+  const words = strings.strip;
+  const [isStill, setStill] = useState(false);
+  const [isKilling, setKilling] = useState(false);
+  const latest = useDemoState(demo);
+  const held = useRef(latest);
+  if (!isStill) held.current = latest;
+  const shown = held.current;
+  if (!shown || !latest) return null;
+  const stuck = isStuck(shown.state);
+  const kill = async (): Promise<void> => {
+    setStill(false);
+    setKilling(true);
+    if (!(await demo.killLeader())) notices.show("plain", words.notKilled);
+    setKilling(false);
+  };
+  return (
+    <section class={isStill ? "strip paused" : "strip"} aria-label={words.label} data-testid="strip">
+      <div>
+        <div class="demo-say">
+          <h2>{stuck ? words.stuck : words.title}</h2>
+          <p>
+            {stuck ? words.alone : shown.state.nodes.length === 3 && words.nodes}{" "}
+            <span class="wide-only">{stuck ? words.starting : words.dare}</span>
+          </p>
+        </div>
+        <div class="demo-buttons">
+          <BusyButton
+            type="button"
+            class="button"
+            isBusy={isKilling || latest.state.nodes.some(({ state }) => state !== "up")}
+            onClick={() => void kill()}
+          >
+            <Icon name="bolt" />
+            {words.kill}
+          </BusyButton>
+          <button
+            type="button"
+            class="icon-button"
+            aria-label={isStill ? words.move : words.pause}
+            onClick={() => setStill(!isStill)}
+          >
+            <Icon name={isStill ? "play" : "pause"} />
+          </button>
+        </div>
+        <NodePicture state={shown.state} log={shown.log} />
+        <Counts state={shown.state} betsName={betsName} />
+      </div>
+    </section>
+  );
+}
+
+/** Follows the demonstration while the strip is shown. */
+function useDemoState(demo: DemoStore): Shown | null {
+  const [shown, setShown] = useState<Shown | null>(null);
+  useEffect(() => {
+    const leaving = new AbortController();
+    void demo.follow(leaving.signal);
+    const stop = demo.state.subscribe((state) => {
+      if (state) setShown((before) => ({ state, log: nextPicture(before?.log ?? null, state) }));
+    });
+    return () => {
+      stop();
+      leaving.abort();
+    };
+  }, []);
+  return shown;
+}
+
+function Counts({ state, betsName }: { state: DemoState; betsName: string }) {
+  const words = strings.strip;
+  const { load, lastKill } = state;
+  // While bets still wait, the pause counts on: since the kill, or since this page saw the majority go.
+  const stuckSince = useMemo(() => (isStuck(state) ? serverClock.exact() : undefined), [isStuck(state)]);
+  const since = lastKill?.pauseMs === null ? Date.parse(lastKill.at) : stuckSince;
+  const pause = since === undefined ? lastKill?.pauseMs : Math.max(0, serverClock.exact() - since);
+  const count = (id: keyof typeof words.counts, text: string, kind?: string) => (
+    <div class={kind}>
+      <dt>{id === "bets" ? betsName : words.counts[id]}</dt>
+      <dd class="number" data-testid={`strip-${id}`}>
+        {text}
+      </dd>
+    </div>
+  );
+  return (
+    <>
+      <dl class="demo-counts">
+        {count("bets", formatCount(load.accepted))}
+        {count("lost", formatCount(load.lost), load.lost === 0 ? "safe" : "broken")}
+        {count("doubled", formatCount(load.doubled), load.doubled === 0 ? "safe" : "broken")}
+        {count("paused", typeof pause === "number" ? `${formatCount(Math.round(pause))} ms` : "–", "pause")}
+      </dl>
+      <p class="visually-hidden" role="status">
+        {typeof lastKill?.pauseMs === "number" && words.newLeader(Math.round(lastKill.pauseMs))}
+      </p>
+    </>
+  );
+}

@@ -76,8 +76,13 @@ export const TOPICS = {
   "operate/operating":
     "cluster status, maintenance, add, remove or replace a node, rolling restart, create an admin, renew an expired certificate",
   "operate/outages": "outage, server or database goes down, crash, emergency stop, kill switch",
-  "operate/recovery":
-    "backup, restore, recover lost data, point in time, S3, test or drill, disk failure, damaged files",
+  "operate/recovery": "disaster recovery, recover lost data",
+  "operate/backup": "backup, back up, S3, bucket, verify a backup",
+  "operate/restore": "restore a backup, point in time, test or drill, lost accounts",
+  "operate/old-site": "split brain, fencing, two sites, ended book, carry over",
+  "operate/damage": "disk failure, damaged or corrupt files, lost quorum or majority",
+  "operate/halts": "halted node, entry cannot be applied, poison entry, set aside",
+  "operate/clocks": "wrong clock, time jump, clock skew, NTP",
   "operate/secrets": "rotate secrets, keys and credentials",
   "operate/containers": "Docker Compose, container image, Kubernetes, StatefulSet, Helm, join secret",
   "operate/separate-programs": "nginx, systemd units for each server",

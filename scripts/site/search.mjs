@@ -37,7 +37,7 @@ export const SEARCH = {
 };
 
 const FIRST_HITS = {
-  restore: "/docs/operate/recovery.html",
+  restore: "/docs/operate/restore.html",
   accumulator: "/docs/rules/multiples.html",
   "second admin": "/docs/guides/two-admins.html",
   parlay: "/docs/rules/multiples.html",

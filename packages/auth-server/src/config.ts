@@ -160,7 +160,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_AWAIT_BOOK",
     "0",
-    "`1`: accounts without customers serve only after a node has [compared them with its book](docs/operate/recovery.md#lost-accounts); `quorumbook start` sets it",
+    "`1`: accounts without customers serve only after a node has [compared them with its book](docs/operate/restore.md#lost-accounts); `quorumbook start` sets it",
   ],
   [
     "QUORUMBOOK_IN_CLUSTER",

@@ -18,8 +18,8 @@ import { Machines } from "./machines.ts";
 import { type Progress, SteadyBets } from "./steady-bets.ts";
 import { EXIT_HELP } from "../system/exit-help.ts";
 
-const HELP = `Runs the commands of separate-programs.md, operating.md, upgrading.md and recovery.md in docs/operate, in this
-order, on a cluster of processes on loopback addresses, while people bet through the entry point.
+const HELP = `Runs the commands that docs/operate gives for separate programs, from their first start to a recovery,
+on a cluster of processes on loopback addresses, while people bet through the entry point.
 
   npm run lifecycle             everything: start, replace a dead node, add two, remove one, restart one by one,
                                 upgrade with two programs side by side, rotate keys, back up, restore into a new
@@ -37,7 +37,9 @@ const PAGES = [
   "docs/operate/separate-programs.md",
   "docs/operate/operating.md",
   "docs/operate/upgrading.md",
-  "docs/operate/recovery.md",
+  "docs/operate/backup.md",
+  "docs/operate/restore.md",
+  "docs/operate/damage.md",
 ] as const;
 /** How long one block may take, in ms. */
 const BLOCK_MS = 300_000;

@@ -1,4 +1,4 @@
-// The procedures of docs/operate/recovery.md.
+// The procedures that docs/operate/recovery.md lists.
 import { demand, STORED_WITHIN_SECONDS } from "../laws.ts";
 import { note, world } from "../runtime/world.ts";
 import { pass, within } from "../wait.ts";

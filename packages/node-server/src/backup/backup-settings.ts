@@ -30,7 +30,7 @@ export const BACKUP_VARIABLES: Variables = [
   [
     "QUORUMBOOK_BACKUP_URL",
     "",
-    "place of the [continuous backup](docs/operate/recovery.md#back-up-continuously): a folder, or `s3://bucket/prefix?endpoint=…&region=…`",
+    "place of the [continuous backup](docs/operate/backup.md#back-up-continuously): a folder, or `s3://bucket/prefix?endpoint=…&region=…`",
   ],
   BACKUP_KEY,
   ["QUORUMBOOK_BACKUP_DAYS", DAYS_DEFAULT, "how many days back the continuous backup can restore"],

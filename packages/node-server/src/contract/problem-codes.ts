@@ -186,7 +186,7 @@ export const PROBLEMS = {
     cause: "No withdrawal may start now, as after a restore. `detail` says why.",
     advice: "Do what `detail` says. A cashier asks again later.",
     operator:
-      "Its `detail` says what ends the hold, such as [`reconcile`](docs/operate/recovery.md#what-came-after-the-copy).",
+      "Its `detail` says what ends the hold, such as [`reconcile`](docs/operate/restore.md#what-came-after-the-copy).",
   },
   customer_in_debt: {
     status: 409,
@@ -547,10 +547,10 @@ export const PROBLEMS = {
     status: 503,
     title: "Another book has replaced this one",
     cause:
-      "A restored book has [replaced this one](docs/operate/recovery.md#one-book-at-a-time), so it takes no write.",
+      "A restored book has [replaced this one](docs/operate/old-site.md#one-book-at-a-time), so it takes no write.",
     advice: "Use the new book.",
     operator:
-      "A restore has [replaced this book](docs/operate/recovery.md#one-book-at-a-time). Stop this site, and lead customers to the new one.",
+      "A restore has [replaced this book](docs/operate/old-site.md#one-book-at-a-time). Stop this site, and lead customers to the new one.",
   },
   outcome_unknown: {
     status: 503,

@@ -161,7 +161,7 @@ if (s3 !== undefined) {
   });
 
   test("a bucket takes the manual's lifecycle rule", async () => {
-    const manual = await readFile(new URL("../../../../docs/operate/recovery.md", import.meta.url), "utf8");
+    const manual = await readFile(new URL("../../../../docs/operate/backup.md", import.meta.url), "utf8");
     const LifecycleConfiguration = JSON.parse(/```json\n(\{"Rules".*?)```/s.exec(manual)![1]!);
     await aws.createBucket({ Bucket: "locked", ObjectLockEnabledForBucket: true });
     await aws.putBucketLifecycleConfiguration({ Bucket: "locked", LifecycleConfiguration });

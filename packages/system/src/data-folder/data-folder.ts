@@ -271,7 +271,7 @@ export function readMarker(path: string): Marker | undefined {
   } catch {
     // The parser's message would quote the file, which holds the cluster's secret.
     throw new CommandError(
-      `${file} is damaged: it is not JSON. Nothing was changed. Mend it, or restore a backup: see docs/operate/recovery.md`,
+      `${file} is damaged: it is not JSON. Nothing was changed. Mend it, or restore a backup: see docs/operate/restore.md`,
       exitCodes.damaged,
     );
   }

@@ -86,7 +86,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         .addHelpText(
           "after",
           "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +
-            "\nterm, then the highest last index (verify shows both). docs/operate/recovery.md has the procedure.",
+            "\nterm, then the highest last index (verify shows both). docs/operate/damage.md has the procedure.",
         ),
     )
     .action(

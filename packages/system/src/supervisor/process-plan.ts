@@ -23,7 +23,7 @@ export interface NodeSpec extends ProcessSpec {
 }
 
 const LONE_NODE =
-  "If its files are damaged or lost, keep what is left, and restore a backup: see docs/operate/recovery.md";
+  "If its files are damaged or lost, keep what is left, and restore a backup: see docs/operate/restore.md";
 
 /** With --nats there is one server for each replica of the stream. */
 export const NATS_SERVERS = 3;

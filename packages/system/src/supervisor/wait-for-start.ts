@@ -103,7 +103,7 @@ function refuseFailed(all: readonly Managed[], { nodes, awaitingOthers, couldSer
   if (failed.length === 0 || couldServe(nodes.filter((one) => !failed.includes(one)))) return;
   const lines = nodes.filter(({ lastExit }) => lastExit !== undefined).map(describe);
   if (nodes.length > 1)
-    lines.push("The other nodes are no majority, so nothing was changed. See docs/operate/recovery.md");
+    lines.push("The other nodes are no majority, so nothing was changed. See docs/operate/damage.md");
   const isDamage = failed.every(({ lastExit }) => lastExit?.code === exitCodes.damaged);
   throw new CommandError(lines.join("\n"), isDamage ? exitCodes.damaged : exitCodes.failed);
 }

@@ -88,7 +88,7 @@ export const CLUSTER_ROUTES = {
     description:
       "A member that is out of reach, or was restarted, may have answered that entry or later ones. Those " +
       "answers would become void. It is refused with `membership_invalid` if a member is known to have " +
-      "passed the entry. A repeat is safe. docs/operate/recovery.md has the procedure.",
+      "passed the entry. A repeat is safe. docs/operate/halts.md has the procedure.",
     body: SetAsideBody,
     answer: ClusterAnswer,
   },
@@ -103,7 +103,7 @@ export const CLUSTER_ROUTES = {
       "Offers payouts for a while, although the store of the backup cannot tell whether this book has ended",
     description:
       "The book's audit log does not record it. A trial restore and a book that is known to have ended get " +
-      "`forbidden`. docs/operate/recovery.md explains the hold.",
+      "`forbidden`. docs/operate/old-site.md explains the hold.",
     body: LiftBody,
     answer: LiftAnswer,
     access: "admin",

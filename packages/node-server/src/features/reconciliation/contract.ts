@@ -1,4 +1,4 @@
-// The routes that bring the book into line with the provider: see docs/guides/payments.md and docs/operate/recovery.md.
+// The routes that bring the book into line with the provider: see docs/guides/payments.md and docs/operate/restore.md.
 import { DryRunQuery, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { ReconcileAnswer, ReconcileBody, ReportAnswer, ReportBody, RestoreAnswer } from "./schemas.ts";

@@ -90,7 +90,7 @@ export class ClusterMachine {
   get #advice(): string {
     const { nodeId, peers } = this.#machine;
     if (Object.keys(peers).length === 0)
-      return "No other machine has the book. Restore a backup: see docs/operate/recovery.md";
+      return "No other machine has the book. Restore a backup: see docs/operate/restore.md";
     if (this.#settings.placement?.others.length)
       return "If its files are damaged or lost, or it was removed, give this machine an empty disk. It then joins again";
     return `If its files are damaged or lost, let this machine join again from an empty folder: ${typedCommand(`join --replace ${nodeId}`)}\n  If it was removed or replaced already, leave --replace out`;

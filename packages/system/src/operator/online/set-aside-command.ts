@@ -20,7 +20,7 @@ is frozen, and the book goes on. They wait for you if a member is out of reach, 
 upgrade, after 300 such entries in an hour, and always on NATS.
 
 Without --accept-risk, the command says why they wait and what you risk, and changes nothing. It refuses if any member is
-known to have passed the entry. docs/operate/recovery.md has the procedure.`;
+known to have passed the entry. docs/operate/halts.md has the procedure.`;
 
 export function setAsideCommand(program: Command, shell: Shell): void {
   shell

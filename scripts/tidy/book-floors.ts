@@ -19,7 +19,7 @@ const FLOORS = [
   "state/payouts",
   "state/due",
   "state/archive",
-  "state/leaderboards",
+  "state/results",
   "state/settlements",
   "state/views",
   "state/odds-history",

@@ -1,4 +1,4 @@
-// What a red card does to the rest of a match. docs/internals/performance.md says how it was measured.
+// What a red card does to the rest of a match. docs/rules/match-model.md says how it was measured.
 
 import type { Score } from "../markets/facts.ts";
 import type { MarketKind } from "../markets/market-kind.ts";

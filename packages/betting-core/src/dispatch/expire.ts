@@ -1,5 +1,5 @@
 // The leader's tick does what log time has made due. It also writes what settlements owe in larger slices than other
-// entries do (see apply.ts), so that an idle book is done with them soon.
+// entries do (see follow-ups.ts), so that an idle book is done with them soon.
 
 import { fieldsOf } from "../base/bytes/layout.ts";
 import { type GameId, SYSTEM, trusted } from "../base/units.ts";
@@ -64,7 +64,7 @@ export const expire: Declaration<
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: () => [{ kind: "task", task: "tick" }],
 
   decide(state) {
     const { games, fixtures, requests, at } = state;

@@ -1,7 +1,6 @@
 // What a command is about, and whether a freeze refuses it.
 
 import type { Rejection } from "../base/rejections.ts";
-import type { UserId } from "../base/units.ts";
 import type { Command } from "../commands.ts";
 import {
   customerFailsOften,
@@ -16,7 +15,6 @@ import type { Subject } from "../state/archive/archive.ts";
 import type { BookState } from "../state/book-state.ts";
 import { encodeCommand } from "./command-codec.ts";
 import { declarationOf } from "./declared.ts";
-import { subjectsOf } from "./needs-archive.ts";
 import { isProtection } from "./protections.ts";
 
 const SET_ASIDE: Rejection = { code: "set_aside" };
@@ -26,34 +24,25 @@ export const UNTRIED: Rejection = { code: "set_aside" };
 /** Of one kind, from one user, on one subject. */
 const KEPT_PROTECTIONS_MAX = 4;
 
-/** What the command would freeze if its own rule failed. A command about nothing in particular is about the book. */
-export function frozenSubjectsOf(state: BookState, command: Command): FrozenSubject[] {
-  const named = namedSubjects(state, command);
-  return named.length > 0 ? named : [{ kind: "book" }];
+/** What the command would freeze if its own rule failed. If it names nothing known, that is its customer or the book. */
+export function frozenSubjectsOf(state: BookState, command: Command): readonly FrozenSubject[] {
+  const declared = declaredSubjects(state, command);
+  if (declared.length > 0) return declared;
+  return isCustomers(command) ? [{ kind: "account", userId: command.actor }] : [{ kind: "book" }];
 }
 
-function namedSubjects(state: BookState, command: Command): FrozenSubject[] {
-  if (command.type === "expire") return [{ kind: "task", task: "tick" }];
-  if (command.type === "releaseFreeze")
-    return state.freezes.all.flatMap(({ index, subject }) => (index === command.index ? [subject] : []));
-  if (command.type === "reportFeed") return [{ kind: "feed", id: state.feeds.find(command.name) }];
-  if ("multipleId" in command) return [{ kind: "multiple", id: command.multipleId }];
-  if ("paymentId" in command) return [{ kind: "payment", id: command.paymentId }];
-  if ("otherId" in command && "userId" in command) return accounts(command.userId, command.otherId);
-  if ("userIds" in command) return accounts(...command.userIds);
-  if ("userId" in command) return accounts(command.userId);
-  // A multiple that nobody has accepted must not freeze the twenty matches of its legs.
-  if (command.type === "placeMultiple") return accounts(command.actor);
-  const matches = subjectsOf(command).flatMap((subject) => matchOf(state, subject));
-  return matches.length === 0 && isCustomers(command) ? accounts(command.actor) : matches;
+function declaredSubjects(state: BookState, command: Command): readonly FrozenSubject[] {
+  if (command.type === "placeBet") return [subjectOfRow(state, "game", command.gameId)];
+  const declaration = declarationOf(command.type);
+  if (declaration.ifArchived !== undefined)
+    return declaration.subjects(command).flatMap((subject) => matchOf(state, subject));
+  const { subjects } = declaration;
+  if (subjects === "actor") return [{ kind: "account", userId: command.actor }];
+  return subjects === "book" ? [{ kind: "book" }] : subjects(command, state);
 }
 
 function isCustomers({ type }: Command): boolean {
   return type === "placeBet" || declarationOf(type).actor === "customer";
-}
-
-function accounts(...userIds: UserId[]): FrozenSubject[] {
-  return userIds.map((userId) => ({ kind: "account", userId }));
 }
 
 function matchOf(state: BookState, subject: Subject): FrozenSubject[] {

@@ -25,9 +25,9 @@ export function needsArchive(state: BookState, command: Command, request: Reques
 /** The games, bets and fixtures that a command needs in memory. */
 export function subjectsOf(command: Command): readonly Subject[] {
   checkObject(command, "command", "an object with a type", "type");
-  return command.type === "placeBet"
-    ? [{ gameId: command.gameId }]
-    : (declarationOf(command.type).subjects?.(command) ?? []);
+  if (command.type === "placeBet") return [{ gameId: command.gameId }];
+  const declaration = declarationOf(command.type);
+  return declaration.ifArchived === undefined ? [] : declaration.subjects(command);
 }
 
 /**

@@ -33,7 +33,8 @@ export const releaseFreeze: Declaration<ReleaseFreeze, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ index }, { freezes }) =>
+    freezes.all.flatMap((each) => (each.index === index ? [each.subject] : [])),
 
   decide(state, { type, actor, index, reason }) {
     const { freezes, waiting } = state;

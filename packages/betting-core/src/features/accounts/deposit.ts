@@ -31,7 +31,7 @@ export const deposit: Declaration<Deposit, Booked, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "actor",
 
   decide(state, command) {
     const existing = state.accounts.find(command.actor);

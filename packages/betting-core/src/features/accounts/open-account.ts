@@ -25,7 +25,7 @@ export const openAccount: Declaration<OpenAccount, Booked & Changed, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "actor",
 
   decide(state, command) {
     const existing = state.accounts.find(command.actor);

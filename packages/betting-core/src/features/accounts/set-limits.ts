@@ -47,7 +47,7 @@ export const setLimits: Declaration<SetLimits, Changed & { readonly limits: Limi
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "actor",
 
   decide(state, command) {
     const existing = state.accounts.find(command.actor);

@@ -33,7 +33,7 @@ export const withdraw: Declaration<Withdraw, Booked, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "actor",
 
   decide(state, command) {
     const existing = state.accounts.find(command.actor);

@@ -33,7 +33,7 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { type, actor, before, reason } = command;

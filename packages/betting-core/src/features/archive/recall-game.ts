@@ -83,7 +83,7 @@ export const recallGame: Declaration<RecallGame, Changed, false> = {
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { gameId, part, last, text = "", bets = "" } = command;

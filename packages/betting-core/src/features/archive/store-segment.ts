@@ -43,7 +43,7 @@ export const storeSegment: Declaration<StoreSegment, Changed, false> = {
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { before, rows, hash, node, voters } = command;

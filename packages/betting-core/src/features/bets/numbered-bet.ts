@@ -131,3 +131,8 @@ export function commandOf(
     ...(minOdds === 0 ? {} : { minOdds: trusted<Odds>(minOdds) }),
   };
 }
+
+/** A bet without an account is numbered again, because the account may have been opened since. */
+export function asNumbered(state: BookState, bet: PlaceBet | NumberedBet): NumberedBet {
+  return bet instanceof NumberedBet && bet.account > 0 ? bet : numberedOf(state, plainBetOf(state, bet));
+}

@@ -41,7 +41,7 @@ export const claimAllowance: Declaration<ClaimAllowance, Booked & Changed & { re
     isLeaf: true,
     audited: true,
     houseCause: "welcome",
-    subjects: null,
+    subjects: "actor",
 
     decide(state, { type, actor }) {
       const { accounts, counters } = state;

@@ -25,7 +25,7 @@ export const setMemberDisabled: Declaration<SetMemberDisabled, Changed, false> =
   // The access log of the accounts says who disabled the member.
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userId }) => [{ kind: "account", userId }],
 
   decide({ accounts, disabledMembers, results, seasons }, { userId, disabled }) {
     const account = accounts.find(userId);

@@ -31,7 +31,7 @@ export const startSeason: Declaration<StartSeason, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: "welcome",
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, season }) {
     const { seasons, accounts } = state;

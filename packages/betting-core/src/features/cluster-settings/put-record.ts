@@ -28,7 +28,7 @@ export const putRecord: Declaration<PutRecord, Changed, false> = {
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide({ clusterRecords, index }, { cluster, name, ifIndex, text }) {
     const own = (clusterRecords.get(1) ?? []).filter((record) => record.cluster === cluster);

@@ -39,7 +39,7 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userId }) => [{ kind: "account", userId }],
 
   decide(state, command) {
     const { type, actor, userId, reason, stakeMax = 0, shareBp = 0 } = command;

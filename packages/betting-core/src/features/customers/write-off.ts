@@ -32,7 +32,7 @@ export const writeOff: Declaration<WriteOff, WrittenOff> = {
   isLeaf: true,
   audited: true,
   houseCause: "adjustment",
-  subjects: null,
+  subjects: ({ userId }) => [{ kind: "account", userId }],
 
   decide(state, { type, actor, userId, reason, debtMax = Number.POSITIVE_INFINITY }) {
     const { accounts, counters } = state;

@@ -74,7 +74,7 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: ({ name }, { feeds }) => [{ kind: "feed", id: feeds.find(name) }],
 
   decide({ feeds, at }, { name, report, validMs }) {
     const own = feeds.find(name);

@@ -20,7 +20,7 @@ export const stopPayouts: Declaration<StopPayouts, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, reason }) {
     const { freezes, index, at } = state;

@@ -71,7 +71,7 @@ export const createGame: Declaration<CreateGame, { readonly gameId: GameId }> = 
   isLeaf: true,
   audited: true,
   houseCause: (_state, row) => gameMovement("margin", row, 0 - numberOf(row.after, "margin")),
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const planned = planGame(state, command);

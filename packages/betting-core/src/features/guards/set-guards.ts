@@ -35,7 +35,7 @@ export const setGuards: Declaration<SetGuards, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     if (!isIntegerIn(command.saleGainMax ?? 0, 0, Number.MAX_SAFE_INTEGER))

@@ -11,7 +11,7 @@ import type { FromFeed } from "../games/follow-fixture.ts";
 const HANDS_MAX = 16;
 
 /** These touch the match or the market that they name, if they change it. */
-const TOUCHING: ReadonlySet<DeclaredCommand["type"]> = new Set([
+const TOUCHING_A_MATCH = [
   "setLive",
   "setModel",
   "setControl",
@@ -20,11 +20,8 @@ const TOUCHING: ReadonlySet<DeclaredCommand["type"]> = new Set([
   "withdrawRunner",
   "changeFixture",
   "recordFacts",
-  "releasePrices",
-  "rescheduleGame",
-  "resumeGame",
-  "withdrawOutcome",
-] as const);
+] as const;
+const TOUCHING_A_MARKET = ["releasePrices", "rescheduleGame", "resumeGame", "withdrawOutcome"] as const;
 
 type Touched = { readonly fixtureId: number } | { readonly gameId: number };
 
@@ -64,7 +61,13 @@ function touchedBy(command: DeclaredCommand, outcome: AcceptedOutcome): Touched 
   if (command.type === "changeFixture" && command.to !== "open") return undefined;
   if (command.type === "recordFacts" && !["halfTime", "postponed"].includes(command.facts.state))
     return undefined;
-  if (!TOUCHING.has(command.type)) return undefined;
-  if ("fixtureId" in command) return { fixtureId: command.fixtureId };
-  return "gameId" in command ? { gameId: command.gameId } : undefined;
+  if (isOneOf(TOUCHING_A_MATCH, command)) return { fixtureId: command.fixtureId };
+  return isOneOf(TOUCHING_A_MARKET, command) ? { gameId: command.gameId } : undefined;
+}
+
+function isOneOf<Type extends DeclaredCommand["type"]>(
+  types: readonly Type[],
+  command: DeclaredCommand,
+): command is Extract<DeclaredCommand, { readonly type: Type }> {
+  return types.some((type) => type === command.type);
 }

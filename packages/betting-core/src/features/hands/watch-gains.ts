@@ -24,7 +24,7 @@ export const watchGains: Declaration<WatchGains, Changed, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide({ watch }, { needsApproval, feedAccounts }) {
     if (feedAccounts.length > FEED_ACCOUNTS_MAX)

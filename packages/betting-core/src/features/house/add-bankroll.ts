@@ -22,7 +22,7 @@ export const addBankroll: Declaration<AddBankroll, { readonly house: MinorUnits 
   isLeaf: true,
   audited: true,
   houseCause: "bankroll",
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { counters } = state;

@@ -75,7 +75,7 @@ export const openBook: Declaration<OpenBook, Changed> = {
     cause: "bankroll",
     amount: trusted(numberOf(after, "openingBankroll") - bankrollBefore(state)),
   }),
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { counters } = state;

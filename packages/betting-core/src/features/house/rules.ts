@@ -1,7 +1,7 @@
 // The rules of a book: which hold, and which are allowed.
 
 import { checkObject } from "../../base/arguments.ts";
-import { present } from "../../base/present.ts";
+import { fromEveryField } from "../../base/present.ts";
 import { AMOUNT_MAX, BASIS_POINTS, type MinorUnits, OUTCOMES_MIN, trusted } from "../../base/units.ts";
 import type { Rules, RulesChange } from "../../base/values.ts";
 import { BOOK_VERSION, SINCE } from "../../base/versions.ts";
@@ -57,39 +57,39 @@ export function changedRules(before: Rules, change: RulesChange, version: number
   const { points = before.points, reviewProfit = before.reviewProfit } = change;
   const { code, exponent } = change.currency ?? before.currency;
   const { amount, stakeFirst } = change.welcome ?? before.welcome;
-  return {
+  return fromEveryField<Rules>({
     currency: { code, exponent },
     welcome: { amount, stakeFirst },
     shareBp: change.shareBp ?? before.shareBp,
     pricing: pricing === undefined ? before.pricing : filledPricing(pricing, DEFAULT_RULES.pricing),
-    ...present("stakeMin", change.stakeMin ?? before.stakeMin),
-    ...present("multiples", change.multiples ? filledMultipleRules(change.multiples) : before.multiples),
-    ...present("verifiedOnly", change.verifiedOnly ?? before.verifiedOnly),
-    ...present("table", change.table ?? before.table),
-    ...present("payments", change.payments ?? before.payments),
-    ...(allowance && { allowance: { amount: allowance.amount, everyDays: allowance.everyDays } }),
-    ...present("refuseGuessedPrices", change.refuseGuessedPrices ?? before.refuseGuessedPrices),
-    ...present("refuseImplausibleOdds", change.refuseImplausibleOdds ?? before.refuseImplausibleOdds),
-    ...present("holdSaleGains", change.holdSaleGains ?? before.holdSaleGains),
-    ...present("payoutsByClaim", change.payoutsByClaim ?? before.payoutsByClaim),
-    ...present("confirmResults", change.confirmResults ?? before.confirmResults),
-    ...present("saleCutBp", change.saleCutBp ?? before.saleCutBp),
-    ...present("timeZone", change.timeZone ?? before.timeZone),
-    ...present("showPicks", change.showPicks ?? before.showPicks),
-    ...present("overroundBp", change.overroundBp ?? before.overroundBp),
-    ...present("linkAccounts", change.linkAccounts ?? before.linkAccounts),
-    ...present("confirmLoosening", change.confirmLoosening ?? before.confirmLoosening),
-    ...present("promptLimits", change.promptLimits ?? before.promptLimits),
-    ...present("showNotices", change.showNotices ?? before.showNotices),
-    ...present("membersOnly", change.membersOnly ?? before.membersOnly),
-    ...present("sideBets", change.sideBets ?? before.sideBets),
-    ...present("pendingMoney", change.pendingMoney ?? before.pendingMoney),
-    ...(inPlay && { inPlay: filledInPlayRules(inPlay) }),
-    ...present("reviewGains", change.reviewGains ?? before.reviewGains),
-    ...(points && { points: filledPointsGame(points) }),
-    ...(reviewProfit && { reviewProfit: filledProfitLimits(reviewProfit) }),
-    ...(risk && { risk: filledRiskRules(risk) }),
-  };
+    stakeMin: change.stakeMin ?? before.stakeMin,
+    multiples: change.multiples ? filledMultipleRules(change.multiples) : before.multiples,
+    verifiedOnly: change.verifiedOnly ?? before.verifiedOnly,
+    table: change.table ?? before.table,
+    payments: change.payments ?? before.payments,
+    allowance: allowance ? { amount: allowance.amount, everyDays: allowance.everyDays } : undefined,
+    refuseGuessedPrices: change.refuseGuessedPrices ?? before.refuseGuessedPrices,
+    refuseImplausibleOdds: change.refuseImplausibleOdds ?? before.refuseImplausibleOdds,
+    holdSaleGains: change.holdSaleGains ?? before.holdSaleGains,
+    payoutsByClaim: change.payoutsByClaim ?? before.payoutsByClaim,
+    confirmResults: change.confirmResults ?? before.confirmResults,
+    saleCutBp: change.saleCutBp ?? before.saleCutBp,
+    timeZone: change.timeZone ?? before.timeZone,
+    showPicks: change.showPicks ?? before.showPicks,
+    overroundBp: change.overroundBp ?? before.overroundBp,
+    linkAccounts: change.linkAccounts ?? before.linkAccounts,
+    confirmLoosening: change.confirmLoosening ?? before.confirmLoosening,
+    promptLimits: change.promptLimits ?? before.promptLimits,
+    showNotices: change.showNotices ?? before.showNotices,
+    membersOnly: change.membersOnly ?? before.membersOnly,
+    sideBets: change.sideBets ?? before.sideBets,
+    pendingMoney: change.pendingMoney ?? before.pendingMoney,
+    inPlay: inPlay ? filledInPlayRules(inPlay) : undefined,
+    reviewGains: change.reviewGains ?? before.reviewGains,
+    points: points ? filledPointsGame(points) : undefined,
+    reviewProfit: reviewProfit ? filledProfitLimits(reviewProfit) : undefined,
+    risk: risk ? filledRiskRules(risk) : undefined,
+  });
 }
 
 /** Which field of these rules a book would refuse, and why. */

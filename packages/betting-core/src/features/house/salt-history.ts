@@ -23,7 +23,7 @@ export const saltHistory: Declaration<SaltHistory, Changed, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { secret }) {
     if (!/^[0-9a-f]{64}$/.test(secret)) return invalid("secret", "must be 64 lower-case hexadecimal digits");

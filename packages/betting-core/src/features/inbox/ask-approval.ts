@@ -49,7 +49,7 @@ export const askApproval: Declaration<
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { actor, fingerprint, request, byKey = false, watched, forADay = false }) {
     const { approvals, at, index } = state;

@@ -55,7 +55,7 @@ export const decideApproval: Declaration<DecideApproval, { readonly changed: boo
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { approvals, at } = state;

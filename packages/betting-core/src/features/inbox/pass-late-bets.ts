@@ -23,7 +23,7 @@ export const passLateBets: Declaration<PassLateBets, { readonly changed: boolean
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, fixtureId, until }) {
     const { fixtures, passedLateBets, at } = state;

@@ -50,7 +50,7 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: ({ multipleId }) => [{ kind: "multiple", id: multipleId }],
 
   decide(state, command) {
     const { multipleId, accept } = command;

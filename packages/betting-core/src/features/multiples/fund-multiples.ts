@@ -26,7 +26,7 @@ export const fundMultiples: Declaration<FundMultiples, { readonly fund: MinorUni
   isLeaf: true,
   audited: true,
   houseCause: "multiples",
-  subjects: null,
+  subjects: "book",
 
   decide(state, { actor, amount, reason }) {
     if (amount === 0 || Math.abs(amount) > AMOUNT_MAX) {

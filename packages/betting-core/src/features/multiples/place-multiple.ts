@@ -59,7 +59,8 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: null,
+  // A multiple that nobody has accepted must not freeze the twenty matches of its legs.
+  subjects: "actor",
 
   decide(state, command) {
     const { actor, stake } = command;

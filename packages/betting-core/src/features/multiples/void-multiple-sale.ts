@@ -30,7 +30,7 @@ export const voidMultipleSale: Declaration<VoidMultipleSale, { readonly multiple
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ multipleId }) => [{ kind: "multiple", id: multipleId }],
 
   decide(state, command) {
     const { type, actor, multipleId, reason, force } = command;

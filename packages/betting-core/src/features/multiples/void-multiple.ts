@@ -31,7 +31,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ multipleId }) => [{ kind: "multiple", id: multipleId }],
 
   decide(state, { type, actor, multipleId, reason, publicReason, force }) {
     const multiple = state.multiples.held(multipleId);

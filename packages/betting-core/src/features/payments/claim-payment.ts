@@ -61,7 +61,7 @@ export const claimPayment: Declaration<ClaimPayment, PaymentClaimed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
   decide(state, { type, actor, paymentId, by, providerReference: reference }) {
     const payment = waitingWithdrawal(state, paymentId);
@@ -98,7 +98,7 @@ export const releasePayment: Declaration<ReleasePayment, PaymentClaimed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
   decide(state, { type, actor, paymentId, reason }) {
     const payment = waitingWithdrawal(state, paymentId);

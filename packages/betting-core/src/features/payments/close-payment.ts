@@ -50,7 +50,7 @@ export const cancelPayment: Declaration<CancelPayment, PaymentBooked, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
   decide(state, command) {
     const payment = paymentToClose(state, command);
@@ -79,7 +79,7 @@ export const failPayment: Declaration<FailPayment, PaymentBooked> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
   decide(state, command) {
     const { type, actor, paymentId, reason } = command;

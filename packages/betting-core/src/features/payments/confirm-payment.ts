@@ -52,7 +52,7 @@ export const confirmPayment: Declaration<ConfirmPayment, PaymentBooked> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
   decide(state, command) {
     const { type, actor, paymentId, reference } = command;
@@ -98,7 +98,7 @@ export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userId }) => [{ kind: "account", userId }],
 
   decide(state, command) {
     const { type, actor, userId, kind, amount, reference, reason } = command;

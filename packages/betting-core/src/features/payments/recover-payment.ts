@@ -44,7 +44,7 @@ export const recoverPayment: Declaration<RecoverPayment, PaymentBooked> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userId }) => [{ kind: "account", userId }],
 
   decide(state, command) {
     const { accounts, bookNames, counters, payments, recovered, at } = state;

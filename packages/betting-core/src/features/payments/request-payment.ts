@@ -34,7 +34,7 @@ export const requestPayment: Declaration<RequestPayment, PaymentBooked, false> =
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "actor",
 
   decide(state, { actor, kind, amount }) {
     if (state.rules?.payments !== "cashier") return { code: "payments_off" };

@@ -31,7 +31,7 @@ export const confirmChoice: Declaration<ConfirmChoice, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "actor",
 
   decide(state, { type, actor, what }) {
     const account = state.accounts.find(actor);

@@ -53,7 +53,10 @@ export const linkAccounts: Declaration<LinkAccounts, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userId, otherId }) => [
+    { kind: "account", userId },
+    { kind: "account", userId: otherId },
+  ],
 
   decide(state, command) {
     const { type, actor, userId, otherId, by, reason } = command;
@@ -101,7 +104,7 @@ export const partAccounts: Declaration<PartAccounts, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userIds }) => userIds.map((userId) => ({ kind: "account", userId })),
 
   decide(state, { type, actor, userIds, reason }) {
     const { accounts, persons } = state;

@@ -41,7 +41,7 @@ export const setBreak: Declaration<SetBreak, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userId }) => [{ kind: "account", userId }],
 
   decide(state, { type, actor, userId, by, until, reason }) {
     const account = state.accounts.find(userId);
@@ -64,7 +64,7 @@ export const liftBreak: Declaration<LiftBreak, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userId }) => [{ kind: "account", userId }],
 
   decide(state, { type, actor, userId, by, until, keepUntil, reason }) {
     const account = state.accounts.find(userId);

@@ -41,7 +41,7 @@ export const adjustPoints: Declaration<AdjustPoints, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { accounts, adjustments, seasons, at } = state;

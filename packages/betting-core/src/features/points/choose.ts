@@ -29,7 +29,7 @@ export const PRIVATE_CHOICE = {
   audited: false,
   houseCause: null,
   // A choice reads no market, so it needs none in memory.
-  subjects: null,
+  subjects: "actor",
   answer: changedOrNot,
   refusal: (
     _state: BookState,

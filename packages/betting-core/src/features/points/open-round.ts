@@ -47,7 +47,7 @@ export const openRound: Declaration<OpenRound, Changed, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { round, offers, ahead = false }) {
     const { coupons, fixtures, seasons } = state;

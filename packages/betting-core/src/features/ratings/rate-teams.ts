@@ -52,7 +52,7 @@ export const rateTeams: Declaration<RateTeams, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { teams } = state;

@@ -23,7 +23,7 @@ export const closeRestore: Declaration<CloseRestore, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, restore, reason }) {
     const { bookNames, at } = state;

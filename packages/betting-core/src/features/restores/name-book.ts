@@ -51,7 +51,7 @@ export const nameBook: Declaration<NameBook, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const { bookNames, index, at } = state;

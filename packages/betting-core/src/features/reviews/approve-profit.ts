@@ -29,7 +29,7 @@ export const approveProfit: Declaration<ApproveProfit, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, reviews }) {
     const open = state.payments.reviews;

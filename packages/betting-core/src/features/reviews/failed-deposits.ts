@@ -39,7 +39,7 @@ export const doubtDeposit: Declaration<DoubtDeposit, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
   decide(state, { type, actor, paymentId, reference }) {
     const fault = referenceFault(state.version, "reference", reference);
@@ -82,7 +82,7 @@ export const decideDeposit: Declaration<DecideDeposit, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ paymentId }) => [{ kind: "payment", id: paymentId }],
 
   decide(state, { type, actor, paymentId, reference, reason }) {
     let payment = state.payments.reviews.get(paymentId);

@@ -1,7 +1,7 @@
 // Changes the rules of the book. Markets follow some of them at once, so this stands above the games.
 
 import { fieldsOf, reason } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
+import { fromEveryField } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Envelope, Rules, RulesChange } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
@@ -30,7 +30,7 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const wrong = rulesFault(command);
@@ -55,39 +55,43 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   answer: (state, _command, { reference }) => ({ rules: rulesView(state), changed: reference === 1 }),
 };
 
+/** The audit log has every rule but the currency, which never changes. */
+type AuditedRules = Partial<Record<Exclude<keyof Rules, "currency"> | "stakeFirst", string | number>>;
+
+/** The order of the fields is part of the digest. */
 function auditOf(rules: Rules): AuditFacts {
   const { welcome, shareBp, pricing, stakeMin, multiples, verifiedOnly, table, payments, allowance } = rules;
-  return {
+  return fromEveryField<AuditedRules>({
     welcome: welcome.amount,
     stakeFirst: String(welcome.stakeFirst),
     shareBp,
     pricing: JSON.stringify(pricing),
-    ...present("stakeMin", stakeMin),
-    ...present("multiples", multiples && JSON.stringify(multiples)),
-    ...present("verifiedOnly", verifiedOnly?.toString()),
-    ...present("payments", payments),
-    ...present("allowance", allowance && JSON.stringify(allowance)),
-    ...present("table", table?.toString()),
-    ...present("refuseGuessedPrices", rules.refuseGuessedPrices?.toString()),
-    ...present("refuseImplausibleOdds", rules.refuseImplausibleOdds?.toString()),
-    ...present("holdSaleGains", rules.holdSaleGains?.toString()),
-    ...present("payoutsByClaim", rules.payoutsByClaim?.toString()),
-    ...present("confirmResults", rules.confirmResults),
-    ...present("saleCutBp", rules.saleCutBp),
-    ...present("timeZone", rules.timeZone),
-    ...present("showPicks", rules.showPicks?.toString()),
-    ...present("overroundBp", rules.overroundBp),
-    ...present("linkAccounts", rules.linkAccounts?.toString()),
-    ...present("confirmLoosening", rules.confirmLoosening?.toString()),
-    ...present("promptLimits", rules.promptLimits?.toString()),
-    ...present("showNotices", rules.showNotices?.toString()),
-    ...present("membersOnly", rules.membersOnly?.toString()),
-    ...present("sideBets", rules.sideBets?.toString()),
-    ...present("pendingMoney", rules.pendingMoney?.toString()),
-    ...present("inPlay", rules.inPlay && JSON.stringify(rules.inPlay)),
-    ...present("reviewGains", rules.reviewGains?.toString()),
-    ...present("points", rules.points && JSON.stringify(rules.points)),
-    ...present("reviewProfit", rules.reviewProfit && JSON.stringify(rules.reviewProfit)),
-    ...present("risk", rules.risk && JSON.stringify(rules.risk)),
-  };
+    stakeMin,
+    multiples: multiples && JSON.stringify(multiples),
+    verifiedOnly: verifiedOnly?.toString(),
+    payments,
+    allowance: allowance && JSON.stringify(allowance),
+    table: table?.toString(),
+    refuseGuessedPrices: rules.refuseGuessedPrices?.toString(),
+    refuseImplausibleOdds: rules.refuseImplausibleOdds?.toString(),
+    holdSaleGains: rules.holdSaleGains?.toString(),
+    payoutsByClaim: rules.payoutsByClaim?.toString(),
+    confirmResults: rules.confirmResults,
+    saleCutBp: rules.saleCutBp,
+    timeZone: rules.timeZone,
+    showPicks: rules.showPicks?.toString(),
+    overroundBp: rules.overroundBp,
+    linkAccounts: rules.linkAccounts?.toString(),
+    confirmLoosening: rules.confirmLoosening?.toString(),
+    promptLimits: rules.promptLimits?.toString(),
+    showNotices: rules.showNotices?.toString(),
+    membersOnly: rules.membersOnly?.toString(),
+    sideBets: rules.sideBets?.toString(),
+    pendingMoney: rules.pendingMoney?.toString(),
+    inPlay: rules.inPlay && JSON.stringify(rules.inPlay),
+    reviewGains: rules.reviewGains?.toString(),
+    points: rules.points && JSON.stringify(rules.points),
+    reviewProfit: rules.reviewProfit && JSON.stringify(rules.reviewProfit),
+    risk: rules.risk && JSON.stringify(rules.risk),
+  });
 }

@@ -29,7 +29,7 @@ export const describeTeam: Declaration<DescribeTeam, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, command) {
     const team = state.teams.mainOf(command.teamId);

@@ -35,7 +35,7 @@ export const joinTeams: Declaration<JoinTeams, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, teamId, otherId, name = "", reason }) {
     const { teams } = state;

@@ -30,7 +30,7 @@ export const partTeam: Declaration<PartTeam, { readonly partedId: number }> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, teamId, name, competitionId, reason }) {
     const team = state.teams.mainOf(teamId);

@@ -32,7 +32,7 @@ export const setCompetition: Declaration<SetCompetition, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: "book",
 
   decide(state, { type, actor, sport, name, sameAs, reason }) {
     const { competitions } = state;

@@ -27,7 +27,7 @@ export const approveGains: Declaration<ApproveGains, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: null,
+  subjects: ({ userIds }) => userIds.map((userId) => ({ kind: "account", userId })),
 
   decide(state, { type, actor, userIds, upTo }) {
     const { accounts, pending } = state;

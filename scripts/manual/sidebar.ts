@@ -1,7 +1,8 @@
-// The site's list of pages. It follows the README's table of the documentation, so the order stands in one place.
+// The site's list of pages. It follows the manual's index, so the order stands in one place.
 import { posix } from "node:path";
 import { linksOf } from "./links.ts";
-import { capitalised } from "./markdown.ts";
+
+const INDEX = "docs/README.md";
 
 interface Section {
   readonly text: string;
@@ -10,28 +11,30 @@ interface Section {
 }
 
 /**
- * Each row of the table is a section. A page of docs/ that the table lacks follows the first row that begins with a
- * page of its folder.
+ * Each heading of the index is a section. A page of docs/ that the index lacks joins the first section that begins
+ * with a page of its folder.
  *
  * @param placeOf gives a page's path in the site
  */
 export function sidebarOf(pages: ReadonlyMap<string, string>, placeOf: (page: string) => string): Section[] {
-  const table = pages.get("README.md")?.split(/^## Documentation$/m)[1] ?? "";
-  const rows = [...table.matchAll(/^\| ([^|]+) \|(.*\]\(.*)$/gm)].map(([, name = "", links = ""]) => ({
-    text: capitalised(name.replaceAll(/[*`[]|\]\(.*?\)/g, "")),
-    members: linksOf(links, "README.md")
+  const [, ...parts] = (pages.get(INDEX) ?? "").split(/^## /m);
+  const sections = parts.map((part) => ({
+    text: part.slice(0, part.indexOf("\n")),
+    members: linksOf(part, INDEX)
       .map(({ target }) => (pages.has(target) ? target : `${target}/README.md`))
       .filter((page) => pages.has(page)),
   }));
-  const listed = new Set(rows.flatMap(({ members }) => members));
+  const listed = new Set([INDEX, ...sections.flatMap(({ members }) => members)]);
   for (const page of pages.keys()) {
     if (listed.has(page) || !page.startsWith("docs/")) continue;
-    const row = rows.find(({ members: [first = ""] }) => posix.dirname(first) === posix.dirname(page));
-    if (row === undefined) throw new Error(`The README's table of the documentation has no row for ${page}.`);
-    row.members.push(page);
+    const section = sections.find(
+      ({ members: [first = ""] }) => posix.dirname(first) === posix.dirname(page),
+    );
+    if (section === undefined) throw new Error(`${INDEX} has no section for ${page}.`);
+    section.members.push(page);
   }
   const shown = new Set<string>();
-  return rows.map(({ text, members }, place) => ({
+  return sections.map(({ text, members }, place) => ({
     text,
     collapsed: place > 0,
     items: members

@@ -92,6 +92,7 @@ export const TOPICS = {
   "operate/statements": "reconcile payments, reconciliation, bank statement",
   "operate/stolen-machine": "stolen or compromised server, theft",
   "operate/systems": "supported platforms, OS, Windows, Mac, macOS, Linux, Ubuntu, Arm",
+  "operate/older-releases": "breaking changes of the oldest releases",
   "operate/raising":
     "what raise-version changes, differences between versions of the book, open bets after a raise",
   "operate/upgrading":
@@ -128,7 +129,8 @@ export const TOPICS = {
   "reference/routes": "REST or HTTP API reference, list of all endpoints",
   "reference/settings": "list of all settings, environment variables, defaults, port",
   "reference/shapes": "JSON schema, response fields",
-  "internals/architecture": "architecture, overview, how it works, internals, consistency guarantees",
+  "internals/architecture":
+    "architecture, overview, how it works, internals, consistency guarantees, dependencies",
   "internals/performance":
     "performance, benchmarks, throughput, bets per second, latency, speed, fast, load test",
   "internals/testing": "run the tests, test suite, chaos, fault injection, fuzzing, Jepsen",

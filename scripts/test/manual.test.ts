@@ -33,11 +33,11 @@ test("a link is dead without its file, or without its heading", () => {
   ]);
 });
 
-test("the sidebar follows the README's table, and a page that the table lacks joins its folder", () => {
-  const table =
-    "| start | [b](docs/start/b.md), [again](docs/start/b.md#x) |\n| rules | [c](docs/rules/c.md) |";
+test("the sidebar follows the index, and a page that the index lacks joins its folder", () => {
+  const index =
+    "# All\n[c](rules/c.md)\n## Start\n- [b](start/b.md), [again](start/b.md#x)\n## Rules\n[c](rules/c.md)";
   const pages = new Map([
-    ["README.md", `## Documentation\n| part | pages |\n| --- | --- |\n${table}`],
+    ["docs/README.md", index],
     ["docs/start/a.md", "# First"],
     ["docs/start/b.md", "# Second"],
     ["docs/rules/c.md", "# Third"],
@@ -47,7 +47,7 @@ test("the sidebar follows the README's table, and a page that the table lacks jo
     { text: "Rules", items: [{ text: "Third" }] },
   ]);
   pages.set("docs/other/d.md", "# Fourth");
-  expect(() => sidebarOf(pages, (page) => page)).toThrow("no row for docs/other/d.md");
+  expect(() => sidebarOf(pages, (page) => page)).toThrow("no section for docs/other/d.md");
 });
 
 test("a schema becomes a list of its fields, with bounds only for a sender", () => {

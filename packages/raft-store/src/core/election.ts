@@ -98,7 +98,12 @@ export function handlePreVote(state: RaftState, from: NodeId, message: PreVote):
   if (isBehind && state.role === "pre-candidate" && !state.votes.has(from)) poll(state, from);
 }
 
-/** §5.2, §5.4.1: one vote per term, first come first served, and only for a log at least as up to date as ours. */
+/**
+ * §5.2, §5.4.1: one vote per term, first come first served, and only for a log at least as up to date as ours.
+ *
+ * This is why a committed entry outlives its leader. A majority has the entry, and the next leader needs the votes of
+ * a majority. Some node belongs to both, and it refuses a candidate that lacks the entry.
+ */
 export function handleRequestVote(state: RaftState, from: NodeId, message: RequestVote): void {
   const upToDate = state.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
   const granted = message.term === state.currentTerm && mayVoteFor(state, from) && upToDate;

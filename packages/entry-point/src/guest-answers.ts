@@ -10,8 +10,10 @@ const KEPT_MS = 500;
 /** At this age, one request goes on to a node, while the others still get the kept answer. So none waits for another. */
 const RENEWED_MS = 250;
 /**
- * A write that passes the gateway ends all kept answers, so that a program sees its writes without any header. Only an
- * answer with about so many readers in `KEPT_MS` outlasts it: on a busy day, none would be kept at all.
+ * An answer is popular if about this many guests have read it within `KEPT_MS`.
+ *
+ * A write through this entry point outdates the kept answers, so that a program sees its writes without any header.
+ * Popular answers are exempt, because the writes of a busy day would otherwise leave nothing to share.
  */
 const CROWD = 20;
 const ANSWER_BYTES_MAX = 1 << 20;

@@ -523,7 +523,7 @@ function assertReadable(codec: CommandCodec<unknown>, data: Uint8Array): void {
 }
 
 /**
- * Only a command or an append of about 64 MiB exceeds what every node accepts. The previous release also forwards all its
+ * Only a command or an append of about 64 MiB exceeds what every node accepts. The first release also forwards all its
  * in-flight commands in one frame.
  */
 function frameBytesMax({ inFlightBytesMax, appendBytesMax, commandBytesMax }: ResolvedTuning): number {

@@ -1,7 +1,7 @@
 // Judges the certificate of a page whose TLS ends elsewhere, such as at a load balancer.
 import { type Finding, judgeCertificate, noteOf, visitPage } from "@quorumbook/server-kit";
 
-/** A node waits four seconds for all findings. */
+/** Half of the time that a node waits for auth-server's findings, so that a silent page does not cost all of them. */
 const ANSWER_MS_MAX = 2_000;
 
 export async function judgePage(pageOrigin: string | undefined, now: number): Promise<Finding[]> {

@@ -2,7 +2,7 @@
 
 import { checkObject } from "../base/arguments.ts";
 import { type Facts, lastScore, type Score } from "./facts.ts";
-import { type Grade, tieGrade } from "./grade.ts";
+import { type Grade, deadHeatGrade } from "./grade.ts";
 import { asksWhoWon, lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
 import { MARKETS } from "./market-types.ts";
 import { allGraded, oneWinner } from "./score-grades.ts";
@@ -72,7 +72,7 @@ function gradeOrder(order: NonNullable<Facts["order"]>, places: number, outcomes
   const grades = allGraded(outcomes, "lost");
   let placesLeft = places;
   for (const group of order) {
-    for (const number of group) grades[number - 1] = tieGrade(placesLeft, group.length);
+    for (const number of group) grades[number - 1] = deadHeatGrade(placesLeft, group.length);
     placesLeft -= group.length;
   }
   return grades;

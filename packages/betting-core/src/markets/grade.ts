@@ -3,13 +3,13 @@
 import { mulDiv } from "../base/numbers/mul-div.ts";
 import { OUTCOMES_MAX } from "../base/units.ts";
 
-/** What a result makes of the bets on one outcome. A part such as `1/3` is the share of a tie, in lowest terms. */
+/** What a result makes of the bets on one outcome. A part such as `1/3` is the share of a dead heat, in lowest terms. */
 export type Grade = "won" | "lost" | "void" | "halfWon" | "halfLost" | `${number}/${number}`;
 
 const NAMED_GRADES: readonly Grade[] = ["won", "lost", "void", "halfWon", "halfLost"];
 
 /** The grade of each of `tied` outcomes that share so many places. */
-export function tieGrade(places: number, tied: number): Grade {
+export function deadHeatGrade(places: number, tied: number): Grade {
   if (places <= 0) return "lost";
   if (tied <= places) return "won";
   const divisor = greatestCommonDivisor(places, tied);
@@ -26,7 +26,7 @@ export function partOf(grade: string): readonly [number, number] | undefined {
 export function readGrade(text: string): Grade | undefined {
   const part = /^[1-9]\d?\/[1-9]\d?$/.test(text) ? partOf(text) : undefined;
   if (part === undefined) return NAMED_GRADES.find((grade) => grade === text);
-  return part[0] < part[1] && part[1] <= OUTCOMES_MAX ? tieGrade(...part) : undefined;
+  return part[0] < part[1] && part[1] <= OUTCOMES_MAX ? deadHeatGrade(...part) : undefined;
 }
 
 /** The agreed payout after `percent` were taken off the winnings. */

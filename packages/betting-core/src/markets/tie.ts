@@ -22,8 +22,8 @@ export interface TiePart {
   readonly isSwapped: boolean;
 }
 
-/** The side that goes through. Otherwise the tie is still `open`, or has been played and the facts name no `winner`. */
-export type TieResult = 1 | 2 | "open" | "winner";
+/** The side that goes through. Otherwise the tie is still `open`, or it has been played but the facts name no winner. */
+export type TieResult = 1 | 2 | "open" | "winnerUnknown";
 
 const BEST_OF = [3, 5, 7, 9];
 const REF = /^[\w.~:/-]{1,64}$/;
@@ -56,7 +56,7 @@ export function tieResult({ bestOf }: Tie, sport: Sport, parts: readonly TiePart
   if (named !== undefined) return named;
   const played =
     bestOf === undefined ? afterLegs(partOf(1), partOf(2), sport) : afterGames(bestOf, partOf, sport);
-  return played === "open" && whole?.facts?.state === "final" ? "winner" : played;
+  return played === "open" && whole?.facts?.state === "final" ? "winnerUnknown" : played;
 }
 
 /** The side that has more goals in both legs together, if both have a final score. */
@@ -71,9 +71,11 @@ export function leaderOnAggregate(
 /** The goals come first: a correction of the first leg may turn a tie whose second leg named a winner. */
 function afterLegs(first: TiePart | undefined, second: TiePart | undefined, sport: Sport): TieResult {
   if (second === undefined || !hasEnded(second)) return "open";
-  const named = sport === "football" ? seen(second, second.facts?.winner) : undefined;
+  const named = sport === "football" ? ownSide(second, second.facts?.winner) : undefined;
   return (
-    leaderOnAggregate(first, second) ?? named ?? (first === undefined || hasEnded(first) ? "winner" : "open")
+    leaderOnAggregate(first, second) ??
+    named ??
+    (first === undefined || hasEnded(first) ? "winnerUnknown" : "open")
   );
 }
 
@@ -91,7 +93,7 @@ export function winnerOf(part: TiePart | undefined, sport: Sport): 1 | 2 | undef
   const { decidedBy } = SPORT[sport].score;
   const lead =
     decidedBy === "score" || (decidedBy === "sets" && sets !== undefined) ? leadOf(part) : undefined;
-  return seen(part, winner ?? first) ?? sideAhead(lead ?? 0);
+  return ownSide(part, winner ?? first) ?? sideAhead(lead ?? 0);
 }
 
 function leadOf(part: TiePart | undefined): number | undefined {
@@ -99,7 +101,8 @@ function leadOf(part: TiePart | undefined): number | undefined {
   return score && (score[0] - score[1]) * (part?.isSwapped === true ? -1 : 1);
 }
 
-function seen({ isSwapped }: TiePart, side: number | undefined): 1 | 2 | undefined {
+/** Converts a side of that part to the same team's side in the fixture from which the tie is seen. */
+function ownSide({ isSwapped }: TiePart, side: number | undefined): 1 | 2 | undefined {
   return side === undefined ? undefined : (side === 1) === isSwapped ? 2 : 1;
 }
 

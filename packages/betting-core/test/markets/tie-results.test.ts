@@ -25,7 +25,7 @@ test("only the second of two legs in football names the side that goes through",
 test("the winner of the second leg decides level goals only in football", () => {
   const legs = [played(1, { score: [3, 2] }), played(2, { score: [2, 3], winner: 2 })];
   expect(tieResult({ ref }, "football", legs)).toBe(2);
-  expect(tieResult({ ref }, "iceHockey", legs)).toBe("winner");
+  expect(tieResult({ ref }, "iceHockey", legs)).toBe("winnerUnknown");
 });
 
 test("the fixture of the whole tie overrides the legs only if it has a winner", () => {

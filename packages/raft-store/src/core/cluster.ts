@@ -72,7 +72,8 @@ export function recordSender(state: RaftState, from: NodeId, sender: Sender | un
 
 function firstEntry(state: RaftState): Cluster | undefined {
   if (state.options.incarnation === undefined) return undefined;
-  // The previous release cannot read this entry, so it ends the way back.
+  // The first release (0.1.0, commit a43b6c0) cannot read a cluster entry. A cluster that began with that release
+  // gets none while its operator may still want to go back.
   if (state.keepsOldFormats && state.hasBegun) return undefined;
   if (!everyFollower(state, ({ isAlive, sender }) => isAlive && sender?.isUpgraded === true))
     return undefined;

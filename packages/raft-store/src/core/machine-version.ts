@@ -25,7 +25,7 @@ export function raiseMachineVersion(state: RaftState, input: Extract<Input, { ty
 }
 
 /**
- * The first entry of a log names the version that the machine starts with, unless the previous release wrote it. A snapshot
+ * The first entry of a log names the version that the machine starts with, unless the first release wrote it. A snapshot
  * always names the version. So an upgraded node takes one, and never sends the start of such a log again.
  */
 export function needsVersionSnapshot(state: RaftState): boolean {

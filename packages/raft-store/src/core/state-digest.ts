@@ -79,7 +79,7 @@ function isSilent(state: RaftState, voter: NodeId): boolean {
   return state.progress.get(voter)?.recentlyActive === false || isStranded(state, voter);
 }
 
-/** The previous release reports no digests. While a member runs it, the leader's digest is the reference. */
+/** The first release reports no digests. While a member runs it, the leader's digest is the reference. */
 function hasOlderProgram({ configuration, progress }: RaftState): boolean {
   return (
     configuration.cluster === undefined &&

@@ -27,7 +27,7 @@ export interface Identity {
   readonly firstMembers?: Readonly<Record<NodeId, string>>;
   /**
    * The ids that the cluster began with, as text. Nodes with different lists refuse each other. A joiner takes the list
-   * of the first member it meets. Missing if the previous release or a restore began the cluster.
+   * of the first member it meets. Missing if the first release or a restore began the cluster.
    */
   readonly firstList?: string | undefined;
 }
@@ -69,7 +69,7 @@ export async function writeIdentity(
   directory: string,
   identity: Identity,
 ): Promise<void> {
-  // A directory of the previous release stays readable for that release.
+  // A directory of the first release stays readable for that release.
   const version = identity.firstList === undefined ? 3 : 4;
   const text = JSON.stringify({ version, crc: crcOf(identity), identity }, undefined, 2);
   const temporary = `${directory}/${IDENTITY_NAME}.tmp`;

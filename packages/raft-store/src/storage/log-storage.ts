@@ -50,7 +50,7 @@ export interface LogStorage {
    */
   open(): Promise<RecoveredLog>;
   append(writes: readonly LogWrite[]): Promise<void>;
-  /** The previous release will not open this log again: later appends may use the newest format. */
+  /** The first release will not open this log again: later appends may use the newest format. */
   upgradeFormat?(): void;
   /**
    * The log is idle, so the mark that confirms the last append may be written. The write is not awaited or synced. If

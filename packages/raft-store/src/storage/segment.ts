@@ -30,7 +30,7 @@ import { StorageDamage } from "./storage-damage.ts";
  * | 56 | 8 | 0 |
  *
  * Older versions have the same header. Version 3 has records of version 2, without runs: such a log keeps it until its
- * first cluster entry, because the previous release may be started again. Version 2, with records of version 1, is read
+ * first cluster entry, because the first release may be started again. Version 2, with records of version 1, is read
  * but never written.
  */
 export interface SegmentHeader {

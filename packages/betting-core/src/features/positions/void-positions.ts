@@ -82,7 +82,7 @@ function noteSpan(state: BookState, voids: GameVoids, { publicReason, byStart }:
   const { game, span, legs, waiting, sales, later, reserve } = voids;
   const { id } = game.text;
   const coversAll = version >= SINCE.dueFromFacts;
-  // A real start has put its own spans already.
+  // If a match's real start causes the void, the command that records the start has stored the span already.
   if (coversAll ? byStart !== true : hasMoreThanSingles(voids)) {
     const noted = {
       ...plannedSpan(span),
@@ -95,6 +95,7 @@ function noteSpan(state: BookState, voids: GameVoids, { publicReason, byStart }:
     voidedSpans.put(id, [...(voidedSpans.get(id) ?? []), coversAll ? { ...noted, coversAll } : noted]);
   }
   for (const record of waiting) state.waiting.markVoided(record, id);
-  // A leg that an older book has voided is no position, but a newer span over it can undo a cash-out.
+  // Ticks visit the multiples that the plan has left for later. The plan also misses legs that were voided before
+  // version 5, since they are void already. The new span may still undo their cash-outs, so those need a visit too.
   if (later > 0 || (coversAll && hasOldSpans(voidedSpans.get(id)))) multiplesIndex.enqueue(id, reserve);
 }

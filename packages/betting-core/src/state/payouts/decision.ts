@@ -5,7 +5,7 @@ import type { Rejection } from "../../base/rejections.ts";
 import { outcomeKey, outcomePosition } from "../../base/units.ts";
 import type { Verdict } from "../../base/values.ts";
 import { SINCE } from "../../base/versions.ts";
-import { type Grade, tieGrade } from "../../markets/grade.ts";
+import { type Grade, deadHeatGrade } from "../../markets/grade.ts";
 import { readHandGrades } from "../../markets/hand-grades.ts";
 import type { AuditFacts, ResultKeys } from "../../views.ts";
 import type { BookState } from "../book-state.ts";
@@ -37,7 +37,7 @@ export function decisionOf(game: GameRecord, verdict: Verdict): Decision | Rejec
       `the game has ${places} places; name at least ${places} winners`,
     );
   }
-  const grade = tieGrade(places, winners.length);
+  const grade = deadHeatGrade(places, winners.length);
   return decisionFor(
     game,
     game.staked.map((_, position) => (winners.includes(position) ? grade : "lost")),
@@ -60,7 +60,7 @@ export function decisionFor(game: GameRecord, given: readonly Grade[]): Decision
   const graded: Decision = { type: "graded", grades };
   const winners = winnersOf(graded);
   const [winner] = winners;
-  const share = tieGrade(1, winners.length);
+  const share = deadHeatGrade(1, winners.length);
   if (winner === undefined || winners.some((position) => grades[position] !== share)) return graded;
   return winners.length === 1 ? { type: "winner", winner } : { type: "shared", winners };
 }

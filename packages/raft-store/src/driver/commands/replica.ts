@@ -240,7 +240,7 @@ export class Replica {
         this.#digests?.check(entry.data);
         return undefined;
       case "noop":
-        // A log of the previous release names no version, so the option applies.
+        // A log of the first release names no version, so the option applies.
         if (entry.data.length > 0 && this.#version.begun(entry.data)) {
           this.#machine.onVersion?.(this.#version.current);
         }

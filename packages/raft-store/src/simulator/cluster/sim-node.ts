@@ -219,7 +219,7 @@ export class SimNode {
       damage: () => this.#damage(),
       reached: (index, state) => observer.reached(nodeId, index, state),
     });
-    // The first cluster entry ends an upgrade: the previous release cannot read it.
+    // The first cluster entry ends an upgrade: the first release cannot read it.
     const isOld = plan.start === "upgrade" && !observer.cluster.isBound && chance(runtime.random, 0.5);
     const version = isOld ? PROTOCOL_VERSION_MIN : PROTOCOL_VERSION;
     const transport = network.transport({ nodeId, incarnation, epoch, firstList, address }, runtime, version);

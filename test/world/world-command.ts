@@ -1,7 +1,6 @@
 import { openSync, readdirSync, writeSync } from "node:fs";
 import { CommandError, exitCodes, readOptions } from "@quorumbook/system/command";
 import { LAWS } from "./laws.ts";
-import { LEFT_OUT } from "./lives/left-out.ts";
 import { live, NAMES } from "./lives/life.ts";
 import { PLANTED } from "./planted.ts";
 import { type Outcome, play } from "./play.ts";
@@ -18,7 +17,6 @@ Usage: npm run world -- [OPTIONS]
   --lives N        play so many lives (1)
   --minutes N      begin new lives for so long, and sum them up
   --rounds N       the rounds of faults and acts in a life (3)
-  --with NAMES     also draw these, which are left out for now; with commas between them, or "all"
   --stories WHICH  play "all" stories, the "main" ones, the "rest", or those with these words in their title (A|B)
   --twice          play each twice, and fail unless all messages and their times are equal
   --plant NAMES    put these known faults into the product first, to see who finds them
@@ -43,7 +41,7 @@ const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().s
 export async function worldCommand(argv: readonly string[]): Promise<number> {
   const options = readOptions(
     argv,
-    ["seed", "lives", "minutes", "rounds", "with", "stories", "plant", "trace"],
+    ["seed", "lives", "minutes", "rounds", "stories", "plant", "trace"],
     ["twice", "verbose", "keep", "list"],
   );
   for (const file of readdirSync(new URL("stories", import.meta.url)).toSorted())
@@ -116,18 +114,12 @@ function chosenStories(options: Options): Script[] {
 }
 
 function* drawnLives(options: Options): Generator<Script> {
-  const known = Object.keys(LEFT_OUT);
-  const added = options.get("with")?.split(/\s*,\s*/) ?? [];
-  const unknown = added.find((name) => name !== "all" && !known.includes(name));
-  if (unknown !== undefined) throw new CommandError(`"${unknown}" is not left out. See --list`);
-  const leftOut = new Set(added.includes("all") ? [] : known.filter((name) => !added.includes(name)));
   const rounds = numberOf(options, "rounds", 3);
   const first = numberOf(options, "seed", progress.freshSeed);
   const last = first + numberOf(options, "lives", options.has("minutes") ? Infinity : 1) - 1;
   const end = progress.beganAt + numberOf(options, "minutes", Infinity) * 60_000;
-  if (leftOut.size > 0 && progress.seconds === 0) say(`Left out for now: ${[...leftOut].join(", ")}.`);
   for (let seed = first; seed <= last && Date.now() < end; seed++)
-    yield { title: `life ${seed}`, seed, run: () => live({ rounds, leftOut }) };
+    yield { title: `life ${seed}`, seed, run: () => live({ rounds }) };
 }
 
 function numberOf(options: Options, name: string, fallback: number): number {
@@ -140,7 +132,7 @@ function numberOf(options: Options, name: string, fallback: number): number {
 
 function commandFor({ title, seed }: Script, options: Options): string {
   const quoted = (text = ""): string => (/^[\w-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-  const flags = ["stories", "rounds", "with", "plant"]
+  const flags = ["stories", "rounds", "plant"]
     .filter((name) => options.has(name))
     .map((name) => ` --${name} ${quoted(name === "stories" ? title : options.get(name))}`);
   return `npm run world -- --seed ${seed}${flags.join("")}${options.has("twice") ? " --twice" : ""}`;
@@ -151,7 +143,6 @@ function lists(): string {
   return Object.entries({
     Laws: explained(LAWS),
     ...NAMES,
-    "Left out for now": explained(LEFT_OUT),
     "Faults to plant": Object.keys(PLANTED),
     Stories: stories.map(({ title, isMain }) => (isMain ? `${title} (main)` : title)),
   })

@@ -6,7 +6,7 @@ import {
   BACKUP_KEY,
   ConfigError,
   type Environment,
-  type Finding,
+  type Item,
   optionalFrom,
   readBackupKeys,
   readFactor,
@@ -29,7 +29,7 @@ import { readWaysInConfig, WAYS_IN_VARIABLES, type WaysInConfig } from "./ways-i
 
 export interface AuthConfig extends WaysInConfig {
   /** What is wrong with the names of its settings. */
-  readonly misspelt?: readonly Finding[];
+  readonly misspelt?: readonly Item[];
   readonly host: string;
   /** 0 lets the system choose. */
   readonly port: number;

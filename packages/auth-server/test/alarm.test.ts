@@ -1,18 +1,18 @@
-import { type Finding, noteOf, problemOf } from "@quorumbook/server-kit";
+import { type Item, itemOf } from "@quorumbook/server-kit";
 import { expect, it } from "vitest";
 import { Alarm, MAILS_AN_HOUR_MAX } from "../src/check/alarm.ts";
 import { StoreError } from "../src/errors.ts";
 import { unixMillis } from "../src/units.ts";
 
-const disk = (free: number) => problemOf("disk", "node1", `${free} MiB are free.`, "Make room.");
-const feed = problemOf("feeds", "en.1", "It fails.", "Read its log.");
+const disk = (free: number) => itemOf("disk-full", `${free} MiB are free.`, "Make room.", "node1");
+const feed = itemOf("feed-fails", "It fails.", "Read its log.", "en.1");
 
 function server(turns = new Set<string>()) {
   const world = {
     now: 0,
     addresses: ["ann@example.org"],
     hasDatabase: true,
-    found: [] as Finding[],
+    found: [] as Item[],
     mails: [] as { subject: string; text: string }[],
   };
   const stored = async <Value>(value: () => Value) => {
@@ -28,7 +28,7 @@ function server(turns = new Set<string>()) {
     onFailure: () => undefined,
   });
   /** Returns the subjects of the new mails. */
-  const sees = async (...looks: Finding[][]) => {
+  const sees = async (...looks: Item[][]) => {
     const before = world.mails.length;
     for (world.found of looks) await alarm.look();
     return world.mails.slice(before).map(({ subject }) => subject);
@@ -38,7 +38,7 @@ function server(turns = new Set<string>()) {
 
 it("mails a problem that has lasted, each change, and its end, but no change of its figures", async () => {
   const { sees, world } = server();
-  expect(await sees([], [], [disk(9)], [], [noteOf("backup", "none", "", "")], [])).toEqual([]);
+  expect(await sees([], [], [disk(9)], [], [itemOf("no-backup", "", "")], [])).toEqual([]);
   expect(await sees([disk(9)], [disk(8)], [disk(7)])).toEqual(["Club: something is wrong with disk"]);
   expect(world.mails[0]!.text).toContain("8 MiB are free.\n  Make room.");
   expect(await sees([disk(7), feed], [feed, disk(7)])).toEqual(["Club: something is wrong with feeds, disk"]);

@@ -1,47 +1,12 @@
-// What `quorumbook check` tells an operator, and the judgements that both servers make.
+// The judgements that both servers make for `quorumbook check`, and its words for times.
 import { statfs } from "node:fs/promises";
-import { Type } from "typebox";
-import { OPEN_LIST } from "./open-api/problem-schemas.ts";
-
-export const SUBJECTS = [
-  "members",
-  "disk",
-  "clock",
-  "backup",
-  "payments",
-  "accounts",
-  "certificate",
-  "feeds",
-  "keys",
-  "settings",
-] as const;
-
-export const Finding = Type.Object(
-  {
-    subject: Type.Enum(SUBJECTS, { description: OPEN_LIST }),
-    id: Type.String({ description: "Stays the same while the finding lasts, although its figures change" }),
-    isProblem: Type.Boolean({ description: "False for a note, which needs nobody at once" }),
-    text: Type.String(),
-    remedy: Type.String(),
-  },
-  { additionalProperties: false },
-);
-export type Finding = Type.Static<typeof Finding>;
+import { type Item, itemOf } from "./list/item.ts";
 
 const DAY_MS = 86_400_000;
 /** A key or certificate is reported so long before its end. */
 export const NOTICE_MS = 14 * DAY_MS;
 /** Nodes refuse bets at 64 MiB. This much leaves an operator time. */
 export const FREE_BYTES_MIN = 1 << 30;
-
-/** @param what tells this finding from the others of its subject */
-export function problemOf(subject: Finding["subject"], what: string, text: string, remedy: string): Finding {
-  return { subject, id: `${subject}: ${what}`, isProblem: true, text, remedy };
-}
-
-export function noteOf(...words: Parameters<typeof problemOf>): Finding {
-  return { ...problemOf(...words), isProblem: false };
-}
 
 /** Returns null if the folder cannot be asked. */
 export async function freeBytesIn(folder: string): Promise<number | null> {
@@ -52,10 +17,10 @@ export async function freeBytesIn(folder: string): Promise<number | null> {
   );
 }
 
-export function judgeDisk(owner: string, freeBytes: number | null): Finding[] {
+export function judgeDisk(owner: string, freeBytes: number | null): Item[] {
   if (freeBytes === null || freeBytes >= FREE_BYTES_MIN) return [];
   const text = `The disk of ${owner} has ${Math.floor(freeBytes / (1 << 20))} MiB free.`;
-  return [problemOf("disk", owner, text, "Make room, or enlarge it. Delete no file of the book.")];
+  return [itemOf("disk-full", text, "Make room, or enlarge it. Delete no file of the book.", owner)];
 }
 
 export interface Validity {
@@ -69,10 +34,10 @@ export function judgeCertificate(
   { from, until }: Validity,
   now: number,
   remedy: string,
-): Finding[] {
+): Item[] {
   if (until - now > Math.min(NOTICE_MS, (until - from) / 6)) return [];
   const text = `The certificate of ${name} ${until > now ? "ends" : "has ended"} at ${minuteOf(until)}.`;
-  return [problemOf("certificate", `${name} ${until > now ? "ends" : "has ended"}`, text, remedy)];
+  return [itemOf("certificate-ends", text, remedy, `${name} ${until > now ? "ends" : "has ended"}`)];
 }
 
 export function minuteOf(at: number): string {
@@ -88,16 +53,4 @@ export function spanOf(ms: number): string {
   if (seconds < 120) return `${Math.round(seconds)} s`;
   if (seconds < 7_200) return `${Math.round(seconds / 60)} min`;
   return seconds < 172_800 ? `${Math.round(seconds / 3_600)} h` : `${Math.round(seconds / 86_400)} days`;
-}
-
-/** The text of the command line and of the mail. Problems come first. */
-export function describeFindings(findings: readonly Finding[]): string {
-  const problems = findings.filter(({ isProblem }) => isProblem);
-  const lines = [...problems, ...findings.filter(({ isProblem }) => !isProblem)].map(
-    ({ subject, isProblem, text, remedy }) =>
-      `${isProblem ? "PROBLEM" : "note"}, ${subject}: ${text}\n  ${remedy}\n`,
-  );
-  const sound = SUBJECTS.filter((subject) => !findings.some((finding) => finding.subject === subject));
-  const verdict = problems.length === 0 ? "All is well." : `Problems: ${problems.length}.`;
-  return `${lines.join("")}${lines.length > 0 ? "\n" : ""}${verdict}${sound.length > 0 ? ` No finding for ${sound.join(", ")}.` : ""}`;
 }

@@ -74,18 +74,20 @@ export {
   type RunPart,
 } from "./part.ts";
 export {
-  describeFindings,
-  Finding,
   freeBytesIn,
   judgeCertificate,
   judgeDisk,
   minuteOf,
   NOTICE_MS,
-  noteOf,
-  problemOf,
   spanOf,
   type Validity,
 } from "./findings.ts";
+export { describeList } from "./list/describe-list.ts";
+export { Finding } from "./list/finding.ts";
+export { byUrgency, Item, itemOf, receivedItems, SentItems, sentItems } from "./list/item.ts";
+export { type Kind, KINDS } from "./list/kinds.ts";
+export { SiteSetup } from "./list/site-setup.ts";
+export { ACCOUNTS_UNCHECKED, NO_ACCOUNTS, noNode, NOTHING_CHECKED } from "./list/unanswered.ts";
 export { bodyOf } from "./body-of.ts";
 export { checkEncrypted } from "./check-encrypted.ts";
 export {

@@ -1,6 +1,7 @@
 // What a server says about its jobs, and the findings and metrics that follow from it.
 import { Type } from "typebox";
-import { Finding, problemOf, spanOf } from "./findings.ts";
+import { spanOf } from "./findings.ts";
+import { Item, itemOf } from "./list/item.ts";
 
 /** An election, or the restart of a database, makes jobs fail for less than this. */
 const PATIENCE_MS = 60_000;
@@ -13,7 +14,7 @@ export const JobStates = Type.Array(
     server: Type.String({ maxLength: 40 }),
     name: Type.String({ pattern: "^[a-z-]{1,40}$" }),
     purpose: Type.String({ maxLength: 100 }),
-    subject: Finding.properties.subject,
+    subject: Item.properties.subject,
     /** Since 1970. It is 0 before the first success. */
     succeededAtMs: Type.Number(),
     failingMs: Type.Number(),
@@ -25,7 +26,7 @@ export const JobStates = Type.Array(
 export type JobState = Type.Static<typeof JobStates>[number];
 
 /** Jobs of a server that fail for the same reason share a finding, so that one outage is one problem. */
-export function judgeJobs(states: readonly JobState[]): Finding[] {
+export function judgeJobs(states: readonly JobState[]): Item[] {
   const failing = states.filter(({ failingMs }) => failingMs >= PATIENCE_MS);
   return failing.flatMap(({ server, name, subject, reason }) => {
     const alike = failing.filter((other) => other.server === server && other.reason === reason);
@@ -37,7 +38,7 @@ export function judgeJobs(states: readonly JobState[]): Finding[] {
       reason === HANGS
         ? "Check the disk and the services that it may wait for. If they answer, restart that server."
         : "Remove the cause. It keeps trying by itself.";
-    return problemOf(subject, `${name} fails`, text, remedy);
+    return { ...itemOf("job-fails", text, remedy), subject, id: `${subject}: ${name} fails` };
   });
 }
 

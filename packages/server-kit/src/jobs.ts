@@ -1,7 +1,7 @@
 // Work that a server repeats in the background, and that may fail without stopping it. Whatever is declared here has a
 // line in the log, metrics and a finding of `quorumbook check`, so no failure goes unseen.
 import { backoffMs } from "./backoff.ts";
-import type { Finding } from "./findings.ts";
+import type { Item } from "./list/item.ts";
 import { HANGS, type JobState, judgeJobs, metricsOfJobs } from "./job-states.ts";
 import { reasonOf } from "./reason-of.ts";
 
@@ -18,7 +18,7 @@ export interface Job {
   readonly name: string;
   /** Completes the sentence "The server cannot …". */
   readonly purpose: string;
-  readonly subject: Finding["subject"];
+  readonly subject: Item["subject"];
   /** The time from the start of one run to that of the next. */
   readonly everyMs: number;
   /** The pause before the first run, and after one that has left work to do. */
@@ -136,7 +136,7 @@ export class Jobs {
     return now < this.#heard.until ? [...own, ...this.#heard.states] : own;
   }
 
-  findings(): Finding[] {
+  findings(): Item[] {
     return judgeJobs(this.states());
   }
 

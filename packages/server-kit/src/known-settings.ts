@@ -1,6 +1,6 @@
 // The names of all settings. A misspelt one would be ignored, and its default is often the unsafe side.
 import type { Environment } from "./config-readers.ts";
-import { type Finding, problemOf } from "./findings.ts";
+import { type Item, itemOf } from "./list/item.ts";
 
 const PREFIX = "QUORUMBOOK_";
 
@@ -55,11 +55,16 @@ export function describeUnknown({ name, meant }: UnknownSetting): string {
 }
 
 /** A name that is like no setting may belong to another program, so it is no finding. */
-export function judgeSettings(env: Environment): Finding[] {
+export function judgeSettings(env: Environment): Item[] {
   return unknownSettings(env)
     .filter(({ meant }) => meant !== undefined)
     .map((one) =>
-      problemOf("settings", one.name, describeUnknown(one), "Correct the name, and start the program again."),
+      itemOf(
+        "setting-misspelt",
+        describeUnknown(one),
+        "Correct the name in quorumbook.env or in the environment, and restart the book on that machine.",
+        one.name,
+      ),
     );
 }
 

@@ -24,12 +24,11 @@ export const NAMES = {
 
 interface LifeOptions {
   readonly rounds: number;
-  readonly leftOut: ReadonlySet<string>;
 }
 
-export async function live({ rounds, leftOut }: LifeOptions): Promise<void> {
+export async function live({ rounds }: LifeOptions): Promise<void> {
   const site = await Site.open({ hasFeed: true });
-  const life = new Life(site, leftOut);
+  const life = new Life(site);
   await site.startCashier();
   for (let round = 1; round <= rounds; round++) {
     note("life", `===== Round ${round} =====`);
@@ -41,14 +40,12 @@ export async function live({ rounds, leftOut }: LifeOptions): Promise<void> {
 
 class Life {
   readonly #site: Site;
-  readonly #leftOut: ReadonlySet<string>;
   readonly #oldCopy: Scene["oldCopy"];
   /** Draws the plan. Each fault and act gets dice of its own, so the plan does not depend on the product's timing. */
   readonly #dice = new Dice(`life ${world.options.seed}`);
 
-  constructor(site: Site, leftOut: ReadonlySet<string>) {
+  constructor(site: Site) {
     this.#site = site;
-    this.#leftOut = leftOut;
     this.#oldCopy = { settings: site.safe.settings };
   }
 
@@ -91,7 +88,7 @@ class Life {
   }
 
   #draw<Item>(table: Readonly<Record<string, Item>>, count: number): [string, Item][] {
-    const rest = Object.entries(table).filter(([name]) => !this.#leftOut.has(name));
+    const rest = Object.entries(table);
     return Array.from({ length: count }, () =>
       rest.splice(Math.floor(this.#dice.next() * rest.length), 1),
     ).flat();
@@ -117,10 +114,15 @@ class Life {
     const { store } = this.#site;
     note("fault", `${name}, for ${seconds} s`);
     const mend = begin(scene);
+    const { server } = scene.machine;
     await pass(seconds);
-    if (seconds > NOTICE_SECONDS && PLAIN_FAULTS.test(name) && !this.#leftOut.has("honest check")) {
+    if (seconds > NOTICE_SECONDS && PLAIN_FAULTS.test(name)) {
       const { output } = await scene.dice.pick(this.#site.others(scene.machine)).run("check");
-      const stillMatters = this.#site.machines.includes(scene.machine) && store === this.#site.store;
+      // The end of another fault may have started the machine again.
+      const stillMatters =
+        scene.machine.server === server &&
+        this.#site.machines.includes(scene.machine) &&
+        store === this.#site.store;
       demand("honest check", !(stillMatters && output.includes("All is well")), `it misses this: ${name}`);
     }
     note("fault", `over: ${name}`);

@@ -1,6 +1,6 @@
 // Mails the admins when the problems of `quorumbook check` change.
 import { hash } from "node:crypto";
-import { describeFindings, type Finding } from "@quorumbook/server-kit";
+import { describeList, type Item } from "@quorumbook/server-kit";
 import { StoreError } from "../errors.ts";
 import type { Outbox } from "../mail/outbox.ts";
 import type { Clock } from "../units.ts";
@@ -10,7 +10,7 @@ const HOUR_MS = 3_600_000;
 export const MAILS_AN_HOUR_MAX = 12;
 
 export interface AlarmParts {
-  readonly findings: () => Promise<readonly Finding[]>;
+  readonly findings: () => Promise<readonly Item[]>;
   /** Both of these throw StoreError while the database is away. */
   readonly audience: () => Promise<Audience>;
   /** Whether no other auth-server has just sent the mail of this name. */
@@ -60,7 +60,7 @@ export class Alarm {
     if (!(await isMyTurn(`check ${change}`).catch(withoutDatabase(true)))) return;
     const subjects = [...new Set(problems.map(({ subject }) => subject))].join(", ");
     const subject = `${siteName}: ${subjects === "" ? "all is well again" : `something is wrong with ${subjects}`}`;
-    const text = `${describeFindings(found)}\n\nYou get this mail as an admin of ${siteName}, whenever the problems change.\n`;
+    const text = `${describeList(found.filter(({ level }) => level !== "advice"))}\n\nYou get this mail as an admin of ${siteName}, whenever the problems change.\n`;
     for (const to of addresses) outbox.post({ to, siteName, subject, text }, onFailure);
   }
 }

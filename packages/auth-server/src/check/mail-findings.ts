@@ -1,6 +1,6 @@
 // Whether an alarm would reach an admin.
 import { setTimeout as pause } from "node:timers/promises";
-import { type Finding, noteOf, problemOf } from "@quorumbook/server-kit";
+import { type Item, itemOf } from "@quorumbook/server-kit";
 import type { Services } from "../services.ts";
 import type { Outbox } from "../mail/outbox.ts";
 import type { Clock } from "../units.ts";
@@ -10,7 +10,7 @@ const TRY_EVERY_MS = { working: 900_000, failing: 60_000 };
 /** A node waits four seconds for all findings. A slower verdict appears in the next check. */
 const WAIT_MS_MAX = 2_000;
 
-export function mailJudge(outbox: Pick<Outbox, "verify">, clock: Clock): () => Promise<Finding[]> {
+export function mailJudge(outbox: Pick<Outbox, "verify">, clock: Clock): () => Promise<Item[]> {
   let failure: string | undefined;
   let triedAt = Number.NEGATIVE_INFINITY;
   let trial: Promise<unknown> = Promise.resolve();
@@ -24,17 +24,17 @@ export function mailJudge(outbox: Pick<Outbox, "verify">, clock: Clock): () => P
     if (failure === undefined) return [];
     const text = `No mail can leave, so no alarm reaches an admin: ${failure}`;
     const remedy =
-      "Repair the mail server, or correct QUORUMBOOK_SMTP_URL. It is tried again after a minute.";
-    return [problemOf("accounts", "mail fails", text, remedy)];
+      "Repair the mail server, or correct its address with quorumbook settings set SMTP_URL. It is tried again after a minute.";
+    return [itemOf("mail-fails", text, remedy)];
   };
 }
 
 /** These are notes, because an operator may watch the book in another way. @throws StoreError */
-export async function judgeAudience({ outbox, readBook, recovery }: Services): Promise<Finding[]> {
+export async function judgeAudience({ outbox, readBook, recovery }: Services): Promise<Item[]> {
   if (outbox === undefined)
     return noAlarm(
       "there is no mail server",
-      "Set QUORUMBOOK_SMTP_URL, or let your monitoring run quorumbook check.",
+      "On a server, run quorumbook settings set SMTP_URL MAIL_FROM. Or let your monitoring run quorumbook check, and dismiss this note.",
     );
   if (readBook === undefined)
     return noAlarm("auth-server does not know the book's address", "Set QUORUMBOOK_BOOK_URL.");
@@ -45,6 +45,6 @@ export async function judgeAudience({ outbox, readBook, recovery }: Services): P
   );
 }
 
-function noAlarm(cause: string, remedy: string): Finding[] {
-  return [noteOf("accounts", "no alarm", `No alarm can reach an admin, because ${cause}.`, remedy)];
+function noAlarm(cause: string, remedy: string): Item[] {
+  return [itemOf("no-alarm", `No alarm can reach an admin, because ${cause}.`, remedy)];
 }

@@ -1,12 +1,16 @@
 // What auth-server adds to `quorumbook check`: its database and disk, the keys that end, its mail and its certificate.
+import { setTimeout as pause } from "node:timers/promises";
 import {
-  type Finding,
+  ACCOUNTS_UNCHECKED,
+  type Item,
   freeBytesIn,
   type Jobs,
   judgeDisk,
   minuteOf,
   NOTICE_MS,
-  problemOf,
+  itemOf,
+  sentItems,
+  type SiteSetup,
 } from "@quorumbook/server-kit";
 import type { AuthConfig } from "../config.ts";
 import { StoreError } from "../errors.ts";
@@ -17,13 +21,22 @@ import { judgeAudience, mailJudge } from "./mail-findings.ts";
 import { judgePage } from "./page-certificate.ts";
 
 const KEYS_MAX = 200;
+const STAFF_MAX = 1_000;
+/** A node waits four seconds. It would blame auth-server for a database that hangs. */
+const DATABASE_MS_MAX = 3_000;
 
-const NO_DATABASE = problemOf(
-  "accounts",
-  "no database",
+interface Stored {
+  readonly items: readonly Item[];
+  readonly setup?: SiteSetup;
+}
+
+const NO_DATABASE = itemOf(
+  "no-database",
   "The database of the accounts does not answer, or takes no writes. Nobody can log in.",
-  "Start it. The log of auth-server says what it answers.",
+  "Start the database that DATABASE_URL names, and make sure that it has room and can be reached. data/logs/auth.log has its answer. The book then goes on by itself.",
 );
+
+const UNREAD: Stored = { items: [NO_DATABASE, ACCOUNTS_UNCHECKED] };
 
 /** The entry point hides this path. */
 export function findingsRoute(
@@ -35,31 +48,44 @@ export function findingsRoute(
   const { pageOrigin, outbox, accounts } = services;
   const judgeMail = outbox && mailJudge(outbox, accounts.clock);
   app.post("/internal/check", { schema: { hide: true } }, async () => {
-    const all = await Promise.all([
+    const [{ items, setup }, ...others] = await Promise.all([
+      Promise.race([ofDatabase(services), pause(DATABASE_MS_MAX, UNREAD, { ref: false })]),
       dataDir === undefined ? [] : freeBytesIn(dataDir).then((free) => judgeDisk("auth-server", free)),
       // Each node judges its own machine's Caddy.
       caddyHost === undefined ? judgePage(pageOrigin, accounts.clock()) : [],
       judgeMail?.() ?? [],
       services.databaseServers?.findings() ?? [],
-      ofDatabase(services).catch((error: unknown) => {
-        if (error instanceof StoreError) return [NO_DATABASE];
-        throw error;
-      }),
     ]);
-    return { findings: [...all.flat(), ...(jobs?.findings() ?? []), ...misspelt] };
+    return { ...sentItems([...others.flat(), ...items, ...(jobs?.findings() ?? []), ...misspelt]), setup };
   });
 }
 
-async function ofDatabase(services: Services): Promise<Finding[]> {
-  await services.accounts.users.tryWrite();
-  return [...(await ofKeys(services)), ...(await judgeAudience(services))];
+async function ofDatabase(services: Services): Promise<Stored> {
+  try {
+    await services.accounts.users.tryWrite();
+    const items = [...(await ofKeys(services)), ...(await judgeAudience(services))];
+    return { items, setup: await setupOf(services) };
+  } catch (error) {
+    if (error instanceof StoreError) return UNREAD;
+    throw error;
+  }
+}
+
+async function setupOf({ site, accounts }: Services): Promise<SiteSetup> {
+  const { dismissedAdvice = [], ...fields } = await site.read();
+  const staff = await accounts.users.list({ onlyStaff: true, limit: STAFF_MAX });
+  return {
+    empty: Object.entries(fields).flatMap(([name, value]) => (value === null ? name : [])),
+    admins: staff.filter(({ role, disabled }) => role === "admin" && !disabled).length,
+    dismissed: dismissedAdvice,
+  };
 }
 
 /** The demonstration makes short-lived keys for itself, and nobody has to replace them. */
 const OF_DEMONSTRATION = "Demonstration";
 
 /** A key that has expired is reported until somebody ends it, or a later key of its name is used. */
-async function ofKeys({ programKeys, accounts }: Services): Promise<Finding[]> {
+async function ofKeys({ programKeys, accounts }: Services): Promise<Item[]> {
   const now = accounts.clock();
   const keys = await programKeys.listUsedByStaff(KEYS_MAX);
   const isReplaced = (key: ProgramKey, at: number): boolean =>
@@ -73,11 +99,11 @@ async function ofKeys({ programKeys, accounts }: Services): Promise<Finding[]> {
         name === "QUORUMBOOK_FEEDS"
           ? "Restart the system, which gives its feeds a new key."
           : `Give its program a new key, and run quorumbook keys end ${id}.`;
-      return problemOf(
-        "keys",
-        `${id} ${ends}`,
+      return itemOf(
+        "key-ends",
         `The key "${name}" ${ends} at ${minuteOf(expiresAt)}.`,
         remedy,
+        `${id} ${ends}`,
       );
     });
 }

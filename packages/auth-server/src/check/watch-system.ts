@@ -1,14 +1,7 @@
-import { CallError, type Finding, problemOf } from "@quorumbook/server-kit";
+import { CallError, noNode, NOTHING_CHECKED, receivedItems } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { Services } from "../services.ts";
 import { Alarm } from "./alarm.ts";
-
-const NO_NODE = problemOf(
-  "members",
-  "no answer",
-  "No node answers through the entry point.",
-  "Start the nodes and the entry point, and read their logs.",
-);
 
 /** Other auth-servers see a change within so many looks. It takes four for the same change to come again. */
 const LOOKS_OF_A_TURN = 3;
@@ -22,10 +15,10 @@ export function systemAlarm(
   if (readBook === undefined || outbox === undefined) return undefined;
   return new Alarm({
     findings: () =>
-      readBook<{ readonly findings: readonly Finding[] }>("/api/cluster/check", "operator").then(
-        ({ findings }) => findings,
+      readBook<Parameters<typeof receivedItems>[0]>("/api/cluster/check", "operator").then(
+        receivedItems,
         (error: unknown) => {
-          if (error instanceof CallError) return [NO_NODE];
+          if (error instanceof CallError) return [noNode("through the entry point"), NOTHING_CHECKED];
           throw error;
         },
       ),

@@ -10,6 +10,7 @@ import { ODDS_FORMATS } from "./site.ts";
 const BODY_BYTES_MAX = 1_000_000;
 const PAGES_MAX = 12;
 const FEATURED_MAX = 12;
+const DISMISSED_MAX = 50;
 
 const Text = Type.String({
   pattern: "^(?:[^\\p{Cc}\\p{Cs}]|[\\t\\r\\n]){0,1000}$",
@@ -74,6 +75,12 @@ export const SiteBody = Type.Object(
     termsUrl: Type.Optional(OrNull(Link)),
     helpUrl: Type.Optional(OrNull(Link)),
     ageMin: Type.Optional(OrNull(Type.Integer({ minimum: 1, maximum: 99 }))),
+    dismissedAdvice: Type.Optional(
+      Type.Array(Type.String({ pattern: "^[ -~]{1,500}$", description: "the id of an item" }), {
+        maxItems: DISMISSED_MAX,
+        description: "replaces the dismissed items of `GET /api/cluster/check`, which alone shows them",
+      }),
+    ),
     registration: Type.Optional(
       Type.Unknown({ description: "ignored, like `mail` and `oidc`: the server's settings say it" }),
     ),

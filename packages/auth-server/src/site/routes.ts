@@ -50,18 +50,19 @@ export function siteRoutes(app: App, { site, accounts, registration, outbox, pro
   });
 }
 
-function withColours(site: Site) {
+function withColours({ dismissedAdvice: _, ...site }: Site) {
   return { ...site, brandColour: site.colour, colour: site.colour && readableColour(site.colour) };
 }
 
 /** An answer of GET may be sent back as it is. An empty text removes the value, as a form leaves it. */
 function changeOf(body: Static<typeof SiteBody>, now: Site): SiteChange {
   const { name, showNames, ageMin, logo, notice, payText, verificationText, termsUrl, helpUrl } = body;
-  const { language, oddsFormat, featured, pages } = body;
+  const { language, oddsFormat, featured, pages, dismissedAdvice } = body;
   const colour = changedColour(body, now);
   return {
     ...(language !== undefined && { language }),
     ...(oddsFormat !== undefined && { oddsFormat }),
+    ...(dismissedAdvice && { dismissedAdvice }),
     ...(featured && { featured }),
     ...(pages && { pages: readPages(pages, now) }),
     ...(name !== undefined && { name }),

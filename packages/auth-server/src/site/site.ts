@@ -36,6 +36,8 @@ export interface Site {
   readonly termsUrl: string | null;
   readonly helpUrl: string | null;
   readonly ageMin: number | null;
+  /** The ids of items on the list of what needs a person. Visitors do not get them. */
+  readonly dismissedAdvice?: string[];
 }
 
 /** What holds until an admin sets it. */

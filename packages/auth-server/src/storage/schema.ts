@@ -1,5 +1,5 @@
 // The tables, as the queries see them. The migrations make them; both databases have the same.
-import type { Finding } from "@quorumbook/server-kit";
+import type { Item } from "@quorumbook/server-kit";
 import type { CompiledQuery, Generated, Kysely } from "kysely";
 import type { StoreError } from "../errors.ts";
 
@@ -241,7 +241,7 @@ export interface SqlDatabase {
   /** Only if DATABASE_URL lists several servers. */
   readonly servers?: {
     exclusively(work: () => Promise<void>): Promise<void>;
-    findings(): Promise<Finding[]>;
+    findings(): Promise<Item[]>;
   };
   /** Does the work of `claim` in one exchange, if the database can. */
   readonly claimAtOnce?: (first: CompiledQuery, rest: readonly CompiledQuery[]) => Promise<boolean>;

@@ -34,6 +34,12 @@ export { isNewFailure } from "../features/reviews/failed-deposits.ts";
 export { FEED_ACCOUNTS_MAX } from "../features/hands/watch-gains.ts";
 export { changedGuards, needsTwo, stricterGuards, weakerGuards } from "../features/guards/guards.ts";
 export { movingPricing } from "../pricing/moving-pricing.ts";
+export {
+  adoptionOf,
+  type LackingRule,
+  lackingRules,
+  RECOMMENDED_RULES,
+} from "../features/house/recommended-rules.ts";
 export { defaultLimitOf } from "../features/house/rules.ts";
 export { acceptedFrom } from "../state/tables/match-waits.ts";
 export { oneSidedFault } from "../markets/possible-scores.ts";

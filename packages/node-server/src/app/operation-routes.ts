@@ -1,4 +1,5 @@
 // Health, readiness, metrics and status. Only the node's own port serves them.
+import { sentItems } from "@quorumbook/server-kit";
 import { releasedReport } from "../features/cluster/cluster-answer.ts";
 import type { LogStatus } from "../replication/log/replicated-log.ts";
 import type { Services } from "../services.ts";
@@ -28,7 +29,7 @@ export function operationRoutes(app: App, services: Services): void {
   app.get("/figuresz", { config }, (_request, reply) => reply.send(services.ownFigures()));
   app.get("/machinez", { config }, async ({ url }, reply) => {
     const { machines, jobs } = services;
-    return reply.send(url.endsWith("?jobs") ? { findings: jobs.findings() } : await machines.own());
+    return reply.send(url.endsWith("?jobs") ? sentItems(jobs.findings()) : await machines.own());
   });
 
   if (services.memberKey !== undefined) memberRoutes(app, services);

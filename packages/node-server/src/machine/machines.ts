@@ -3,11 +3,17 @@ import { hash, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import {
+  ACCOUNTS_UNCHECKED,
   directCaller,
   Finding,
   freeBytesIn,
+  type Item,
   type Jobs,
-  problemOf,
+  NO_ACCOUNTS,
+  receivedItems,
+  SentItems,
+  sentItems,
+  SiteSetup,
   type Validity,
 } from "@quorumbook/server-kit";
 import { type Static, Type } from "typebox";
@@ -43,14 +49,8 @@ const MachineReport = Type.Object({
 });
 export type MachineReport = Static<typeof MachineReport>;
 const isReport = compileGuard(MachineReport).accepts;
-const isFindings = compileGuard(Type.Object({ findings: Type.Array(Finding) })).accepts;
-
-const NO_ACCOUNTS = problemOf(
-  "accounts",
-  "no answer",
-  "auth-server does not answer. Nobody can log in, and bets end with their tokens.",
-  "Read its log, and start it.",
-);
+const isFindings = compileGuard(SentItems).accepts;
+const hasSetup = compileGuard(Type.Object({ setup: SiteSetup })).accepts;
 
 /** The parts of a node that `main.ts` takes from the real machine. */
 export interface OwnMachine {
@@ -61,7 +61,7 @@ export interface OwnMachine {
   readonly certificates: () => readonly string[];
   readonly page?: OwnPage | undefined;
   /** What is wrong with the names of its settings. */
-  readonly misspelt?: Finding[];
+  readonly misspelt?: Item[];
 }
 
 export interface MachinesOptions {
@@ -88,10 +88,16 @@ export class Machines {
   readonly id = machineId();
   readonly #options: MachinesOptions;
   readonly #writeTrial: WriteTrial;
+  #setup: SiteSetup | undefined;
 
   constructor(options: MachinesOptions) {
     this.#options = options;
     this.#writeTrial = new WriteTrial(options.gateway, options.own?.dataDir);
+  }
+
+  /** What auth-server last said about the site. It is kept, so that dismissed advice does not return in an outage. */
+  get setup(): SiteSetup | undefined {
+    return this.#setup;
   }
 
   /** Answers another member's question. Returns undefined if it asks for something else. */
@@ -99,37 +105,37 @@ export class Machines {
     const text = Buffer.from(question).toString();
     if (!text.startsWith(QUESTION_START)) return undefined;
     const { about, confirmedMs } = JSON.parse(text) as Question;
-    const answer =
-      about === "findings" ? { findings: await this.#ownFindings() } : await this.own(confirmedMs);
+    const answer = about === "findings" ? sentItems(await this.#ownFindings()) : await this.own(confirmedMs);
     return Buffer.from(JSON.stringify(answer));
   }
 
   /** Returns what each of these members finds in its trials and jobs, and hears from its auth-server. Those that do not say are left out. */
-  async findingsAt(nodeIds: readonly string[]): Promise<ReadonlyMap<string, readonly Finding[]>> {
+  async findingsAt(nodeIds: readonly string[]): Promise<ReadonlyMap<string, readonly Item[]>> {
     const { log } = this.#options;
     const { nodeId: ownId } = log.status();
     const ask = async (nodeId: string) => {
       if (nodeId === ownId) return [[nodeId, await this.#ownFindings()] as const];
       const question = { ask: "machine", about: "findings" } as const;
       const said = await this.#send(nodeId, question, FINDINGS_MS_MAX).catch(() => undefined);
-      return isFindings(said) ? [[nodeId, said.findings] as const] : [];
+      return isFindings(said) ? [[nodeId, receivedItems(said)] as const] : [];
     };
     const asked = new Set([...nodeIds, ownId]);
     return new Map((await Promise.all([...asked].map(ask))).flat());
   }
 
-  async #ownFindings(): Promise<readonly Finding[]> {
+  async #ownFindings(): Promise<readonly Item[]> {
     const { own, log, postToAuth, jobs } = this.#options;
     const [answer, ofPage, ofWrite] = await Promise.all([
       postToAuth("check", {}).catch(() => undefined),
       own?.page === undefined ? [] : tryPage(own.page, log.now(), TRIAL_MS_MAX),
       this.#writeTrial.findings(TRIAL_MS_MAX),
     ]);
+    if (hasSetup(answer)) this.#setup = answer.setup;
     return [
       ...ofPage,
       ...ofWrite,
       ...jobs.findings(),
-      ...(isFindings(answer) ? answer.findings : [NO_ACCOUNTS]),
+      ...(isFindings(answer) ? receivedItems(answer) : [NO_ACCOUNTS, ACCOUNTS_UNCHECKED]),
     ];
   }
 
@@ -149,7 +155,7 @@ export class Machines {
       freeBytes,
       ...(certificate && { certificate }),
       hasBackup,
-      ...(own?.misspelt && { misspelt: own.misspelt }),
+      ...(own?.misspelt && { misspelt: sentItems(own.misspelt).findings }),
     };
   }
 

@@ -1,5 +1,5 @@
 // Opens the page at this machine. The node does it, because not every machine has an auth-server.
-import { type Finding, judgeCertificate, problemOf, visitPage } from "@quorumbook/server-kit";
+import { type Item, judgeCertificate, itemOf, visitPage } from "@quorumbook/server-kit";
 
 export interface OwnPage {
   readonly url: URL;
@@ -7,18 +7,25 @@ export interface OwnPage {
   readonly caddyHost: string | undefined;
 }
 
-export async function tryPage({ url, caddyHost }: OwnPage, now: number, waitMs: number): Promise<Finding[]> {
+export async function tryPage({ url, caddyHost }: OwnPage, now: number, waitMs: number): Promise<Item[]> {
   const { certificate, status } = await visitPage(url, waitMs, caddyHost);
   if (url.protocol === "https:" && certificate === undefined) {
     const text = `Caddy shows no certificate for ${url.host}, so no browser can open the page.`;
     const remedy =
-      "Read logs/caddy.log. The name must lead to this machine, and the ports 80 and 443 must be open.";
-    return [problemOf("certificate", "none", text, remedy)];
+      "Read data/logs/caddy.log. The name must lead to this machine, and the ports 80 and 443 must be open.";
+    return [itemOf("no-certificate", text, remedy)];
   }
   const findings = certificate
-    ? judgeCertificate(url.host, certificate, now, "Read in logs/caddy.log why Caddy cannot renew it.")
+    ? judgeCertificate(url.host, certificate, now, "Read in data/logs/caddy.log why Caddy cannot renew it.")
     : [];
   if (status !== undefined && status < 500) return findings;
   const text = `The page ${status === undefined ? "does not answer" : `answers with the status ${status}`}.`;
-  return [...findings, problemOf("members", "no page", text, "Read logs/gateway.log.")];
+  return [
+    ...findings,
+    itemOf(
+      "no-page",
+      text,
+      "The end of data/logs/gateway.log on that machine says why. Remove that cause, and restart the book there.",
+    ),
+  ];
 }

@@ -4,7 +4,7 @@
 import { open, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { type Finding, problemOf, spanOf } from "@quorumbook/server-kit";
+import { type Item, itemOf, spanOf } from "@quorumbook/server-kit";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { CommandGateway } from "../replication/book/command-gateway.ts";
 
@@ -21,11 +21,11 @@ export class WriteTrial {
     this.#dataDir = dataDir;
   }
 
-  async findings(waitMs: number): Promise<Finding[]> {
+  async findings(waitMs: number): Promise<Item[]> {
     return (await Promise.all([this.#ofLog(), this.#ofDisk(waitMs)])).flat();
   }
 
-  async #ofLog(): Promise<Finding[]> {
+  async #ofLog(): Promise<Item[]> {
     try {
       await this.#gateway.rehearse();
       return [];
@@ -35,11 +35,18 @@ export class WriteTrial {
       // That has a finding of its own, with another remedy.
       if (code === "book_ended") return [];
       const text = `A write to the book is refused with ${code}.`;
-      return [problemOf("members", code, text, "Read the node's log, and check its way to the leader.")];
+      return [
+        itemOf(
+          "write-refused",
+          text,
+          "Mend the problems above first. Then check that node's connection to the leader, and read its log in data/logs.",
+          code,
+        ),
+      ];
     }
   }
 
-  async #ofDisk(waitMs: number): Promise<Finding[]> {
+  async #ofDisk(waitMs: number): Promise<Item[]> {
     if (this.#dataDir === undefined) return [];
     this.#flush ??= flushIn(this.#dataDir)
       .then(
@@ -51,7 +58,13 @@ export class WriteTrial {
     const failure = await Promise.race([this.#flush, late]);
     if (failure === undefined) return [];
     const text = `A write to the book's disk ${failure}.`;
-    return [problemOf("disk", "no write", text, "Check that disk, and the rights of the node's folder.")];
+    return [
+      itemOf(
+        "disk-fails",
+        text,
+        "Make sure that this disk works and has room, and that the book's user may write to the node's folder.",
+      ),
+    ];
   }
 }
 

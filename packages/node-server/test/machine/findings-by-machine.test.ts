@@ -1,10 +1,10 @@
-import { problemOf } from "@quorumbook/server-kit";
+import { itemOf } from "@quorumbook/server-kit";
 import { expect, it } from "vitest";
 import { merged, withAddresses } from "../../src/features/check/by-machine.ts";
 
 it("tells a common finding once, and names the machine of any other by its address", () => {
-  const key = problemOf("keys", "ends", "A key ends.", "Replace it.");
-  const database = problemOf("accounts", "no database", "No database.", "Start it.");
+  const key = itemOf("key-ends", "A key ends.", "Replace it.", "ends");
+  const database = itemOf("no-database", "No database.", "Start it.");
   const found = merged(new Map(Object.entries({ node1: [key], node12: [key, database] })));
   const members = [1, 12].map((number) => ({ nodeId: `node${number}`, address: `10.0.0.${number}:8101` }));
   expect(withAddresses(found, members)).toEqual([

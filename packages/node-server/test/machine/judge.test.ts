@@ -39,14 +39,14 @@ function idsOf({
     holdsPayouts,
   } as never);
   for (const { text, remedy } of findings) expect(`${text} ${remedy}`).not.toMatch(/undefined|NaN|null/);
-  return findings.map(({ id, isProblem }) => (isProblem ? id : `note, ${id}`));
+  return findings.map(({ id, isProblem, level }) => (isProblem ? id : `${level}, ${id}`));
 }
 
 const aged = (ages: object) => ({ node: { backup: { ageMs: { ...AGES, ...ages }, failing: false } } });
 
 it.each([
   [{}, []],
-  [{ leader: null }, ["members: no leader"]],
+  [{ leader: null }, ["members: no leader", "unchecked, backup: not checked"]],
   [{ node: { reachable: false, lagMs: 99_000 } }, ["members: n1 is silent"]],
   [{ node: { lagMs: 10_000 } }, []],
   [{ node: { lagMs: 10_001 } }, ["members: n1 lags"]],
@@ -63,7 +63,8 @@ it.each([
   [{ bookAt: NOW + 60_001 }, ["clock: book is ahead"]],
   [{ all: { hasBackup: false } }, ["note, backup: none"]],
   [{ machine: { hasBackup: false } }, ["backup: not on all nodes"]],
-  [aged({ book: 120_000, archive: 6 * 3_600_000 }), []],
+  [aged({ book: 120_000, archive: 6 * 3_600_000 }), ["unchecked, backup: not checked"]],
+  [aged({ book: 8_000 }), []],
   [aged({ accounts: 120_001 }), ["backup: fails"]],
   [
     { node: { backup: { ageMs: AGES, failing: true, unsafeMs: 0 } } },

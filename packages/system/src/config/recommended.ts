@@ -1,11 +1,12 @@
 // The settings that `init` turns on at a terminal, or with `--recommended`. Each is off in a book that does not name it.
 import type { RulesChange } from "@quorumbook/betting-core";
+import { RECOMMENDED_RULES } from "@quorumbook/betting-core/internal";
 
 export interface Habit {
   readonly kinds: readonly ("club" | "operator")[];
   /** One sentence, which `init` prints. */
   readonly does: string;
-  /** Rules for the new book. */
+  /** Rules for the new book. One that older books should adopt too belongs in `RECOMMENDED_RULES`. */
   readonly rules?: RulesChange;
   /** Lines for the file of settings. */
   readonly variables?: Readonly<Record<`QUORUMBOOK_${string}`, string>>;
@@ -45,61 +46,7 @@ export const GAMES: Readonly<Record<"result" | "score" | "money", Habit>> = {
 export const RECOMMENDED: readonly Habit[] = [
   ONE_NODE,
   GAMES.result,
-  {
-    kinds: ["operator"],
-    rules: { refuseGuessedPrices: true },
-    does: "The book refuses prices that were guessed from results.",
-  },
-  {
-    kinds: ["club", "operator"],
-    rules: { refuseImplausibleOdds: true },
-    does: "The book refuses odds that no bookmaker would offer, such as those with a misplaced point.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { pendingMoney: true },
-    does: "A cash-out can be withdrawn only after its results, or after 24 hours.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { reviewProfit: {} },
-    does: "A withdrawal waits for an admin's review if it takes out much more than the customer has paid in.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { risk: {} },
-    does: "A match has one limit and each person a part of it. An old price takes less than a fresh one.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { inPlay: {} },
-    does: "A bet in play waits until a goal or red card would have arrived: 90 seconds, or 10 in a match that a trader has taken over.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { payoutsByClaim: true },
-    does: "A cashier's program gets a withdrawal only by claiming it.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { confirmResults: "twoSources" },
-    does: "A feed's result pays once a second source or a person has confirmed it.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { verifiedOnly: true },
-    does: "A customer bets and pays only after you have marked them as verified.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { linkAccounts: true },
-    does: "Exclusions and limits hold for all accounts that share an address, an outside login or a reference.",
-  },
-  {
-    kinds: ["operator"],
-    rules: { confirmLoosening: true, promptLimits: true, showNotices: true },
-    does: "The page offers a first limit, asks before a limit rises or a self-exclusion ends, and shows the betting rules.",
-  },
+  ...RECOMMENDED_RULES,
   {
     kinds: ["operator"],
     variables: { QUORUMBOOK_SESSION_IDLE: "1800" },

@@ -1,5 +1,5 @@
 import { callbackify } from "node:util";
-import { type Finding, problemOf } from "@quorumbook/server-kit";
+import { type Item, itemOf } from "@quorumbook/server-kit";
 import type { MysqlPool } from "kysely";
 import { createPool, type PoolOptions } from "mysql2";
 import { messageOf, StoreError } from "../../errors.ts";
@@ -62,17 +62,17 @@ export class GaleraPool implements MysqlPool {
   }
 
   /** The accounts work without one server, so nobody else would notice its loss. */
-  async findings(): Promise<Finding[]> {
+  async findings(): Promise<Item[]> {
     await this.#lookIfDue();
     return this.#servers.flatMap((server) => {
       const fault = this.#faultOf(server);
       if (fault === undefined) return [];
       const text = `The database server ${server.address} ${fault}.`;
-      return problemOf(
-        "accounts",
-        `database ${server.address}`,
+      return itemOf(
+        "feed-fails",
         text,
-        "Read its log, and see docs/operate/galera.md.",
+        "Correct its key or address, or wait until its source is back. It keeps trying, and quorumbook feeds shows its last success.",
+        `database ${server.address}`,
       );
     });
   }

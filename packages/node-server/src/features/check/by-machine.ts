@@ -1,9 +1,9 @@
 // Tells the operator which machine a finding is about.
-import type { Finding } from "@quorumbook/server-kit";
+import type { Item } from "@quorumbook/server-kit";
 import type { LogMember } from "../../replication/log/replicated-log.ts";
 
 /** Lists each finding once. One that only some members have names them. */
-export function merged(byNode: ReadonlyMap<string, readonly Finding[]>): Finding[] {
+export function merged(byNode: ReadonlyMap<string, readonly Item[]>): Item[] {
   const distinct = new Map([...byNode.values()].flat().map((finding) => [finding.id, finding]));
   return [...distinct.values()].map((finding) => {
     const at = [...byNode].flatMap(([nodeId, found]) =>
@@ -17,9 +17,9 @@ export function merged(byNode: ReadonlyMap<string, readonly Finding[]>): Finding
 
 /** Adds the address of each member that a finding names, because nobody knows a machine by its node's id. */
 export function withAddresses(
-  findings: readonly Finding[],
+  findings: readonly Item[],
   members: readonly Pick<LogMember, "nodeId" | "address">[],
-): readonly Finding[] {
+): readonly Item[] {
   if (members.length < 2) return findings;
   return findings.map((finding) => {
     const words = new Set(`${finding.text} ${finding.remedy}`.split(/[.,:]?(?:\s|$)/));

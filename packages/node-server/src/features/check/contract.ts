@@ -1,5 +1,5 @@
-// The routes by which the system tells its operator what is wrong: see docs/operate/monitoring.md.
-import { Finding } from "@quorumbook/server-kit";
+// The routes by which the system tells its operator what is wrong: see docs/operate/something-is-wrong.md.
+import { Finding, Item } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
@@ -7,13 +7,14 @@ import { closed, Time } from "../../contract/scalars.ts";
 
 const CheckAnswer = closed({
   isWell: Type.Boolean({ description: "Whether no finding is a problem" }),
-  findings: Type.Array(Finding),
+  findings: Type.Array(Finding, { description: "The problems and notes among the items" }),
+  items: Type.Array(Item, { description: "The whole list, with the most urgent item first" }),
 });
 
 export const CHECK_ROUTES = {
   "GET /api/cluster/check": {
-    summary:
-      "What is wrong with members, disks, clocks, backup, payments, accounts, certificates, feeds and keys",
+    summary: "The list of what needs a person: faults, daily work and advice",
+    description: "Only an admin gets the daily work. `PUT /api/auth/site` dismisses advice.",
     query: ReadQuery,
     answer: CheckAnswer,
     access: "operator",

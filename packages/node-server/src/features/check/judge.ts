@@ -1,24 +1,21 @@
 // Turns what the nodes report into findings, each with its remedy.
 import type { FeedView } from "@quorumbook/betting-core";
-import {
-  type Finding,
-  judgeCertificate,
-  judgeDisk,
-  minuteOf,
-  noteOf,
-  problemOf,
-  spanOf,
-} from "@quorumbook/server-kit";
+import { type Item, judgeCertificate, judgeDisk, minuteOf, itemOf, spanOf } from "@quorumbook/server-kit";
 import type { MachineReport } from "../../machine/machines.ts";
 import { describeJump } from "../../machine/settle-jumps.ts";
 import type { LogHalt } from "../../replication/log/log-administration.ts";
 import type { ClusterAnswer, NodeAnswer } from "../cluster/schemas.ts";
+import { merged } from "./by-machine.ts";
 import { judgeHalts } from "./judge-halts.ts";
 
 export interface Observed {
   readonly cluster: ClusterAnswer;
   /** That of the answering node. */
   readonly halt?: LogHalt | undefined;
+  /** The entries that the answering node has set aside. */
+  readonly setAside?: readonly number[];
+  /** All nodes run on one machine, under one launcher. */
+  readonly sharesMachine?: boolean;
   readonly machines: ReadonlyMap<string, MachineReport>;
   readonly feeds: readonly FeedView[];
   readonly now: number;
@@ -36,14 +33,19 @@ const BACKUP_AGE_MS_MAX = 120_000;
 const ARCHIVE_AGE_MS_MAX = 6 * 3_600_000;
 const FEED_LATE_MS_MAX = 300_000;
 
-type Maybe = Finding | false;
+/** The leader copies new entries every second. A store that hangs reports no error, so only its silence shows. */
+const STORE_SILENT_MS_MAX = 8_000;
 
-export function judge(observed: Observed): Finding[] {
+const SAME_STORE = "Give all nodes the same address: quorumbook settings set BACKUP_URL=ADDRESS";
+
+type Maybe = Item | false;
+
+export function judge(observed: Observed): Item[] {
   const { cluster, machines, feeds, now } = observed;
   return [
-    ...judgeHalts(cluster.nodes, observed.halt),
+    ...judgeHalts(cluster.nodes, observed.halt, observed.setAside),
     ...ofCluster(cluster),
-    ...cluster.nodes.flatMap(ofMember),
+    ...cluster.nodes.flatMap((node) => ofMember(node, observed.sharesMachine === true)),
     ...ofDisks(machines),
     ...ofClocks(observed),
     ...ofBackup(observed),
@@ -60,8 +62,14 @@ export function judge(observed: Observed): Finding[] {
         : [],
     ),
     ...feeds.flatMap((feed) => ofFeed(feed, now)),
-    ...[...machines.values()].flatMap(({ misspelt = [] }) => misspelt),
+    ...ofSpelling(machines),
   ].filter((finding) => finding !== false);
+}
+
+function ofSpelling(machines: Observed["machines"]): Item[] {
+  const itemsOf = ({ misspelt = [] }: MachineReport): Item[] =>
+    misspelt.map(({ id, text, remedy }) => ({ ...itemOf("setting-misspelt", text, remedy), id }));
+  return merged(new Map([...machines].map(([nodeId, report]) => [nodeId, itemsOf(report)])));
 }
 
 function ofCluster({ leader, nodes }: ClusterAnswer): Maybe[] {
@@ -71,61 +79,63 @@ function ofCluster({ leader, nodes }: ClusterAnswer): Maybe[] {
   );
   return [
     leader === null &&
-      problemOf(
-        "members",
-        "no leader",
+      itemOf(
+        "no-leader",
         "There is no leader, so nobody can bet.",
-        "Bring a majority of the nodes up, and connect them.",
+        "Start the nodes that do not answer. If most of them run already, repair the network between them.",
       ),
     [...digests.values()].some((same) => new Set(same.map(({ value }) => value)).size > 1) &&
-      problemOf(
-        "members",
-        "digests",
+      itemOf(
+        "digests-differ",
         "Two nodes have different books at one entry.",
-        "Suspend all markets, and compare the digests in quorumbook status.",
+        "Stop all betting with quorumbook suspend-all. Then find the node whose digest differs in quorumbook status, and replace it. Keep its folder.",
       ),
     nodes.some(
       ({ objectStore }) => objectStore?.lacksSnapshot === true || (objectStore?.filesMissing ?? 0) > 0,
     ) &&
-      problemOf(
-        "members",
-        "object store",
+      itemOf(
+        "object-store",
         "The NATS object store lacks files of the book.",
         "Keep all nodes' folders until the nodes have put them back.",
       ),
   ];
 }
 
-function ofMember({ nodeId, reachable, lagMs, filesMissing = 0 }: NodeAnswer): Maybe[] {
+function ofMember(
+  { nodeId, reachable, lagMs, filesMissing = 0 }: NodeAnswer,
+  sharesMachine: boolean,
+): Maybe[] {
   if (!reachable)
     return [
-      problemOf(
-        "members",
-        `${nodeId} is silent`,
+      itemOf(
+        "node-silent",
         `${nodeId} does not answer.`,
-        "Read its log, and start it. If its data are lost, replace it, as docs/operate/recovery.md says.",
+        sharesMachine
+          ? `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, data/logs/${nodeId}.log says why.`
+          : "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists, see --replace in quorumbook join --help.",
+        nodeId,
       ),
     ];
   return [
     (lagMs ?? 0) > LAG_MS_MAX &&
-      problemOf(
-        "members",
-        `${nodeId} lags`,
+      itemOf(
+        "node-lags",
         `${nodeId} is ${spanOf(lagMs ?? 0)} behind the leader.`,
-        "Check its disk and its network.",
+        "Check its disk and its network. It catches up by itself once they work.",
+        nodeId,
       ),
     filesMissing > 0 &&
-      noteOf(
-        "members",
-        `${nodeId} lacks files`,
+      itemOf(
+        "files-missing",
         `${nodeId} lacks ${filesMissing} files of the archive.`,
         "It fetches them from the others. If that lasts, read its log.",
+        nodeId,
       ),
   ];
 }
 
 /** Nodes that share a machine mostly share its disk, so they get one finding. */
-function ofDisks(machines: Observed["machines"]): Finding[] {
+function ofDisks(machines: Observed["machines"]): Item[] {
   const full = [...machines].filter(([nodeId, { freeBytes }]) => judgeDisk(nodeId, freeBytes).length > 0);
   return [...Map.groupBy(full, ([, { machine }]) => machine).values()].flatMap((nodes) =>
     judgeDisk(
@@ -138,31 +148,30 @@ function ofDisks(machines: Observed["machines"]): Finding[] {
 function ofClocks({ machines, now, bookAt }: Observed): Maybe[] {
   const ofNode = ([nodeId, { jumpMs, isInDoubt, wallMs, offsetMs }]: [string, MachineReport]): Maybe => {
     if (isInDoubt)
-      return problemOf(
-        "clock",
-        `${nodeId} has jumped`,
+      return itemOf(
+        "clock-jumped",
         `The clock of ${nodeId} has ${describeJump(jumpMs)}, to ${minuteOf(wallMs)}. The node refuses bets and cash-outs.`,
-        "If that time is wrong, correct the clock. If it is right, run quorumbook confirm-clock.",
+        "If that time is wrong, correct the clock. If it is right, run quorumbook confirm-clock --yes.",
+        nodeId,
       );
     const offMs = jumpMs + offsetMs;
     return (
       Math.abs(offMs) > OFFSET_MS_MAX &&
-      problemOf(
-        "clock",
-        `${nodeId} is wrong`,
+      itemOf(
+        "clock-wrong",
         `The clock of ${nodeId} is ${spanOf(offMs)} ${offMs > 0 ? "ahead of" : "behind"} the book's.`,
-        "Repair the time service of that machine.",
+        "Correct the clock of that machine, and repair its time service.",
+        nodeId,
       )
     );
   };
   return [
     ...[...machines].map(ofNode),
     bookAt - now > BOOK_AHEAD_MS_MAX &&
-      problemOf(
-        "clock",
-        "book is ahead",
+      itemOf(
+        "book-ahead",
         `The book's time is ${spanOf(bookAt - now)} ahead of the clocks.`,
-        'See "A clock was ahead" in docs/operate/recovery.md.',
+        `The book's time never goes back. Keep customers away until the clocks reach ${minuteOf(bookAt)}. If that is too long, the manual has another way.`,
       ),
   ];
 }
@@ -171,8 +180,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
   const ended = saidBy(nodes, "ended");
   if (ended !== undefined)
     return [
-      problemOf(
-        "backup",
+      itemOf(
         "ended",
         ended,
         "Send all customers to the book that has replaced this one. Run quorumbook carry-over there, and then stop this one.",
@@ -180,8 +188,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
     ];
   if (saidBy(nodes, "trial"))
     return [
-      noteOf(
-        "backup",
+      itemOf(
         "trial",
         "This is a trial restore. It has no backup, and pays and mails nothing.",
         "Delete it when you have seen enough.",
@@ -190,11 +197,10 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
   const lacking = [...machines].filter(([, { hasBackup }]) => !hasBackup).map(([nodeId]) => nodeId);
   if (lacking.length === machines.size)
     return [
-      noteOf(
-        "backup",
-        "none",
+      itemOf(
+        "no-backup",
         "There is no continuous backup.",
-        "Set QUORUMBOOK_BACKUP_URL, as docs/operate/recovery.md says.",
+        "On a server, run quorumbook backup-key backup.key, and keep that file away from the servers. Put the line that it prints, and QUORUMBOOK_BACKUP_URL with a folder on another disk or s3://bucket/prefix, into quorumbook.env on each machine. Then restart them one by one.",
       ),
     ];
   const { ageMs, failing = false, unsafeMs } = nodes.find(({ nodeId }) => nodeId === leader)?.backup ?? {};
@@ -210,47 +216,49 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
   );
   return [
     gone !== "" &&
-      problemOf(
-        "backup",
-        "store is gone",
+      itemOf(
+        "store-gone",
         `On ${gone}, the store of the backup lacks what the book has written there. It gets no copy, and payouts wait.`,
         "Mount its disk, or bring its objects back. If they are lost, and no other site runs this book, run quorumbook accept-store on a server.",
       ),
     elsewhere !== "" &&
-      problemOf(
-        "backup",
-        "another store",
+      itemOf(
+        "another-store",
         `On ${elsewhere}, the backup has another address than the one that the book uses. It gets no copy, and payouts wait.`,
-        "Give all nodes the same QUORUMBOOK_BACKUP_URL. The backup moves once the leader and most voters have a new one.",
+        SAME_STORE,
       ),
     lacking.length > 0 &&
-      problemOf(
-        "backup",
-        "not on all nodes",
-        `The backup stops while ${lacking.join(" or ")} leads.`,
-        "Give all nodes the same QUORUMBOOK_BACKUP_URL.",
-      ),
+      itemOf("backup-partial", `The backup stops while ${lacking.join(" or ")} leads.`, SAME_STORE),
     unsafeMs !== undefined &&
-      problemOf(
-        "backup",
-        "not yet safe",
+      itemOf(
+        "not-yet-safe",
         `Changes to accounts, limits or exclusions of the last ${spanOf(unsafeMs)} are in force, but not yet safe: a restore would undo them.`,
-        "Write down each ended key, erasure, password, role and exclusion until the backup has caught up.",
+        "Repair the backup. Until it has caught up, write down each ended key, erasure, password, role and exclusion.",
       ),
     (failing || old.length > 0) &&
-      problemOf(
-        "backup",
-        "fails",
+      itemOf(
+        "backup-fails",
         `The continuous backup ${failing ? "fails" : "is behind"}.${old.join("")}`,
-        `Read the log of ${leader}. The store may be full or out of reach.`,
+        `Make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. Its log in data/logs has the error. The backup then catches up by itself.`,
+      ),
+    ageMs === undefined &&
+      lacking.length === 0 &&
+      itemOf("backup-unchecked", "No leader has reported on the backup.", "Look again once a node leads."),
+    ageMs !== undefined &&
+      ageMs.book > STORE_SILENT_MS_MAX &&
+      !failing &&
+      old.length === 0 &&
+      itemOf(
+        "backup-unchecked",
+        `The store of the backup has not confirmed a whole copy for ${spanOf(ageMs.book)}.`,
+        "A large copy takes a while. If this lasts, make sure that the store answers.",
       ),
     signFailure !== undefined &&
       !failing &&
-      problemOf(
-        "backup",
-        "no sign of life",
+      itemOf(
+        "no-sign-of-life",
         `The book cannot write its sign of life, so a restore would take it for dead: ${signFailure}.`,
-        'Repair the store. If it limits the versions of a key, see "What the store is asked" in docs/operate/recovery.md.',
+        "Repair the store. If it limits the versions of an object, let it delete old versions.",
       ),
   ];
 }
@@ -260,19 +268,17 @@ function ofPayouts({ cluster: { nodes }, holdsPayouts, now }: Observed): Maybe[]
   const liftedUntil = saidBy(nodes, "holdLiftedUntil") ?? 0;
   return [
     holdsPayouts &&
-      problemOf(
-        "payments",
-        "restored",
+      itemOf(
+        "unreconciled",
         "The book was restored, so all withdrawals wait.",
-        "Compare it with the provider's statement: quorumbook reconcile.",
+        "Download your payment provider's statement, and run quorumbook reconcile FILE.",
       ),
     hold !== undefined &&
       (saidBy(nodes, "ended") ?? saidBy(nodes, "trial")) === undefined &&
-      problemOf("payments", "held", "The cashier is offered no payout.", hold),
+      itemOf("payouts-held", "The cashier is offered no payout.", hold),
     liftedUntil > now &&
-      noteOf(
-        "payments",
-        "lifted",
+      itemOf(
+        "hold-lifted",
         `An admin has lifted the hold on payouts until ${minuteOf(liftedUntil)}.`,
         "Make sure that no other site runs this book until then.",
       ),
@@ -283,11 +289,10 @@ function ofAccounts({ nodes }: ClusterAnswer): Maybe {
   const lost = saidBy(nodes, "customersWithoutUser");
   return (
     lost !== undefined &&
-    problemOf(
-      "accounts",
-      "lost",
+    itemOf(
+      "accounts-lost",
       `auth-server does not know ${lost} of the book's first customers.`,
-      "Restore the accounts, or give each customer their login back with quorumbook recreate-user.",
+      "Check that DATABASE_URL names the right database. If the accounts are lost, run quorumbook restore BACKUP_URL --accounts --key FILE on an empty database, or give each customer their login back with quorumbook recreate-user ID NAME.",
     )
   );
 }
@@ -303,34 +308,34 @@ function saidBy<Field extends keyof NodeAnswer>(
 function ofFeed({ name, nextAt, error, waiting, notices = [] }: FeedView, now: number): Maybe[] {
   if (nextAt !== undefined && now - nextAt > FEED_LATE_MS_MAX)
     return [
-      problemOf(
-        "feeds",
-        `${name} has stopped`,
+      itemOf(
+        "feed-stopped",
         `The feed ${name} was due to report at ${minuteOf(nextAt)}.`,
-        "Read its log, and start it. If it is not needed any more, remove it on the desk.",
+        "Start its program again. The book's own feeds start with the book, and write to data/logs/feeds.log. If it is not needed any more, remove it under Markets.",
+        name,
       ),
     ];
   return [
     error !== undefined &&
-      problemOf(
-        "feeds",
-        `${name} fails`,
+      itemOf(
+        "feed-fails",
         `The feed ${name} fails: ${error}`,
-        "See quorumbook feeds, and the feed's log.",
+        "Correct its key or address, or wait until its source is back. It keeps trying, and quorumbook feeds shows its last success.",
+        name,
       ),
     notices.length > 0 &&
-      noteOf(
-        "feeds",
-        `${name} is stale`,
+      itemOf(
+        "feed-stale",
         `The feed ${name} says: ${notices.join(" ")}`,
-        "Enter what is missing on the desk, or add a second source.",
+        "Enter what is missing under Markets, or add a second source.",
+        name,
       ),
     waiting.length > 0 &&
-      noteOf(
-        "feeds",
-        `${name} waits`,
+      itemOf(
+        "feed-waits",
         `Matches of the feed ${name} wait for a person: ${waiting.length}.`,
-        "Decide them on the desk.",
+        "Open each of them from the inbox, and decide it.",
+        name,
       ),
   ];
 }

@@ -1,29 +1,22 @@
 // What the check says about the settings of the machines, from their reports in the book.
 import type { ClusterRecord } from "@quorumbook/betting-core";
-import {
-  type ClusterRecords,
-  type Finding,
-  type MemberReport,
-  noteOf,
-  problemOf,
-  recordIn,
-} from "@quorumbook/server-kit";
+import { type ClusterRecords, type Item, type MemberReport, itemOf, recordIn } from "@quorumbook/server-kit";
 
 type Report = MemberReport & { readonly id: string };
 
-export function judgeRecords(records: readonly ClusterRecord[], clusterId: string): Finding[] {
+export function judgeRecords(records: readonly ClusterRecord[], clusterId: string): Item[] {
   const own = records.filter(({ cluster }) => cluster === clusterId);
   return [...judgeSettings(records, clusterId), ...(recordIn(own, "store")?.left ?? []).map(judgeMove)];
 }
 
-function judgeMove({ address }: { readonly address: string }): Finding {
+function judgeMove({ address }: { readonly address: string }): Item {
   const text = `The backup has left ${address}, but the note of that move could not be written there. A restore from there would start a second book.`;
   const remedy =
     "The book keeps trying. If that store is lost or deleted, run quorumbook accept-store on a server.";
-  return noteOf("backup", `no note at ${address}`, text, remedy);
+  return itemOf("move-unnoted", text, remedy, address);
 }
 
-function judgeSettings(records: readonly ClusterRecord[], clusterId: string): Finding[] {
+function judgeSettings(records: readonly ClusterRecord[], clusterId: string): Item[] {
   const values = recordIn(records, "values");
   if (values === undefined) return judgeRestore(recordIn(records, "store")?.lostSettings ?? []);
   if (records.some(({ cluster }) => cluster !== clusterId)) return judgeRestore(values.settings);
@@ -40,20 +33,22 @@ function judgeSettings(records: readonly ClusterRecord[], clusterId: string): Fi
   ];
 }
 
-function judgeRestore(names: readonly string[]): Finding[] {
+function judgeRestore(names: readonly string[]): Item[] {
   if (names.length === 0) return [];
   const text = `Before its restore, the cluster held ${names.join(", ")}. Now this machine's own values count.`;
-  return [noteOf("settings", "restored", text, "Set them again with: quorumbook settings set")];
+  return [
+    itemOf("settings-lost", text, `Set them again on a server: quorumbook settings set ${names.join(" ")}`),
+  ];
 }
 
-function judgeFailure({ id, failure }: Report): Finding[] {
+function judgeFailure({ id, failure }: Report): Item[] {
   if (failure === undefined) return [];
   const text = `The last change of the cluster's settings has failed on ${id}: ${failure.reason}`;
   const remedy = "The machine keeps trying. Remove the cause and repeat the command, or set another value.";
-  return [problemOf("settings", `${id} fails`, text, remedy)];
+  return [itemOf("setting-fails", text, remedy, id)];
 }
 
-function judgeDifferences(reports: readonly Report[]): Finding[] {
+function judgeDifferences(reports: readonly Report[]): Item[] {
   const names = new Set(reports.flatMap(({ settings = {} }) => Object.keys(settings)));
   return [...names].flatMap((name) => {
     const groups = [...Map.groupBy(reports, ({ settings }) => settings?.[name])];
@@ -65,11 +60,11 @@ function judgeDifferences(reports: readonly Report[]): Finding[] {
         return `${value} on ${members.map(({ id }) => id).join(" and ")}`;
       });
     const remedy = `Give all machines the same value: quorumbook settings set ${name}`;
-    return [problemOf("settings", `${name} differs`, `${name} has ${sides.join(", and ")}.`, remedy)];
+    return [itemOf("setting-differs", `${name} has ${sides.join(", and ")}.`, remedy, name)];
   });
 }
 
-function judgeLeaks(reports: readonly Report[], leaked: ClusterRecords["leaked"]): Finding[] {
+function judgeLeaks(reports: readonly Report[], leaked: ClusterRecords["leaked"]): Item[] {
   return Object.entries(leaked).flatMap(([name, leaks]) => {
     const leak = leaks.find(({ digest }) => reports.some(({ passwords }) => passwords?.[name] === digest));
     if (leak === undefined) return [];
@@ -77,6 +72,6 @@ function judgeLeaks(reports: readonly Report[], leaked: ClusterRecords["leaked"]
     const remedy = name.endsWith("_JOIN_SECRET")
       ? `It admits no machine any more. Run quorumbook settings set ${name}, and put the new one into the containers' environment too.`
       : `Get a new one from its provider, run quorumbook settings set ${name}, and then revoke the old one.`;
-    return [problemOf("settings", `${name} is known`, text, remedy)];
+    return [itemOf("password-known", text, remedy, name)];
   });
 }

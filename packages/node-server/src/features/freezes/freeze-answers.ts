@@ -1,11 +1,11 @@
 // The book's freezes in the words that the inbox, `check` and the mail share.
 import type { Book, FreezeView, FrozenSubject } from "@quorumbook/betting-core";
-import { type Finding, problemOf } from "@quorumbook/server-kit";
+import { type Item, itemOf } from "@quorumbook/server-kit";
 import { timeToWire } from "../../contract/times.ts";
 import type { FreezeAnswer } from "./contract.ts";
 
-const MANUAL = "docs/operate/freezes.md";
-const RESTORE = `Run quorumbook verify on a copy of a node's folder, as ${MANUAL} says.`;
+const RESTORE =
+  "Run quorumbook verify on a copy of a node's folder. If it finds the fault too, restore to a time before it. If not, release the payouts in the inbox.";
 
 /** One entry can freeze several subjects, which are released together. */
 export function freezeAnswers(book: Book): FreezeAnswer[] {
@@ -26,22 +26,20 @@ export function moneyFaultText(reason: string): string {
 }
 
 /** @param moneyFault what this node's own count has found, which a book before version 5 cannot record */
-export function judgeFreezes(book: Book, moneyFault: string | undefined): Finding[] {
+export function judgeFreezes(book: Book, moneyFault: string | undefined): Item[] {
   const freezes = freezeAnswers(book);
   const reason = book.freezes().find(({ command }) => command === "stopPayouts")?.reason ?? moneyFault;
   const bugs = freezes
     .filter(({ command }) => command !== "stopPayouts")
     .map(({ id, text }) =>
-      problemOf(
-        "payments",
-        `freeze ${id}`,
+      itemOf(
+        "freeze",
         text,
-        `Send the maintainers the file from quorumbook bug-report ${id}. After an upgrade has mended the bug, run quorumbook unfreeze ${id}. See ${MANUAL}.`,
+        `Send the maintainers the file from quorumbook bug-report ${id}. After an upgrade has mended the bug, run quorumbook unfreeze ${id} --reason TEXT.`,
+        id,
       ),
     );
-  return reason === undefined
-    ? bugs
-    : [problemOf("payments", "money", moneyFaultText(reason), RESTORE), ...bugs];
+  return reason === undefined ? bugs : [itemOf("money-differs", moneyFaultText(reason), RESTORE), ...bugs];
 }
 
 function effectOf(book: Book, subject: FrozenSubject): string {

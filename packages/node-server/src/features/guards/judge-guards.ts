@@ -1,22 +1,23 @@
 // What `quorumbook check` says about the guards. Notes leave the exit code alone, because one person may run a book.
 import { SINCE } from "@quorumbook/betting-core/internal";
-import { type Finding, noteOf } from "@quorumbook/server-kit";
+import { type Item, itemOf } from "@quorumbook/server-kit";
 import { GUARDED_ACTIONS } from "../../contract/route.ts";
 import type { Services } from "../../services.ts";
 
-export function judgeGuards({ machine, guards, secondPerson }: Services): Finding[] {
+export function judgeGuards({ machine, guards, secondPerson }: Services): Item[] {
   if (!machine.opened) return [];
-  const findings: Finding[] = [];
+  const findings: Item[] = [];
   const open = GUARDED_ACTIONS.filter((action) => !secondPerson.isRequiredFor(action));
   if (machine.book.rules().payments === "cashier" && open.length > 0) {
     const text = `This book has real money, and one admin alone can take it. No second admin is needed for: ${open.join(", ")}.`;
-    const remedy = "Require a second admin: see docs/guides/two-admins.md.";
-    findings.push(noteOf("payments", "no second admin", text, remedy));
+    const remedy =
+      "Create a second admin with quorumbook create-admin NAME, and then run quorumbook guards --second-admin all --reason TEXT.";
+    findings.push(itemOf("no-second-admin", text, remedy));
   }
   if (machine.version < SINCE.guards && (secondPerson.isOn || guards.now.staffPasskeys)) {
     const text = `A book of version ${machine.version} cannot keep the guards, so each machine follows only its own settings.`;
     const remedy = "When all machines have this release, run quorumbook raise-version.";
-    findings.push(noteOf("settings", "guards of one machine", text, remedy));
+    findings.push(itemOf("local-guards", text, remedy));
   }
   return findings;
 }

@@ -1,5 +1,6 @@
 // `quorumbook rules`: the book's currency, welcome gift and default pricing.
 import { type Command, InvalidArgumentError } from "commander";
+import { adoptRules } from "./adopt-rules.ts";
 import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
 
 export function rulesCommands(program: Command, onDesk: OnDesk): void {
@@ -19,6 +20,14 @@ export function rulesCommands(program: Command, onDesk: OnDesk): void {
       .argument("<json>", `amounts in minor units, such as '{"welcome": {"amount": 500}}'`, readObject)
       .requiredOption("--reason <text>", "kept in the audit log"),
     setRules,
+  );
+  onDesk(
+    withApproval(rules.command("adopt"))
+      .description("turn on the recommended rules that this book lacks, after a preview")
+      .argument("[rules...]", "only these, as check names them")
+      .option("--dry-run", "show the preview and change nothing")
+      .option("-y, --yes", "do not ask after the preview; a script needs this"),
+    adoptRules,
   );
 }
 

@@ -1,17 +1,37 @@
-import { describeFindings, type Finding, minuteOf, problemOf } from "@quorumbook/server-kit";
+import {
+  describeList,
+  type Finding,
+  type Item,
+  minuteOf,
+  NO_ACCOUNTS,
+  noNode,
+  NOTHING_CHECKED,
+  receivedItems,
+  sentItems,
+} from "@quorumbook/server-kit";
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import type { Shell } from "../shell.ts";
 import type { Connection } from "./connection.ts";
+import { dismissAdvice, type Dismissals } from "./dismiss-advice.ts";
 
 interface Check {
   readonly isWell: boolean;
   readonly findings: readonly Finding[];
+  readonly items?: readonly Item[];
 }
 
+/** From outside, a dead auth-server and a dead database look alike. */
+const NO_LOGIN: Item = {
+  ...NO_ACCOUNTS,
+  text: "auth-server does not answer, so nothing else was checked.",
+  remedy: "Make sure that its database runs. In the book's folder on a server, quorumbook check says more.",
+};
+
 const HELP = `
-A key with the scope read is enough. The exit code is 0 if all is well. These are problems:
+A key with the scope read is enough. The list also has what could not be checked, the daily work, notes and advice.
+Those leave the exit code at 0. It is 1 for these problems:
 
   members      There is no leader, a node is silent or 10 s behind, or two nodes have different books.
                A node cannot apply an entry, and waits for a decision.
@@ -33,14 +53,20 @@ A key with the scope read is enough. The exit code is 0 if all is well. These ar
 
 export function checkCommands(program: Command, shell: Shell): void {
   const report = (command: Command, check: Check): void => {
-    shell.of(command).output.answer(check, describeFindings(check.findings));
+    shell.of(command).output.answer(check, describeList(receivedItems(check)));
     if (!check.isWell) throw new CommandError("something needs an operator");
   };
 
   shell
-    .online(program.command("check").description("say what is wrong with the system, and how to mend it"))
+    .online(program.command("check").description("list what needs a person, and how to mend it"))
+    .option("--dismiss <names...>", "hide this advice from everybody; it needs an admin")
+    .option("--undismiss <names...>", "show dismissed advice again")
     .addHelpText("after", HELP)
-    .action(async (_, command) => report(command, await checkOf(shell.of(command).api)));
+    .action(async (options: Dismissals, command) => {
+      const { api } = shell.of(command);
+      if (options.dismiss !== undefined || options.undismiss !== undefined) await dismissAdvice(api, options);
+      report(command, await checkOf(api));
+    });
 
   shell
     .online(
@@ -77,25 +103,9 @@ async function checkOf(api: Connection): Promise<Check> {
         ),
       ),
     );
-    const findings = [
-      hasNode
-        ? []
-        : problemOf(
-            "members",
-            "no answer",
-            `No node answers at ${api.url.origin}.`,
-            "Check the address. Start the system, and read its logs.",
-          ),
-      hasAccounts
-        ? []
-        : problemOf(
-            "accounts",
-            "no answer",
-            "auth-server does not answer, so nothing else was checked.",
-            "Read its log, and check its database.",
-          ),
-    ].flat();
-    if (findings.length === 0) throw error;
-    return { isWell: false, findings };
+    if (hasNode && hasAccounts) throw error;
+    // Where no node answers, the way to auth-server may be all that it lacks.
+    const fault = hasNode ? NO_LOGIN : noNode(`at ${api.url.origin}`);
+    return { isWell: false, ...sentItems([fault, NOTHING_CHECKED]) };
   }
 }

@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { readCount, readUrl } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
+import { adviceOnRules } from "./advice-on-rules.ts";
 import { formatCluster } from "./format-cluster.ts";
 import { memberAddresses } from "./member-addresses.ts";
 import { takeSnapshot } from "./take-snapshot.ts";
@@ -75,7 +76,10 @@ export function clusterCommands(program: Command, shell: Shell): void {
       const view = await api.ask((commands) =>
         commands.call("POST /api/cluster/version", { body: { version } }),
       );
-      output.answer(view, `the book is at version ${version} at least\n\n${formatCluster(view)}`);
+      output.answer(
+        view,
+        `the book is at version ${version} at least\n\n${formatCluster(view)}${await adviceOnRules(api)}`,
+      );
     });
 
   shell

@@ -1,0 +1,76 @@
+// What is recommended for this book, and the steps of setting up that a book of real money has not taken yet.
+import { BOOK_VERSION, type RulesView } from "@quorumbook/betting-core";
+import { lackingRules } from "@quorumbook/betting-core/internal";
+import { type Item, itemOf, type Kind } from "@quorumbook/server-kit";
+import type { Services } from "../../services.ts";
+import type { ClusterAnswer } from "../cluster/schemas.ts";
+
+/** A book opens with so many minor units if nobody names its bankroll. */
+const DEFAULT_BANKROLL = 100_000_000;
+
+export function adviceFor(services: Services, cluster: ClusterAnswer): Item[] {
+  const { opened, book } = services.machine;
+  if (!opened) return [];
+  const rules = book.rules();
+  return [
+    ...ofVersion(rules, cluster),
+    ...ofRules(rules),
+    ...ofAdmins(services),
+    ...(rules.payments === "cashier" ? [...ofSite(services, rules), ...ofBankroll(services, rules)] : []),
+  ];
+}
+
+function ofVersion({ version }: RulesView, { nodes }: ClusterAnswer): Item[] {
+  if (version >= BOOK_VERSION || nodes.some(({ bookVersionMax = 0 }) => bookVersionMax < BOOK_VERSION))
+    return [];
+  const text = `The book has version ${version}, and all nodes know version ${BOOK_VERSION}.`;
+  const remedy =
+    "Once you are sure that you will not go back to the older release, run quorumbook raise-version.";
+  return [itemOf("older-version", text, remedy, BOOK_VERSION)];
+}
+
+/** The id names the rules, so the advice returns after a dismissal when a release recommends another one. */
+function ofRules(rules: RulesView): Item[] {
+  const lacking = lackingRules(rules);
+  if (lacking.length === 0) return [];
+  const later = lacking.filter(({ since }) => since > rules.version).map(({ name }) => name);
+  const raise = later.length === 0 ? "" : ` For ${later.join(", ")}, run quorumbook raise-version first.`;
+  const item = itemOf(
+    "recommended-rules",
+    `Recommended rules that this book lacks: ${lacking.length}.`,
+    `Run quorumbook rules adopt, which shows what would change before it asks.${raise}`,
+    lacking.map(({ name }) => name).join(" "),
+  );
+  return [{ ...item, details: lacking.map(({ name, prevents }) => `${name} ${prevents}`) }];
+}
+
+function ofAdmins({ secondPerson, machines }: Services): Item[] {
+  if (!secondPerson.isOn || machines.setup?.admins !== 1) return [];
+  const text = "This book requires a second admin, but has only one.";
+  return [itemOf("lone-admin", text, "On a server, run quorumbook create-admin NAME.")];
+}
+
+function ofSite({ machines, payUrl }: Services, { verifiedOnly }: RulesView): Item[] {
+  const lacks = (field: string, kind: Kind, what: string): Item[] =>
+    machines.setup?.empty.includes(field) === true
+      ? [itemOf(kind, `The site has no ${what}.`, "Fill that in under Site.")]
+      : [];
+  return [
+    ...(payUrl === undefined ? lacks("payText", "no-pay-text", "payment instructions") : []),
+    ...(verifiedOnly === true
+      ? lacks("verificationText", "no-verification-text", "instructions for getting verified")
+      : []),
+    ...lacks("termsUrl", "no-terms", "terms and conditions"),
+    ...lacks("ageMin", "no-minimum-age", "minimum age"),
+    ...lacks("helpUrl", "no-help-link", "link to help with problem gambling"),
+  ];
+}
+
+function ofBankroll({ machine }: Services, { currency }: RulesView): Item[] {
+  if (machine.book.totals().openingBankroll !== DEFAULT_BANKROLL) return [];
+  const amount = `${(DEFAULT_BANKROLL / 10 ** currency.exponent).toLocaleString("en")} ${currency.code}`;
+  const text = `The house has the default bankroll of ${amount}, and the book measures its risk against that.`;
+  const remedy =
+    "If you have set more aside, add the rest under House. A bankroll cannot be lowered, so otherwise choose limits there that you can afford, and dismiss this advice.";
+  return [itemOf("default-bankroll", text, remedy)];
+}

@@ -1,0 +1,69 @@
+// The inbox and the missing results, as one item for each kind of work.
+import type { Book, GameView } from "@quorumbook/betting-core";
+import { type Item, itemOf, type Kind } from "@quorumbook/server-kit";
+import type { Identity } from "../../security/identity.ts";
+import type { Services } from "../../services.ts";
+import type { InboxAnswer } from "../inbox/contract.ts";
+import { inboxFor } from "../inbox/inbox-answer.ts";
+
+/** Freezes and a feed's matches have items of their own, and debtors only explain the payments. */
+type Work = Exclude<keyof InboxAnswer, "freezes" | "matches" | "debtors">;
+
+const WORK: Readonly<Record<Work, readonly [kind: Kind, what: string, action: string]>> = {
+  approvals: ["approvals", "Requests for approval", "Approve or decline them"],
+  lateBets: ["late-bets", "Matches with late bets", "Void those bets or let them stand"],
+  reviews: ["reviews", "Withdrawals to review", "Review them"],
+  gains: ["gains", "Customers with gains to review", "Review them"],
+  failedDeposits: [
+    "failed-deposits",
+    "Credited deposits that have failed",
+    "Take them back or let them stand",
+  ],
+  payments: ["payments", "Deposits and withdrawals", "Confirm or decline them"],
+  proposals: ["proposals", "Proposals from feeds", "Decide them"],
+  unverified: ["unverified", "Customers to verify", "Verify or decline them"],
+};
+
+/** A match's markets close at its start, and its result is missed only so much later. */
+const MATCH_MS = 6 * 3_600_000;
+const PAGES_MAX = 5;
+const NAMED_MAX = 3;
+
+export function dailyWork(services: Services, identity: Identity, notCustomers: ReadonlySet<string>): Item[] {
+  const inbox = inboxFor(services, identity, notCustomers);
+  // The caller's own requests wait for somebody else, unless they have failed.
+  const approvals = inbox.approvals.filter(
+    ({ by, byKey, state }) => by !== identity.userId || byKey !== undefined || state !== "open",
+  );
+  const waiting = { ...inbox, approvals };
+  const items = Object.entries(WORK).flatMap(([field, [kind, what, action]]) => {
+    const count = waiting[field as Work]?.length ?? 0;
+    return count === 0 ? [] : itemOf(kind, `${what}: ${count}.`, `${action} in the inbox.`);
+  });
+  return [...items, ...missingResults(services.machine.book, services.log.now())];
+}
+
+function missingResults(book: Book, now: number): Item[] {
+  const staked = closedGames(book).filter(({ totalStaked }) => totalStaked > 0);
+  const names = [...Map.groupBy(staked, ({ fixtureId }) => fixtureId)].flatMap(([fixtureId, games]) => {
+    const match = fixtureId === undefined ? undefined : book.fixture(fixtureId);
+    if (match === undefined) return games.map(({ question }) => question);
+    return match.state !== "postponed" && now - match.startsAt > MATCH_MS ? match.name : [];
+  });
+  if (names.length === 0) return [];
+  const text = `Closed matches and games whose bets have no result: ${names.length}.`;
+  return [
+    { ...itemOf("results", text, "Enter their results under Markets."), details: names.slice(-NAMED_MAX) },
+  ];
+}
+
+function closedGames(book: Book): GameView[] {
+  const query = { status: "closed", limit: 200 } as const;
+  let page = book.games(query);
+  const games = [...page.items];
+  for (let pages = 1; page.nextCursor !== null && pages < PAGES_MAX; pages++) {
+    page = book.games({ ...query, cursor: page.nextCursor });
+    games.push(...page.items);
+  }
+  return games;
+}

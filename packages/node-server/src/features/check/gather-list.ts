@@ -1,0 +1,81 @@
+// Gathers the one list of what needs a person, from the members, auth-server and the book.
+import { byUrgency, type Item, itemOf, type Kind } from "@quorumbook/server-kit";
+import type { Identity } from "../../security/identity.ts";
+import type { Services } from "../../services.ts";
+import { clusterNow } from "../cluster/cluster-answer.ts";
+import { judgeRecords } from "../cluster-settings/judge-records.ts";
+import { judgeFreezes } from "../freezes/freeze-answers.ts";
+import { judgeGuards } from "../guards/judge-guards.ts";
+import { adviceFor } from "./advice.ts";
+import { merged, withAddresses } from "./by-machine.ts";
+import { dailyWork } from "./daily-work.ts";
+import { judge } from "./judge.ts";
+
+interface Asking {
+  readonly identity: Identity | null;
+  /** Lists the users who are not customers. */
+  readonly others: () => Promise<ReadonlySet<string>>;
+  /** An operator says that it is this time. */
+  readonly confirmedMs: number | undefined;
+}
+
+const BOOK_UNCHECKED = itemOf(
+  "book-unchecked",
+  "The book of this node is not up to date, so its freezes, settings, rules and daily work were not read.",
+  "Look again once the node has caught up, or ask at another machine.",
+);
+
+/** Each of these makes a node refuse writes, and has the better remedy. */
+const STOPS_WRITES: ReadonlySet<string> = new Set<Kind>(["entry-waits", "entry-stands"]);
+
+export async function gatherList(
+  services: Services,
+  { identity, others, confirmedMs }: Asking,
+): Promise<Item[]> {
+  const [machines, notCustomers] = await Promise.all([services.machines.all(confirmedMs), others()]);
+  const trials = await services.machines.findingsAt([...machines.keys()]);
+  const { book, isRebuilding } = services.machine;
+  const { members, halt } = services.log.status();
+  const cluster = clusterNow(services);
+  const ofBook = (): Item[] => [
+    ...judgeRecords(book.clusterRecords(), services.clusterId),
+    ...judgeFreezes(book, services.moneyFault()),
+    ...judgeGuards(services),
+    ...(identity?.role === "admin" ? dailyWork(services, identity, notCustomers) : []),
+    ...adviceFor(services, cluster),
+  ];
+  const found = [
+    ...(isRebuilding ? [BOOK_UNCHECKED] : ofBook()),
+    ...judge({
+      cluster,
+      halt,
+      setAside: book.freezes().map(({ index }) => index),
+      sharesMachine: members.every(({ address }) => address?.startsWith("127.0.0.1:") === true),
+      machines,
+      feeds: isRebuilding ? [] : book.feeds(),
+      now: services.log.now(),
+      bookAt: book.at,
+      holdsPayouts: !isRebuilding && book.holdsPayouts,
+    }),
+    ...merged(trials),
+    ...members.filter(({ nodeId }) => !trials.has(nodeId)).map(({ nodeId }) => unchecked(nodeId)),
+  ];
+  const dismissed = new Set(services.machines.setup?.dismissed);
+  return byUrgency(withAddresses(withoutRepeats(found), members)).map((item) =>
+    item.isDismissed === undefined ? item : { ...item, isDismissed: dismissed.has(item.id) },
+  );
+}
+
+function unchecked(nodeId: string): Item {
+  const text = `${nodeId} has not reported on its disk, page, accounts and background jobs.`;
+  return itemOf("machine-unchecked", text, "Look again once it answers.", nodeId);
+}
+
+function withoutRepeats(found: readonly Item[]): Item[] {
+  const isExplained = found.some(({ kind }) => STOPS_WRITES.has(kind));
+  return found.filter(({ kind, subject, id }, at) => {
+    if (kind === "write-refused") return !isExplained;
+    // The servers of one machine have the same settings.
+    return subject !== "settings" || found.findIndex((one) => one.id === id) === at;
+  });
+}

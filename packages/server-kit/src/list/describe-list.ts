@@ -1,0 +1,42 @@
+// The list as the command line prints it, and as an alarm mails it.
+import { SUBJECTS } from "./finding.ts";
+import { byUrgency, type Item } from "./item.ts";
+
+const LABELS: Readonly<Record<Item["level"], string>> = {
+  fault: "PROBLEM",
+  unchecked: "not checked",
+  work: "to do",
+  note: "note",
+  advice: "advice",
+};
+
+export function describeList(items: readonly Item[]): string {
+  const shown = byUrgency(items).filter(({ isDismissed }) => isDismissed !== true);
+  const dismissed = items.filter(({ isDismissed }) => isDismissed === true).map(({ kind }) => kind);
+  return [
+    ...shown.map(describeItem),
+    ...(dismissed.length > 0 ? [`Dismissed: ${dismissed.join(", ")}.`] : []),
+    verdictOn(items),
+  ].join("\n\n");
+}
+
+/** Scripts read the first two lines. */
+function describeItem(item: Item): string {
+  const { level, subject, text, remedy, details = [], effect, manual, kind, isDismissed } = item;
+  return [
+    `${LABELS[level]}, ${subject}: ${text}`,
+    remedy,
+    ...details.map((detail) => `- ${detail}`),
+    `${effect} See ${manual}`,
+    ...(isDismissed === false ? [`To hide this: quorumbook check --dismiss ${kind}`] : []),
+  ].join("\n  ");
+}
+
+function verdictOn(items: readonly Item[]): string {
+  const problems = items.filter(({ isProblem }) => isProblem).length;
+  if (items.some(({ level }) => level === "unchecked"))
+    return `${problems === 0 ? "No problem was found." : `Problems: ${problems}.`} Not everything could be checked.`;
+  const sound = SUBJECTS.filter((subject) => !items.some((item) => item.subject === subject));
+  const verdict = problems === 0 ? "All is well." : `Problems: ${problems}.`;
+  return sound.length > 0 ? `${verdict} No finding for ${sound.join(", ")}.` : verdict;
+}

@@ -1,0 +1,74 @@
+// One item on the list of what needs a person. Today shows that list, `quorumbook check` prints it, and alarms come from it.
+import { Type } from "typebox";
+import { OPEN_LIST } from "../open-api/problem-schemas.ts";
+import { Finding } from "./finding.ts";
+import { type Kind, type KindDeclaration, KINDS, LEVELS } from "./kinds.ts";
+
+export const Item = Type.Object({
+  ...Finding.properties,
+  kind: Type.String({ description: "Such as `node-silent`. A release may add kinds" }),
+  level: Type.Enum(LEVELS, { description: OPEN_LIST }),
+  effect: Type.String({ description: "What customers notice" }),
+  manual: Type.String({ description: "Its place in the manual, as a path in the installed package" }),
+  details: Type.Optional(Type.Array(Type.String())),
+  screen: Type.Optional(Type.String({ description: "The screen of the console on which it is mended" })),
+  isDismissed: Type.Optional(Type.Boolean({ description: "Absent if it cannot be dismissed" })),
+});
+export type Item = Type.Static<typeof Item>;
+
+/** Servers send both forms, and those before release 0.5.0 only the first. */
+export const SentItems = Type.Object({
+  findings: Type.Array(Finding),
+  items: Type.Optional(Type.Array(Item)),
+});
+
+/**
+ * @param text says what is wrong
+ * @param remedy names the button or command that mends it
+ * @param name tells this item from the others of its kind
+ */
+export function itemOf(kind: Kind, text: string, remedy: string, name: string | number = ""): Item {
+  const { level, id, effect, manual, screen, isAdvice = level === "advice" }: KindDeclaration = KINDS[kind];
+  return {
+    subject: id.slice(0, id.indexOf(":")) as Item["subject"],
+    id: id.replace("*", () => String(name)),
+    isProblem: level === "fault",
+    text,
+    remedy,
+    kind,
+    level,
+    effect,
+    manual: `docs/${manual}`,
+    ...(screen !== undefined && { screen }),
+    ...(isAdvice && { isDismissed: false }),
+  };
+}
+
+/** Programs that read `findings` expect only problems and notes. */
+export function sentItems(items: readonly Item[]): { findings: Finding[]; items: Item[] } {
+  const findings = items
+    .filter(({ level }) => level === "fault" || level === "note")
+    .map(({ subject, id, isProblem, text, remedy }) => ({ subject, id, isProblem, text, remedy }));
+  return { findings, items: [...items] };
+}
+
+export function receivedItems(sent: {
+  readonly findings: readonly Finding[];
+  readonly items?: readonly Item[];
+}): readonly Item[] {
+  const ofOlderRelease = (finding: Finding): Item => ({
+    ...itemOf("older-release", finding.text, finding.remedy),
+    ...finding,
+    level: finding.isProblem ? "fault" : "note",
+  });
+  return sent.items ?? sent.findings.map(ofOlderRelease);
+}
+
+/** Whoever works from the top mends a cause before its consequences. */
+export function byUrgency(items: readonly Item[]): Item[] {
+  const kinds = Object.keys(KINDS);
+  return items.toSorted(
+    (a, b) =>
+      LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) || kinds.indexOf(a.kind) - kinds.indexOf(b.kind),
+  );
+}

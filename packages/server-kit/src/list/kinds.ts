@@ -1,0 +1,515 @@
+// Every kind of item on the list of what needs a person. A new kind needs a case in test/world/list, or that does not compile.
+import type { Finding } from "./finding.ts";
+
+/** The most urgent comes first. Only a fault changes the exit code of `check`, or sends an alarm. */
+export const LEVELS = ["fault", "unchecked", "work", "note", "advice"] as const;
+
+export interface KindDeclaration {
+  readonly level: (typeof LEVELS)[number];
+  /** Programs rely on it. The star stands for the name of a node, a feed or the like. */
+  readonly id: `${Finding["subject"]}: ${string}`;
+  /** What customers notice. */
+  readonly effect: string;
+  /** Its place in docs/. */
+  readonly manual: string;
+  /** The screen of the console on which it is mended. */
+  readonly screen?: "inbox" | "matches" | "payments" | "keys" | "site" | "house";
+  /** This advice was released as a note. It stays one, and can be dismissed all the same. */
+  readonly isAdvice?: true;
+}
+
+const UNNOTICED = "Customers notice nothing.";
+const UNKNOWN = "It is not known whether customers notice anything.";
+const SIGNED_OUT = "Customers who are signed in can go on betting for some minutes.";
+const PAYOUTS_WAIT = "Customers can bet, but their withdrawals wait.";
+const FIRE_LOSES = "If all machines were lost now, customers could lose their latest bets.";
+const NO_NEWS = "Customers get no new matches, prices or results from it.";
+const MONEY_WAITS = "Those customers are waiting for their money.";
+const BETS_WAIT = "Customers are waiting for their bets to be settled.";
+
+const NOT_CHECKED = "operate/something-is-wrong.md#what-was-not-checked";
+const INBOX = "guides/console.md#the-inbox";
+const SITE = "guides/getting-in.md#the-site";
+
+export const KINDS = {
+  // Faults. A cause stands above its consequences, because the list is sorted like this table.
+  "no-answer": {
+    level: "fault",
+    id: "members: no answer",
+    effect: "Customers who use this address cannot bet.",
+    manual: "operate/outages.md",
+  },
+  ended: {
+    level: "fault",
+    id: "backup: ended",
+    effect: "Customers can neither bet nor withdraw at this site.",
+    manual: "operate/old-site.md#an-ended-site",
+  },
+  "digests-differ": {
+    level: "fault",
+    id: "members: digests",
+    effect: "Customers may see different balances at different machines.",
+    manual: "operate/monitoring.md#symptoms",
+  },
+  "disk-full": {
+    level: "fault",
+    id: "disk: *",
+    effect: "Bets are refused once only 64 MiB are left.",
+    manual: "operate/sizing.md#disk",
+  },
+  "disk-fails": {
+    level: "fault",
+    id: "disk: no write",
+    effect: "Bets may be slow or refused.",
+    manual: "operate/sizing.md#disk",
+  },
+  "node-silent": {
+    level: "fault",
+    id: "members: * is silent",
+    effect: "Customers can bet only while most of the nodes run.",
+    manual: "operate/outages.md",
+  },
+  "entry-stands": {
+    level: "fault",
+    id: "members: entry * stands",
+    effect: "Customers can bet only while a voter that is not halted runs.",
+    manual: "operate/halts.md#when-only-some-nodes-fail",
+  },
+  "entry-waits": {
+    level: "fault",
+    id: "members: entry * waits",
+    effect: "Customers cannot bet at a halted node.",
+    manual: "operate/halts.md#when-the-nodes-wait-for-you",
+  },
+  "no-leader": {
+    level: "fault",
+    id: "members: no leader",
+    effect: "Customers can neither bet nor pay.",
+    manual: "operate/outages.md",
+  },
+  "clock-jumped": {
+    level: "fault",
+    id: "clock: * has jumped",
+    effect: "Customers at that node are asked to try again later.",
+    manual: "operate/clocks.md#a-clock-jumps",
+  },
+  "clock-wrong": {
+    level: "fault",
+    id: "clock: * is wrong",
+    effect: "Markets may close too early or too late.",
+    manual: "operate/clocks.md#a-clock-jumps",
+  },
+  "book-ahead": {
+    level: "fault",
+    id: "clock: book is ahead",
+    effect: "Markets close early, and customers' breaks end early.",
+    manual: "operate/clocks.md#a-clock-was-ahead",
+  },
+  "no-database": {
+    level: "fault",
+    id: "accounts: no database",
+    effect: SIGNED_OUT,
+    manual: "operate/outages.md",
+  },
+  "no-accounts": {
+    level: "fault",
+    id: "accounts: no answer",
+    effect: SIGNED_OUT,
+    manual: "operate/outages.md",
+  },
+  "accounts-lost": {
+    level: "fault",
+    id: "accounts: lost",
+    effect: "Those customers cannot sign in, but the book still has their money.",
+    manual: "operate/restore.md#lost-accounts",
+  },
+  "database-server": {
+    level: "fault",
+    id: "accounts: database *",
+    effect: "Customers can sign in only while most of the database servers work.",
+    manual: "operate/galera.md#when-a-server-fails",
+  },
+  "node-lags": {
+    level: "fault",
+    id: "members: * lags",
+    effect: "Customers at that node may see old odds.",
+    manual: "operate/operating.md#status",
+  },
+  "write-refused": {
+    level: "fault",
+    id: "members: *",
+    effect: "Customers cannot bet at that node.",
+    manual: "reference/errors.md#for-the-operator",
+  },
+  "no-certificate": {
+    level: "fault",
+    id: "certificate: none",
+    effect: "Customers see their browser's error instead of the page.",
+    manual: "operate/install.md#https",
+  },
+  "no-page": {
+    level: "fault",
+    id: "members: no page",
+    effect: "Customers who reach that machine see an error.",
+    manual: "operate/monitoring.md#logs",
+  },
+  "money-differs": {
+    level: "fault",
+    id: "payments: money",
+    effect: PAYOUTS_WAIT,
+    manual: "operate/freezes.md#the-money-does-not-add-up",
+  },
+  freeze: {
+    level: "fault",
+    id: "payments: freeze *",
+    effect: "Customers cannot use what is frozen, and its bets are not paid.",
+    manual: "operate/freezes.md#release-a-freeze",
+    screen: "inbox",
+  },
+  "object-store": {
+    level: "fault",
+    id: "members: object store",
+    effect: "Customers notice nothing, but a new node could not start.",
+    manual: "operate/nats.md#the-object-store",
+  },
+  "store-gone": {
+    level: "fault",
+    id: "backup: store is gone",
+    effect: PAYOUTS_WAIT,
+    manual: "operate/backup.md#a-store-that-is-gone",
+  },
+  "another-store": {
+    level: "fault",
+    id: "backup: another store",
+    effect: PAYOUTS_WAIT,
+    manual: "operate/backup.md#move-the-backup",
+  },
+  "backup-partial": {
+    level: "fault",
+    id: "backup: not on all nodes",
+    effect: FIRE_LOSES,
+    manual: "operate/backup.md#back-up-continuously",
+  },
+  "backup-fails": {
+    level: "fault",
+    id: "backup: fails",
+    effect: FIRE_LOSES,
+    manual: "operate/backup.md#back-up-continuously",
+  },
+  "not-yet-safe": {
+    level: "fault",
+    id: "backup: not yet safe",
+    effect: "After a restore, a customer who has just excluded themselves could bet again.",
+    manual: "operate/backup.md#accounts-and-safety-decisions",
+  },
+  "no-sign-of-life": {
+    level: "fault",
+    id: "backup: no sign of life",
+    effect: UNNOTICED,
+    manual: "operate/backup.md#what-the-store-is-asked",
+  },
+  unreconciled: {
+    level: "fault",
+    id: "payments: restored",
+    effect: PAYOUTS_WAIT,
+    manual: "operate/statements.md",
+    screen: "payments",
+  },
+  "payouts-held": {
+    level: "fault",
+    id: "payments: held",
+    effect: PAYOUTS_WAIT,
+    manual: "operate/old-site.md#one-book-at-a-time",
+  },
+  "setting-fails": {
+    level: "fault",
+    id: "settings: * fails",
+    effect: "Customers at that machine do not get the change.",
+    manual: "operate/settings.md#when-a-change-fails",
+  },
+  "setting-differs": {
+    level: "fault",
+    id: "settings: * differs",
+    effect: "Customers may be treated differently from one machine to the next.",
+    manual: "operate/settings.md#change-a-setting",
+  },
+  "setting-misspelt": {
+    level: "fault",
+    id: "settings: *",
+    effect: "Customers get the default instead of what you meant.",
+    manual: "reference/settings.md",
+  },
+  "password-known": {
+    level: "fault",
+    id: "settings: * is known",
+    effect: "Customers notice nothing, but whoever has that machine can use the password.",
+    manual: "operate/secrets.md#when-a-machine-is-removed",
+  },
+  "certificate-ends": {
+    level: "fault",
+    id: "certificate: *",
+    effect: "Once it has ended, browsers or other nodes refuse to connect.",
+    manual: "operate/operating.md#renew-a-certificate",
+  },
+  "key-ends": {
+    level: "fault",
+    id: "keys: *",
+    effect: "Once it has ended, the prices, results or payments of its program stop.",
+    manual: "rules/accounts.md#keys-for-programs",
+    screen: "keys",
+  },
+  "mail-fails": {
+    level: "fault",
+    id: "accounts: mail fails",
+    effect: "Customers get no mail, and cannot reset a password.",
+    manual: "guides/getting-in.md#mail",
+  },
+  "feed-stopped": {
+    level: "fault",
+    id: "feeds: * has stopped",
+    effect: NO_NEWS,
+    manual: "guides/feeds.md#watching",
+    screen: "matches",
+  },
+  "feed-fails": {
+    level: "fault",
+    id: "feeds: * fails",
+    effect: NO_NEWS,
+    manual: "guides/feeds.md#watching",
+    screen: "matches",
+  },
+  "job-fails": {
+    level: "fault",
+    id: "members: * fails",
+    effect: "Customers may notice nothing at first.",
+    manual: "operate/monitoring.md#background-jobs",
+  },
+  "older-release": {
+    level: "fault",
+    id: "members: *",
+    effect: "A server of an older release reports this, and does not say what customers notice.",
+    manual: "operate/upgrading.md",
+  },
+
+  // What could not be checked.
+  "nothing-checked": { level: "unchecked", id: "members: not checked", effect: UNKNOWN, manual: NOT_CHECKED },
+  "machine-unchecked": {
+    level: "unchecked",
+    id: "members: * is not checked",
+    effect: UNKNOWN,
+    manual: NOT_CHECKED,
+  },
+  "book-unchecked": { level: "unchecked", id: "payments: not checked", effect: UNKNOWN, manual: NOT_CHECKED },
+  "accounts-unchecked": { level: "unchecked", id: "keys: not checked", effect: UNKNOWN, manual: NOT_CHECKED },
+  "backup-unchecked": { level: "unchecked", id: "backup: not checked", effect: UNKNOWN, manual: NOT_CHECKED },
+
+  // The daily work.
+  approvals: {
+    level: "work",
+    id: "payments: approvals wait",
+    effect: "What was asked for does not happen until then.",
+    manual: "guides/two-admins.md#the-inbox",
+    screen: "inbox",
+  },
+  "late-bets": {
+    level: "work",
+    id: "payments: late bets wait",
+    effect: "Those bets stand unless you void them.",
+    manual: INBOX,
+    screen: "inbox",
+  },
+  reviews: {
+    level: "work",
+    id: "payments: reviews wait",
+    effect: MONEY_WAITS,
+    manual: "rules/reviews.md",
+    screen: "inbox",
+  },
+  gains: {
+    level: "work",
+    id: "payments: gains wait",
+    effect: "Gains beyond the limit cannot be staked or withdrawn.",
+    manual: "rules/pending-money.md#unusual-gains",
+    screen: "inbox",
+  },
+  "failed-deposits": {
+    level: "work",
+    id: "payments: failed deposits wait",
+    effect: "Those customers have money that never arrived.",
+    manual: INBOX,
+    screen: "inbox",
+  },
+  payments: {
+    level: "work",
+    id: "payments: requests wait",
+    effect: MONEY_WAITS,
+    manual: "guides/payments.md#the-cashier",
+    screen: "inbox",
+  },
+  proposals: {
+    level: "work",
+    id: "feeds: proposals wait",
+    effect: BETS_WAIT,
+    manual: "guides/feeds.md#proposals",
+    screen: "inbox",
+  },
+  results: {
+    level: "work",
+    id: "feeds: results are missing",
+    effect: BETS_WAIT,
+    manual: "guides/markets.md#results",
+    screen: "matches",
+  },
+  unverified: {
+    level: "work",
+    id: "accounts: customers wait",
+    effect: "They can neither bet nor pay until then.",
+    manual: "guides/payments.md#verified-customers",
+    screen: "inbox",
+  },
+
+  // Notes.
+  "feed-waits": {
+    level: "note",
+    id: "feeds: * waits",
+    effect: BETS_WAIT,
+    manual: "guides/feeds.md#watching",
+    screen: "inbox",
+  },
+  "feed-stale": {
+    level: "note",
+    id: "feeds: * is stale",
+    effect: "Customers may miss matches or results.",
+    manual: "guides/feeds.md#a-source-that-is-not-current",
+    screen: "matches",
+  },
+  "files-missing": {
+    level: "note",
+    id: "members: * lacks files",
+    effect: "Old bets may take longer to show.",
+    manual: "operate/archive.md#members-and-damage",
+  },
+  trial: {
+    level: "note",
+    id: "backup: trial",
+    effect: "Customers must not use this copy.",
+    manual: "operate/restore.md#rehearse",
+  },
+  "hold-lifted": {
+    level: "note",
+    id: "payments: lifted",
+    effect: "A second site could pay the same withdrawal again.",
+    manual: "operate/old-site.md#one-book-at-a-time",
+  },
+  "move-unnoted": {
+    level: "note",
+    id: "backup: no note at *",
+    effect: UNNOTICED,
+    manual: "operate/backup.md#move-the-backup",
+  },
+  "local-guards": {
+    level: "note",
+    id: "settings: guards of one machine",
+    effect: UNNOTICED,
+    manual: "operate/guards.md",
+  },
+  "settings-lost": {
+    level: "note",
+    id: "settings: restored",
+    effect: "Customers may miss what those settings gave them.",
+    manual: "operate/settings.md#keep-a-copy-for-a-restore",
+    isAdvice: true,
+  },
+  "page-unreached": {
+    level: "note",
+    id: "certificate: out of reach",
+    effect: UNKNOWN,
+    manual: "operate/balancers.md",
+    isAdvice: true,
+  },
+  "no-backup": {
+    level: "note",
+    id: "backup: none",
+    effect: "If the disks are lost, so are all bets and balances.",
+    manual: "operate/backup.md#back-up-continuously",
+    isAdvice: true,
+  },
+  "no-second-admin": {
+    level: "note",
+    id: "payments: no second admin",
+    effect: "One stolen login could take the customers' money.",
+    manual: "guides/two-admins.md#turn-it-on",
+    isAdvice: true,
+  },
+  "no-alarm": {
+    level: "note",
+    id: "accounts: no alarm",
+    effect: "Customers would notice a fault before you do.",
+    manual: "operate/something-is-wrong.md#alarms",
+    isAdvice: true,
+  },
+
+  // Advice, which includes the steps of setting up.
+  "older-version": {
+    level: "advice",
+    id: "settings: version * is available",
+    effect: "Customers still get the behaviour of the older release.",
+    manual: "operate/raising.md",
+  },
+  "recommended-rules": {
+    level: "advice",
+    id: "settings: lacks *",
+    effect: "Customers notice nothing until you adopt them.",
+    manual: "operate/something-is-wrong.md#recommended-rules",
+  },
+  "lone-admin": {
+    level: "advice",
+    id: "accounts: one admin",
+    effect: "Results and payments that need two admins cannot be approved.",
+    manual: "guides/two-admins.md#turn-it-on",
+  },
+  "no-pay-text": {
+    level: "advice",
+    id: "payments: no instructions",
+    effect: "Customers who want to deposit are not told how to pay.",
+    manual: "guides/payments.md#the-cashier",
+    screen: "site",
+  },
+  "no-verification-text": {
+    level: "advice",
+    id: "accounts: no instructions",
+    effect: "New customers cannot bet, and do not learn what to do about it.",
+    manual: "guides/payments.md#verified-customers",
+    screen: "site",
+  },
+  "no-terms": {
+    level: "advice",
+    id: "accounts: no terms",
+    effect: "Customers sign up without accepting any terms.",
+    manual: SITE,
+    screen: "site",
+  },
+  "no-minimum-age": {
+    level: "advice",
+    id: "accounts: no minimum age",
+    effect: "Customers sign up without confirming their age.",
+    manual: SITE,
+    screen: "site",
+  },
+  "no-help-link": {
+    level: "advice",
+    id: "accounts: no link to help",
+    effect: "Customers who gamble too much are not shown where to get help.",
+    manual: SITE,
+    screen: "site",
+  },
+  "default-bankroll": {
+    level: "advice",
+    id: "payments: default bankroll",
+    effect: "Customers may win more than you have set aside.",
+    manual: "start/operator.md#set-it-up",
+    screen: "house",
+  },
+} as const satisfies Record<string, KindDeclaration>;
+
+export type Kind = keyof typeof KINDS;

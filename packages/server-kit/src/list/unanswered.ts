@@ -1,0 +1,29 @@
+// The items for a server that cannot speak for itself.
+import { type Item, itemOf } from "./item.ts";
+
+export const NO_ACCOUNTS: Item = itemOf(
+  "no-accounts",
+  "auth-server does not answer. Nobody can log in, and bets end with their tokens.",
+  "The end of data/logs/auth.log on that machine says why. Remove that cause, then stop the book there, and start it.",
+);
+
+export const ACCOUNTS_UNCHECKED: Item = itemOf(
+  "accounts-unchecked",
+  "The keys of programs, the admins' addresses and the site's texts could not be read.",
+  "Bring the accounts back first.",
+);
+
+export const NOTHING_CHECKED: Item = itemOf(
+  "nothing-checked",
+  "Nothing else could be checked, such as the other members, the disks and the backup.",
+  "Mend the problem above, or run quorumbook check in the book's folder on a server that still runs.",
+);
+
+/** @param where such as "at https://bets.example" */
+export function noNode(where: string): Item {
+  return itemOf(
+    "no-answer",
+    `No node answers ${where}.`,
+    "Start the system: run quorumbook start in the book's folder, or start its service. If it runs already, check that address, and see quorumbook cluster status.",
+  );
+}

@@ -53,7 +53,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   soak: async ({ minutes }) => (await import("./soak.ts")).benchSoak(minutes),
   stalls: async () => (await import("./stalls.ts")).benchStalls(),
   table: async ({ bets }) => (await import("./table.ts")).benchTable(bets),
-  tail: async ({ bets }) => (await import("./tail.ts")).benchTail(bets),
+  tail: async ({ bets, only }) => (await import("./tail.ts")).benchTail(bets, only),
   visit: async ({ rounds, only }) => (await import("./visit.ts")).benchVisit(rounds, only),
   visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),
   ws: async () => (await import("./ws.ts")).benchWs(),
@@ -87,6 +87,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- positions --against DIR   also a bet, against that checkout; --only takes bet,entries,memory
   npm run bench -- raft --only level    the log in files and in level, without other programs
   npm run bench -- visit --only PART    one (one process) or three (three nodes)
+  npm run bench -- tail --only PART,…   some of snapshot,settlement,catchup
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
   npm run bench -- http --rounds N      the number of rounds (also for backup, door, imports, live, markets, raft, screen, visit and years)

@@ -1,5 +1,6 @@
 // Figures for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
+import { unwrittenBets } from "@quorumbook/betting-core/internal";
 import type { Archivist } from "./archive/archivist.ts";
 import type { ContinuousBackup } from "./backup/continuous-backup.ts";
 import { addFeedGauges } from "./features/feeds/metrics.ts";
@@ -133,6 +134,9 @@ function addGauges(registry: Registry, measured: Measured): void {
   total("house", "The house's money outside escrow, minor units", "house");
   total("escrow", "Stakes and margins of unsettled games, and the fund of multiples, minor units", "escrow");
   total("open_games", "Games that are neither settled nor voided", "openGames");
+  gauge("quorumbook_book_unwritten_bets", "Settled bets whose ledger rows are still to be written", () =>
+    unwrittenBets(machine.book),
+  );
   gauge(
     "quorumbook_book_customers_awaiting_approval",
     "Gains and withdrawals that wait for an admin's review",

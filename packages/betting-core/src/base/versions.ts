@@ -201,6 +201,8 @@ export const SINCE = {
   openAtStart: 6,
   /** A sport rules out some lines and some final scores. Facts can be `confirmed` and `shortened`. */
   possibleScores: 6,
+  /** The rows of a settlement are written more slowly while bets arrive. */
+  settlingGivesWay: 6,
   /** No rule changes. All nodes of such a book know its backup's store, and write to no other. */
   knownStore: 6,
   /** A result can say that the house drew it, and a book remembers that it had a cashier. */

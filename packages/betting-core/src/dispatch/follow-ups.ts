@@ -8,7 +8,7 @@ import { hashBeforeClosing } from "../features/games/note-closing.ts";
 import { noteHand } from "../features/hands/note-hand.ts";
 import type { Applied } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
-import { writeDueRows } from "../state/settlements/write-rows.ts";
+import { givesWayTo, writeDueRows } from "../state/settlements/write-rows.ts";
 import { orderEvents } from "./order-events.ts";
 
 interface FollowUp {
@@ -43,11 +43,10 @@ const FOLLOW_UPS: readonly FollowUp[] = [
   // Write the ledger rows of settled bets.
   {
     followsBets: true,
-    isDue: ({ settlements }, command, applied) => !settlements.isEmpty && mayWriteRows(command, applied),
+    isDue: (state, command, applied) =>
+      !state.settlements.isEmpty && (mayWriteRows(command, applied) || isWaitingBet(state, command, applied)),
     run(state, { type }, applied) {
-      doTask(state, "settlements", () =>
-        writeDueRows(state, state.settlements.take(state.at, type === "expire")),
-      );
+      doTask(state, "settlements", () => writeDueRows(state, type));
       return applied;
     },
   },
@@ -77,4 +76,13 @@ export function followUp(state: BookState, command: Command | NumberedBet, appli
  */
 function mayWriteRows({ type }: Command | NumberedBet, { replayed, outcome }: Applied): boolean {
   return !replayed && outcome.status === "accepted" && type !== "storeSegment" && type !== "recallGame";
+}
+
+/** A bet in play is accepted by a later tick, but settling gives way when it arrives. */
+function isWaitingBet(
+  state: BookState,
+  { type }: Command | NumberedBet,
+  { replayed, outcome }: Applied,
+): boolean {
+  return !replayed && outcome.status === "waiting" && givesWayTo(state, type);
 }

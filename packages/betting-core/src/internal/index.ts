@@ -54,3 +54,4 @@ export type { Place } from "../queries/daybook/sorted-page.ts";
 export { ADJUSTED_MEMBERS_MAX, ADJUSTED_POINTS_MAX } from "../features/points/adjust-points.ts";
 export { TENTHS } from "../features/points/score-pick.ts";
 export { STAGES } from "../markets/stage.ts";
+export { unwrittenBets } from "../queries/unwritten-bets.ts";

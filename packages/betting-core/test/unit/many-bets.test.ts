@@ -40,7 +40,7 @@ test("the settling entry processes 256 bets, and an entry after a pause 4096", (
   bench.accept({ type: "settleGame", actor: ADMIN, gameId: gameId(1), winner: "opt1" });
   const [settlement] = stateOf.get(bench.book)!.settlements.list;
   expect(settlement?.done).toBe(256);
-  bench.pass(1_000).accept(bet({ gameId: gameId(2) }));
+  bench.pass(1_000).accept({ type: "deposit", actor: ADMIN, amount: amount(5) });
   expect(settlement?.done).toBe(256 + 4_096);
   bench.pass(1_000).accept({ type: "expire", actor: SYSTEM });
   expect(settlement?.done).toBe(256 + 2 * 4_096);

@@ -90,6 +90,7 @@ describe("the dashboard and the alerts", () => {
     expect(unasked.toSorted()).toEqual([
       "quorumbook_archive_segments",
       "quorumbook_book_open_games",
+      "quorumbook_book_unwritten_bets",
       "quorumbook_feed_last_success_seconds",
       "quorumbook_log_time_seconds",
     ]);

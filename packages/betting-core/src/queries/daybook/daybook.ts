@@ -101,7 +101,7 @@ export class Daybook {
     return period.sums;
   }
 
-  /** A large settlement takes some seconds to write its rows, and the figures wait for it. */
+  /** A large settlement can take a minute or two to write its rows, and the figures wait for it. */
   #lastWritten(): number {
     const [pending] = this.state.settlements.list;
     return pending === undefined ? this.state.ledger.count : firstRowOf(pending, pending.done + 1) - 1;

@@ -7,6 +7,7 @@ import type { UnixMillis } from "../../base/units.ts";
 import type { Statement } from "../../features/accounts/statement.ts";
 import type { BookState } from "../book-state.ts";
 import { resultNumber } from "../tables/game-result.ts";
+import { GIVE_WAY_MS, paceOf, type Step } from "./pace.ts";
 import { ReadySums } from "./ready-sums.ts";
 import type { SettlementSums } from "./settlement-sums.ts";
 import {
@@ -55,25 +56,6 @@ export interface AccountNow {
   readonly written: number;
 }
 
-/** What the pace needs to know about the current entry. */
-export interface Step {
-  readonly isTick: boolean;
-  /** Whether the entry added a settlement. */
-  readonly settles: boolean;
-  /** The log time that has passed since an entry last wrote rows, or since the oldest settlement was added. */
-  readonly elapsedMs: number;
-}
-
-/**
- * A settling entry processes at least this many bets, which finishes most games. A tick does too, because log time
- * stands still while a new leader's clock is behind.
- */
-const BETS_AT_ONCE = 256;
-/** Bets processed for each millisecond of log time. That can take a third of a slow core. */
-const BETS_PER_MS = 128;
-/** One entry processes at most this many bets, which can take 10 ms. */
-const BETS_PER_ENTRY_MAX = 4_096;
-
 /** The sums of a game with so many bets take memory for every account of the book. */
 const SWEPT_BETS_MIN = 65_536;
 /** With so many pending settlements, a walk along a customer's ledger misses the CPU's cache at every bet. */
@@ -83,12 +65,6 @@ const BACKLOG_MIN = 64;
  */
 const SWEPT_BETS_PER_ENTRY = 4_096;
 
-/** How many bets the entry processes. All replicas must use the same rule. */
-function paceOf({ settles, isTick, elapsedMs }: Step): number {
-  const least = settles || isTick ? BETS_AT_ONCE : 0;
-  return Math.min(BETS_PER_ENTRY_MAX, Math.max(least, BETS_PER_MS * elapsedMs));
-}
-
 /**
  * The queue of settlements whose ledger rows are reserved but not all written.
  *
@@ -96,7 +72,7 @@ function paceOf({ settles, isTick, elapsedMs }: Step): number {
  * Later entries write the rows (write-rows.ts), and readers add what is still owed (unwritten-rows.ts).
  *
  * - The list is in the order of the reserved rows. Only the first settlement is processed, oldest bet first.
- * - The pace depends only on the log, so every replica has written the same rows after the same entry.
+ * - The pace (pace.ts) depends only on the log, so every replica has written the same rows after the same entry.
  * - `counters.owed` is the sum of the gains that are not yet in an account's stored balance.
  * - `credit` must run before anything else posts to an account, or its rows would be out of order.
  * - Snapshot and digest have each `StoredSettlement` and `since`. Effects, sums and caches are derived.
@@ -118,7 +94,7 @@ export class PendingSettlements {
   swept = 0;
   /** Says how many bets an entry processes. Only tests change it. */
   pace: (step: Step) => number = paceOf;
-  /** Log time when bets were last processed; 0 while nothing is pending. */
+  /** The log time from which settling earns work. It lies ahead after a bet, and is 0 while nothing is pending. */
   #since = 0;
   #settles = false;
   readonly #byGame = new Map<number, PendingSettlement[]>();
@@ -156,10 +132,11 @@ export class PendingSettlements {
   }
 
   /** How many bets the current entry must process. */
-  take(at: UnixMillis, isTick: boolean): number {
-    const count = this.pace({ isTick, settles: this.#settles, elapsedMs: at - this.#since });
+  take(at: UnixMillis, isTick: boolean, givesWay: boolean): number {
+    const elapsedMs = Math.max(0, at - this.#since);
+    const count = this.pace({ isTick, givesWay, settles: this.#settles, elapsedMs });
     this.#settles = false;
-    this.#since = at;
+    this.#since = givesWay ? at + GIVE_WAY_MS : Math.max(at, this.#since);
     return count;
   }
 

@@ -1,6 +1,8 @@
 // Writes the ledger rows that settlements reserved, some with each entry. An account that is used meanwhile is credited
 // early: its last row is written at once as a summary row, with the whole amount. Its other rows are filled in later.
 
+import { SINCE } from "../../base/versions.ts";
+import type { CommandType } from "../../commands.ts";
 import { noteMoneyOfBet } from "../results/count-in-season.ts";
 import { countSingle, decidedAtOf, resultChangeOf } from "../results/count-result.ts";
 import { STRIDE } from "../tables/bet-order.ts";
@@ -14,11 +16,23 @@ import { owedTo } from "./unwritten-rows.ts";
 /** Storing an unusual gain can take as long as writing so many bets. */
 const BETS_PER_GAIN = 32;
 
+/** Does the current entry's share of the pending settlements. */
+export function writeDueRows(state: BookState, type: CommandType): void {
+  const givesWay = givesWayTo(state, type);
+  // The sums only save time later, so no bet waits for them.
+  if (!givesWay) sweepNextSlice(state);
+  writeRows(state, state.settlements.take(state.at, type === "expire", givesWay));
+  if (!givesWay) sweepBacklog(state);
+}
+
+export function givesWayTo({ version }: BookState, type: CommandType): boolean {
+  return (type === "placeBet" || type === "placeMultiple") && version >= SINCE.settlingGivesWay;
+}
+
 /** Processes up to `count` bets, oldest settlement and oldest bet first. */
-export function writeDueRows(state: BookState, count: number): void {
+function writeRows(state: BookState, count: number): void {
   const { settlements, order } = state;
   let left = count;
-  sweepNextSlice(state);
   for (let first = settlements.list[0]; first !== undefined && left > 0; first = settlements.list[0]) {
     const end = Math.min(first.bets, first.done + left);
     const game = state.games.get(first.game) as GameRecord;
@@ -44,7 +58,6 @@ export function writeDueRows(state: BookState, count: number): void {
     }
     if (first.done === first.bets) settlements.finishFirst();
   }
-  sweepBacklog(state);
 }
 
 const owners = new Uint32Array(STRIDE);

@@ -9,7 +9,7 @@ export function onReload(...words: Parameters<typeof nodesReloader>): void {
 /** Returns a function that reloads the list of nodes. An invalid list is logged, and the old one stays. */
 export function nodesReloader(
   env: Readonly<Record<string, string | undefined>>,
-  log: (msg: string) => void,
+  log: (msg: string, level?: "warn") => void,
   take: (nodes: GatewaySettings["nodes"]) => Promise<void>,
 ): () => void {
   const reload = async (): Promise<void> => {
@@ -19,7 +19,7 @@ export function nodesReloader(
       log(`nodes: ${nodes.map(({ host, port }) => `${host}:${port}`).join(", ")}`);
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
-      log(`keeping the old list of nodes: ${error.message}`);
+      log(`keeping the old list of nodes: ${error.message}`, "warn");
     }
   };
   return () => void reload();

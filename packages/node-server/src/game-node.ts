@@ -226,7 +226,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       const bound = await front.listen(host, port);
       if (dataDir !== undefined)
         await writeBrakeFile(dataDir, brakeAccess(host, bound, services.brakeKey)).catch((error: unknown) =>
-          logger.warn({ err: error }, "suspend --here cannot use this node"),
+          logger.warn({ err: error }, "commands on this machine cannot use this node without a login"),
         );
       return bound;
     },

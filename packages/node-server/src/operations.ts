@@ -37,6 +37,7 @@ export {
   type Braked,
   GUARDS_PATH,
   readBrakeFile,
+  REPAIR_PATH,
   STORE_PATH,
 } from "./outage/brake-file.ts";
 export { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";

@@ -2,11 +2,13 @@
 import { loadEnvFile } from "./config/env-file.ts";
 import { runCommand } from "./lib/run-command.ts";
 import { loadSettings } from "./cluster-machine/settings/load-settings.ts";
+import { AWAIT_PERSON, awaitPerson, keepContainerOpen } from "./processes/open-container.ts";
 import { partCommands, systemCommands } from "./system-commands.ts";
 
 const [name, ...words] = process.argv.slice(2);
 const command = [...systemCommands, ...partCommands].find((one) => one.name === name);
 await runCommand("quorumbook", async () => {
+  if (name === "start" && words[0] === AWAIT_PERSON) return await awaitPerson().then(() => Number(words[1]));
   // These tell the machine's own settings from the cluster's.
   if (name === "start" || name === "service" || name === "settings") loadEnvFile(process.env);
   // A part has the settings of its unit or image, a demonstration has its own, and `init` may replace the file.
@@ -16,3 +18,4 @@ await runCommand("quorumbook", async () => {
   await import("./operator/main.ts");
   return Number(process.exitCode ?? 0);
 });
+if (name === "start" && words[0] !== AWAIT_PERSON) keepContainerOpen(Number(process.exitCode), process.env);

@@ -24,7 +24,7 @@ export async function settingsFrom(site: Site, example: string): Promise<Environ
     workingFolder: "/home",
     command: ["quorumbook", "backup-key", "backup.key"],
   });
-  const lines = [...(example + publicKey).matchAll(/^(\w+)=(.*)$/gm)];
+  const lines = [...(example + publicKey).matchAll(/^(\w+)='?(.*?)'?$/gm)];
   return {
     ...Object.fromEntries(lines.map(([, name = "", value = ""]) => [name, value])),
     QUORUMBOOK_BACKUP_URL: BUCKET,

@@ -33,11 +33,22 @@ const BODY_FAULTS: ReadonlySet<string> = new Set<Refusal["code"]>([
   "unsupported_media_type",
 ]);
 
+/** The other servers call these routes several times a second, also while the database is down. */
+const PROBES = /^\/(?:readyz$|internal\/)/;
+const PROBE_QUIET_MS = 60_000;
+
 /** @param onFatal called for failures that must end the process */
 export function errorHandler(onFatal: (error: Error) => void) {
+  let quietUntil = 0;
+  const isNews = ({ code }: StoreError, { routeOptions }: FastifyRequest): boolean => {
+    if (code === "STORE_FAILED" || !PROBES.test(routeOptions?.url ?? "")) return true;
+    if (performance.now() < quietUntil) return false;
+    quietUntil = performance.now() + PROBE_QUIET_MS;
+    return true;
+  };
   return (error: FastifyError | Error, request: FastifyRequest, reply: FastifyReply): FastifyReply => {
     const refusal = refusalOf(error);
-    if (refusal.code === "internal_error" || error instanceof StoreError) {
+    if (refusal.code === "internal_error" || (error instanceof StoreError && isNews(error, request))) {
       request.log.error(
         { err: error, method: request.method, route: request.routeOptions?.url },
         error.message,

@@ -1,7 +1,9 @@
 // Health, readiness, metrics and status. Only the node's own port serves them.
 import { sentItems } from "@quorumbook/server-kit";
 import { releasedReport } from "../features/cluster/cluster-answer.ts";
+import { REPAIR_PATH } from "../outage/brake-file.ts";
 import type { LogStatus } from "../replication/log/replicated-log.ts";
+import { requireBrakeKey } from "../security/machine-owner.ts";
 import type { Services } from "../services.ts";
 import type { App } from "./app.ts";
 import { memberRoutes } from "./member-routes.ts";
@@ -15,6 +17,12 @@ export function operationRoutes(app: App, services: Services): void {
     const status = services.readiness();
     if (isJoining(services.log.status())) reply.header("book-joining", "1");
     reply.code(status === "ready" ? 200 : 503).send({ status });
+  });
+
+  // A command on this machine learns here whether the node takes its key.
+  app.get(REPAIR_PATH, { config, schema: { hide: true } }, (_request, reply) => {
+    requireBrakeKey(reply, services);
+    reply.send({ status: services.readiness() });
   });
 
   app.get("/metrics", { config }, async (_request, reply) =>

@@ -1,4 +1,5 @@
 // Records each answered request in the metrics and the log.
+import { AUTH_SERVER } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { RouteReply } from "./route-request.ts";
 
@@ -23,6 +24,9 @@ export class RequestLog {
     this.#onAnswered(method, route, status, ms / 1_000);
     if (status < 500 && ms < SLOW_MS && this.#logger.level !== "debug" && this.#logger.level !== "trace")
       return;
+    // The servers ask each other all the time. A change of readiness, an error and a failing job have their own lines.
+    if (request.routeOptions.config.internal === true) return;
+    if (method === "GET" && request.identity?.userId === AUTH_SERVER) return;
     const line = {
       method,
       route,

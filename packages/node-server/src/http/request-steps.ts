@@ -6,6 +6,7 @@ import { AUTH_SERVER, allowOrigin } from "@quorumbook/server-kit";
 import { invalidField } from "../contract/invalid-field.ts";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { type Identity, unauthenticated } from "../security/identity.ts";
+import { admitsRepair, MACHINE_OWNER } from "../security/machine-owner.ts";
 import type { Asker, Services } from "../services.ts";
 import { addressOf, authorize, identify, recordExport, refuseStranger } from "./authorize.ts";
 import { compress } from "./compress.ts";
@@ -27,6 +28,10 @@ export function admit(reply: RouteReply, services: Services): Promise<void> | un
   if (guard === undefined || guard.access === "anyone") {
     if (!internal) rates.takeOfAddress(addressOf(request, services));
     return refuseStranger(request, services);
+  }
+  if (guard.access === "operator" && admitsRepair(reply, services)) {
+    request.identity = MACHINE_OWNER;
+    return undefined;
   }
   const admitAs = (identity: Identity): undefined => {
     authorize(request, services, identity, guard);
@@ -94,6 +99,7 @@ const DESCRIBES_CLUSTER = /^\/api\/cluster(?:\/(?:check|halt|figures))?$/;
 
 /** It comes after the wait for an index, because the book decides whether a request is risky. */
 function admitCaller(request: RouteRequest, services: Services): Promise<void> | undefined {
+  if (request.identity === MACHINE_OWNER) return undefined;
   const openAccount = () =>
     request.identity === null ||
     request.identity.userId === AUTH_SERVER ||

@@ -1,5 +1,5 @@
-// A running node leaves its address and a random key in its folder. Whoever can read the folder may suspend all markets
-// and change the guards with them, and can do nothing else.
+// A running node leaves its address and a random key in its folder. Whoever can read the folder may suspend all markets,
+// change the guards and mend the cluster with them. The key moves no money.
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
@@ -7,6 +7,7 @@ const FILE = "brake.json";
 
 export const BRAKE_PATH = "/brakez";
 export const GUARDS_PATH = "/guardz";
+export const REPAIR_PATH = "/repairz";
 export const STORE_PATH = "/storez";
 
 export interface AcceptedStore {

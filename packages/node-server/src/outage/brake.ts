@@ -1,12 +1,11 @@
 // Suspends all markets for an operator on this machine. It needs no account, so it works while auth-server is down.
-import { hash, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { isIPv6 } from "node:net";
 import { type Book, type Command, type Page, type PageQuery, SYSTEM } from "@quorumbook/betting-core";
-import type { FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { closed, Text } from "../contract/scalars.ts";
 import type { App } from "../app/app.ts";
-import { unauthenticated } from "../security/identity.ts";
+import { requireBrakeKey } from "../security/machine-owner.ts";
 import type { Services } from "../services.ts";
 import { BRAKE_PATH, type BrakeAccess, type Braked } from "./brake-file.ts";
 
@@ -23,18 +22,11 @@ export function brakeAccess(host: string, port: number, key: string): BrakeAcces
   return { url: `http://${isIPv6(own) ? `[${own}]` : own}:${port}`, key };
 }
 
-/** @throws ProblemError `unauthenticated` unless the caller can read this node's folder */
-export function requireBrakeKey({ headers }: FastifyRequest, { brakeKey }: Pick<Services, "brakeKey">): void {
-  // Hashes are compared, so the time that it takes says nothing about the key.
-  if (hash("sha256", headers.authorization ?? "") !== hash("sha256", `Bearer ${brakeKey}`))
-    throw unauthenticated();
-}
-
 /** The entry point passes no request to this path. A repeat is safe. */
 export function brakeRoute(app: App, { brakeKey, gateway, machine }: Services): void {
   const schema = { hide: true, body: closed({ reason: Type.Optional(Text) }) };
-  app.post(BRAKE_PATH, { config: { internal: true }, schema }, async (request): Promise<Braked> => {
-    requireBrakeKey(request, { brakeKey });
+  app.post(BRAKE_PATH, { config: { internal: true }, schema }, async (request, reply): Promise<Braked> => {
+    requireBrakeKey(reply, { brakeKey });
     await gateway.barrier(request.deadline);
     const { fixtures, games } = stillOffered(machine.book);
     const stop = { actor: SYSTEM, reason: request.body.reason ?? REASON };

@@ -3,13 +3,13 @@ import type { App } from "../app/app.ts";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { Services } from "../services.ts";
 import { type AcceptedStore, STORE_PATH } from "./brake-file.ts";
-import { requireBrakeKey } from "./brake.ts";
+import { requireBrakeKey } from "../security/machine-owner.ts";
 
 /** The entry point passes no request to this path. A repeat is safe. */
 export function storeRoute(app: App, { brakeKey, gateway, storeKeeper }: Services): void {
   const options = { config: { internal: true }, schema: { hide: true } };
-  app.post(STORE_PATH, options, async (request): Promise<AcceptedStore> => {
-    requireBrakeKey(request, { brakeKey });
+  app.post(STORE_PATH, options, async (request, reply): Promise<AcceptedStore> => {
+    requireBrakeKey(reply, { brakeKey });
     await gateway.barrier(request.deadline);
     gateway.requireLivingBook();
     const answer = (await storeKeeper?.accept().catch(({ message }: Error) => {

@@ -53,6 +53,8 @@ export class Revocations {
     purpose: "fetch the list of revoked tokens",
     subject: "accounts",
     everyMs: ASK_EVERY_MS,
+    // auth-server may come up later than this node.
+    quietMs: 30_000,
     run: () => this.ask(),
   };
 

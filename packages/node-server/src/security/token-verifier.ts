@@ -113,6 +113,7 @@ export class TokenVerifier {
       purpose: "fetch the keys that verify tokens",
       subject: "accounts",
       everyMs: KEYS_REFRESH_MS,
+      quietMs: 30_000,
       busyMs: FIRST_KEYS_PAUSE_MS,
       retryMs: FIRST_KEYS_PAUSE_MS,
       get retryMsMax() {

@@ -1,5 +1,7 @@
 // The brake suspends every market for an operator on the node's machine.
 import { expect, it, onTestFinished } from "vitest";
+import type { Route } from "../../src/contract/route.ts";
+import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { BRAKE_PATH } from "../../src/outage/brake-file.ts";
 import { startMemoryNode } from "../support/memory-node.ts";
 
@@ -42,4 +44,33 @@ it("also holds for the markets that a match gets later", async () => {
   expect((await brake()).body).toEqual({ fixtures: 1, games: [] });
   await offer(MARKETS);
   expect(await game(1)).toMatchObject({ status: "suspended" });
+});
+
+it("its key opens the repairs, and nothing that moves money, exports the book or needs two admins", async () => {
+  const { node } = await open();
+  const authorization = `Bearer ${node.node.services.brakeKey}`;
+  const isOpen = async (name: string, headers: Record<string, string>): Promise<boolean> => {
+    const [method, path] = name.split(" ") as ["GET", string];
+    // The unknown field stops the request once it has been admitted.
+    return (
+      (await node.call(method, `${path.replaceAll(/:\w+/g, "1")}?unknown=1`, { headers })).status !== 401
+    );
+  };
+  const opened: string[] = [];
+  for (const [name, route] of ROUTE_LIST.flatMap((routes) => Object.entries<Route>(routes))) {
+    if (route.access === "anyone" || !(await isOpen(name, { authorization }))) continue;
+    opened.push(name);
+    expect({ secondPerson: null, exported: null, ...route }).toMatchObject({
+      access: "operator",
+      secondPerson: null,
+      exported: null,
+    });
+    for (const headers of [
+      {},
+      { authorization: `${authorization}x` },
+      { authorization, "x-forwarded-for": "127.0.0.1" },
+    ])
+      expect(await isOpen(name, headers)).toBe(false);
+  }
+  expect(opened).toHaveLength(11);
 });

@@ -18,6 +18,9 @@ import {
 import type { PeerIdentity, Transport, TransportHandler } from "./transport.ts";
 import { HandshakeSlots, originOf } from "./handshake-slots.ts";
 
+/** Several refused peers take turns, so it is not enough to remember the last refusal. */
+const REFUSALS_KEPT = 64;
+
 interface Caller {
   readonly socket: FramedSocket;
   readonly identity: PeerIdentity;
@@ -42,7 +45,7 @@ export class TcpTransport implements Transport {
   /** Random at each start, which distinguishes this node from a clone. */
   readonly #process = randomBytes(12).toString("base64url");
   #peers: ReadonlyMap<NodeId, readonly string[]> = new Map();
-  #lastRefusal = "";
+  readonly #refusals = new Set<string>();
   readonly #graces = new Set<Timer>();
 
   /** @throws RaftError `RAFT_CONFIG_INVALID` if there are TLS credentials and they are not this node's */
@@ -91,7 +94,7 @@ export class TcpTransport implements Transport {
     const { host, port } = parseAddress(this.#options.listen);
     const server = this.#link.createServer(this.#slots, {
       onSocket: (socket, certifies) => this.#onSocket(socket, certifies),
-      onRefused: (reason) => this.#handler?.onWarning(reason),
+      onRefused: (reason) => this.#warnOnce(reason),
     });
     this.#server = server;
     await new Promise<void>((resolve, reject) => {
@@ -270,6 +273,8 @@ export class TcpTransport implements Transport {
     // A peer redials only after dropping its previous connection, even if that still looks open here.
     const before = this.#incoming.get(nodeId);
     this.#incoming.set(nodeId, caller);
+    // If this peer is refused later, that is news again.
+    this.#refusals.clear();
     before?.socket.close("the peer has dialled again");
     this.#dialPeers();
     // The peer is evidently up, so skip the back-off.
@@ -278,7 +283,9 @@ export class TcpTransport implements Transport {
 
   /** Suppresses repeats, because a refused peer keeps retrying. */
   #warnOnce(refusal: string): void {
-    if (refusal !== this.#lastRefusal) this.#handler?.onWarning(refusal);
-    this.#lastRefusal = refusal;
+    if (this.#refusals.has(refusal)) return;
+    if (this.#refusals.size === REFUSALS_KEPT) this.#refusals.clear();
+    this.#refusals.add(refusal);
+    this.#handler?.onWarning(refusal);
   }
 }

@@ -107,7 +107,7 @@ export class Feed {
         : await this.#answered(listing, isWatched);
     const shown = error && asText(withoutKey(error, key));
     if (shown !== this.#lastError)
-      say(shown === undefined ? `${service.title} answers again` : `${service.title}: ${shown}`);
+      say(shown === undefined ? `${service.title} answers again` : `warning: ${service.title}: ${shown}`);
     this.#lastError = shown;
     const lastSuccessAt = listing instanceof SourceError ? last?.lastSuccessAt : wireTime(now());
     const news = listing instanceof SourceError ? waited : this.#sync.news;

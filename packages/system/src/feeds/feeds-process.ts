@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { type AuthCommand, createAdmin } from "../supervisor/create-admin.ts";
 import { writeFileDurably } from "../data-folder/data-folder.ts";
+import type { OnLogged } from "../logs/warnings.ts";
 import { LogFile } from "../processes/log-file.ts";
 import { ManagedProcess } from "../processes/managed-process.ts";
 import { childFlags, commandFile } from "../processes/programs.ts";
@@ -23,13 +24,15 @@ export class FeedsProcess {
   readonly #words: readonly string[];
   readonly #env: Readonly<Record<string, string>>;
   readonly #isTogether: boolean;
+  readonly #logged: OnLogged | undefined;
   #stop: (() => Promise<void>) | undefined;
 
   /**
    * @param isTogether whether the book is one process
    * @throws CommandError (exit 78) for a wrong setting
    */
-  constructor(env: NodeJS.ProcessEnv, isTogether = false) {
+  constructor(env: NodeJS.ProcessEnv, isTogether = false, logged?: OnLogged) {
+    this.#logged = logged;
     this.#isTogether = isTogether;
     this.#words = (env["QUORUMBOOK_FEEDS"] ?? "").split(/[\s,]+/).filter(Boolean);
     const feeds = readFeeds(
@@ -57,12 +60,13 @@ export class FeedsProcess {
     if (this.#isTogether) {
       const { runFeeds } = await import("./run-feeds.ts");
       const refused = (message: string) => say(`feeds has an invalid setting: ${message}`);
-      const part = runFeeds(this.#words, { env, output: new LogFile(logFile) }, refused);
+      const output = new LogFile(logFile, (line) => this.#logged?.("feeds", line));
+      const part = runFeeds(this.#words, { env, output }, refused);
       this.#stop = () => part.close("SIGTERM");
     } else {
       const args = [...childFlags, commandFile, "feed", ...this.#words];
       const spec = { name: "feeds", args, env, logFile, readyUrl: "" };
-      const child = new ManagedProcess(spec, { changed: () => undefined, said: say });
+      const child = new ManagedProcess(spec, { changed: () => undefined, said: say, logged: this.#logged });
       child.start();
       this.#stop = () => child.stop();
     }

@@ -97,7 +97,7 @@ async function follow(
       }
       if (error.problem.code === "book_version") throw new CommandError(error.message, exitCodes.config);
       if (once) throw new CommandError(`the book: ${error.message}`);
-      say(`the book: ${error.message}`);
+      say(`warning: the book: ${error.message}`);
       waitMs = status === 401 ? KEY_RETRY_MS : feed.retryMs;
     }
     if (once) return;

@@ -44,7 +44,7 @@ export function runFeeds(
     while (!stop.aborted) {
       const error: unknown = await follow().catch((failure: unknown) => failure);
       if (stop.aborted) return;
-      say("feeds", error instanceof Error ? error.message : String(error));
+      say("feeds", `warning: ${error instanceof Error ? error.message : String(error)}`);
       if (error instanceof CommandError && error.exitCode === exitCodes.config)
         return onRefused(error.message);
       await sleep(AGAIN_MS, undefined, { signal: stop }).catch(() => undefined);

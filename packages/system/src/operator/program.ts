@@ -27,6 +27,7 @@ import { membersCommands } from "./online/members-commands.ts";
 import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
 import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
+import { logsCommand } from "./logs-command.ts";
 import { shortenHelp } from "./shorten-help.ts";
 import { VERSION } from "@quorumbook/node-server/operations";
 import { backupCommand } from "./backup/backup-command.ts";
@@ -76,6 +77,7 @@ export function createProgram(
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
   checkCommands(program, shell);
+  logsCommand(program, shell);
   setAsideCommand(program, shell);
   freezeCommands(program, onDesk);
   guardsCommand(program, shell);

@@ -6,11 +6,14 @@ import { readUrl } from "./lib/readers.ts";
 import { Connection } from "./online/connection.ts";
 import { credentialsFrom } from "./online/credentials.ts";
 import { ENTRY_POINT, entryPointFrom } from "./online/entry-point.ts";
+import { repairConnection } from "./online/repair-connection.ts";
 
 export interface Shell {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** A command that asks a running cluster. */
   online(command: Command, role?: "an operator" | "an admin"): Command;
+  /** A command that examines or mends a running cluster. In the book's folder, it needs no login. */
+  repair(command: Command): Command;
   /** A command that works on local files. */
   local(command: Command): Command;
   /** Resolves a path from the folder in which the user typed the command. */
@@ -25,7 +28,8 @@ export function createShell(
   progress: NodeJS.WritableStream,
 ): Shell {
   const local = (command: Command): Command => command.option("--json", "print JSON, one document per line");
-  return {
+  const chosen = new Map<Command, Connection>();
+  const shell: Shell = {
     env,
     local,
     online: (command, role = "an operator") =>
@@ -39,6 +43,15 @@ export function createShell(
           "after",
           `\nTo sign in as ${role}, run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.\nWith the --url of a node, a password signs in at QUORUMBOOK_URL.`,
         ),
+    repair: (command) =>
+      shell
+        .online(command)
+        .addHelpText("after", "In the book's folder on a server, and without --url, it needs no login.")
+        .hook("preAction", async () => {
+          if (command.getOptionValue("url") !== undefined) return;
+          const { api, output } = shell.of(command);
+          chosen.set(command, await repairConnection(api, env, output.progress));
+        }),
     readPath: (text) => resolve(callersFolder(env), text),
     of: (command) => {
       const { json, url } = command.opts<{ readonly json?: true; readonly url?: URL }>();
@@ -48,11 +61,15 @@ export function createShell(
         get api() {
           // A password goes only to an address that the user has named.
           const entryPoint = env["QUORUMBOOK_URL"] ? entryPointFrom(env) : undefined;
-          return new Connection(url ?? entryPointFrom(env), credentialsFrom(env), entryPoint);
+          return (
+            chosen.get(command) ??
+            new Connection(url ?? entryPointFrom(env), credentialsFrom(env), entryPoint)
+          );
         },
       };
     },
   };
+  return shell;
 }
 
 /**

@@ -5,7 +5,8 @@ import { backoffMs } from "@quorumbook/server-kit";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { httpJson } from "../lib/http-json.ts";
 import { until } from "../lib/until.ts";
-import { lastLine, openLog, rotateLog } from "./log-file.ts";
+import type { OnLogged } from "../logs/warnings.ts";
+import { followLog, lastLine, openLog } from "./log-file.ts";
 import { identityOf, type ProcessIdentity } from "./process-identity.ts";
 
 /** How to run one process of the system. */
@@ -23,6 +24,8 @@ export interface ProcessSpec {
   readonly readyUrl: string;
   /** What to check if it does not start. */
   readonly advice?: string;
+  /** What to do once it has found its files damaged. That may destroy data, so no other failure gets this advice. */
+  readonly ifDamaged?: string;
 }
 
 /**
@@ -45,6 +48,8 @@ export interface ProcessEvents {
   changed(): void;
   /** A message for the operator's terminal. */
   said(line: string): void;
+  /** It gets each line of the log. */
+  readonly logged?: OnLogged | undefined;
   /** It is asked after a crash. If it says no, the process stays down. */
   mayRestart?(exit: ProcessExit, livedMs: number): boolean;
 }
@@ -60,7 +65,7 @@ const BACKOFF_MS_MAX = 10_000;
 export const STABLE_MS = 30_000;
 /** How long a process may take to end by itself before it is killed. */
 export const STOP_GRACE_MS = 12_000;
-const ROTATE_EVERY_MS = 5_000;
+const READ_LOG_EVERY_MS = 2_000;
 const READY_PROBE_MS = 1_000;
 
 /** One supervised process, which is restarted when it crashes. */
@@ -73,7 +78,7 @@ export class ManagedProcess {
   #state: ProcessState = "down";
   #startedAt = 0;
   #crashesInARow = 0;
-  #rotation: NodeJS.Timeout | undefined;
+  #logTimer: NodeJS.Timeout | undefined;
   #restartTimer: NodeJS.Timeout | undefined;
   /** While this is set, an exit does not count as a crash. */
   #expectExit = false;
@@ -113,6 +118,10 @@ export class ManagedProcess {
     this.#expectExit = false;
     this.#startedAt = performance.now();
     const log = openLog(this.spec.logFile);
+    const newLines = followLog(this.spec.logFile);
+    const readLog = (): void => {
+      for (const line of newLines()) this.#events.logged?.(this.spec.name, line);
+    };
     try {
       const { through = [], program = process.execPath, args } = this.spec;
       const [first = "", ...rest] = [...through, program, ...args];
@@ -125,7 +134,8 @@ export class ManagedProcess {
         windowsHide: true,
       });
       this.#child = child;
-      this.#rotation = setInterval(() => rotateLog(this.spec.logFile), ROTATE_EVERY_MS).unref();
+      this.#logTimer = setInterval(readLog, READ_LOG_EVERY_MS).unref();
+      child.once("exit", readLog);
       this.#identity = child.pid === undefined ? null : identityOf(child.pid);
       // The pipe lets the child notice our exit. Its own exit arrives as "exit".
       child.stdin?.on("error", () => child.stdin?.destroy());
@@ -205,7 +215,7 @@ export class ManagedProcess {
   #ended(how: string, code: number | null): void {
     if (this.#child === undefined) return;
     this.#child = undefined;
-    clearInterval(this.#rotation);
+    clearInterval(this.#logTimer);
     this.#identity = null;
     this.#lastExit = { how, code, lastWords: lastLine(this.spec.logFile) };
     if (this.#expectExit) {
@@ -240,6 +250,12 @@ export class ManagedProcess {
     this.#state = state;
     this.#events.changed();
   }
+}
+
+/** The line that follows the report of a failed server, if there is any advice for that failure. */
+export function adviceAfter(code: ProcessExit["code"] | undefined, spec: Partial<ProcessSpec>): string {
+  const advice = code === exitCodes.damaged ? spec.ifDamaged : spec.advice;
+  return advice === undefined ? "" : `\n  ${advice}`;
 }
 
 export function restartPauseMs(crashesInARow: number): number {

@@ -4,7 +4,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { replaceProcess } from "@quorumbook/raft-store/platform";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
-import { restartPauseMs, type ProcessExit, type ProcessSpec } from "./managed-process.ts";
+import { keepContainerOpen } from "./open-container.ts";
+import { adviceAfter, restartPauseMs, type ProcessExit, type ProcessSpec } from "./managed-process.ts";
 import { THRIFTY_ALLOCATOR } from "./memory.ts";
 import { FAILURES_FORGOTTEN_MS, FAILURES_MAX, waitForRoom } from "./restart-limit.ts";
 
@@ -69,7 +70,7 @@ export class OneProcess {
 
   /** Ends the process at once, as a crash would, and starts it again unless that cannot help. */
   readonly collapse = (
-    { name, logFile, advice }: Pick<ProcessSpec, "name"> & Partial<ProcessSpec>,
+    { name, logFile, ...spec }: Pick<ProcessSpec, "name"> & Partial<ProcessSpec>,
     { how, code, lastWords }: ProcessExit,
   ): never => {
     const crashes = (process.uptime() * 1000 > FAILURES_FORGOTTEN_MS ? 0 : (this.#crashes ?? 0)) + 1;
@@ -82,7 +83,8 @@ export class OneProcess {
       const words = this.#call.words.filter((word) => word !== "--fresh" && !isCrashesOption(word));
       this.#replace({}, words, crashes);
     }
-    this.#say(`the system stops, and is not started again${advice === undefined ? "" : `\n  ${advice}`}`);
+    this.#say(`the system stops, and is not started again${adviceAfter(code, spec)}`);
+    if (!this.#stop.aborted) keepContainerOpen(code, this.#call.env);
     return process.exit(code ?? exitCodes.broken);
   };
 

@@ -16,7 +16,7 @@ import {
 } from "./managed-process.ts";
 import { identityOf, type ProcessIdentity } from "./process-identity.ts";
 
-export interface PartEvents extends Pick<ProcessEvents, "changed" | "said"> {
+export interface PartEvents extends Pick<ProcessEvents, "changed" | "said" | "logged"> {
   /**
    * A part has failed while it ran, and nothing in the process can be trusted. So this must end the process.
    * A part without it holds nothing that others need, and is started again alone.
@@ -44,7 +44,7 @@ export class Part implements Managed {
     this.spec = spec;
     this.#load = load;
     this.#events = events;
-    this.#log = new LogFile(spec.logFile);
+    this.#log = new LogFile(spec.logFile, (line) => events.logged?.(spec.name, line));
   }
 
   get state(): ProcessState {

@@ -48,12 +48,12 @@ export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): 
     );
   }
   notes.push(...balancersIn(env).faults.map((fault) => `Warning: ${fault}. That entry is ignored.`));
-  // A book without the rule is `self`. The warning also stands if the rules cannot be read.
+  // A book without the rule is `self`. Rules that cannot be read give no reason for a warning.
   const rules = await httpJson(`http://${HOST}:${port}/api/rules?consistency=linearizable`, {
     timeoutMs: 10_000,
   }).catch(() => undefined);
   const { payments = "self" } = (rules?.json ?? {}) as { payments?: string };
-  if (payments === "self") {
+  if (rules?.status === 200 && payments === "self") {
     notes.push('Warning: the rule "payments" is "self", so every customer can credit themselves any amount.');
   }
   return [...notes, ""];

@@ -21,6 +21,8 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
+import { launcherLog, type Say } from "../processes/launcher-log.ts";
+import { type OnLogged, warningsTo } from "../logs/warnings.ts";
 import { findNats, requireNats } from "../nats/find-nats.ts";
 import { requireNginx } from "../nginx/nginx.ts";
 import { requireCaddy } from "../caddy/caddy.ts";
@@ -90,6 +92,8 @@ restart single nodes.`,
 
 /** The first admin's name where QUORUMBOOK_ADMIN does not give one. */
 const ADMIN_NAME = "admin";
+/** If nobody reads the output, further lines are dropped. */
+const UNREAD_BYTES_MAX = 1 << 20;
 const LEFTOVERS_MS = 200;
 /** A machine that cannot start with its settings waits so long for newer ones from its cluster. */
 const CATCH_UP_MS = 30_000;
@@ -105,6 +109,8 @@ interface Sources {
   readonly domain: string | undefined;
   readonly held: Held;
   readonly attempts: Attempts;
+  /** Prints a line, and logs it. So it must get no password. */
+  readonly say: Say;
 }
 
 /** `quorumbook start`: runs until it is told to stop. Returns the exit code. */
@@ -152,7 +158,13 @@ export async function startCommand(
     if (read.domain !== undefined) requireCaddy(env["PATH"] ?? "");
     return read;
   };
-  const attempts = new Attempts(readDataDir(given), REVERTIBLE, print);
+  const log = launcherLog(readDataDir(given));
+  const say: Say = (line, level) => {
+    print(line);
+    log(line, level);
+  };
+  const warn = (line: string): void => say(line, "warn");
+  const attempts = new Attempts(readDataDir(given), REVERTIBLE, warn);
   /** Repeats a step of the start while there are earlier values to go back to. */
   const withFallback = async <Result>(isFresh: boolean, step: (held: Held) => Result | Promise<Result>) => {
     for (;;) {
@@ -193,7 +205,7 @@ export async function startCommand(
       const own = new OneProcess(
         folder,
         { words: argv, env: given, crashes: options.get(CRASHES_OPTION) },
-        print,
+        warn,
         stop.signal,
       );
       await own.prepare(!isInCluster);
@@ -202,13 +214,16 @@ export async function startCommand(
     if (isTrial) print(TRIAL_WORDS);
     for (const warning of warningsOnNames(given)) print(warning);
     giveMemoryBack();
-    const sources = { given, envWith, settingsOf, domain: options.get("domain"), attempts };
+    const sources = { given, envWith, settingsOf, domain: options.get("domain"), attempts, say };
     do
       await withFallback(folder.marker.emptying === true, (held) =>
         runSystem({ ...sources, held }, folder, run, stop.signal, together),
       );
     while (!stop.signal.aborted);
     return exitCodes.ok;
+  } catch (error) {
+    log(withoutSecrets((error as Error).message, env), "fatal");
+    throw error;
   } finally {
     folder.release();
     // A server that has failed to start or to stop may have left a socket or a timer in this process.
@@ -218,7 +233,7 @@ export async function startCommand(
 
 /** Runs the servers until they are told to stop, or a new setting needs all of them to start again. */
 async function runSystem(
-  { given, envWith, settingsOf, domain, held, attempts }: Sources,
+  { given, envWith, settingsOf, domain, held, attempts, say }: Sources,
   folder: DataFolder,
   run: Programs,
   end: AbortSignal,
@@ -232,10 +247,11 @@ async function runSystem(
   const ports = portsFrom(settings.port);
   const clockWaitSeconds = clockWaitOf(env);
   const machine = await clusterMachineOf(settings, folder, env);
-  const jobs = new Jobs("The launcher", print);
+  const jobs = new Jobs("The launcher", (line) => say(line, "warn"));
+  const logged = warningsTo(print);
   // A wrong feed is refused before anything starts.
-  await feedsOf(env, together !== undefined, machine, jobs);
-  await stopOrphans(folder.path, print);
+  await feedsOf(env, together !== undefined, machine, jobs, logged);
+  await stopOrphans(folder.path, say);
   const nats = settings.log === "nats" ? findNats(env["PATH"] ?? "") : undefined;
   const nodes = membersOf(folder.marker).length;
   await requireFreePorts(ports, membersEver(folder.marker).length, nats === undefined ? 0 : NATS_SERVERS);
@@ -245,18 +261,18 @@ async function runSystem(
     await (await import("../cluster-machine/secrets/inherit-keys.ts")).inheritKeys(
       folder.path,
       env,
-      print,
+      say,
       stop,
     );
   // The nodes would wait too, but they would say so only in their logs.
-  await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say: print, signal: stop });
+  await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say, signal: stop });
   if (stop.aborted) return;
   await machine?.openDetours();
   const planOf = (from: NodeJS.ProcessEnv) => {
     const ownPlan = planProcesses(settingsOf(from), folder.marker, ports, run, from, nats);
     return machine?.plan(ownPlan) ?? ownPlan;
   };
-  const supervisor = new Supervisor(planOf(env), folder, ports, print, together);
+  const supervisor = new Supervisor(planOf(env), folder, ports, say, together, logged);
   const servers = new OwnServers({
     supervisor,
     dataDir: folder.path,
@@ -264,17 +280,17 @@ async function runSystem(
     env,
     envWith,
     planOf,
-    feedsOf: (from) => feedsOf(from, together !== undefined, machine, jobs),
+    feedsOf: (from) => feedsOf(from, together !== undefined, machine, jobs, logged),
     restartAll: () => again.abort(),
-    say: print,
+    say,
   });
-  const takers: Taker[] = [secretsTaker(folder, machine, print)];
+  const takers: Taker[] = [secretsTaker(folder, machine, say)];
   const keeper = new Keeper({
     cluster: ClusterValues.at(folder.path),
     servers,
     attempts,
     takers,
-    say: print,
+    say,
   });
   stop.addEventListener("abort", () => keeper.stop());
   const demo = settings.demo
@@ -287,8 +303,7 @@ async function runSystem(
     const now = envWith(readHeld(folder.path).values);
     return machine === undefined && isPlainStart(settingsOf(now), now, folder.marker);
   };
-  const pageRoutes =
-    demo?.server ?? playgroundRoutes(supervisor, ports, { isPlain, closed: stop, say: print });
+  const pageRoutes = demo?.server ?? playgroundRoutes(supervisor, ports, { isPlain, closed: stop, say });
   const relay = (await relayLoopback(settings))?.unref();
   const ownSettings = Object.fromEntries(Object.entries(given).filter(([name]) => isSetting(name)));
   const control = await serveControl(supervisor, ports.control, pageRoutes, {
@@ -301,17 +316,12 @@ async function runSystem(
     if (machine !== undefined) {
       const { memberSecrets } = await import("../cluster-machine/secrets/member-secrets.ts");
       const offer = (sealed: string): void => keeper.offer(sealed);
-      await machine.open(
-        jobs,
-        print,
-        memberSecrets(ClusterValues.at(folder.path), env, offer, print),
-        () => ({
-          ...envWith(readHeld(folder.path).values),
-          ...(domain !== undefined && { QUORUMBOOK_DOMAIN: domain }),
-        }),
-      );
+      await machine.open(jobs, say, memberSecrets(ClusterValues.at(folder.path), env, offer, say), () => ({
+        ...envWith(readHeld(folder.path).values),
+        ...(domain !== undefined && { QUORUMBOOK_DOMAIN: domain }),
+      }));
     }
-    print(
+    say(
       together !== undefined
         ? "starting the game node, auth-server and the entry point in one process …"
         : `starting ${nodes} game nodes, auth-server and the entry point${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
@@ -331,14 +341,14 @@ async function runSystem(
     servers.haveStarted = !stop.aborted;
     if (!stop.aborted) {
       if (hasEndedBook(folder.path))
-        print(
+        say(
           `a restore has replaced this book, so it takes no bets and pays nothing. See: ${typedCommand("check")}`,
         );
       printBanner(settings, folder, await outsideNotes(settings, env), isPlain());
       demo?.playOneSeason();
     }
     if (!stop.aborted) await once(stop, "abort");
-    print("stopping …");
+    say("stopping …");
   } finally {
     keeper.stop();
     stopReports();
@@ -349,7 +359,7 @@ async function runSystem(
     await servers.stop();
     await supervisor.stop();
     machine?.close();
-    print(`stopped; the data are in ${folder.path}`);
+    say(`stopped; the data are in ${folder.path}`);
   }
 }
 
@@ -374,9 +384,10 @@ async function feedsOf(
   isTogether: boolean,
   machine: ClusterMachine | undefined,
   jobs: Jobs,
+  logged: OnLogged,
 ) {
   if (!env["QUORUMBOOK_FEEDS"] || machine?.hasAccounts === false) return undefined;
-  const feeds = new (await import("../feeds/feeds-process.ts")).FeedsProcess(env, isTogether);
+  const feeds = new (await import("../feeds/feeds-process.ts")).FeedsProcess(env, isTogether, logged);
   if (machine?.hasDatabase !== true) return feeds;
   return (await import("../feeds/at-leader.ts")).atLeader(feeds, jobs, `http://${HOST}:${machine.httpPort}`);
 }
@@ -444,7 +455,7 @@ function printBanner(
       ...(isPlain ? ["  games   sign in there as the admin, and open a game on the first page"] : []),
       `  matches ${typedCommand("import FILE")} or ${typedCommand("feed NAME")}; ${typedCommand("demo")} shows a live Saturday`,
       `  data    ${folder.path}`,
-      `  logs    ${join(folder.path, "logs")}/*.log`,
+      `  logs    ${typedCommand("logs")}, or ${join(folder.path, "logs")}/*.log`,
       `  nodes   ${typedCommand("cluster status")}`,
       ...(membersOf(folder.marker).length > 1
         ? [`  break   ${typedCommand("cluster kill leader")}    (it says how to bring the node back)`]
@@ -456,5 +467,6 @@ function printBanner(
 }
 
 function print(line: string): void {
+  if (process.stdout.writableLength > UNREAD_BYTES_MAX) return;
   process.stdout.write(line.startsWith("\n") ? `${line}\n` : `quorumbook: ${line}\n`);
 }

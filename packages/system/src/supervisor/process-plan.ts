@@ -22,8 +22,7 @@ export interface NodeSpec extends ProcessSpec {
   readonly raftPort: number;
 }
 
-const LONE_NODE =
-  "If its files are damaged or lost, keep what is left, and restore a backup: see docs/operate/restore.md";
+const LONE_NODE = "Keep what is left of its files, and restore a backup: see docs/operate/restore.md";
 
 /** With --nats there is one server for each replica of the stream. */
 export const NATS_SERVERS = 3;
@@ -47,8 +46,8 @@ export interface ProcessPlan {
   /** Plans a node that joins the running cluster, from a marker that has it. Undefined on NATS. */
   readonly joining: ((number: number, marker: Marker) => NodeSpec) | undefined;
   readonly authCommand: AuthCommand;
-  /** On a machine of a cluster: what its start may be waiting for. Other machines can take any time. */
-  readonly awaits?: string;
+  /** On a machine of a cluster: its start has no time limit, because the other machines can take any time. */
+  readonly isInCluster?: true;
   /** On a machine of a cluster: whether it has joined and never voted, so that its node may begin without files. */
   readonly isNewcomer?: () => boolean;
 }
@@ -143,7 +142,7 @@ export function planProcesses(
     },
     logFile: join(logs, `node${i}.log`),
     readyUrl: `http://${HOST}:${ports.nodeHttp(i)}/readyz`,
-    ...(membersOf(known).length === 1 && { advice: LONE_NODE }),
+    ...(membersOf(known).length === 1 && { ifDamaged: LONE_NODE }),
     httpPort: ports.nodeHttp(i),
     raftPort: ports.nodeRaft(i),
   });

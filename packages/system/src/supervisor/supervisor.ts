@@ -3,6 +3,8 @@ import { CANNOT_PAUSE, hasSignals } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
+import type { Say } from "../processes/launcher-log.ts";
+import type { OnLogged } from "../logs/warnings.ts";
 import { LeftOutWatch } from "../nats/left-out.ts";
 import { type AdminCredentials, createAdmin } from "./create-admin.ts";
 import { type DataFolder, writeFileAtomically } from "../data-folder/data-folder.ts";
@@ -71,7 +73,7 @@ export class Supervisor {
   #plan: ProcessPlan;
   readonly #folder: DataFolder;
   readonly #ports: { readonly entry: number; readonly control: number };
-  readonly #log: (line: string) => void;
+  readonly #log: Say;
   readonly #auth: readonly Managed[];
   readonly #gateway: Managed;
   readonly #nodes: LocalNodes;
@@ -90,15 +92,17 @@ export class Supervisor {
     plan: ProcessPlan,
     folder: DataFolder,
     ports: { readonly entry: number; readonly control: number },
-    say: (line: string) => void,
+    say: Say,
     together?: Together,
+    logged?: OnLogged,
   ) {
     this.#plan = plan;
     this.#folder = folder;
     this.#ports = ports;
     this.#log = say;
     const stop = this.#stop.signal;
-    const events = { changed: () => this.#tryToPublish(), said: say };
+    const warn = (line: string): void => say(line, "warn");
+    const events = { changed: () => this.#tryToPublish(), said: warn, logged };
     const manage = (
       spec: ProcessSpec,
       part?: keyof Parts,
@@ -125,7 +129,7 @@ export class Supervisor {
       },
       onChanged: events.changed,
       onListed: () => this.#gateway.reload(),
-      say,
+      say: warn,
       stop,
     });
     this.#nodes = nodes;
@@ -175,7 +179,7 @@ export class Supervisor {
         couldServe: ({ length }) => this.#nodes.mayBeMajority(length),
         // The entry point's probe reaches only a node, but logins come from auth-server.
         isHeldBack: (one, waiting) => one === this.#gateway && this.#auth.some((auth) => waiting.has(auth)),
-        awaits: this.#plan.awaits,
+        hasTimeLimit: this.#plan.isInCluster !== true,
         beforeEachLook: async () => this.#restartNats(await leftOut.next()),
         say: this.#log,
       },
@@ -372,7 +376,7 @@ export class Supervisor {
   }
 
   #refuseInCluster(): void {
-    if (this.#plan.awaits === undefined) return;
+    if (this.#plan.isInCluster !== true) return;
     throw new CommandError(
       `a machine of a cluster has one node. ${typedCommand("join-token")} lets another machine join`,
     );

@@ -3,7 +3,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { answersHalted, type Managed } from "../processes/managed-process.ts";
+import type { Say } from "../processes/launcher-log.ts";
+import { adviceAfter, answersHalted, type Managed } from "../processes/managed-process.ts";
+import { startProgress } from "./start-progress.ts";
 
 /** How long all processes together may take until they are ready, in ms: a long log may have to be replayed. */
 export const READY_MS = 120_000;
@@ -21,10 +23,9 @@ export interface Starting {
   readonly couldServe: (nodes: readonly Managed[]) => boolean;
   /** Whether its probe must wait for another process. */
   readonly isHeldBack: (one: Managed, waiting: ReadonlySet<Managed>) => boolean;
-  /** With this, a slow start does not fail, but says what it may be waiting for. */
-  readonly awaits?: string | undefined;
+  readonly hasTimeLimit: boolean;
   readonly beforeEachLook: () => Promise<void>;
-  readonly say: (line: string) => void;
+  readonly say: Say;
 }
 
 /**
@@ -38,7 +39,7 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
   const began = performance.now();
   const restartsWhenReady = new Map<Managed, number>();
   let servesSince: number | undefined;
-  let hasExplained = false;
+  const showProgress = startProgress(nodes, say);
   while (!signal.aborted) {
     await system.beforeEachLook();
     for (const one of waiting) {
@@ -54,6 +55,7 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
         isReady
           ? `${one.spec.name} is ready (process ${one.identity?.pid})`
           : `${one.spec.name} cannot apply an entry, and takes no bets: ${typedCommand("check")} says what to do`,
+        isReady ? "info" : "warn",
       );
     }
     // A process that was ready may have crashed while the others started.
@@ -71,15 +73,11 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
       (left.every(hasFailed) || performance.now() - servesSince > STRAGGLERS_MS)
     ) {
       for (const { spec } of left)
-        say(`${spec.name} is not ready, and the others serve; its log: ${spec.logFile}`);
+        say(`${spec.name} is not ready, and the others serve; its log: ${spec.logFile}`, "warn");
       return;
     }
-    if (system.awaits !== undefined) {
-      if (!hasExplained && performance.now() - began > STRAGGLERS_MS) {
-        say(system.awaits);
-        hasExplained = true;
-      }
-    } else if (!serves && performance.now() - began > READY_MS) {
+    await showProgress(left);
+    if (system.hasTimeLimit && !serves && performance.now() - began > READY_MS) {
       const names = left.map((one) => `${one.spec.name} (log: ${one.spec.logFile})`);
       throw new CommandError(`not ready within ${READY_MS / 1000} s: ${names.join(", ")}`);
     }
@@ -102,9 +100,11 @@ function refuseFailed(all: readonly Managed[], { nodes, awaitingOthers, couldSer
   }
   if (failed.length === 0 || couldServe(nodes.filter((one) => !failed.includes(one)))) return;
   const lines = nodes.filter(({ lastExit }) => lastExit !== undefined).map(describe);
-  if (nodes.length > 1)
-    lines.push("The other nodes are no majority, so nothing was changed. See docs/operate/damage.md");
   const isDamage = failed.every(({ lastExit }) => lastExit?.code === exitCodes.damaged);
+  if (nodes.length > 1)
+    lines.push(
+      `The other nodes are no majority, so nothing was changed${isDamage ? ". See docs/operate/damage.md" : ""}`,
+    );
   throw new CommandError(lines.join("\n"), isDamage ? exitCodes.damaged : exitCodes.failed);
 }
 
@@ -118,5 +118,5 @@ export function describeLate({ spec: { name, logFile } }: Managed): string {
 }
 
 function describe(one: Managed): string {
-  return describeFailed(one) + (one.spec.advice === undefined ? "" : `\n  ${one.spec.advice}`);
+  return describeFailed(one) + adviceAfter(one.lastExit?.code, one.spec);
 }

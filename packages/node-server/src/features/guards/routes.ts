@@ -4,7 +4,7 @@ import type { App } from "../../app/app.ts";
 import { accepted } from "../../http/request-steps.ts";
 import { serve } from "../../http/serve.ts";
 import { GUARDS_PATH } from "../../outage/brake-file.ts";
-import { requireBrakeKey } from "../../outage/brake.ts";
+import { requireBrakeKey } from "../../security/machine-owner.ts";
 import { unauthenticated } from "../../security/identity.ts";
 import type { Services } from "../../services.ts";
 import { GUARD_ROUTES, GuardsBody } from "./contract.ts";
@@ -30,13 +30,13 @@ export function guardRoutes(app: App, services: Services): void {
 
   // The entry point passes no request to this path.
   const config = { internal: true };
-  app.get(GUARDS_PATH, { config, schema: { hide: true } }, async (request) => {
-    requireBrakeKey(request, services);
+  app.get(GUARDS_PATH, { config, schema: { hide: true } }, async (request, reply) => {
+    requireBrakeKey(reply, services);
     await gateway.barrier(request.deadline);
     return guardsAnswer(services);
   });
   app.post(GUARDS_PATH, { config, schema: { hide: true, body: GuardsBody } }, async (request, reply) => {
-    requireBrakeKey(request, services);
+    requireBrakeKey(reply, services);
     guards.refuseBelowSettings(request.body);
     const command = { ...request.body, type: "setGuards", actor: SYSTEM, mayWeaken: true } as const;
     accepted(reply, await gateway.submit(command, request.deadline));

@@ -14,6 +14,7 @@ import type { Settings } from "../../config/settings.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
+import type { Say } from "../../processes/launcher-log.ts";
 import type { MemberSecrets } from "../secrets/member-secrets.ts";
 import { openAccountsTunnel } from "./accounts-tunnel.ts";
 import { addressIn, joinAddress, raftAddress, requireOwnPorts } from "./addresses.ts";
@@ -73,7 +74,7 @@ export class ClusterMachine {
     // With an empty folder, the first machine would begin a second book.
     if (machine.hasVoted === true && !hasData(join(settings.dataDir, name)))
       throw new CommandError(
-        `${join(settings.dataDir, name)} has lost its files. ${this.#advice}`,
+        `${join(settings.dataDir, name)} has lost its files. ${this.#ifDamaged}`,
         exitCodes.damaged,
       );
   }
@@ -87,13 +88,13 @@ export class ClusterMachine {
     return this.hasDatabase || this.#machine.accountsAt === this.#machine.nodeId;
   }
 
-  get #advice(): string {
+  get #ifDamaged(): string {
     const { nodeId, peers } = this.#machine;
     if (Object.keys(peers).length === 0)
       return "No other machine has the book. Restore a backup: see docs/operate/restore.md";
     if (this.#settings.placement?.others.length)
-      return "If its files are damaged or lost, or it was removed, give this machine an empty disk. It then joins again";
-    return `If its files are damaged or lost, let this machine join again from an empty folder: ${typedCommand(`join --replace ${nodeId}`)}\n  If it was removed or replaced already, leave --replace out`;
+      return "If a majority of the machines runs without this one, give it an empty disk. It then joins again";
+    return `If a majority of the machines runs without this one, let it join again from an empty folder: ${typedCommand(`join --replace ${nodeId}`)}\n  If it was removed or replaced already, leave --replace out`;
   }
 
   /** Call it before `plan`. */
@@ -118,7 +119,7 @@ export class ClusterMachine {
     const address = raftAddress(host, port);
     const planNode = (node: NodeSpec): NodeSpec => ({
       ...node,
-      advice: this.#advice,
+      ifDamaged: this.#ifDamaged,
       raftPort: addressIn(address).port,
       env: {
         ...node.env,
@@ -140,7 +141,7 @@ export class ClusterMachine {
       gateway: { ...plan.gateway, env: { ...plan.gateway.env, ...this.#spares } },
       joining: undefined,
       isNewcomer: () => Object.keys(peers).length > 0 && this.#machine.hasVoted !== true,
-      awaits: `not ready yet: the node needs a majority of the machines, and must catch up with them. Its log: ${plan.nodes[0]?.logFile}\n  ${this.#advice}`,
+      isInCluster: true,
       auth: this.hasAccounts ? plan.auth : undefined,
       caddy:
         domain === undefined ? [] : [planCaddy(this.#settings, domain, portsFrom(port), this.#env, true)],
@@ -163,12 +164,7 @@ export class ClusterMachine {
    * @param adopted returns the settings for a machine that joins. This one may be running with a mere proposal
    * @throws CommandError
    */
-  async open(
-    jobs: Jobs,
-    say: (line: string) => void,
-    secrets: MemberSecrets,
-    adopted: () => NodeJS.ProcessEnv,
-  ): Promise<void> {
+  async open(jobs: Jobs, say: Say, secrets: MemberSecrets, adopted: () => NodeJS.ProcessEnv): Promise<void> {
     const { dataDir, domain, acmeUrl, port } = this.#settings;
     const { host } = this.#machine;
     const ports = portsFrom(port);

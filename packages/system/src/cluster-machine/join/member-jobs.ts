@@ -1,9 +1,11 @@
 // How a machine follows the members of its cluster.
 import type { Job } from "@quorumbook/server-kit";
+import type { Say } from "../../processes/launcher-log.ts";
 import type { MemberSecrets } from "../secrets/member-secrets.ts";
-import type { OwnNode } from "../../supervisor/own-node.ts";
+import type { Membership, OwnNode } from "../../supervisor/own-node.ts";
 import type { Machine } from "./machine.ts";
 import { nextChange, remembered } from "./next-step.ts";
+import { removalWatch } from "./removal-watch.ts";
 
 const LOOK_EVERY_MS = 1_000;
 /** A large book takes long to copy, which is no fault. */
@@ -14,12 +16,13 @@ interface Member {
   readonly secrets: Pick<MemberSecrets, "follow">;
   readonly machine: () => Machine;
   readonly remember: (machine: Machine) => void;
-  readonly say: (line: string) => void;
+  readonly say: Say;
 }
 
 /** These are two jobs, because a step of either can wait long for a majority. */
 export function memberJobs(member: Member): Job[] {
   const { node, secrets, machine } = member;
+  const watch = removalWatch((line) => member.say(line, "warn"));
   const pace = { everyMs: LOOK_EVERY_MS, busyMs: 0 };
   return [
     {
@@ -28,7 +31,12 @@ export function memberJobs(member: Member): Job[] {
       purpose: "take its place among the members",
       subject: "members",
       quietMs: 30_000,
-      run: (signal) => step(member, signal),
+      async run(signal) {
+        const seen = await node.members();
+        if (seen === undefined) return false;
+        await watch(machine(), seen);
+        return !signal.aborted && (await step(member, seen));
+      },
     },
     {
       ...pace,
@@ -41,9 +49,7 @@ export function memberJobs(member: Member): Job[] {
 }
 
 /** Returns whether it has changed the members. */
-async function step({ node, machine, remember, say }: Member, signal: AbortSignal): Promise<boolean> {
-  const seen = await node.members();
-  if (seen === undefined || signal.aborted) return false;
+async function step({ node, machine, remember, say }: Member, seen: Membership): Promise<boolean> {
   remember(remembered(machine(), seen));
   const change = nextChange(machine(), seen);
   if (change === undefined) return false;

@@ -46,6 +46,6 @@ export function memberSecrets(
   };
 }
 
-function hasLeader({ nodeId, leader, members }: Membership): boolean {
+export function hasLeader({ nodeId, leader, members }: Membership): boolean {
   return leader === nodeId || members.some((member) => member.nodeId === leader && member.reachable);
 }

@@ -39,7 +39,8 @@ export async function askHere<Answer>(
   throw new CommandError(`${ifUnanswered}. ${failure} Repeat this, here or on another machine`);
 }
 
-async function nodesHere(env: Shell["env"]): Promise<readonly BrakeAccess[]> {
+/** @throws CommandError if no node has left a key that this user can read */
+export async function nodesHere(env: Shell["env"]): Promise<readonly BrakeAccess[]> {
   const root = env["QUORUMBOOK_NODE_DATA"] || readDataDir(env);
   try {
     const inner = existsSync(root) ? readdirSync(root).filter((name) => name.startsWith("node")) : [];

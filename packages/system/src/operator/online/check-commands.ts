@@ -58,7 +58,7 @@ export function checkCommands(program: Command, shell: Shell): void {
   };
 
   shell
-    .online(program.command("check").description("list what needs a person, and how to mend it"))
+    .repair(program.command("check").description("list what needs a person, and how to mend it"))
     .option("--dismiss <names...>", "hide this advice from everybody; it needs an admin")
     .option("--undismiss <names...>", "show dismissed advice again")
     .addHelpText("after", HELP)
@@ -69,7 +69,7 @@ export function checkCommands(program: Command, shell: Shell): void {
     });
 
   shell
-    .online(
+    .repair(
       program
         .command("confirm-clock")
         .description("after a node's clock has jumped: say that the time of this computer is right")

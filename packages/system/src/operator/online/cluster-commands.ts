@@ -14,7 +14,7 @@ export const SNAPSHOT_S = 600;
 
 export function clusterCommands(program: Command, shell: Shell): void {
   shell
-    .online(
+    .repair(
       program.command("status").description("show the leader, each node's progress, and how many may fail"),
     )
     .action(async (_, command) => {
@@ -42,7 +42,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     });
 
   shell
-    .online(
+    .repair(
       program
         .command("leader")
         .description("change the leader")
@@ -60,7 +60,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     });
 
   shell
-    .online(
+    .repair(
       program
         .command("raise-version")
         .description("raise the book's version, after all nodes were upgraded")
@@ -83,7 +83,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     });
 
   shell
-    .online(
+    .repair(
       program
         .command("snapshot")
         .description("take a snapshot on a node, which shortens its log")

@@ -18,14 +18,14 @@ If the machine is in other hands, follow docs/operate/stolen-machine.md.`;
 export function membersCommands(program: Command, shell: Shell): void {
   const members = program.command("members").description("list and change the members of the cluster");
 
-  shell.online(members.command("list").description("the members (as status)")).action(async (_, command) => {
+  shell.repair(members.command("list").description("the members (as status)")).action(async (_, command) => {
     const { api, output } = shell.of(command);
     const view = await api.cluster();
     output.answer(view, formatCluster(view, await memberAddresses(view, shell.env)));
   });
 
   shell
-    .online(
+    .repair(
       members
         .command("add")
         .description("add a node as a learner, which copies the log and does not vote")
@@ -43,7 +43,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     });
 
   shell
-    .online(
+    .repair(
       members
         .command("promote")
         .description("make a learner a voter when it has caught up")
@@ -57,7 +57,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     });
 
   shell
-    .online(
+    .repair(
       members
         .command("remove")
         .description("remove a member, even the leader; stop its process afterwards")
@@ -79,7 +79,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     });
 
   shell
-    .online(
+    .repair(
       members
         .command("replace")
         .description("add and promote a new member, then remove an old one")

@@ -24,7 +24,7 @@ known to have passed the entry. docs/operate/halts.md has the procedure.`;
 
 export function setAsideCommand(program: Command, shell: Shell): void {
   shell
-    .online(
+    .repair(
       program
         .command("set-aside")
         .description("refuse the entry that the nodes cannot apply, so that the book goes on")

@@ -1,0 +1,119 @@
+import assert from "node:assert/strict";
+import { cut } from "../site/partition.ts";
+import { Site } from "../site/site.ts";
+import { ask } from "../site/visits.ts";
+import { mainStory, story } from "../story.ts";
+import { pass, within } from "../wait.ts";
+
+const NO_LOGIN = { env: { QUORUMBOOK_USER: "", QUORUMBOOK_PASSWORD: "" } };
+const DESTRUCTIVE = /restore|empty (?:folder|disk)|join again|damaged/i;
+
+mainStory(
+  "without the database and without a login, the book's user checks and mends the cluster",
+  async () => {
+    const site = await Site.open();
+    const [first, second, third] = site.three;
+    cut(site.machines, [site.database]);
+    third.kill();
+    await pass(5);
+    // A login that cannot work is no obstacle either.
+    for (const options of [NO_LOGIN, {}]) {
+      const found = await first.refuses("check", 1, /PROBLEM, accounts/, options);
+      assert.match(found, new RegExp(`PROBLEM, members: ${third.nodeId}`));
+      assert.match(await first.must("set-aside", options), /No entry waits/);
+    }
+    const repairs = [
+      "status",
+      "snapshot",
+      "raise-version",
+      `leader transfer ${second.nodeId}`,
+      `members remove ${third.nodeId}`,
+    ];
+    for (const words of repairs) await first.must(words, NO_LOGIN);
+    const use = new RegExp(`Z warn +node1: audit: the machine's key was used for DELETE \\S+${third.nodeId}`);
+    assert.match(await first.must("logs --level warn"), use);
+    await first.says(use);
+    assert.equal((await first.must("logs auth --level error")).match(/readyz|internal/g)?.length, 1);
+
+    for (const words of ["lift-hold", "backup copy", "set-aside --url http://127.0.0.1:8080"])
+      await first.refuses(words, 1, /not signed in/, NO_LOGIN);
+    await first.refuses("set-aside", 1, /not signed in/, {
+      env: { ...NO_LOGIN.env, QUORUMBOOK_URL: second.url },
+    });
+    const { key } = JSON.parse(first.read("data/node1/brake.json")) as { key: string };
+    await first.must(`leader transfer ${first.nodeId}`);
+    const headers = { authorization: `Bearer ${key}` };
+    assert.equal((await ask(`${first.url}/api/cluster/halt`, { headers })).status, 401);
+  },
+);
+
+story("a machine that waits for the others shows its progress, and gets no advice", async () => {
+  const site = await Site.open();
+  const [first, second] = site.three;
+  for (const machine of site.machines) machine.kill();
+  const server = first.boot();
+  await pass(40);
+  assert.match(
+    server.output,
+    /not ready yet after 10 s: node1 has applied \d+ of \d+ entries, and waits for a leader \(no answer from/,
+  );
+  assert.doesNotMatch(server.output, DESTRUCTIVE);
+  assert.doesNotMatch(server.output, /removed/);
+  assert.doesNotMatch(await first.must("logs --lines 10000"), /failed, or was slow/);
+  await first.refuses("check", 1, /PROBLEM, members/, NO_LOGIN);
+  await second.start();
+  await first.says(/Quorumbook is ready/);
+});
+
+for (const state of ["runs", "is down"])
+  story(`a machine that is removed while it ${state} is told so once`, async () => {
+    const site = await Site.open();
+    const [first, , third] = site.three;
+    if (state === "is down") await third.stop();
+    site.machines = site.others(third);
+    await first.must(`members remove ${third.nodeId}`);
+    await pass(10);
+    const server = third.server ?? third.boot();
+    await pass(65);
+    assert.equal(server.output.match(/may have been removed/g)?.length, 1);
+    assert.doesNotMatch(server.output, DESTRUCTIVE);
+    for (const machine of [first, third]) {
+      const warnings = await machine.must("logs --level warn");
+      assert.ok(warnings.split("\n").length < 12, warnings);
+    }
+  });
+
+story("only damage gets the advice to restore, and a container with it waits for a person", async () => {
+  const site = await Site.open({ machines: 1 });
+  const { first } = site;
+  await site.grow(1);
+  await first.stop();
+  const wrong = { QUORUMBOOK_FUND: "plenty" };
+  assert.doesNotMatch(await first.refuses("start", 78, /QUORUMBOOK_FUND/, { env: wrong }), DESTRUCTIVE);
+
+  const waitsWith = async (code: number, reason: RegExp, env: NodeJS.ProcessEnv) => {
+    const server = first.boot("start", { env: { ...env, QUORUMBOOK_ADDRESS: first.address } });
+    await first.says(/so that you can enter it/);
+    await pass(60);
+    assert.ok(first.isRunning);
+    assert.match(server.output, reason);
+    await first.stop();
+    assert.equal(server.code, code);
+  };
+  await waitsWith(78, /QUORUMBOOK_FUND/, wrong);
+  first.remove("data/node1");
+  await waitsWith(65, /Restore a backup/, {});
+});
+
+story("an idle cluster logs nothing, and has no problem", async () => {
+  const site = await Site.open();
+  await within(60, "all is well", () => site.first.must("check", NO_LOGIN));
+  const logs = () =>
+    Promise.all(site.machines.map((machine) => machine.must("logs --lines 10000", { isQuiet: true })));
+  await pass(10);
+  const before = await logs();
+  await pass(70);
+  assert.deepEqual(await logs(), before);
+  for (const machine of site.machines) assert.equal(await machine.must("logs --level warn"), "");
+  await site.first.must("check", NO_LOGIN);
+});

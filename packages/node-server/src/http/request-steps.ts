@@ -27,7 +27,8 @@ export function admit(reply: RouteReply, services: Services): Promise<void> | un
   if (!internal) allowOrigin(request, reply, services.apiOrigins);
   if (guard === undefined || guard.access === "anyone") {
     if (!internal) rates.takeOfAddress(addressOf(request, services));
-    return refuseStranger(request, services);
+    const isOwner = request.headers.authorization !== undefined && admitsRepair(reply, services);
+    return isOwner ? undefined : refuseStranger(request, services);
   }
   if (guard.access === "operator" && admitsRepair(reply, services)) {
     request.identity = MACHINE_OWNER;

@@ -19,6 +19,8 @@ const REPAIRS: ReadonlySet<string> = new Set([
   "DELETE /api/cluster/members/:id",
   "POST /api/cluster/snapshot",
   "POST /api/cluster/version",
+  // A raise ends with advice on the rules, which a private club shows to no stranger.
+  "GET /api/rules",
 ]);
 
 /** They can read the whole book from its folder, so the check shows them all that it shows an admin. */

@@ -36,7 +36,6 @@ ${EXIT_HELP}
 const PAGES = [
   "docs/operate/separate-programs.md",
   "docs/operate/operating.md",
-  "docs/operate/upgrading.md",
   "docs/operate/backup.md",
   "docs/operate/restore.md",
   "docs/operate/damage.md",

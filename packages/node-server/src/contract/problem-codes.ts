@@ -305,7 +305,7 @@ export const PROBLEMS = {
     title: "The book's version is too old for this",
     cause: "The request needs a newer version of the book.",
     advice: "Upgrade all nodes, then run `quorumbook raise-version`.",
-    operator: "[Raise the version](docs/operate/upgrading.md#upgrade).",
+    operator: "[Raise the version](docs/operate/upgrading.md#raise-the-version).",
   },
   margin_exceeded: {
     status: 409,

@@ -1,0 +1,21 @@
+// An operator should get by with four pages of the manual.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+
+const read = (page: string): string =>
+  readFileSync(new URL(`../../docs/${page}.md`, import.meta.url), "utf8");
+const captured = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name]) => name);
+
+test("install, a cluster, upgrading and something is wrong name at most twelve commands", () => {
+  const commands = new Set(captured(read("reference/commands"), /^#+ `?quorumbook ([a-z-]+)/gm));
+  const pages = ["install", "cluster", "upgrading", "something-is-wrong"].map((name) =>
+    read(`operate/${name}`),
+  );
+  const named = new Set(
+    captured(pages.join(""), /(?:quorumbook |`(?!quorumbook))([a-z-]+)(?=[\s`])/g).filter((word) =>
+      commands.has(word),
+    ),
+  );
+  expect([...named]).toEqual(expect.arrayContaining(["init", "join", "raise-version", "check"]));
+  expect(named.size, [...named].join(", ")).toBeLessThanOrEqual(12);
+});

@@ -117,6 +117,7 @@ async function showCurves(data: string, milestones: readonly Milestone[]): Promi
     curve("node, MiB", "mib"),
     curve("snapshot, MiB", "snapshotBytes", MIB),
     curve("restart, s", "seconds"),
+    curve("restart, CPU s", "cpuSeconds"),
     curve("oldest bet: busy, ms", "busyMs"),
     curve("oldest bet: dormant, ms", "dormantMs"),
   ];

@@ -1,5 +1,5 @@
 // Customers who join, pay in and out, and go dormant.
-import { amount, type UserId, userId } from "@quorumbook/betting-core";
+import { amount, type Limits, minorUnits, type UserId, userId } from "@quorumbook/betting-core";
 import type { Desk } from "./desk.ts";
 import type { Dice } from "./dice.ts";
 
@@ -15,6 +15,10 @@ const CHURN = 0.01;
 const FIRST_DEPOSIT = 100_000;
 const PAYMENT = 20_000;
 const BALANCE_HIGH = 150_000;
+/** One customer in so many has limits. They are checked at each bet and deposit, but are too high to refuse one. */
+const LIMITED_EVERY = 5;
+const HIGH = minorUnits(1_000_000_000);
+const LIMITS: Limits = { deposit: { month: HIGH }, stake: { day: HIGH }, loss: { week: HIGH } };
 
 export class Customers {
   readonly #desk: Desk;
@@ -53,6 +57,7 @@ export class Customers {
 
   #join(): UserId {
     const name = nameOf(++this.count);
+    if (this.count % LIMITED_EVERY === 0) this.#desk.accept({ type: "setLimits", actor: name, limits: LIMITS });
     this.#book("deposit", name, FIRST_DEPOSIT);
     return name;
   }

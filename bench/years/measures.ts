@@ -1,5 +1,6 @@
 // What real nodes do with the book of a milestone.
 import type { NodeProcess } from "../../packages/node-server/test/integration/support/cluster.ts";
+import { cpuUsOf } from "../lib/cpu-time.ts";
 import { type Row, rowOf } from "../lib/report.ts";
 import { makeBettors, openGames } from "../load/bettors.ts";
 import { loadOverHttp } from "../load/http-load.ts";
@@ -30,6 +31,7 @@ const LONGEST_TURN = "nodejs_eventloop_lag_max_seconds";
 /** A node that was just restarted, so its caches are empty. */
 export interface Restarted {
   readonly seconds: number;
+  readonly cpuSeconds: number;
   readonly mib: number;
   readonly busyMs: number;
   readonly dormantMs: number;
@@ -41,11 +43,12 @@ export async function restart(node: NodeProcess): Promise<Restarted> {
   node.start();
   await node.ready();
   const seconds = (performance.now() - began) / 1e3;
+  const cpuSeconds = cpuUsOf([node]) / 1e6;
   const mib = await residentMib(node);
   // The first request of a process also fetches the keys of tokens.
   await node.ask("GET", "/api/bets", { as: "nobody" });
   const dormantMs = await oldestBetMs(node, DORMANT, 2);
-  return { seconds, mib, dormantMs, busyMs: await oldestBetMs(node, BUSY, 1) };
+  return { seconds, cpuSeconds, mib, dormantMs, busyMs: await oldestBetMs(node, BUSY, 1) };
 }
 
 /** Follows the cursors to the end of the list. */

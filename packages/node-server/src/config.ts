@@ -142,8 +142,8 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log, snapshots and archive"],
   [
     "QUORUMBOOK_ARCHIVE_DAYS",
-    "30",
-    "age at which rows [leave memory](docs/operate/archive.md): 30 or more, or `never`; the same on all nodes",
+    "",
+    "age at which rows [leave memory](docs/operate/archive.md): 30 or more, or `never`; the same on all nodes. Default: 30, and 2 in a large book with the rule `archiveEarly`",
   ],
   ["QUORUMBOOK_ARCHIVE_TEST_ROWS", "", "for tests only: archive at once, in segments of so many rows"],
   ["QUORUMBOOK_CLUSTER_ID", undefined, "name of the cluster; a node of another one is refused"],
@@ -344,11 +344,12 @@ function readArchive(env: Environment): ArchiveSettings {
 
 function readArchivePolicy(env: Environment): ArchivePolicy | undefined {
   const days = optional(env, "QUORUMBOOK_ARCHIVE_DAYS");
+  if (days === "") return {};
   if (days.toLowerCase() === "never") return undefined;
   if (/^\d{1,5}$/.test(days) && Number(days) >= ARCHIVE_DAYS_MIN) return { ageMs: Number(days) * DAY_MS };
   throw new ConfigError(
     "QUORUMBOOK_ARCHIVE_DAYS",
-    `"${days}" must be a whole number of at least ${ARCHIVE_DAYS_MIN}, or never. Bettors' limits look back that far`,
+    `"${days}" must be a whole number of at least ${ARCHIVE_DAYS_MIN}, or never. To archive sooner, leave it out and turn on the rule archiveEarly`,
   );
 }
 

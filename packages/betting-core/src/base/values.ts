@@ -123,6 +123,8 @@ export interface Rules {
   readonly risk?: RiskRules;
   /** With a cashier, a withdrawal waits for a review if it takes out too much profit; from version 6 on. */
   readonly reviewProfit?: ProfitLimits;
+  /** A large book archives decided singles after 2 days instead of 30; from version 6 on. */
+  readonly archiveEarly?: boolean;
 }
 
 /** The numbers of the rule `inPlay`: how long a goal or a red card can take to reach the book, in milliseconds. */

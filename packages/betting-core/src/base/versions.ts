@@ -185,6 +185,8 @@ export const SINCE = {
   largeQuestions: 6,
   /** The rule `sideBets`. */
   sideBets: 6,
+  /** The rule `archiveEarly`, and the sums by day that limits then count. */
+  earlyArchive: 6,
   /** The model prices a request in play for the end of its wait, and the request keeps that price. */
   keptPrices: 6,
   /** Whether a request in play was late goes by its arrival, and not by its acceptance. */

@@ -6,7 +6,8 @@ import { SINCE } from "../base/versions.ts";
 import { answerFromArchive } from "../dispatch/answer-from-archive.ts";
 import { archivedGamesOf } from "../dispatch/needs-archive.ts";
 import { transactionView } from "../features/accounts/account-queries.ts";
-import { DAY_MS, WINDOW_MS } from "../features/accounts/limit-windows.ts";
+import { DAY_MS } from "../features/accounts/limit-windows.ts";
+import { defaultAgeOf } from "../features/archive/early-archive.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "../features/archive/plan-segment.ts";
 import { recallCommands } from "../features/archive/recall-game.ts";
 import { segmentBlocks } from "../features/archive/segment-blocks.ts";
@@ -49,7 +50,7 @@ export function archiveOf(state: BookState): Archive {
 }
 
 function nextSegment(state: BookState, policy: ArchivePolicy): SegmentDraft | undefined {
-  const { ageMs = WINDOW_MS.month, rows = SEGMENT_ROWS_MAX } = policy;
+  const { rows = SEGMENT_ROWS_MAX, ageMs = defaultAgeOf(state, rows) } = policy;
   // The time is rounded to whole days, so that replicas that look at different moments make the same plan.
   const step = Math.max(1, Math.min(DAY_MS, ageMs));
   const before = trusted<UnixMillis>(Math.floor((state.at - ageMs) / step) * step);

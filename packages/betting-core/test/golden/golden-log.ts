@@ -6,7 +6,7 @@ import { COMMAND_LIST } from "../../src/dispatch/command-list.ts";
 import { versionUsedBy } from "../../src/dispatch/version-needed.ts";
 import { type Book, type Command, createBook, decodeLogged, type Entry } from "../../src/index.ts";
 import { MemoryFiles } from "../archive/memory-files.ts";
-import { SEGMENT_POLICY } from "../properties/replicas/replica-set.ts";
+import { nextSegmentOf } from "../properties/replicas/replica-set.ts";
 
 /** The older commands to which a version has added fields. */
 const GROWN: Readonly<Record<number, readonly string[]>> = {
@@ -47,7 +47,7 @@ export function replay(log: readonly Logged[], version: number): Replayed {
   const accepted: Command[] = [];
   for (const { bytes, at } of log) {
     const command = decodeLogged(bytes);
-    const draft = "type" in command && command.type === "storeSegment" && book.archive.next(SEGMENT_POLICY);
+    const draft = "type" in command && command.type === "storeSegment" && nextSegmentOf(book);
     if (draft) files.write(draft);
     const [applied] = book.applyAll([command], { index: book.index + 1, at, version } as Entry);
     if ("type" in command && applied?.outcome.status === "accepted") accepted.push(command as Command);

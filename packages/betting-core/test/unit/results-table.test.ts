@@ -1,6 +1,5 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { Hasher } from "../../src/base/hash/hasher.ts";
 import { ResultsTable } from "../../src/state/results/results-table.ts";
 
 const signed = fc.integer({ min: -1_000, max: 1_000 });
@@ -14,7 +13,7 @@ const step = fc.record({
 it("an account's total is the sum of its changes, whenever it was first asked for and however days were merged", () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 20 }), fc.boolean(), (steps, keepsDays) => {
-      const table = new ResultsTable(new Hasher(), { tag: 42, section: 22, digestPart: "bets" });
+      const table = new ResultsTable({ tag: 42, section: 22, digestPart: "bets" });
       for (const [at, { day, account, change, asks }] of steps.entries()) {
         table.add(day, account, 1, change, keepsDays);
         if (!asks) continue;

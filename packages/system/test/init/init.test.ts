@@ -73,6 +73,7 @@ describe("quorumbook init", () => {
         reviewProfit: {},
         risk: {},
         payoutsByClaim: true,
+        archiveEarly: true,
         inPlay: {},
         confirmResults: "twoSources",
         verifiedOnly: true,

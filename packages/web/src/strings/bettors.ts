@@ -237,6 +237,7 @@ export const bettors = {
     saved: "Limits saved.",
     pending: (at: string) => `Higher limits that you asked for apply from ${at}.`,
     untilThen: (amount: string) => `Until then ${amount}`,
+    moreFrom: (time: string) => `You can stake more from ${time}.`,
     used: (used: string, whole: string) => `${used} of ${whole}`,
     none: "You have set no limit on stakes or losses.",
     change: "Change limits",

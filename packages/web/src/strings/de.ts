@@ -420,6 +420,7 @@ export const de: typeof strings = {
     untilThen: (amount) => `Bis dahin ${amount}`,
     kinds: { deposit: "Einzahlungen", stake: "Einsätze", loss: "Verluste" },
     windows: { day: "pro Tag", week: "pro Woche", month: "pro Monat" },
+    moreFrom: (time) => `Ab ${time} ist wieder ein höherer Einsatz möglich.`,
     used: (used, whole) => `${used} von ${whole}`,
     none: "Sie haben kein Limit für Einsätze oder Verluste gesetzt.",
     change: "Limits ändern",

@@ -414,6 +414,7 @@ export const es: typeof strings = {
     untilThen: (amount) => `Hasta entonces ${amount}`,
     kinds: { deposit: "Ingresos", stake: "Apuestas", loss: "Pérdidas" },
     windows: { day: "al día", week: "a la semana", month: "al mes" },
+    moreFrom: (time) => `Podrás apostar más a partir del ${time}.`,
     used: (used, whole) => `${used} de ${whole}`,
     none: "No has fijado límites de apuestas ni de pérdidas.",
     change: "Cambiar límites",

@@ -414,6 +414,7 @@ export const it: typeof strings = {
     untilThen: (amount) => `Fino ad allora ${amount}`,
     kinds: { deposit: "Depositi", stake: "Puntate", loss: "Perdite" },
     windows: { day: "al giorno", week: "a settimana", month: "al mese" },
+    moreFrom: (time) => `Potrai puntare di più dal giorno ${time}.`,
     used: (used, whole) => `${used} su ${whole}`,
     none: "Non hai impostato limiti di puntata o di perdita.",
     change: "Cambia i limiti",

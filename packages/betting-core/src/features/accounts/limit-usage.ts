@@ -1,18 +1,20 @@
 // Sliding sums over the ledger that say how much of a limit a user has used. Summing a busy user's rows for each bet
-// would slow the whole book. Derived from the ledger: not part of the digest.
+// would slow the whole book. Derived from the ledger: not part of the digest. Rows that were archived early count
+// through archived-usage.ts.
 
-import { BET, CAUSE, multipleCauseOf } from "../../base/codes.ts";
+import { BET } from "../../base/codes.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
 import type { LimitKind, LimitWindow } from "../../base/rejections.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
-import { standingStakeOf } from "../../state/payouts/standing.ts";
+import { dayOf } from "../../state/results/count-result.ts";
 import { ownBetsOn } from "../../state/settlements/own-bets.ts";
 import type { PendingSettlements } from "../../state/settlements/pending-settlements.ts";
 import { settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
 import type { AccountsTable } from "../../state/tables/accounts-table.ts";
 import type { LedgerTable } from "../../state/tables/ledger-table.ts";
-import { betStatusOf } from "../../state/views/bet-view.ts";
+import { ArchivedUsage } from "./archived-usage.ts";
+import type { DayUse, Use } from "./day-sums.ts";
+import { countsForLimits, type Stake, stakeBehind, stakeOfSingle, useOfRow } from "./limit-rows.ts";
 import { LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 
 /** Rows that have left all windows are dropped in batches of this size. */
@@ -43,9 +45,9 @@ interface Usage {
   /** The newest ledger row that was counted. */
   last: number;
   readonly windows: Readonly<Record<LimitWindow, Sums>>;
+  /** With this, `rows` has only rows in memory. */
+  readonly archived: ArchivedUsage | undefined;
 }
-
-const CHANGES_VOID: ReadonlySet<number> = new Set([CAUSE.refund, CAUSE.adjustment, CAUSE.saleUndone]);
 
 export class LimitUsage {
   readonly #state: BookState;
@@ -82,15 +84,18 @@ export class LimitUsage {
     owed: readonly Gain[] = [],
   ): bigint {
     let usage = this.#byAccount.get(account);
-    if (usage === undefined) {
+    const hasDaySums = this.#state.daySums.cover(at);
+    if (usage === undefined || (hasDaySums && usage.archived === undefined)) {
       const windows = { day: noSums(), week: noSums(), month: noSums() };
-      usage = { rows: [], summaries: new Map(), voids: new Map(), reviewed: 0, last: 0, windows };
+      const archived = hasDaySums ? new ArchivedUsage(this.#state, account) : undefined;
+      usage = { rows: [], summaries: new Map(), voids: new Map(), reviewed: 0, last: 0, windows, archived };
       this.#byAccount.set(account, usage);
     }
     this.#addNewRows(usage, account, at);
     this.#dropOld(usage, at);
     if (!this.#settlements.isEmpty) this.#reviewPending(usage, account);
     let sum = usage.windows[window][limit];
+    if (usage.archived !== undefined) sum += BigInt(usage.archived.total(window, at)[limit]);
     if (limit === "loss") {
       for (const gain of owed) if (gain.at > at - WINDOW_MS[window]) sum -= BigInt(gain.amount);
     }
@@ -98,14 +103,29 @@ export class LimitUsage {
   }
 
   /** How much of the stakes that `net` has just counted went back. O(1). */
-  returned(account: number, window: LimitWindow): number {
-    return Number((this.#byAccount.get(account) as Usage).windows[window].returned);
+  returned(account: number, window: LimitWindow, at: number): number {
+    const { archived, windows } = this.#byAccount.get(account) as Usage;
+    return Number(windows[window].returned) + (archived?.total(window, at).returned ?? 0);
   }
 
-  /** Call it when a multiple becomes void, or stops being void. @param amount its cost, or 0 */
-  noteReturned(account: number, stakeRow: number, amount: number): void {
-    const usage = this.#byAccount.get(account);
-    if (usage !== undefined && stakeRow <= usage.last) this.#setReturned(usage, stakeRow, amount);
+  /** The single rows that `net` has just counted, oldest first. */
+  *rowsIn(account: number, window: LimitWindow): Generator<[at: number, use: Omit<DayUse, "worstLoss">]> {
+    const usage = this.#byAccount.get(account) as Usage;
+    for (let place = usage.windows[window].head; place < usage.rows.length; place++) {
+      const row = usage.rows[place] as number;
+      yield [this.#ledger.at.get(row), { ...this.#useOf(usage, row), returned: usage.voids.get(row) ?? 0 }];
+    }
+  }
+
+  /** The days that `net` has just counted, or undefined if the window does not begin among the sums by day. */
+  daysIn(account: number, window: LimitWindow, at: number): Map<number, DayUse> | undefined {
+    const { archived } = this.#byAccount.get(account) as Usage;
+    return archived?.reaches(window, at) === true ? archived.days(dayOf(at - WINDOW_MS[window])) : undefined;
+  }
+
+  /** Call it when one of the account's rows moves to the sums by day. */
+  forget(account: number): void {
+    this.#byAccount.delete(account);
   }
 
   /** Forgets the sums that still count rows which leave memory. They are made again on demand. */
@@ -113,12 +133,6 @@ export class LimitUsage {
     for (const [account, { rows, windows }] of this.#byAccount) {
       if ((rows[windows.month.head] ?? 0) <= last) this.#byAccount.delete(account);
     }
-  }
-
-  /** A correction's stake is that of the bet which it replaces, and counts at that bet's time. */
-  #isCorrection(stakeRow: number): boolean {
-    const bet = this.#ledger.reference.get(stakeRow);
-    return this.#state.departures.originalOf(bet) !== bet;
   }
 
   /** Looks once at the account's bets in each pending settlement that has voids. Their rows may not be written yet. */
@@ -135,22 +149,14 @@ export class LimitUsage {
       if (!hasVoids) continue;
       const newest = this.#accounts.lastPosting.get(account);
       for (const bet of ownBetsOn(state, account, game, state.order.firstOf(game), newest))
-        this.#reviewBet(usage, bet);
+        this.#noteStake(usage, stakeOfSingle(state, bet));
     }
   }
 
-  /** Notes whether the bet is void now. */
-  #reviewBet(usage: Usage, bet: number): void {
-    const { archive, at, bets, departures } = this.#state;
-    // Archived bets are older than every window, so no file is read. Only an archive for tests takes younger ones.
-    const tooOld = archive.floor.at > at - WINDOW_MS.month ? 0 : archive.floor.bets;
-    const original = bet > tooOld ? departures.originalOf(bet) : 0;
-    if (original <= tooOld) return;
-    const newest = departures.successorOf(original);
-    const isVoid = betStatusOf(this.#state, newest) === BET.void;
-    // A void bet has no stake standing, and one that a result has voided has what was not sold.
-    const returned = isVoid ? standingStakeOf(this.#state, newest) || bets.stake.get(newest) : 0;
-    this.#setReturned(usage, bets.posting.get(original), returned);
+  #noteStake(usage: Usage, stake: Stake | undefined): void {
+    if (stake === undefined) return;
+    if (stake.row <= this.#state.archive.floor.ledger) usage.archived?.noteStake(stake);
+    this.#setReturned(usage, stake.row, stake.returned);
   }
 
   /** Sets how much of a stake row went back. */
@@ -171,23 +177,18 @@ export class LimitUsage {
     const newest = this.#accounts.lastPosting.get(account);
     const oldest = at - WINDOW_MS.month;
     const fresh: number[] = [];
-    for (let row = newest; row !== usage.last && row !== 0; row = previous.get(row)) {
+    const floor = usage.archived === undefined ? 0 : this.#state.archive.floor.ledger;
+    for (let row = newest; row !== usage.last && row > floor; row = previous.get(row)) {
       if (!this.#ledger.isNewerThan(row, oldest)) break;
       const isSummary = this.#settlements.isSummaryRow(account, row);
       if (isSummary) usage.summaries.set(row, this.#ledger.amountOf(row));
-      if (isSummary || counts(cause.get(row))) fresh.push(row);
+      if (isSummary || countsForLimits(cause.get(row))) fresh.push(row);
     }
     usage.last = newest;
     for (const row of fresh.reverse()) {
       usage.rows.push(row);
-      for (const window of LIMIT_WINDOWS) this.#count(usage, window, row, 1n);
-      const multiple =
-        cause.get(row) === CAUSE.multipleStake
-          ? this.#state.multiples.held(this.#ledger.reference.get(row))
-          : undefined;
-      if (multiple?.status === "void") this.#setReturned(usage, row, unsoldOf(multiple).cost);
-      // A bet that becomes void, or stops being void, gets such a row.
-      if (CHANGES_VOID.has(cause.get(row))) this.#reviewBet(usage, this.#ledger.reference.get(row));
+      for (const window of LIMIT_WINDOWS) this.#count(usage, window, row, 1);
+      this.#noteStake(usage, stakeBehind(this.#state, row));
     }
   }
 
@@ -198,7 +199,7 @@ export class LimitUsage {
       const after = at - WINDOW_MS[window];
       for (let row = rows[sums.head]; row !== undefined; row = rows[sums.head]) {
         if (this.#ledger.at.get(row) > after) break;
-        this.#count(usage, window, row, -1n);
+        this.#count(usage, window, row, -1);
         sums.head++;
         if (window !== "month") continue;
         usage.summaries.delete(row);
@@ -211,34 +212,21 @@ export class LimitUsage {
     for (const window of LIMIT_WINDOWS) windows[window].head -= stale;
   }
 
-  #count({ windows, summaries, voids }: Usage, window: LimitWindow, row: number, sign: 1n | -1n): void {
-    const sums = windows[window];
-    const cause = this.#ledger.cause.get(row);
-    // Signed as the user sees it: a stake is below 0, and so is a win that a resettlement takes back.
-    const gained = sign * BigInt(summaries.get(row) ?? this.#ledger.amountOf(row));
-    if (cause === CAUSE.deposit) {
-      sums.deposit += gained;
-      return;
-    }
-    if (cause === CAUSE.multipleStake || (cause === CAUSE.stake && !this.#isCorrection(row)))
-      sums.stake -= gained;
-    sums.loss -= gained;
-    sums.returned += sign * BigInt(voids.get(row) ?? 0);
+  #count(usage: Usage, window: LimitWindow, row: number, sign: 1 | -1): void {
+    const sums = usage.windows[window];
+    const { deposit, stake, loss } = this.#useOf(usage, row);
+    const returned = usage.voids.get(row);
+    if (deposit !== 0) sums.deposit += BigInt(sign * deposit);
+    if (stake !== 0) sums.stake += BigInt(sign * stake);
+    if (loss !== 0) sums.loss += BigInt(sign * loss);
+    if (returned !== undefined) sums.returned += BigInt(sign * returned);
+  }
+
+  #useOf({ summaries }: Usage, row: number): Use {
+    return useOfRow(this.#state, row, summaries.get(row) ?? this.#ledger.amountOf(row));
   }
 }
 
 function noSums(): Sums {
   return { head: 0, deposit: 0n, stake: 0n, loss: 0n, returned: 0n };
-}
-
-function counts(cause: number): boolean {
-  return (
-    multipleCauseOf(cause) !== undefined ||
-    cause === CAUSE.deposit ||
-    cause === CAUSE.stake ||
-    cause === CAUSE.payout ||
-    cause === CAUSE.refund ||
-    cause === CAUSE.saleUndone ||
-    cause === CAUSE.adjustment
-  );
 }

@@ -58,10 +58,11 @@ function requestedBy({ persons, payments }: BookState, account: number): number 
 }
 
 /** Only busy accounts get sliding sums, to save memory. */
-function depositedInADay({ accounts, ledger, limitUsage, at }: BookState, account: number): number {
+function depositedInADay({ accounts, archive, ledger, limitUsage, at }: BookState, account: number): number {
   let deposited = 0;
   let row = account === 0 ? 0 : accounts.lastPosting.get(account);
   for (let looks = 0; looks < LOOKS_MAX; looks++) {
+    if (row > 0 && row <= archive.floor.ledger && archive.floor.at > at - DAY_MS) break;
     if (!ledger.isNewerThan(row, at - DAY_MS)) return deposited;
     if (ledger.cause.get(row) === CAUSE.deposit) deposited += ledger.amountOf(row);
     row = ledger.previous.get(row);
@@ -107,13 +108,17 @@ export function tightestDepositLimit(
   );
 }
 
+/** The book keeps its sums for its own time, which is recent unless the book is idle. */
+export function timeOfSums({ at }: BookState, now: number): number {
+  return now - at > RECENT_MS ? now : at;
+}
+
 function tightest(
   state: BookState,
   now: number,
   refusalOf: (amount: number, at: number) => RejectionOf<"limit_reached"> | undefined,
 ): RejectionOf<"limit_reached"> | undefined {
-  // The book keeps its sums for its own time, which is recent unless the book is idle.
-  const at = now - state.at > RECENT_MS ? now : state.at;
+  const at = timeOfSums(state, now);
   const below = (amount: number): RejectionOf<"limit_reached"> | undefined => {
     const limit = refusalOf(amount, at);
     return limit && (below(limit.remaining) ?? limit);
@@ -145,7 +150,7 @@ function reached(
     );
     let left = allowed - promised - (used > 0n ? Number(used) : 0);
     if (amount > left && limit === "stake" && state.version >= SINCE.returnedStakes)
-      for (const each of accounts) left += usage.returned(each, window);
+      for (const each of accounts) left += usage.returned(each, window, at);
     const remaining = Math.max(0, left);
     if (amount > remaining) {
       return { code: "limit_reached", limit, window, remaining: trusted<MinorUnits>(remaining) };

@@ -11,6 +11,8 @@ import { type Gain, type Hold, type Pending, type PendingStake, sumOfGains } fro
 import { isSame, type SaleChange, type Staked } from "./purses-table.ts";
 
 export const PENDING_MS = DAY_MS;
+/** A request can lengthen a hold, but waits for a day at most. Only a gain that needs approval holds longer. */
+const HOLD_MS_MAX = PENDING_MS + DAY_MS;
 /** An account has at most so many holds. Then the two that are closest in time become one. */
 export const PENDING_HOLDS_MAX = 32;
 /** The holds of an account follow at most so many open bets. */
@@ -33,6 +35,15 @@ export function holdsAt(state: BookState, { holds, gains }: Pending, at: number)
       lasting = handedBack(hold, lasting.toSpliced(place, 1));
   }
   return lasting;
+}
+
+/** Whether a hold that may last at that time or later follows a single on this game. */
+export function mayHoldMoneyOf({ pending }: BookState, game: number, at: number): boolean {
+  for (const account of pending.followers.get(game) ?? []) {
+    const { holds } = pending.get(account)!;
+    if (pending.waiting.has(account) || holds.some((hold) => at < hold.at + HOLD_MS_MAX)) return true;
+  }
+  return false;
 }
 
 function awaitsResult(state: BookState, hold: Hold, at: number): boolean {
@@ -170,8 +181,7 @@ function isLate(state: BookState, hold: Hold, at: number): boolean {
 
 /** Whether a request about one of its markets, such as a void, came in time and waits for a second admin. */
 function isAskedAbout({ approvals }: BookState, { at: soldAt, games, fixtures }: Hold, at: number): boolean {
-  // No request waits for more than a day.
-  if (at >= soldAt + PENDING_MS + DAY_MS) return false;
+  if (at >= soldAt + HOLD_MS_MAX) return false;
   for (const [, { state: step, watched, askedAt, expiresAt }] of approvals.entries()) {
     const waits = (step === "open" || step === "approved") && at < expiresAt;
     if (!waits || watched === undefined || askedAt >= soldAt + PENDING_MS) continue;
@@ -196,7 +206,7 @@ function priceIn({ sold }: Hold, bet: Staked): number {
   return sold.reduce((total, { of, price }) => total + (isSame(of, bet) ? price : 0), 0);
 }
 
-/** It reads no file. A node archives a bet a month after its result at the earliest, and what it won is then free. */
+/** It reads no file. A game that a hold follows stays in memory for a month after its result, and what it paid is then free. */
 function paidFor(state: BookState, staked: Staked): number {
   if ("multiple" in staked) return state.multiples.held(staked.multiple)?.payout ?? 0;
   if (state.games.isArchived(staked.game)) return 0;

@@ -72,11 +72,13 @@ export interface Pending {
 export const NOTHING_PENDING: Pending = { holds: [], gains: [], free: 0, gone: 0 };
 
 export class PendingTable extends RecordTable<Pending> {
-  /** The sum of all gains that do not wait. It follows from the rows, as the two lists of accounts do. */
+  /** The sum of all gains that do not wait. It follows from the rows, as the lists of accounts do. */
   allowed = 0;
   readonly withAllowedGains = new Set<number>();
   /** Each account whose gains wait, with how much of its balance they block. */
   readonly waiting = new Map<number, number>();
+  /** Each game with the accounts whose holds follow a single on it. */
+  readonly followers = new Map<number, Set<number>>();
 
   /** Every bet asks for this, so a book in which nothing waits answers without a search. */
   waitingOf(account: number): number {
@@ -91,16 +93,23 @@ export class PendingTable extends RecordTable<Pending> {
   }
 
   override restore(account: number, row: Pending): void {
-    this.#index(account, row.gains, row.gone);
+    this.#index(account, row);
     super.restore(account, row);
   }
 
   override remove(account: number): void {
-    this.#index(account, [], 0);
+    this.#index(account, NOTHING_PENDING);
     super.remove(account);
   }
 
-  #index(account: number, gains: readonly Gain[], gone: number): void {
+  #index(account: number, { holds, gains, gone }: Pending): void {
+    const { followers } = this;
+    for (const game of gamesFollowedBy(this.get(account)?.holds ?? [])) {
+      followers.get(game)?.delete(account);
+      if (followers.get(game)?.size === 0) followers.delete(game);
+    }
+    for (const game of gamesFollowedBy(holds))
+      followers.set(game, (followers.get(game) ?? new Set<number>()).add(account));
     const [allowed, waiting] = [sumOfGains(gains, false), sumOfGains(gains, true)];
     this.allowed += allowed - sumOfGains(this.get(account)?.gains ?? [], false);
     if (allowed > 0) this.withAllowedGains.add(account);
@@ -108,6 +117,10 @@ export class PendingTable extends RecordTable<Pending> {
     if (waiting > 0) this.waiting.set(account, waiting - gone);
     else this.waiting.delete(account);
   }
+}
+
+function gamesFollowedBy(holds: readonly Hold[]): number[] {
+  return holds.flatMap(({ stakes }) => stakes.flatMap(({ of }) => ("game" in of ? of.game : [])));
 }
 
 export function sumOfGains(gains: readonly Gain[], waits: boolean): number {

@@ -10,6 +10,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { gamesOfWaiting } from "../../state/tables/waiting-table.ts";
 import { frozenGames } from "../freezes/frozen-money.ts";
 import { picksOf } from "../multiples/multiple-record.ts";
+import { isStillRead, planTimeOf } from "./early-archive.ts";
 
 /** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
 export const SEGMENT_ROWS_MAX = 16_384;
@@ -49,8 +50,9 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
   );
   const gamesMax = Math.ceil(rows / ROWS_PER_GAME);
   const games = gamesToRest(state, bets, at, gamesMax, rows);
+  const now = planTimeOf(state);
   const records = state.archivedTables
-    .map((table) => ({ table, ids: withoutFrozen(state, table, table.idsToLeave(at, state.at, auditMax)) }))
+    .map((table) => ({ table, ids: withoutFrozen(state, table, table.idsToLeave(at, now, auditMax)) }))
     .filter(({ ids }) => ids.length > 0);
   const isFull = end - floor.ledger >= rows || audited >= auditMax || games.length >= gamesMax;
   if (!isFull && records.every(({ ids }) => ids.length < auditMax)) return undefined;
@@ -147,6 +149,7 @@ function gamesToRest(
     const game = games.get(id) as GameRecord;
     if (game.text.createdAt >= at) break;
     if (game.result === null || game.lastBet > lastBet || busy.has(id) || !isQuiet(state, game, at)) continue;
+    if (isStillRead(state, game, at)) continue;
     found.push(game);
     bets += order.countOf(id);
   }

@@ -16,6 +16,7 @@ import { gameIn } from "../../state/tables/bets-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
 import { lockedAtWelcome } from "../accounts/locked-gifts.ts";
+import { sumForLimits } from "./early-archive.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "./plan-segment.ts";
 import { keysOf, leavesToHash, archivedTextOf } from "./segment-blocks.ts";
 
@@ -55,6 +56,7 @@ export const storeSegment: Declaration<StoreSegment, Changed, false> = {
     reports.set(node, hash);
     const agreeing = new Set(voters.filter((voter) => reports.get(voter) === hash));
     if (agreeing.size * 2 <= voters.length) return 0;
+    sumForLimits(state, plan.extent);
     for (const { table, ids } of plan.records) table.leave(state, plan.extent.number, ids);
     dropRows(state, { ...plan.extent, hash }, plan.games);
     return 1;

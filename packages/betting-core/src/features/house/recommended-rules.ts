@@ -81,6 +81,14 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     caution: "A cashier's program that makes no claims gets no more withdrawals.",
   },
   {
+    name: "archiveEarly",
+    kinds: ["operator"],
+    rules: { archiveEarly: true },
+    does: "Once the book is large, decided singles leave memory after 2 days instead of 30.",
+    prevents: "keeps a month of decided bets from filling the memory of a large book.",
+    caution: "In a large book, customers' weekly and monthly limits then count by whole days.",
+  },
+  {
     name: "confirmResults",
     kinds: ["operator"],
     rules: { confirmResults: "twoSources" },

@@ -113,4 +113,5 @@ export const LAST_RULES = {
     orNull(fieldsOf<Partial<ProfitLimits>>({ personMax: optional(number), weekMax: optional(number) })),
   ),
   sideBets: added(SINCE.sideBets, flag),
+  archiveEarly: added(SINCE.earlyArchive, flag),
 };

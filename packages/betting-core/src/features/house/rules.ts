@@ -83,6 +83,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     showNotices: change.showNotices ?? before.showNotices,
     membersOnly: change.membersOnly ?? before.membersOnly,
     sideBets: change.sideBets ?? before.sideBets,
+    archiveEarly: change.archiveEarly ?? before.archiveEarly,
     pendingMoney: change.pendingMoney ?? before.pendingMoney,
     inPlay: inPlay ? filledInPlayRules(inPlay) : undefined,
     reviewGains: change.reviewGains ?? before.reviewGains,

@@ -5,7 +5,7 @@ import type { BalanceCause } from "../../events.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { dueOf } from "../../state/due/due.ts";
 import type { Facts } from "../../state/due/facts.ts";
-import { openCostOf, unsoldOf } from "../../state/due/unsold.ts";
+import { openCostOf } from "../../state/due/unsold.ts";
 import { countInSeason } from "../../state/results/count-in-season.ts";
 import { ALL_MULTIPLES, countResult, NO_MATCH } from "../../state/results/count-result.ts";
 import type { ResultSums } from "../../state/results/results-table.ts";
@@ -96,8 +96,6 @@ export function changeMultiple(
         : [...before.corrections, { at, amount: gain, reason: correction.reason }].slice(-CORRECTIONS_MAX),
   };
   const record = storeMultiple(state, id, before, after);
-  if (status === "void" || before.status === "void")
-    state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? unsoldOf(after).cost : 0);
   if (reviewsWins(state)) reviewResult(state, id, before, after);
   countChange(state, id, before, after);
   for (const each of repriced) countCashOut(state, id, after, each);

@@ -87,6 +87,7 @@ function auditOf(rules: Rules): AuditFacts {
     showNotices: rules.showNotices?.toString(),
     membersOnly: rules.membersOnly?.toString(),
     sideBets: rules.sideBets?.toString(),
+    archiveEarly: rules.archiveEarly?.toString(),
     pendingMoney: rules.pendingMoney?.toString(),
     inPlay: rules.inPlay && JSON.stringify(rules.inPlay),
     reviewGains: rules.reviewGains?.toString(),

@@ -44,7 +44,10 @@ export interface ArchiveFiles {
 
 /** When rows are due. All replicas should use the same policy, or no majority writes the same file. */
 export interface ArchivePolicy {
-  /** Default 30 days. With less, `apply` reads files, because limits look back that far. */
+  /**
+   * The default is 30 days, and 2 in a large book with the rule `archiveEarly`. With less than 30 days, or with less than 2
+   * under that rule, `apply` reads files.
+   */
   readonly ageMs?: number;
   /** Ledger rows in a full segment. Default and maximum 16 384. */
   readonly rows?: number;

@@ -103,12 +103,13 @@ export class ArchivedTable<Row extends object> implements StoredTable {
     for (let id = this.#swept + 1; id <= this.count; id++) yield [id, this.#rows.get(id) as Row];
   }
 
-  /** The oldest rows that ended before a segment's time and are final now. It visits only rows older than that time. */
+  /** The oldest rows that ended before a segment's time and are final now. It visits only rows that are old enough for both. */
   idsToLeave(before: number, now: number, countMax: number): number[] {
     const { declaration } = this;
     const ids: number[] = [];
+    const tooYoung = Math.min(before, now - declaration.finalAfterMs + 1);
     for (const [id, row] of this.entries()) {
-      if (ids.length === countMax || declaration.createdAt(row) >= before) break;
+      if (ids.length === countMax || declaration.createdAt(row) >= tooYoung) break;
       const endedAt = declaration.endedAt(row) ?? before;
       if (endedAt < before && endedAt + declaration.finalAfterMs <= now) ids.push(id);
     }

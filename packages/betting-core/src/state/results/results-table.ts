@@ -2,8 +2,11 @@
 // question about results reads a bet. A settlement changes them once for every bet, which is why rows are changed in
 // place and the digest is a weighted sum.
 
+import { KEY, KeyedRows } from "../../base/columns/keyed-rows.ts";
 import { ObjectColumn } from "../../base/columns/object-column.ts";
-import { type FrozenRows, RecordTable } from "../tables/record-table.ts";
+import { pageOf } from "../../base/columns/page.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { FrozenRows, StoredTable, TableDeclaration } from "../tables/record-table.ts";
 
 /** These are the sums of decided bets, from the customers' side. A void bet counts nowhere. */
 export interface ResultSums {
@@ -20,22 +23,25 @@ type Total = Record<keyof ResultSums, number>;
 /** Sums belong to an account or to a match. */
 type Holder = "accounts" | "matches";
 
-/** A sheet has some sums of one day. Each holder has five cells: its key, and the fields of `ResultSums` in their order. */
-interface Sheet {
+/** The sums of one day, for accounts or for matches. */
+interface List {
   readonly day: number;
   readonly of: Holder;
-  readonly cells: number[];
+  readonly rows: KeyedRows;
+  /** The numbers of its sheets. */
+  readonly sheets: number[];
 }
 
-interface Sheets {
-  readonly rows: number[];
-  /** Maps each holder's key to its first cell, as row × `SHEET_CELLS` + the place in that sheet. */
-  readonly places: Map<number, number>;
+/** A snapshot has the lists in sheets, which are numbered in the order in which they were begun. */
+interface Sheet {
+  readonly list: List;
+  /** The place of its first row. */
+  readonly first: number;
 }
 
-const CELLS = 5;
-/** A sheet is copied when it first changes after a snapshot, so it is small. */
-const SHEET_CELLS = 128 * CELLS;
+const [RESULT, STAKED, BETS, SOLD] = [1, 2, 3, 4];
+const FIELDS = 5;
+const SHEET_ROWS = 128;
 /**
  * This many recent days have their own sums. A request may span 13 weeks, and its first week may begin six days
  * earlier.
@@ -46,17 +52,22 @@ const EARLIER = 0;
 /** A new day merges this many old ones at most, so that no entry takes long. */
 const MERGED_AT_ONCE = 2;
 
-export class ResultsTable extends RecordTable<Sheet> {
+export class ResultsTable implements StoredTable {
+  readonly declaration: TableDeclaration;
+  readonly digest = new DigestSum();
   /** Grows whenever a sum changes. */
   revision = 0;
   readonly #groupRevisions = new Map<number, number>();
-  readonly #days = new Map<number, Readonly<Record<Holder, Sheets>>>();
+  readonly #days = new Map<number, Partial<Record<Holder, List>>>();
   #newestDay = EARLIER;
-  /** Each row has the `#generation` in which its sheet was made or copied. A snapshot may still read an older one. */
-  readonly #copiedIn: number[] = [];
-  #generation = 1;
+  readonly #sheets = new ObjectColumn<Sheet>();
+  #newestSheet = 0;
   /** The answers of `totalOf`, which `add` keeps current. They are in no snapshot or digest. */
   readonly #totals = new ObjectColumn<Total>();
+
+  constructor(declaration: TableDeclaration) {
+    this.declaration = declaration;
+  }
 
   /**
    * Adds signed differences.
@@ -94,9 +105,9 @@ export class ResultsTable extends RecordTable<Sheet> {
   }
 
   ofAccount(day: number, account: number): ResultSums | undefined {
-    const place = this.#days.get(day)?.accounts.places.get(account);
-    if (place === undefined) return undefined;
-    return sumsIn((this.get(Math.floor(place / SHEET_CELLS)) as Sheet).cells, place % SHEET_CELLS);
+    const rows = this.#days.get(day)?.accounts?.rows;
+    const place = rows?.find(account) ?? -1;
+    return rows === undefined || place < 0 ? undefined : sumsIn(rows, place);
   }
 
   /** Returns the account's sums of all days. Every payment asks for them, so only the first question walks the days. */
@@ -118,71 +129,75 @@ export class ResultsTable extends RecordTable<Sheet> {
   }
 
   each(day: number, of: Holder, visit: (key: number, sums: ResultSums) => void): void {
-    for (const row of this.#days.get(day)?.[of].rows ?? []) {
-      const { cells } = this.get(row) as Sheet;
-      for (let at = 0; at < cells.length; at += CELLS) visit(cells[at] as number, sumsIn(cells, at));
-    }
+    const rows = this.#days.get(day)?.[of]?.rows;
+    if (rows === undefined) return;
+    for (let place = 0; place < rows.size; place++) visit(rows.get(place, KEY), sumsIn(rows, place));
   }
 
-  override freeze(): FrozenRows {
-    this.#generation++;
-    return super.freeze();
+  freeze(): FrozenRows {
+    const sheets = this.#sheets.freeze();
+    const lists = [...this.days()].flatMap((day) => this.#listsOf(day));
+    const frozen = new Map(lists.map((list) => [list, list.rows.freeze()]));
+    return {
+      count: this.#newestSheet,
+      row(number) {
+        const sheet = sheets(number);
+        if (sheet === undefined) return undefined;
+        const { day, of } = sheet.list;
+        return JSON.stringify([
+          number,
+          { day, of, cells: frozen.get(sheet.list)!.cells(sheet.first, SHEET_ROWS) },
+        ]);
+      },
+    };
   }
 
-  override restore(row: number, sheet: Sheet): void {
-    super.restore(row, sheet);
-    const { rows, places } = this.#sheetsOf(sheet.day, sheet.of);
-    rows.push(row);
-    for (let at = 0; at < sheet.cells.length; at += CELLS)
-      places.set(sheet.cells[at] as number, row * SHEET_CELLS + at);
+  restore(number: number, sheet: object): void {
+    const { day, of, cells } = sheet as Pick<List, "day" | "of"> & { readonly cells: number[] };
+    const list = this.#listOf(day, of);
+    this.#beginSheet(number, list);
+    list.rows.restore(cells);
   }
 
-  override rehash(): void {
+  rehash(): void {
     this.digest.reset();
-    for (const day of this.days()) this.#weighDay(day, 1);
+    for (const day of this.days()) for (const list of this.#listsOf(day)) this.#weighAll(list, 1);
   }
 
   #add(day: number, of: Holder, key: number, { result, staked, bets, sold }: ResultSums): void {
     this.revision++;
-    const sheets = this.#sheetsOf(day, of);
-    const place = sheets.places.get(key) ?? this.#newPlace(sheets, day, of, key);
-    const sheet = this.#writable(Math.floor(place / SHEET_CELLS));
-    const { cells } = sheet;
-    const at = place % SHEET_CELLS;
-    this.#weigh(sheet, at, -1);
-    cells[at + 1] = (cells[at + 1] as number) + result;
-    cells[at + 2] = (cells[at + 2] as number) + staked;
-    cells[at + 3] = (cells[at + 3] as number) + bets;
-    cells[at + 4] = (cells[at + 4] as number) + sold;
-    this.#weigh(sheet, at, 1);
+    const list = this.#listOf(day, of);
+    const { rows } = list;
+    let place = rows.find(key);
+    if (place >= 0) this.#weigh(list, place, -1);
+    else {
+      if (rows.size % SHEET_ROWS === 0) this.#beginSheet(this.#newestSheet + 1, list);
+      place = rows.append(key);
+    }
+    rows.add(place, RESULT, result);
+    rows.add(place, STAKED, staked);
+    rows.add(place, BETS, bets);
+    rows.add(place, SOLD, sold);
+    this.#weigh(list, place, 1);
   }
 
-  #sheetsOf(day: number, of: Holder): Sheets {
+  #listOf(day: number, of: Holder): List {
     let both = this.#days.get(day);
     if (both === undefined) {
-      both = { accounts: { rows: [], places: new Map() }, matches: { rows: [], places: new Map() } };
-      this.#days.set(day, both);
+      this.#days.set(day, (both = {}));
       this.#newestDay = Math.max(this.#newestDay, day);
     }
-    return of === "accounts" ? both.accounts : both.matches;
+    return (both[of] ??= { day, of, rows: new KeyedRows(FIELDS), sheets: [] });
   }
 
-  #newPlace({ rows, places }: Sheets, day: number, of: Holder, key: number): number {
-    if ((this.get(rows.at(-1) ?? 0)?.cells.length ?? SHEET_CELLS) === SHEET_CELLS)
-      this.restore(this.count + 1, { day, of, cells: [] });
-    const row = rows.at(-1) as number;
-    const place = row * SHEET_CELLS + this.#writable(row).cells.push(key, 0, 0, 0, 0) - CELLS;
-    places.set(key, place);
-    return place;
+  #listsOf(day: number): List[] {
+    return Object.values(this.#days.get(day)!);
   }
 
-  #writable(row: number): Sheet {
-    const sheet = this.records.get(row) as Sheet;
-    if (this.#copiedIn[row] === this.#generation) return sheet;
-    const copy = { ...sheet, cells: [...sheet.cells] };
-    this.records.set(row, copy);
-    this.#copiedIn[row] = this.#generation;
-    return copy;
+  #beginSheet(number: number, list: List): void {
+    this.#sheets.set(number, { list, first: list.rows.size });
+    list.sheets.push(number);
+    this.#newestSheet = number;
   }
 
   /** Moves the accounts' sums of the oldest days to `EARLIER`, and forgets those of their matches. */
@@ -190,35 +205,28 @@ export class ResultsTable extends RecordTable<Sheet> {
     const old = [...this.days()].filter((day) => day !== EARLIER && day <= last);
     for (const day of old.sort((one, other) => one - other).slice(0, MERGED_AT_ONCE)) {
       this.each(day, "accounts", (account, sums) => this.#add(EARLIER, "accounts", account, sums));
-      this.#weighDay(day, -1);
-      for (const row of this.#rowsOf(day)) this.records.set(row, undefined);
+      for (const list of this.#listsOf(day)) {
+        this.#weighAll(list, -1);
+        for (const number of list.sheets) this.#sheets.set(number, undefined);
+        for (const page of new Set(list.sheets.map(pageOf))) this.#sheets.dropPageIfEmpty(page);
+      }
       this.#days.delete(day);
     }
   }
 
-  #rowsOf(day: number): number[] {
-    return [...this.#sheetsOf(day, "accounts").rows, ...this.#sheetsOf(day, "matches").rows];
+  #weighAll(list: List, sign: 1 | -1): void {
+    for (let place = 0; place < list.rows.size; place++) this.#weigh(list, place, sign);
   }
 
-  #weighDay(day: number, sign: 1 | -1): void {
-    for (const row of this.#rowsOf(day)) {
-      const sheet = this.get(row) as Sheet;
-      for (let at = 0; at < sheet.cells.length; at += CELLS) this.#weigh(sheet, at, sign);
-    }
-  }
-
-  /** Adds one holder's sums to the digest, or takes them out. Where they stand in the sheets does not count. */
-  #weigh({ day, of, cells }: Sheet, at: number, sign: 1 | -1): void {
+  /** Adds one holder's sums to the digest, or takes them out. Their place in the list does not count. */
+  #weigh({ day, of, rows }: List, place: number, sign: 1 | -1): void {
     const { digest } = this;
-    const place = Math.imul(2 * day + (of === "accounts" ? 0 : 1), 0x85ebca6b) ^ (cells[at] as number);
-    const first = Math.imul(sign, Math.imul(place, 0x9e3779b1) | 1);
+    const { result, staked, bets, sold } = sumsIn(rows, place);
+    const holder = Math.imul(2 * day + (of === "accounts" ? 0 : 1), 0x85ebca6b) ^ rows.get(place, KEY);
+    const first = Math.imul(sign, Math.imul(holder, 0x9e3779b1) | 1);
     const second = Math.imul(first, 0xc2b2ae35);
-    digest.low =
-      (digest.low + Math.imul(first, cells[at + 1] as number) + Math.imul(second, cells[at + 3] as number)) |
-      0;
-    digest.high =
-      (digest.high + Math.imul(first, cells[at + 2] as number) + Math.imul(second, cells[at + 4] as number)) |
-      0;
+    digest.low = (digest.low + Math.imul(first, result) + Math.imul(second, bets)) | 0;
+    digest.high = (digest.high + Math.imul(first, staked) + Math.imul(second, sold)) | 0;
   }
 }
 
@@ -229,11 +237,11 @@ function addSums(total: Total, { result, staked, bets, sold }: ResultSums): void
   total.sold += sold;
 }
 
-function sumsIn(cells: readonly number[], at: number): ResultSums {
+function sumsIn(rows: KeyedRows, place: number): ResultSums {
   return {
-    result: cells[at + 1] as number,
-    staked: cells[at + 2] as number,
-    bets: cells[at + 3] as number,
-    sold: cells[at + 4] as number,
+    result: rows.get(place, RESULT),
+    staked: rows.get(place, STAKED),
+    bets: rows.get(place, BETS),
+    sold: rows.get(place, SOLD),
   };
 }

@@ -26,6 +26,7 @@ const CLUB = {
 } as const;
 /** A few bets fill these limits. The prices are 9 hours old at the start, so only small stakes reach the whole ones. */
 const RISK = { matchMax: 2_400, personMax: 1_800, dayMax: 30_000, smallStake: 900 };
+const LIMITS = { deposit: {}, stake: { month: 12_000 }, loss: { week: 8_000 } };
 
 /**
  * Plays one life under all laws.
@@ -54,7 +55,7 @@ export async function liveDensely(stage: Stage): Promise<void> {
     for (const { index } of stage.book.freezes()) release(stage, index);
     tellTheTruth(stage);
     followGains(stage);
-    if (stage.dice.percent(30)) correctWeeksLater(stage);
+    if (stage.dice.percent(30) || stage.archivesEarly) correctWeeksLater(stage);
     reviewPayments(stage);
     if (restartAt >= STEPS) await stage.restart();
     for (const watcher of stage.watchers) await watcher.atEnd?.();
@@ -72,6 +73,7 @@ function open(stage: Stage): void {
     : { ...OPERATOR, welcome, ...(hasPendingMoney(stage) && { pendingMoney: true }) };
   const money = { openingBankroll: 100_000_000, welcomeBalance: 10_000, refuseUnsafePricing: false };
   must(stage.send("openBook", { actor: "system", ...money, rules, version }));
+  if (stage.archivesEarly) must(stage.send("setRules", { archiveEarly: true, reason }));
   if (isClub) stage.send("setRules", { points: {}, reason });
   if (isClub) stage.send("rateTeams", { sport: "football", ratings: [{ name: "City", points: 1_700 }] });
   stage.send("watchGains", { needsApproval: true, feedAccounts: [] });
@@ -79,6 +81,7 @@ function open(stage: Stage): void {
   for (const fixture of fixturesOf(stage)) must(stage.send("putFixture", fixture));
   for (const userId of CUSTOMERS) {
     must(stage.send("openAccount", { actor: userId }));
+    if (stage.archivesEarly) must(stage.send("setLimits", { actor: userId, limits: LIMITS }));
     if (!isClub)
       must(stage.send("enterPayment", { userId, kind: "deposit", amount: 9_000, reference: userId }));
   }
@@ -212,10 +215,10 @@ function tellTheTruth(stage: Stage): void {
 /** Games and multiples grow old enough for the archive, and some corrections come too late for a multiple. */
 function correctWeeksLater(stage: Stage): void {
   for (let round = 0; round < 3; round++) {
-    stage.wait(stage.dice.pick([10, 20]) * DAY);
+    stage.wait(stage.dice.pick(stage.archivesEarly ? [3, 7, 20] : [10, 20]) * DAY);
     stage.send("expire", { actor: "system" });
     stage.catchUp();
-    stage.archive(30 * DAY);
+    stage.archive((stage.archivesEarly ? 2 : 30) * DAY);
     for (let step = 0; step < 2; step++) {
       stage.dice.weighted(LATE_MOVES)(stage);
       stage.catchUp();

@@ -50,6 +50,7 @@ function commandsUpTo(version: number): string[] {
 /** The cases that only the lives of one version can meet. */
 const MUST_HAPPEN_AT: Readonly<Record<number, readonly string[]>> = {
   5: ["a single that a start has voided before the raise"],
+  6: ["limits that count an early archive"],
 };
 
 test.each([BOOK_VERSION - 1, BOOK_VERSION])("dense lives of version %i keep all laws", async (version) => {

@@ -2,6 +2,7 @@
 
 import { equal, ok } from "node:assert/strict";
 import { checkBook, checkConservation, type Page, type PageQuery } from "../../../src/index.ts";
+import { checkUsage } from "../../archive/naive-usage.ts";
 import { asReleased } from "./as-released.ts";
 import { disabledHaveNoRank, lastProposalsAreShown } from "./members.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
@@ -20,6 +21,7 @@ export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   asReleased,
   reportsAddUp,
   depositsAreFree,
+  limitsCountAllRows,
 ];
 
 function moneyAddsUp(stage: Stage): Watcher {
@@ -53,6 +55,17 @@ function depositsAreFree(stage: Stage): Watcher {
         const { withdrawable } = stage.book.account(userId, stage.now)!;
         ok(withdrawable >= 50_000 - debt, `${userId} can withdraw only ${withdrawable} of a fresh deposit`);
       }
+    },
+  };
+}
+
+function limitsCountAllRows(stage: Stage): Watcher {
+  return {
+    afterEntry({ command, applied }) {
+      if (!stage.archivesEarly || stage.book.archive.segments.length === 0) return;
+      if (applied.events.length === 0 && command.type !== "storeSegment") return;
+      stage.met.add("limits that count an early archive");
+      for (const userId of CUSTOMERS) checkUsage(stage.book, userId);
     },
   };
 }

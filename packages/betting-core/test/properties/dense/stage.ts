@@ -21,6 +21,7 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../../src/index.ts";
+import { stateOf } from "../../../src/state/state-of.ts";
 import { MemoryFiles } from "../../archive/memory-files.ts";
 import { answerOf, command, type Fields } from "../../contract/desk.ts";
 import { HOUR, START } from "../../fixtures.ts";
@@ -64,6 +65,8 @@ export class Stage {
   version: number;
   /** A club plays for gifts, in seasons. The other books have a cashier. */
   readonly isClub: boolean;
+  /** These lives have the rule `archiveEarly` from their start, and no entry of theirs can read a file. */
+  readonly archivesEarly: boolean;
   readonly watchers: Watcher[] = [];
   readonly log: Logged[] = [];
   /** The names of the cases that this life has met. */
@@ -83,6 +86,7 @@ export class Stage {
     this.lastVersion = version;
     this.version = version >= 5 && seed % 5 < 2 ? version - 1 : version;
     this.isClub = seed % 3 === 0;
+    this.archivesEarly = this.version >= 6 && seed % 7 < 4;
   }
 
   /** Logs a command, unless the book's version lacks it or one of its fields. @returns whether it was accepted */
@@ -103,7 +107,10 @@ export class Stage {
     const sent = (this.last = decodeCommand(encodeCommand(written)));
     const entry = { index: this.book.index + 1, at: this.now, version: this.version } as Entry;
     const { book, failure } = this;
+    if (this.archivesEarly) stateOf.get(book)!.files.clear();
+    this.files.isReadable = !this.archivesEarly;
     const applied = failure === undefined ? book.apply(sent, entry) : book.setAside(sent, entry, failure);
+    this.files.isReadable = true;
     this.failure = undefined;
     if (applied.outcome.status !== "rejected") this.#singles = this.#multiples = undefined;
     if (applied.outcome.status === "accepted") this.met.add(sent.type);

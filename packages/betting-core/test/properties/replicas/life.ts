@@ -14,7 +14,7 @@ import { CORRECTIONS, HOUSE_MOVES } from "./house-moves.ts";
 import { MATCH_MOVES } from "./match-moves.ts";
 import { PERSON_MOVES } from "./person-moves.ts";
 import { firstRound, POINTS_MOVES } from "./points-moves.ts";
-import { ReplicaSet, SEGMENT_POLICY, unlessForgotten } from "./replica-set.ts";
+import { nextSegmentOf, ReplicaSet, unlessForgotten } from "./replica-set.ts";
 import { CUSTOMERS, type Moves, Scene } from "./scene.ts";
 
 const TICK = command("expire", { actor: "system" });
@@ -33,6 +33,7 @@ export class Life {
   readonly #met: Set<string>;
   readonly #restoreShare: number;
   readonly #forgets: boolean;
+  readonly #archivesEarly: boolean;
   /** A club plays two seasons, and then takes real money like the other books. */
   #isClub: boolean;
   readonly #sent: Command[] = [];
@@ -51,6 +52,7 @@ export class Life {
     this.#scene = new Scene(this.replicas, this.#dice, seed % 5 === 2);
     this.#restoreShare = seed % 11 === 10 ? 100 : 1.5;
     this.#forgets = seed % 7 === 3;
+    this.#archivesEarly = seed % 7 > 4;
     this.#isClub = seed % 4 === 2;
     const moves: Moves = {
       ...CUSTOMER_MOVES,
@@ -178,11 +180,13 @@ export class Life {
     const { replicas } = this;
     const { leader, files } = replicas;
     const dice = this.#dice;
+    if (this.#archivesEarly && replicas.version >= 6 && leader.rules().archiveEarly === undefined)
+      replicas.log(command("setRules", { archiveEarly: true, reason }));
     for (let left = dice.percent(10) ? dice.between(1, 8) : 0; left > 0; left--) {
-      const draft = leader.archive.next(SEGMENT_POLICY);
+      const draft = nextSegmentOf(leader);
       if (draft === undefined) break;
       const hash = files.write(draft);
-      if (dice.percent(25)) equal(files.write(replicas.restored.archive.next(SEGMENT_POLICY)!), hash);
+      if (dice.percent(25)) equal(files.write(nextSegmentOf(replicas.restored)!), hash);
       replicas.log(draft.stored({ hash, node: "a", voters: ["a"] }));
     }
     if (this.#recall.length > 0) replicas.log(this.#recall.shift()!);

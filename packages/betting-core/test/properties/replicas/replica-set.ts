@@ -11,14 +11,19 @@ import {
   encodeCommand,
   type Entry,
   restoreBook,
+  type SegmentDraft,
   subjectsOf,
 } from "../../../src/index.ts";
 import { MemoryFiles } from "../../archive/memory-files.ts";
 import { answerOf } from "../../contract/desk.ts";
-import { paced, START, whole } from "../../fixtures.ts";
+import { DAY, paced, START, whole } from "../../fixtures.ts";
 
-export const SEGMENT_POLICY = { rows: 32 };
 const ARCHIVE_COMMANDS = new Set(["storeSegment", "recallGame", "forgetArchive"]);
+
+/** No life has enough bets for a large book, so the policy names the early age. */
+export function nextSegmentOf(book: Book): SegmentDraft | undefined {
+  return book.archive.next({ rows: 32, ...(book.rules().archiveEarly === true && { ageMs: 2 * DAY }) });
+}
 
 export class ReplicaSet {
   readonly files = new MemoryFiles();
@@ -105,7 +110,9 @@ export class ReplicaSet {
     const hasForgotten = command.type === "forgetArchive" && this.leader.archive.forgotten > 0;
     // Before version 4, the leg of a multiple keeps its grade once its game has been in the archive.
     const mayDiffer = command.type === "recallGame" && this.version < 4;
-    if (hasForgotten || mayDiffer) this.unarchived = undefined;
+    // After an early archive, a limit counts the whole day on its edge.
+    const isStricter = answer === "limit_reached" && this.leader.rules().archiveEarly === true;
+    if (hasForgotten || mayDiffer || isStricter) this.unarchived = undefined;
     if (this.unarchived === undefined || answer === "archived" || ARCHIVE_COMMANDS.has(command.type)) return;
     const { outcome } = applyOn(this.unarchived, bytes, entry);
     // Only payments look for their key in the archive. So another command can take the key of an archived deposit.

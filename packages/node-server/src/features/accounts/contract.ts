@@ -66,7 +66,8 @@ export const ACCOUNT_ROUTES = {
   },
   "GET /api/limits": {
     summary: "Own limits",
-    description: "`remaining` is the tightest limit for a bet.",
+    description:
+      "`remaining` is the tightest limit for a bet. Its `growsAt` says when more will be left, unless bets or results come first.",
     query: LimitsQuery,
     answer: LimitsAnswer,
     access: "user",

@@ -2,6 +2,7 @@
 
 import type { Book, UserId } from "@quorumbook/betting-core";
 import type { App } from "../../app/app.ts";
+import { timeToWire } from "../../contract/times.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
@@ -34,5 +35,7 @@ export function accountRoutes(app: App, services: Services): void {
 function remainingOf(book: Book, user: UserId, now: number): Pick<LimitsAnswer, "remaining"> {
   const tightest = book.tightestBetLimit(user, now);
   if (tightest === undefined || tightest.limit === "deposit") return {};
-  return { remaining: { amount: tightest.remaining, limit: tightest.limit, window: tightest.window } };
+  const { remaining: amount, limit, window } = tightest;
+  const at = book.moreRoomAt(user, now);
+  return { remaining: { amount, limit, window, ...(at !== undefined && { growsAt: timeToWire(at) }) } };
 }

@@ -110,6 +110,7 @@ export const LimitsAnswer = closed({
       amount: Count,
       limit: Type.Enum(["stake", "loss"]),
       window: Type.Enum(["day", "week", "month"]),
+      growsAt: Type.Optional(Time),
     }),
   ),
 });

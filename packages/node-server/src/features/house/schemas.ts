@@ -44,6 +44,9 @@ export const openingRuleFields = {
   payoutsByClaim: Type.Optional(
     Type.Boolean({ description: "A cashier's key gets waiting withdrawals only by claiming them" }),
   ),
+  archiveEarly: Type.Optional(
+    Type.Boolean({ description: "A large book archives decided singles after 2 days instead of 30" }),
+  ),
   timeZone: Type.Optional(
     Type.String({
       minLength: 1,

@@ -1,9 +1,10 @@
-import { account, limits } from "../../client.ts";
+import { account, limits, rules } from "../../client.ts";
 import { formatMoney } from "../../text/money.ts";
 import { strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { Meter } from "../graphics/meter.tsx";
+import { MoreRoom } from "./more-room.tsx";
 
 /** The limit that leaves least room, and the ways to limits and breaks. */
 export function OwnLimit() {
@@ -22,6 +23,7 @@ export function OwnLimit() {
             </small>
           </p>
           <Meter share={1 - remaining.amount / whole} />
+          {remaining.amount < Math.max(1, rules.value?.stakeMin ?? 0) && <MoreRoom />}
         </>
       ) : (
         <p class="hint">{words.none}</p>

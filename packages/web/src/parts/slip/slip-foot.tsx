@@ -1,12 +1,14 @@
 import { factNumber } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
+import type { StakeLimit } from "../../betting/stake-limit.ts";
 import { breakUntil, preferences, rules, session, slip } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
 import { currency, editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
 import { formatOdds } from "../../text/odds.ts";
 import { journeys } from "../../strings/journeys.ts";
 import { badAmountText, strings } from "../../strings.ts";
+import { MoreRoom } from "../bets/more-room.tsx";
 import { Allowance } from "../club/allowance.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useSteady } from "../controls/use-steady.ts";
@@ -42,6 +44,7 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
   const obstacle = isStopped ? undefined : plan.obstacle;
   const most = limit ? words.upTo(eachText(limit.most, lines), words.setBy[limit.setBy]) : "–";
   const { text, isReady } = readinessOf(plan);
+  const shortage = shortageOf(plan);
   const detour = detourOf(plan);
   return (
     <div class="slip-foot">
@@ -74,7 +77,8 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
         <Icon name={isStopped ? "pause" : "shield"} />
         {isStopped ? words.pickClosed : (wrong ?? most)}
       </p>
-      {lacksMoney(plan) && <Allowance />}
+      {shortage === "balance" && <Allowance />}
+      {/^(stake|loss) /.test(shortage ?? "") && <MoreRoom />}
       {plan.hints.map((hint) => (
         <p key={hint} class="hint">
           {hint}
@@ -142,11 +146,10 @@ function Sums({ plan }: { plan: Plan }) {
   );
 }
 
-/** Whether the balance is too low for the stake, or for any stake. */
-function lacksMoney({ limit, stakeMin }: Plan): boolean {
-  return (
-    limit?.setBy === "balance" && limit.most < Math.max(1, stakeMin, parseMoney(slip.stakeText.value) ?? 0)
-  );
+/** What leaves too little for the stake, or for any stake. */
+function shortageOf({ limit, stakeMin }: Plan): StakeLimit["setBy"] | undefined {
+  const wanted = Math.max(1, stakeMin, parseMoney(slip.stakeText.value) ?? 0);
+  return limit && limit.most < wanted ? limit.setBy : undefined;
 }
 
 function wrongStake({ limit, lines, stakeMin }: Plan): string | undefined {

@@ -1,0 +1,30 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { KeyedRows } from "../../src/base/columns/keyed-rows.ts";
+
+const value = fc.oneof(
+  fc.integer({ min: -9, max: 9 }),
+  fc.constantFrom(2 ** 15, -(2 ** 31) - 1, 2 ** 32, 2 ** 40),
+);
+const changes = fc.array(fc.tuple(value, value), { maxLength: 60, size: "max" });
+
+test("keyed rows hold what a map holds, and a frozen copy stays what it was", () => {
+  fc.assert(
+    fc.property(changes, changes, (before, after) => {
+      const [rows, sums] = [new KeyedRows(2), new Map<number, number>()];
+      const moments = [before, after].map((steps) => {
+        for (const [key, change] of steps) {
+          rows.add(rows.find(key) < 0 ? rows.append(key) : rows.find(key), 1, change);
+          sums.set(key, (sums.get(key) ?? 0) + change);
+        }
+        return { frozen: rows.freeze(), cells: [...sums].flat() };
+      });
+      for (const { frozen, cells } of moments) {
+        const restored = new KeyedRows(2);
+        restored.restore(frozen.cells(0, 5));
+        restored.restore(frozen.cells(5, 100));
+        expect(restored.freeze().cells(0, 100)).toEqual(cells);
+      }
+    }),
+  );
+});

@@ -93,7 +93,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- http --rounds N      the number of rounds (also for backup, door, imports, live, markets, raft, screen, visit and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
-  npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving
+  npm run bench -- years --only PART,…  some of restart,curves,cluster,rate,archiving
   npm run bench -- NAME --save     saves the result as bench/results/NAME.json, which git ignores
   npm run -s bench -- NAME --json  has no effect: standard output is always one JSON line
 

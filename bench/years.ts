@@ -15,7 +15,15 @@ import {
   MILESTONES,
   type Plan,
 } from "./years/life.ts";
-import { archivingRows, clusterRows, MIB, rateRows, restart, type Restarted } from "./years/measures.ts";
+import {
+  archivingRows,
+  clusterRows,
+  MIB,
+  rateRows,
+  restart,
+  type Restarted,
+  restartRows,
+} from "./years/measures.ts";
 import { Nodes } from "./years/nodes.ts";
 import { plotOf, tableOf } from "./years/plot.ts";
 
@@ -29,16 +37,18 @@ export interface YearsOptions {
   readonly rounds?: number;
 }
 
-const PARTS = ["curves", "cluster", "rate", "archiving"];
+const PARTS = ["restart", "curves", "cluster", "rate", "archiving"];
 const YEAR_DAYS = 365;
 const BETS_A_DAY_MIN = 1_000;
-/** The next three are a little above what runs have needed. */
+/** These sizes are a little above what runs have needed. */
 const ARCHIVE_BYTES_PER_BET = 200;
-const SNAPSHOT_BYTES_PER_YOUNG_BET = 150;
-const SNAPSHOT_BYTES_PER_OLD_BET = 4;
-const YOUNG_DAYS = 35;
-/** One for each milestone, and two for each of four nodes. */
-const SNAPSHOTS = MILESTONES + 8;
+/** A snapshot has so many bytes for each bet of so many days: the bets in memory, the sums by day, and what stays for good. */
+const SNAPSHOT_PARTS = [
+  { days: 6, bytes: 150 },
+  { days: 31, bytes: 12 },
+  { days: 98, bytes: 8 },
+  { days: Number.POSITIVE_INFINITY, bytes: 4 },
+];
 /** Nodes write no segment with less than 1 GiB free. */
 const SPARE_BYTES = 2e9;
 
@@ -50,11 +60,13 @@ export async function benchYears(options: YearsOptions): Promise<Row[]> {
   if (betsADay < BETS_A_DAY_MIN) throw new CommandError(`--bets-a-day must be at least ${BETS_A_DAY_MIN}`);
   const data = options.data ?? (await mkdtemp(join(tmpdir(), "quorumbook-bench-years-")));
   try {
-    const life = await lifeIn(data, { days: Math.max(1, Math.round(years * YEAR_DAYS)), betsADay });
+    const plan = { days: Math.max(1, Math.round(years * YEAR_DAYS)), betsADay };
+    const life = await lifeIn(data, plan, only.includes("cluster") ? 4 : 1);
     const last = life.milestones.at(-1) as Milestone;
     if (only.includes("curves")) await showCurves(data, life.milestones);
     return [
       ...sizeRows(life, last),
+      ...(only.includes("restart") ? await restartRows(data, last) : []),
       ...(only.includes("cluster") ? await clusterRows(data, last, life) : []),
       ...(only.includes("rate") ? await rateRows(data, last, rounds) : []),
       ...(only.includes("archiving") ? await archivingRows(data, last) : []),
@@ -64,23 +76,24 @@ export async function benchYears(options: YearsOptions): Promise<Row[]> {
   }
 }
 
-async function lifeIn(data: string, plan: Plan): Promise<Life> {
+async function lifeIn(data: string, plan: Plan, nodes: number): Promise<Life> {
   const path = join(data, LIFE_FILE);
   if (existsSync(path)) process.stderr.write(`${data} has a book already, which is measured as it is\n`);
   else {
     await mkdir(data, { recursive: true });
     if ((await readdir(data)).length > 0) throw new CommandError(`${data} has no book, and is not empty`);
-    await requireRoom(data, plan);
+    await requireRoom(data, plan, nodes);
     await live(data, plan);
     collectGarbage();
   }
   return JSON.parse(await readFile(path, "utf8")) as Life;
 }
 
-async function requireRoom(data: string, { days, betsADay }: Plan): Promise<void> {
-  const snapshot =
-    Math.min(days, YOUNG_DAYS) * SNAPSHOT_BYTES_PER_YOUNG_BET + days * SNAPSHOT_BYTES_PER_OLD_BET;
-  const needed = betsADay * (days * ARCHIVE_BYTES_PER_BET + SNAPSHOTS * snapshot) + SPARE_BYTES;
+async function requireRoom(data: string, { days, betsADay }: Plan, nodes: number): Promise<void> {
+  const snapshot = SNAPSHOT_PARTS.reduce((sum, part) => sum + Math.min(days, part.days) * part.bytes, 0);
+  // Each milestone has one snapshot, and each node two.
+  const needed =
+    betsADay * (days * ARCHIVE_BYTES_PER_BET + (MILESTONES + 2 * nodes) * snapshot) + SPARE_BYTES;
   const { bavail, bsize } = await statfs(data);
   if (bavail * bsize >= needed) return;
   throw new CommandError(

@@ -63,7 +63,7 @@ export function backupPath(data: string, day: number): string {
 export async function live(data: string, { days, betsADay }: Plan): Promise<void> {
   const folder = new ArchiveFolder(join(data, ARCHIVE_FOLDER));
   const dice = new Dice();
-  const desk = new Desk(folder, BEGINNING);
+  const desk = new Desk(folder, BEGINNING, { rules: { archiveEarly: true } });
   const customers = new Customers(desk, dice, Math.round(betsADay / 2));
   const programme = new Programme(desk, dice, Math.max(1, betsADay / BETS_PER_MATCH));
   const milestones: Milestone[] = [];

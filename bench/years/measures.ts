@@ -72,6 +72,18 @@ async function oldestBetMs(node: NodeProcess, customer: string, betId: number): 
   return performance.now() - began;
 }
 
+/** One node restarts from its snapshot. */
+export async function restartRows(data: string, from: Milestone): Promise<Row[]> {
+  const { mib, seconds, cpuSeconds } = await Nodes.with({ data, from, count: 1 }, ({ first }) =>
+    restart(first),
+  );
+  return [
+    rowOf("years.one_node.mib", "MiB", [mib]),
+    rowOf("years.one_node.restart_s", "s", [seconds]),
+    rowOf("years.one_node.restart_cpu_s", "s", [cpuSeconds]),
+  ];
+}
+
 /** Three nodes: a follower restarts, a large game is corrected, and a fourth node joins. */
 export async function clusterRows(
   data: string,

@@ -150,3 +150,8 @@ describe("the cluster's secret", () => {
     expect(config.receiptKey.equals(readConfig(before).receiptKey)).toBe(true);
   });
 });
+
+it("leaves the archive's age to the book, unless the setting names one", () => {
+  const policyOf = (days: string) => readConfig({ ...good, QUORUMBOOK_ARCHIVE_DAYS: days }).archive?.policy;
+  expect(["", "30", "never"].map(policyOf)).toEqual([{}, { ageMs: 30 * 86_400_000 }, undefined]);
+});

@@ -176,6 +176,16 @@ describe("a bet is refused", () => {
     expectProblem(await place("exc"), 403, "excluded");
   });
 
+  it("at a limit, which says when it leaves more", async () => {
+    const as = "full";
+    await node.call("PUT", "/api/limits", { as, body: { deposit: {}, stake: { day: 100 }, loss: {} } });
+    await node.post("/api/bets", { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" }, { as });
+    const [bet] = (await node.get("/api/bets", { as })).body["items"] as { placedAt: string }[];
+    const growsAt = new Date(Date.parse(bet!.placedAt) + 86_400_000).toISOString();
+    const { body } = await node.get("/api/limits?remaining=true", { as });
+    expect(body["remaining"]).toEqual({ amount: 0, limit: "stake", window: "day", growsAt });
+  });
+
   it("without a token, without a key", async () => {
     const body = { gameId, outcome: "opt1", stake: 100, odds: 2 };
     expectProblem(await node.post("/api/bets", body), 401, "unauthenticated");

@@ -67,6 +67,8 @@ export const TOPICS = {
   "operate/guards": "guards, require a second factor or passkeys for staff",
   "operate/install":
     "install, download, deploy to production, prerequisites, HTTPS or TLS certificate, custom domain, systemd service, start on boot or reboot, database, MariaDB, Postgres",
+  "operate/something-is-wrong":
+    "something is wrong, broken, problem, what to do, needs you, to-do list, alarm, recommended rules, dismiss advice",
   "operate/monitoring":
     "monitoring, observability, health check, troubleshooting, debug, slow, log files, metrics, Prometheus, Grafana dashboard, alerts, not working, disk full, no leader",
   "operate/galera": "Galera, replicated database, database failover",

@@ -1,6 +1,8 @@
 // The parts that write the manual's reference, and copy its pages into the libraries' packages and the site.
+import { readFileSync } from "node:fs";
+import { KINDS } from "@quorumbook/server-kit";
 import { expect, test } from "vitest";
-import { deadLinks } from "../manual/dead-links.ts";
+import { anchorsOf, deadLinks } from "../manual/dead-links.ts";
 import { fieldsOf } from "../manual/fields.ts";
 import { linkBetween, relinked } from "../manual/links.ts";
 import { codeBlock, prose } from "../manual/markdown.ts";
@@ -86,4 +88,12 @@ test("an example is still the same JSON when its lines are filled", () => {
   const row = { label: "[ a, b ]\n c", odds: [1.5, 2], none: null, empty: [], text: "x".repeat(60) };
   const value = { items: [row, row, "…"], short: { label: row.label }, next: null };
   expect(JSON.parse(codeBlock(value).replaceAll(/^```.*/gm, ""))).toEqual(value);
+});
+
+test("each kind of item on the operator's list links to a place that the manual has", () => {
+  for (const { manual } of Object.values(KINDS)) {
+    const [page, anchor] = manual.split("#");
+    const anchors = anchorsOf(readFileSync(new URL(`../../docs/${page}`, import.meta.url), "utf8"));
+    expect(anchor === undefined || anchors.has(anchor), manual).toBe(true);
+  }
 });

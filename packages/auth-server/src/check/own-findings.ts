@@ -22,6 +22,8 @@ import { judgePage } from "./page-certificate.ts";
 
 const KEYS_MAX = 200;
 const STAFF_MAX = 1_000;
+/** The launcher makes such an admin for its feeds. Nobody has its password, so it approves nothing. */
+const FEEDS_ACCOUNT = /^feeds\.[0-9a-f]{4}$/;
 /** A node waits four seconds. It would blame auth-server for a database that hangs. */
 const DATABASE_MS_MAX = 3_000;
 
@@ -33,7 +35,7 @@ interface Stored {
 const NO_DATABASE = itemOf(
   "no-database",
   "The database of the accounts does not answer, or takes no writes. Nobody can log in.",
-  "Start the database that DATABASE_URL names, and make sure that it has room and can be reached. data/logs/auth.log has its answer. The book then goes on by itself.",
+  "Start the database that DATABASE_URL names, and make sure that it has room and can be reached. The book then goes on by itself. For the exact error, see quorumbook logs auth.",
 );
 
 const UNREAD: Stored = { items: [NO_DATABASE, ACCOUNTS_UNCHECKED] };
@@ -76,7 +78,9 @@ async function setupOf({ site, accounts }: Services): Promise<SiteSetup> {
   const staff = await accounts.users.list({ onlyStaff: true, limit: STAFF_MAX });
   return {
     empty: Object.entries(fields).flatMap(([name, value]) => (value === null ? name : [])),
-    admins: staff.filter(({ role, disabled }) => role === "admin" && !disabled).length,
+    admins: staff.filter(
+      ({ role, disabled, username }) => role === "admin" && !disabled && !FEEDS_ACCOUNT.test(username),
+    ).length,
     dismissed: dismissedAdvice,
   };
 }

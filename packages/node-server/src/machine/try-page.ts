@@ -12,11 +12,16 @@ export async function tryPage({ url, caddyHost }: OwnPage, now: number, waitMs: 
   if (url.protocol === "https:" && certificate === undefined) {
     const text = `Caddy shows no certificate for ${url.host}, so no browser can open the page.`;
     const remedy =
-      "Read data/logs/caddy.log. The name must lead to this machine, and the ports 80 and 443 must be open.";
+      "See quorumbook logs caddy. The name must lead to this machine, and the ports 80 and 443 must be open.";
     return [itemOf("no-certificate", text, remedy)];
   }
   const findings = certificate
-    ? judgeCertificate(url.host, certificate, now, "Read in data/logs/caddy.log why Caddy cannot renew it.")
+    ? judgeCertificate(
+        url.host,
+        certificate,
+        now,
+        "See in quorumbook logs caddy why Caddy cannot renew it, and remove that cause.",
+      )
     : [];
   if (status !== undefined && status < 500) return findings;
   const text = `The page ${status === undefined ? "does not answer" : `answers with the status ${status}`}.`;
@@ -25,7 +30,7 @@ export async function tryPage({ url, caddyHost }: OwnPage, now: number, waitMs: 
     itemOf(
       "no-page",
       text,
-      "The end of data/logs/gateway.log on that machine says why. Remove that cause, and restart the book there.",
+      "On that machine, quorumbook logs says why. Remove that cause, and restart the book there.",
     ),
   ];
 }

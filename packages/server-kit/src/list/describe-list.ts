@@ -28,7 +28,7 @@ function describeItem(item: Item): string {
     remedy,
     ...details.map((detail) => `- ${detail}`),
     `${effect} See ${manual}`,
-    ...(isDismissed === false ? [`To hide this: quorumbook check --dismiss ${kind}`] : []),
+    ...(isDismissed === false ? [`To hide this: quorumbook dismiss ${kind}`] : []),
   ].join("\n  ");
 }
 

@@ -15,7 +15,7 @@ export interface KindDeclaration {
   /** The screen of the console on which it is mended. */
   readonly screen?: "inbox" | "matches" | "payments" | "keys" | "site" | "house";
   /** This advice was released as a note. It stays one, and can be dismissed all the same. */
-  readonly isAdvice?: true;
+  readonly isAdvice?: boolean;
 }
 
 const UNNOTICED = "Customers notice nothing.";
@@ -304,6 +304,20 @@ export const KINDS = {
   "backup-unchecked": { level: "unchecked", id: "backup: not checked", effect: UNKNOWN, manual: NOT_CHECKED },
 
   // The daily work.
+  "suspended-by-restore": {
+    level: "work",
+    id: "feeds: suspended by a restore",
+    effect: "Customers cannot bet on them.",
+    manual: "operate/restore.md#what-came-after-the-copy",
+    screen: "matches",
+  },
+  "all-suspended": {
+    level: "work",
+    id: "feeds: all markets are suspended",
+    effect: "Customers have nothing to bet on.",
+    manual: "operate/outages.md#suspend-all-markets-without-an-account",
+    screen: "matches",
+  },
   approvals: {
     level: "work",
     id: "payments: approvals wait",

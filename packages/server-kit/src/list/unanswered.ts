@@ -4,7 +4,7 @@ import { type Item, itemOf } from "./item.ts";
 export const NO_ACCOUNTS: Item = itemOf(
   "no-accounts",
   "auth-server does not answer. Nobody can log in, and bets end with their tokens.",
-  "The end of data/logs/auth.log on that machine says why. Remove that cause, then stop the book there, and start it.",
+  "On that machine, quorumbook logs auth says why. Remove that cause, then stop the book there, and start it.",
 );
 
 export const ACCOUNTS_UNCHECKED: Item = itemOf(

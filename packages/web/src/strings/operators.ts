@@ -4,8 +4,6 @@ import type { ClusterNode } from "@quorumbook/client";
 export const operators = {
   cluster: {
     title: "Cluster",
-    check: "What needs an operator",
-    allWell: "All is well.",
     answeredBy: (node: string) => `This page is served by ${node}.`,
     asOf: (time: string) => `All figures as of ${time}.`,
     live: "They update every second.",

@@ -10,7 +10,7 @@ import { CommitChart } from "../parts/charts/commit-chart.tsx";
 import { Playground } from "../parts/games/for-staff.tsx";
 import { DemoActions, DemoPanel, useDemo } from "../parts/cluster/demo-panel.tsx";
 import { Fact } from "../parts/controls/facts.tsx";
-import { Findings } from "../parts/cluster/findings.tsx";
+import { NeedsYou } from "../parts/list/needs-you.tsx";
 import { Leadership } from "../parts/cluster/leadership.tsx";
 import { AddLearnerForm, MemberActions } from "../parts/cluster/member-actions.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
@@ -56,7 +56,7 @@ export function ClusterPage() {
         {connection.type === "live" && strings.cluster.answeredBy(connection.nodeId)}
       </p>
       <Playground />
-      {isOperator && <Findings />}
+      {isOperator && <NeedsYou />}
       {known ? (
         <Nodes known={known} isOperator={isOperator} mayChange={offered.has("/api/cluster/leader")} />
       ) : (

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { fixtures, games, offer } from "../client.ts";
 import { formatMoney } from "../text/money.ts";
 import { may } from "../may.ts";
-import { Findings } from "../parts/cluster/findings.tsx";
+import { NeedsYou } from "../parts/list/needs-you.tsx";
 import { DialogButton } from "../parts/controls/dialog-button.tsx";
 import { Segmented } from "../parts/controls/segmented.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
@@ -91,7 +91,7 @@ function Desk({ beginsWithGames }: { beginsWithGames: boolean }) {
           ))}
           <SuspendAll />
         </div>
-        {may("GET /api/cluster/check") && <Findings onlyProblems />}
+        {may("GET /api/cluster/check") && <NeedsYou onlyProblems />}
         {isGames && (
           <details class="panel">
             <summary>

@@ -15,6 +15,7 @@ import { isQuestion, readOpenFixtures } from "../parts/organiser/open-fixtures.t
 import { ResultsToEnter } from "../parts/organiser/results-to-enter.tsx";
 import { SeasonQuestions } from "../parts/organiser/season-questions.tsx";
 import { FeedProposal } from "../parts/live-desk/feed-proposal.tsx";
+import { NeedsYou } from "../parts/list/needs-you.tsx";
 import { Privacy } from "../parts/organiser/privacy.tsx";
 import { ResultsToConfirm } from "../parts/organiser/results-to-confirm.tsx";
 import { useSourceProposals } from "../parts/organiser/use-source-proposals.ts";
@@ -37,6 +38,7 @@ export function OrganiserPage() {
   const matches = open?.filter((fixture) => !isQuestion(fixture)) ?? [];
   return (
     <Screen title={organiser.title}>
+      <NeedsYou onlyProblems />
       {open ? (
         <div class="stack organiser">
           <ResultsToConfirm items={overdue.items} onChange={reload} />

@@ -2,7 +2,7 @@ import type { RouteAnswer } from "@quorumbook/client";
 import type { ComponentChild } from "preact";
 import { commands } from "../client.ts";
 import { Progress, useCounted } from "../parts/business/counted.tsx";
-import { NeedsYou } from "../parts/business/needs-you.tsx";
+import { NeedsYou } from "../parts/list/needs-you.tsx";
 import { dayName } from "../parts/business/periods.ts";
 import { type ReportChoice, reportPath } from "../parts/business/report-choice.ts";
 import { hasPayments, holdOf } from "../parts/business/report-columns.tsx";
@@ -32,12 +32,10 @@ export function TodayPage() {
       {value ? <Trouble of={problem} /> : <Pending problem={problem} />}
       <Progress of={value} />
       {value && today && <Tiles {...value} />}
-      {value && (
-        <div class="today-lists">
-          <NeedsYou />
-          <Liabilities {...value.liability} />
-        </div>
-      )}
+      <div class="today-lists">
+        <NeedsYou />
+        {value && <Liabilities {...value.liability} />}
+      </div>
       {value && today && (
         <Panel
           title={words.recent}

@@ -68,12 +68,8 @@ export class GaleraPool implements MysqlPool {
       const fault = this.#faultOf(server);
       if (fault === undefined) return [];
       const text = `The database server ${server.address} ${fault}.`;
-      return itemOf(
-        "feed-fails",
-        text,
-        "Correct its key or address, or wait until its source is back. It keeps trying, and quorumbook feeds shows its last success.",
-        `database ${server.address}`,
-      );
+      const remedy = "Start that server, or correct it as its log says. Leave the other servers running.";
+      return itemOf("database-server", text, remedy, server.address);
     });
   }
 

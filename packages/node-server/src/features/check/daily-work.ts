@@ -1,5 +1,6 @@
-// The inbox and the missing results, as one item for each kind of work.
+// The inbox, missing results and suspended markets, as one item for each kind of work.
 import type { Book, GameView } from "@quorumbook/betting-core";
+import { AFTER_RESTORE } from "@quorumbook/betting-core/internal";
 import { type Item, itemOf, type Kind } from "@quorumbook/server-kit";
 import type { Identity } from "../../security/identity.ts";
 import type { Services } from "../../services.ts";
@@ -40,11 +41,28 @@ export function dailyWork(services: Services, identity: Identity, notCustomers: 
     const count = waiting[field as Work]?.length ?? 0;
     return count === 0 ? [] : itemOf(kind, `${what}: ${count}.`, `${action} in the inbox.`);
   });
-  return [...items, ...missingResults(services.machine.book, services.log.now())];
+  const { book } = services.machine;
+  return [...items, ...suspensions(book), ...missingResults(book, services.log.now())];
+}
+
+function suspensions(book: Book): Item[] {
+  const suspended = gamesIn(book, "suspended");
+  if (suspended.some(({ reason }) => reason === AFTER_RESTORE)) {
+    const remedy =
+      "Enter the results and prices that the copy lacks, and then run quorumbook resume --after-restore.";
+    return [itemOf("suspended-by-restore", "Markets are still suspended after the restore.", remedy)];
+  }
+  // A market that waits for new prices opens by itself.
+  if (suspended.every(({ pricesOutOfDate }) => pricesOutOfDate === true)) return [];
+  const open = book.games({ status: "open", limit: 1 });
+  if (open.items.length > 0 || open.nextCursor !== null) return [];
+  const remedy =
+    "Once the reason is gone, run quorumbook resume --all. Resume games without a match under Markets.";
+  return [itemOf("all-suspended", "All markets are suspended.", remedy)];
 }
 
 function missingResults(book: Book, now: number): Item[] {
-  const staked = closedGames(book).filter(({ totalStaked }) => totalStaked > 0);
+  const staked = gamesIn(book, "closed").filter(({ totalStaked }) => totalStaked > 0);
   const names = [...Map.groupBy(staked, ({ fixtureId }) => fixtureId)].flatMap(([fixtureId, games]) => {
     const match = fixtureId === undefined ? undefined : book.fixture(fixtureId);
     if (match === undefined) return games.map(({ question }) => question);
@@ -57,8 +75,8 @@ function missingResults(book: Book, now: number): Item[] {
   ];
 }
 
-function closedGames(book: Book): GameView[] {
-  const query = { status: "closed", limit: 200 } as const;
+function gamesIn(book: Book, status: GameView["status"]): GameView[] {
+  const query = { status, limit: 200 };
   let page = book.games(query);
   const games = [...page.items];
   for (let pages = 1; page.nextCursor !== null && pages < PAGES_MAX; pages++) {

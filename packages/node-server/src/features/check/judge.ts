@@ -88,7 +88,7 @@ function ofCluster({ leader, nodes }: ClusterAnswer): Maybe[] {
       itemOf(
         "digests-differ",
         "Two nodes have different books at one entry.",
-        "Stop all betting with quorumbook suspend-all. Then find the node whose digest differs in quorumbook status, and replace it. Keep its folder.",
+        "Stop all betting with quorumbook suspend --all --here --reason TEXT. Then find the node whose digest differs in quorumbook status, and replace it. Keep its folder.",
       ),
     nodes.some(
       ({ objectStore }) => objectStore?.lacksSnapshot === true || (objectStore?.filesMissing ?? 0) > 0,
@@ -111,7 +111,7 @@ function ofMember(
         "node-silent",
         `${nodeId} does not answer.`,
         sharesMachine
-          ? `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, data/logs/${nodeId}.log says why.`
+          ? `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId} says why.`
           : "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists, see --replace in quorumbook join --help.",
         nodeId,
       ),
@@ -183,7 +183,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
       itemOf(
         "ended",
         ended,
-        "Send all customers to the book that has replaced this one. Run quorumbook carry-over there, and then stop this one.",
+        "Send all customers to the book that has replaced this one. Run quorumbook carry-over BACKUP_URL --key FILE there, and then stop this one.",
       ),
     ];
   if (saidBy(nodes, "trial"))
@@ -239,7 +239,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
       itemOf(
         "backup-fails",
         `The continuous backup ${failing ? "fails" : "is behind"}.${old.join("")}`,
-        `Make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. Its log in data/logs has the error. The backup then catches up by itself.`,
+        `Make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. There, quorumbook logs shows the error. The backup then catches up by itself.`,
       ),
     ageMs === undefined &&
       lacking.length === 0 &&
@@ -311,7 +311,7 @@ function ofFeed({ name, nextAt, error, waiting, notices = [] }: FeedView, now: n
       itemOf(
         "feed-stopped",
         `The feed ${name} was due to report at ${minuteOf(nextAt)}.`,
-        "Start its program again. The book's own feeds start with the book, and write to data/logs/feeds.log. If it is not needed any more, remove it under Markets.",
+        "Start its program again. The book's own feeds start with the book, and quorumbook logs feeds says why they stopped. If it is not needed any more, remove it under Markets.",
         name,
       ),
     ];

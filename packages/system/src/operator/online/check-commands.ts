@@ -14,7 +14,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import type { Shell } from "../shell.ts";
 import type { Connection } from "./connection.ts";
-import { dismissAdvice, type Dismissals } from "./dismiss-advice.ts";
+import { dismissCommand } from "./dismiss-command.ts";
 
 interface Check {
   readonly isWell: boolean;
@@ -59,14 +59,10 @@ export function checkCommands(program: Command, shell: Shell): void {
 
   shell
     .repair(program.command("check").description("list what needs a person, and how to mend it"))
-    .option("--dismiss <names...>", "hide this advice from everybody; it needs an admin")
-    .option("--undismiss <names...>", "show dismissed advice again")
     .addHelpText("after", HELP)
-    .action(async (options: Dismissals, command) => {
-      const { api } = shell.of(command);
-      if (options.dismiss !== undefined || options.undismiss !== undefined) await dismissAdvice(api, options);
-      report(command, await checkOf(api));
-    });
+    .action(async (_, command) => report(command, await checkOf(shell.of(command).api)));
+
+  dismissCommand(program, shell);
 
   shell
     .repair(

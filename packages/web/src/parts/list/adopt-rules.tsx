@@ -1,0 +1,48 @@
+import { adoptionOf, lackingRules } from "@quorumbook/betting-core/internal";
+import { useState } from "preact/hooks";
+import { commands, rules } from "../../client.ts";
+import { list } from "../../strings/list.ts";
+import { ActionButton } from "../staff/action-dialog.tsx";
+
+const words = list.adopt;
+
+/** Shows what each recommended rule would do, and turns the chosen ones on with one change of the rules. */
+export function AdoptRules({ onDone }: { readonly onDone: () => void }) {
+  const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({});
+  if (rules.value === null) return null;
+  const { version } = rules.value;
+  const lacking = lackingRules(rules.value);
+  const chosen = lacking.filter(
+    ({ name, since, caution }) => since <= version && (ticks[name] ?? caution === undefined),
+  );
+  return (
+    <ActionButton
+      text={words.button}
+      title={words.title}
+      action={words.action}
+      hint={words.hint}
+      reason="none"
+      isWide
+      disabled={chosen.length === 0}
+      send={({ key }) => commands.setRules(adoptionOf(chosen), key)}
+      onDone={(changed) => {
+        rules.value = changed;
+        onDone();
+      }}
+    >
+      {lacking.map((rule) => (
+        <label key={rule.name} class="choice list-rule">
+          <input
+            type="checkbox"
+            checked={chosen.includes(rule)}
+            disabled={rule.since > version}
+            onInput={({ currentTarget }) => setTicks({ ...ticks, [rule.name]: currentTarget.checked })}
+          />
+          <span>
+            {rule.does} <strong>{rule.since > version ? words.needsRaise : rule.caution}</strong>
+          </span>
+        </label>
+      ))}
+    </ActionButton>
+  );
+}

@@ -1,0 +1,19 @@
+// The words around the list of what needs a person. Its items bring their own.
+export const list = {
+  title: "Needs you",
+  empty: "Nothing is waiting for you.",
+  unread: "The list could not be read, so nothing has been checked just now.",
+  levels: { fault: "Problem", unchecked: "Not checked", work: "To do", note: "Note", advice: "Advice" },
+  manual: "In the manual:",
+  open: (screen: string) => `Open ${screen}`,
+  dismiss: "Dismiss",
+  undismiss: "Show again",
+  dismissed: (count: number) => `Dismissed advice (${count})`,
+  adopt: {
+    button: "Preview and adopt",
+    title: "Adopt recommended rules",
+    action: "Adopt",
+    hint: "The rules that you tick apply at once. Those that need care are not ticked for you.",
+    needsRaise: "Run quorumbook raise-version first.",
+  },
+};

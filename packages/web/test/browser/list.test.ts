@@ -1,0 +1,33 @@
+// The list of what needs a person, on Today.
+import { expect, test } from "vitest";
+import { inAllLooks } from "./support/axe.ts";
+import { PHONE } from "./support/browser.ts";
+import { startSuite } from "./support/suite.ts";
+
+const suite = startSuite({ nodes: 1 });
+
+test("on a phone, an admin sees a fault first, adopts rules after a preview, and dismisses advice", async () => {
+  const { admin, call } = suite;
+  await call("PUT", "/api/admin/rules", { payments: "cashier", reason: "A test" });
+  await call("PUT", "/api/feeds/league", { error: "the source answers 429" });
+  await admin.setViewportSize(PHONE.viewport);
+  await admin.goto("/admin/today");
+  const list = admin.getByTestId("needs-you");
+  const press = (name: string) => admin.getByRole("button", { name, exact: true }).click();
+  await expect.poll(() => list.locator("summary").first().textContent()).toContain("The feed league fails");
+
+  await list.getByText("Recommended rules that this book lacks").click();
+  expect(await inAllLooks(admin)).toEqual([]);
+  await press("Preview and adopt");
+  await admin.getByLabel("A withdrawal waits for an admin's review").check();
+  await press("Adopt");
+  await list.getByText("reviewProfit").waitFor({ state: "detached" });
+  const rules = await call("GET", "/api/rules");
+  expect(rules).toMatchObject({ pendingMoney: true, reviewProfit: expect.any(Object) });
+  expect(rules).not.toHaveProperty("verifiedOnly");
+
+  await list.getByText("The site has no minimum age.").click();
+  await press("Dismiss");
+  await list.getByText("Dismissed advice (1)").waitFor();
+  expect(await list.getByText("The site has no minimum age.").isVisible()).toBe(false);
+});

@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { NODE_CASES, type NodeCase } from "./node-cases.ts";
+
+it.each(Object.entries<NodeCase>(NODE_CASES))(
+  "the item %s says what mends it, and then goes",
+  async (kind, { says, cause }) => {
+    const { list, mend } = await cause();
+    const remedies = async () =>
+      (await list()).filter((item) => item.kind === kind).map(({ remedy }) => remedy);
+    expect(await remedies()).toEqual([expect.stringMatching(says)]);
+    await mend();
+    await expect.poll(remedies).toEqual([]);
+  },
+);

@@ -1,0 +1,147 @@
+// The items about the backup, a restore, and the payouts that depend on them.
+import { STORED_WITHIN_SECONDS } from "../laws.ts";
+import { spoil } from "../lives/faults.ts";
+import { burn, newHeir, restore } from "../site/disasters.ts";
+import type { Site } from "../site/site.ts";
+import { Store } from "../stand-ins/store.ts";
+import { pass } from "../wait.ts";
+import { type Case, restartWith } from "./case.ts";
+
+const lostStore: Case = {
+  says: /accept-store/,
+  async cause(site) {
+    await pass(STORED_WITHIN_SECONDS);
+    site.store.empty();
+    site.startBetting();
+    return (command) => site.first.must(command);
+  },
+};
+
+const fullStore: Case = {
+  says: /has room/,
+  async cause({ first, store }) {
+    await first.must("keys create Ticker --scope read");
+    await pass(STORED_WITHIN_SECONDS);
+    const makeRoom = spoil("store", store.volume, "is full");
+    await first.run("keys end 1");
+    return makeRoom;
+  },
+};
+
+function oneMachineHas(address: () => string): Case {
+  return {
+    site: { machines: 3 },
+    says: /settings set BACKUP_URL=ADDRESS/,
+    async cause({ three: [first, , third], store }) {
+      await restartWith(third, { QUORUMBOOK_BACKUP_URL: address() });
+      return (command) => first.must(command.replace("ADDRESS", store.url));
+    },
+  };
+}
+
+async function restoreAfterFire(site: Site): Promise<void> {
+  await pass(2 * STORED_WITHIN_SECONDS);
+  await burn(site);
+  await restore(site);
+}
+
+export const BACKUP_CASES = {
+  "store-gone": lostStore,
+  "payouts-held": lostStore,
+  "backup-fails": fullStore,
+  "not-yet-safe": fullStore,
+  "another-store": oneMachineHas(() => new Store().url),
+  "backup-partial": oneMachineHas(() => ""),
+  "backup-unchecked": {
+    says: /make sure that the store answers/,
+    cause(site) {
+      site.startBetting();
+      return spoil("store", site.store.volume, "hangs");
+    },
+  },
+  "no-backup": {
+    says: /backup-key backup.key/,
+    async cause({ first }) {
+      first.remove("backup.key");
+      first.write("quorumbook.env", first.read("quorumbook.env").replaceAll(/^QUORUMBOOK_BACKUP.*/gm, ""));
+      await restartWith(first);
+      return async (command) => {
+        first.write("quorumbook.env", first.read("quorumbook.env") + (await first.must(command)));
+        await restartWith(first, { QUORUMBOOK_BACKUP_URL: new Store().url });
+      };
+    },
+  },
+  "move-unnoted": {
+    says: /accept-store/,
+    async cause({ first, store }) {
+      await pass(STORED_WITHIN_SECONDS);
+      store.empty();
+      await first.must(`settings set BACKUP_URL=${new Store().url}`);
+      return (command) => first.must(command);
+    },
+  },
+  "hold-lifted": {
+    says: /until then/,
+    async cause({ first }) {
+      await first.must("lift-hold --minutes 1");
+      return () => pass(60);
+    },
+  },
+  unreconciled: {
+    says: /reconcile FILE/,
+    async cause(site) {
+      await restoreAfterFire(site);
+      site.first.write("statement.csv", site.provider.statement);
+      return (command) => site.first.must(command.replace("FILE", "statement.csv"));
+    },
+  },
+  "suspended-by-restore": {
+    says: /resume --after-restore/,
+    async cause(site) {
+      await pass(2 * STORED_WITHIN_SECONDS);
+      await burn(site);
+      site.machines = [newHeir(site)];
+      await site.first.start(`restore ${site.store.url} --key backup.key`);
+      return (command) => site.first.must(command);
+    },
+  },
+  "settings-lost": {
+    says: /settings set .*/,
+    async cause(site) {
+      await site.first.must("settings set SITE_NAME=Harbour");
+      await restoreAfterFire(site);
+      return (command) => site.first.must(command, { input: "Harbour\n" });
+    },
+  },
+  // These two go with their sites, so the operator then looks at the book that lives.
+  ended: {
+    site: { hasDatabase: false },
+    says: /carry-over BACKUP_URL --key FILE/,
+    async cause(site) {
+      const { first: old, store } = site;
+      const heir = newHeir(site);
+      await pass(STORED_WITHIN_SECONDS);
+      await heir.start(`restore ${store.url} --key backup.key --replace`);
+      return async (command) => {
+        site.machines = [heir];
+        await heir.must(`${command.replace("BACKUP_URL", store.url).replace("FILE", "backup.key")} --yes`);
+        await old.stop();
+      };
+    },
+  },
+  trial: {
+    site: { hasDatabase: false },
+    says: /Delete it/,
+    async cause(site) {
+      const [living, spare] = [site.first, newHeir(site)];
+      await pass(STORED_WITHIN_SECONDS);
+      await spare.start(`restore ${site.store.url} --key backup.key --trial`);
+      site.machines = [spare];
+      return async () => {
+        await spare.stop();
+        spare.remove("data");
+        site.machines = [living];
+      };
+    },
+  },
+} satisfies Record<string, Case>;

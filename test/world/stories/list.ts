@@ -1,0 +1,51 @@
+import assert from "node:assert/strict";
+import type { Kind } from "@quorumbook/server-kit";
+import type { NODE_CASES } from "../../integration/list/node-cases.ts";
+import { ADVICE_CASES } from "../list/advice-cases.ts";
+import { BACKUP_CASES } from "../list/backup-cases.ts";
+import { type Case, listAt, playCase } from "../list/case.ts";
+import { MACHINE_CASES } from "../list/machine-cases.ts";
+import { Site } from "../site/site.ts";
+import { ask } from "../site/visits.ts";
+import { mainStory, story } from "../story.ts";
+
+/** Every kind of item needs a case: here, or among those of a single node. */
+const CASES: Record<Exclude<Kind, keyof typeof NODE_CASES>, Case> = {
+  ...MACHINE_CASES,
+  ...BACKUP_CASES,
+  ...ADVICE_CASES,
+};
+
+for (const [shared, entries] of Map.groupBy(Object.entries(CASES), ([, one]) => one)) {
+  const kinds = entries.map(([kind]) => kind);
+  story(`the list helps with ${kinds.join(", ")}`, () => playCase(kinds, shared));
+}
+
+story("the list helps with one of three nodes on one machine", () =>
+  playCase(["node-silent"], {
+    site: { settings: { QUORUMBOOK_NODES: "3" } },
+    says: /cluster restart node3/,
+    async cause({ first }) {
+      await first.must("cluster kill node3");
+      return (command) => first.must(command);
+    },
+  }),
+);
+
+mainStory("the list hides dismissed advice, also in an outage, and never hides a fault", async () => {
+  const site = await Site.open({ machines: 1 });
+  const { first, database } = site;
+  const kinds = async () => (await listAt(first)).map(({ kind }) => kind);
+  await first.must(`dismiss ${(await kinds()).join(" ")}`);
+  assert.match(await first.must("check"), /^Dismissed: .*\n\nAll is well/);
+  assert.doesNotMatch((await ask(`${first.url}/api/auth/site`)).text, /second admin/);
+
+  await first.must("dismiss no-terms --undo");
+  assert.deepEqual(await kinds(), ["no-terms"]);
+  await first.refuses("dismiss no-database", 1, /no advice called/);
+
+  database.isStopped = true;
+  const urgent = (await kinds()).filter((kind) => kind !== "backup-fails");
+  assert.deepEqual(urgent, ["no-database", "accounts-unchecked", "no-terms"]);
+  await first.refuses("check", 1, /Problems: \d\. Not everything could be checked\.\n/);
+});

@@ -31,6 +31,7 @@ interface Crowd {
   readonly day: Matchday;
   /** The customers who are not on a visit. A cookie works only once, so nobody makes two visits at a time. */
   readonly logins: Login[];
+  readonly readsInParts: boolean;
 }
 
 export async function benchVisit(rounds = 5, only: readonly string[] = [...NODES.keys()]): Promise<Row[]> {
@@ -69,7 +70,7 @@ async function takeTurns(book: Book, rounds: number): Promise<Record<"ours" | "f
   }
 }
 
-async function gather(book: Book): Promise<Crowd> {
+export async function gather(book: Book): Promise<Crowd> {
   const admin = { username: "admin", password: PASSWORD };
   const { accessToken } = await book.call<{ accessToken: string }>("auth/login", undefined, admin);
   const day = await openMatchday((body) => book.call("fixtures", accessToken, body));
@@ -79,13 +80,14 @@ async function gather(book: Book): Promise<Crowd> {
     await book.call("deposits", login.token, { amount: MONEY });
     logins.push(login);
   }
-  return { day, logins };
+  const { status } = await fetch(`http://127.0.0.1:${book.port}${day.firstScreenPath}`, { method: "HEAD" });
+  return { day, logins, readsInParts: status === 404 };
 }
 
 type Run = Awaited<ReturnType<typeof play>>;
 
 /** Every second visitor is a customer. @throws Error if any request is refused */
-async function play(server: Server, { day, logins }: Crowd, milliseconds: number) {
+export async function play(server: Server, { day, logins, readsInParts }: Crowd, milliseconds: number) {
   const { port } = server;
   const connections = await Promise.all(Array.from({ length: CONNECTIONS }, () => HttpConnection.open(port)));
   const openSocket = () => SocketConnection.open(port);
@@ -95,7 +97,7 @@ async function play(server: Server, { day, logins }: Crowd, milliseconds: number
     while (performance.now() - began < milliseconds) {
       const number = Math.floor(counts.visits / 2);
       const login = counts.visits++ % 2 === 0 ? logins.shift() : undefined;
-      await playVisit({ visit: new Visit(connection, counts), openSocket, login, number }, day);
+      await playVisit({ visit: new Visit(connection, counts), openSocket, login, number, readsInParts }, day);
       if (login !== undefined) logins.push(login);
     }
   };

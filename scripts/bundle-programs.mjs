@@ -27,6 +27,8 @@ const programs = {
   platform: "packages/raft-store/src/platform/index.ts",
   auth: "packages/auth-server/src/main.ts",
   "sqlite-thread": "packages/auth-server/src/storage/sqlite/sqlite-thread.ts",
+  "auth-docs-thread": "packages/auth-server/src/http/auth-docs-thread.ts",
+  "node-docs-thread": "packages/node-server/src/app/node-docs-thread.ts",
   node: "packages/node-server/src/main.ts",
 };
 

@@ -12,8 +12,10 @@ const ODDS = 2.8;
 const HOUR_MS = 3_600_000;
 
 export interface Matchday {
-  readonly outlinePath: string;
   readonly firstScreenPath: string;
+  /** The pages of releases up to 0.4.0 read these two instead. */
+  readonly outlinePath: string;
+  readonly fixturesPath: string;
   /** The main markets of the matches in sight, and the odds of each of their outcomes. */
   readonly games: readonly number[];
   readonly odds: number;
@@ -43,9 +45,11 @@ export async function openMatchday(importer: Importer, size = 1): Promise<Matchd
   const inSight = await importMatches(importer, fixtures.slice(0, IN_SIGHT));
   for (let from = IN_SIGHT; from < fixtures.length; from += IN_SIGHT)
     await importMatches(importer, fixtures.slice(from, from + IN_SIGHT));
+  const now = new Date().toISOString();
   return {
-    outlinePath: `/api/offer?resultsFrom=${new Date().toISOString()}`,
-    firstScreenPath: `/api/fixtures?ids=${inSight.map(({ fixtureId }) => fixtureId).join()}`,
+    firstScreenPath: `/api/first-screen?resultsFrom=${now}&today=${now}`,
+    outlinePath: `/api/offer?resultsFrom=${now}`,
+    fixturesPath: `/api/fixtures?ids=${inSight.map(({ fixtureId }) => fixtureId).join()}`,
     games: inSight.flatMap(({ gameIds = [] }) => gameIds.slice(0, 1)),
     odds: ODDS,
   };

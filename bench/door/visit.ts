@@ -47,19 +47,24 @@ export class Visit {
   }
 
   /** The page reads the offer as a guest, whoever is signed in. @returns the log index of the outline */
-  async readFrontPage({ outlinePath, firstScreenPath }: Matchday): Promise<number> {
+  readFrontPage({ firstScreenPath }: Matchday): Promise<number> {
+    return this.#ask(`GET ${firstScreenPath}`, this.#seenIndex);
+  }
+
+  /** The same as the page of 0.4.0 does it. */
+  async readFrontPageInParts({ outlinePath, fixturesPath }: Matchday): Promise<number> {
     const before = this.#seenIndex;
     const outlineIndex = await this.#ask(`GET ${outlinePath}`, before);
     await this.#ask("GET /api/rules", before);
     const seenIndex = this.#seenIndex;
-    await this.#ask(`GET ${firstScreenPath}`, outlineIndex);
+    await this.#ask(`GET ${fixturesPath}`, outlineIndex);
     for (const status of ["open", "suspended"])
       await this.#ask(`GET /api/games?limit=200&standalone=true&status=${status}`, seenIndex);
     return outlineIndex;
   }
 
   async readOwn(token: string): Promise<void> {
-    for (const path of ["/api/balance", "/api/bets?limit=50"]) await this.read(path, token);
+    await this.read("/api/account", token);
   }
 
   async read(path: string, token: string): Promise<void> {

@@ -24,10 +24,10 @@ const TWO_ADMINS = "../guides/two-admins.md";
 
 /** In the order of the page. A route belongs to the subject whose pattern ends furthest into its path. */
 const BOOK_SUBJECTS = {
-  Games: /\/games|\/offer/,
+  Games: /\/games|\/offer|\/first-screen/,
   Bets: /^\/api\/(?:admin\/)?(?:bets|caps|full-outcomes)/,
   Multiples: /\/multiples/,
-  "Balance and limits": /^\/api\/(?:balance|transactions|limits|deposits|withdrawals|rights)/,
+  "Balance and limits": /^\/api\/(?:account|balance|transactions|limits|deposits|withdrawals|rights)/,
   Payments: /\/payments|\/payouts|\/payout-hold|\/reviews|\/restore/,
   "Fixtures and results": /\/fixtures|\/facts/,
   "Prices and models": /\/prices|\/model|\/live|\/control|\/limit$|\/odds-history|\/games\/\{id\}\/terms/,

@@ -11,6 +11,8 @@ const PROGRAMS = {
   "exit-with-parent": "system/src/processes/exit-with-parent.ts",
   auth: "auth-server/src/main.ts",
   "sqlite-thread": "auth-server/src/storage/sqlite/sqlite-thread.ts",
+  "auth-docs-thread": "auth-server/src/http/auth-docs-thread.ts",
+  "node-docs-thread": "node-server/src/app/node-docs-thread.ts",
   node: "node-server/src/main.ts",
 };
 /** These go into the bundle, because a later `node_modules` may lack them. All other libraries stay imports. */
@@ -35,8 +37,8 @@ export async function bundlePrograms(checkout: string): Promise<Record<string, s
     input: Object.fromEntries(
       Object.entries(PROGRAMS)
         .map(([name, path]) => [name, join(checkout, "packages", path)] as const)
-        // Releases up to 0.3.0 have no thread for SQLite.
-        .filter(([name, path]) => name !== "sqlite-thread" || existsSync(path)),
+        // Older releases lack some of the threads.
+        .filter(([name, path]) => !name.endsWith("-thread") || existsSync(path)),
     ),
     output: {
       minify: true,

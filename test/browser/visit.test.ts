@@ -85,7 +85,43 @@ test("what happens between a page's reads and its socket's start arrives without
   await callAs(system.origin, { username, password: PASSWORD })("POST", "/api/deposits", { amount: 500 });
   deposited.resolve();
   await untilBalance(page, "105.00");
-  expect(recording.lines().filter((line) => line.includes("/api/balance"))).toHaveLength(1);
+  expect(recording.lines().filter((line) => /\/api\/(account|balance)/.test(line))).toHaveLength(1);
+});
+
+test("at a node of 0.4.0, a page reads the parts of its first screen and of the account", async () => {
+  const { page } = await returningCustomer();
+  await page.route(/\/api\/(first-screen|account)\b/, (route) =>
+    route.continue({ url: `${system.origin}/api/unknown` }),
+  );
+  const recording = record(page);
+  await openFrontPage(page);
+  await untilBalance(page, "100.00");
+  await page.getByTestId(`outcome-${day.games[0]}-opt1`).first().waitFor();
+  const parts = ["rules", "offer", "fixtures", "games", "balance", "bets", "multiples", "limits"];
+  expect(recording.lines().map((line) => /\/api\/(\w+)/.exec(line)?.[1])).toEqual(
+    expect.arrayContaining(parts),
+  );
+});
+
+test("the first screen of a day with several sports and live matches needs no second request", async () => {
+  const fixtures = Array.from({ length: 90 }, (_, match) => ({
+    ref: `mixed-${match}`,
+    sport: match % 4 === 0 ? "basketball" : "football",
+    competition: `${match % 4 === 0 ? "Hall" : "Cup"} ${match ** 2 % 7}`,
+    participants: [`Hosts ${match}`, `Guests ${match}`],
+    startsAt: new Date(Date.now() + (match < 3 ? -10 : 10 + match) * 60_000).toISOString(),
+    inPlay: true,
+    markets: [{ type: "total", line: match % 4 === 0 ? 160.5 : 2.5, pricing: { odds: [1.9, 1.9] } }],
+  }));
+  const imported = await callAs(system.origin, system.admin)("POST", "/api/fixtures", { fixtures });
+  expect(imported).toMatchObject({ items: fixtures.map(() => ({ result: "created" })) });
+  const { page } = await openPage(browser, system, BLANK, { ...PHONE, timezoneId: "Asia/Kolkata" });
+  const recording = record(page);
+  await page.goto("/", { waitUntil: "networkidle" });
+  await page.getByText("Hosts 1", { exact: true }).first().waitFor();
+  expect(recording.lines().filter((line) => /\/api\/(?!auth)/.test(line))).toEqual([
+    "GET /api/first-screen?resultsFrom=TIME&today=TIME",
+  ]);
 });
 
 /** The requests and messages of one visit, without what differs from one visit to the next. */
@@ -97,7 +133,7 @@ class Recording {
   /** The headers decide whether the entry point may give an answer that it has kept. */
   request(method: string, address: string, hasHeader: (name: string) => boolean): void {
     const general = address
-      .replace(/(?<=resultsFrom=)[^&]+/, "TIME")
+      .replaceAll(/(?<=resultsFrom=|today=)[^&]+/g, "TIME")
       .replace(/(?<=ids=)[^&]+/, (ids) => `${ids.split(",").length}_IDS`);
     const headers = ["authorization", "book-min-index", "idempotency-key"].filter(hasHeader);
     this.#requests.push([method, general, ...headers].join(" "));

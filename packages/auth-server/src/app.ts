@@ -1,18 +1,16 @@
 // Builds the HTTP app. Tests can call it without a socket.
 import cookie from "@fastify/cookie";
 import rateLimit from "@fastify/rate-limit";
-import swagger from "@fastify/swagger";
 import { limitKeyOf, trustedProxies, type Jobs, allowOrigin } from "@quorumbook/server-kit";
 import fastify, { type FastifyServerOptions, LogController } from "fastify";
 import type { AuthConfig } from "./config.ts";
 import { PREFIX } from "./contract/route.ts";
 import { authenticateCallers } from "./http/authenticate.ts";
+import { docsRoute } from "./http/docs-route.ts";
 import { errorHandler, notFound } from "./http/error-handler.ts";
 import type { Server } from "./http/fastify-types.ts";
 import { acceptJsonOnly } from "./http/json-body.ts";
-import { completeOpenApi } from "./http/open-api.ts";
 import { ProblemError } from "./http/problem.ts";
-import { NoQuery } from "./http/schemas.ts";
 import { addSecurityHeaders } from "./http/security-headers.ts";
 import { ROUTE_LIST } from "./route-list.ts";
 import type { Services } from "./services.ts";
@@ -134,18 +132,6 @@ async function addApi(
   services: Services,
   guard: BookGuard | undefined,
 ): Promise<void> {
-  await api.register(swagger, {
-    openapi: {
-      openapi: "3.1.0",
-      info: { title: "Quorumbook accounts", version: "1", description: "Accounts, credentials and tokens." },
-      components: {
-        securitySchemes: {
-          accessToken: { type: "http", scheme: "bearer", bearerFormat: "JWT" },
-          refreshCookie: { type: "apiKey", in: "cookie", name: "quorumbook_refresh" },
-        },
-      },
-    },
-  });
   if (factor > 0) await addRateLimit(api, factor);
   api.addHook("onRequest", async (_request, reply) => {
     // Tokens and personal data must not be cached. The route of the public keys overrides this.
@@ -155,6 +141,7 @@ async function addApi(
   });
   if (guard !== undefined) api.addHook("onRequest", (request) => guard.standing.admit(request));
   authenticateCallers(api, services);
+  docsRoute(api);
   registerRoute(api, services, registrations);
   loginRoute(api, services);
   refreshRoute(api, services);
@@ -180,12 +167,6 @@ async function addApi(
   terminalRoutes(api, services);
   personRoutes(api, services);
   if (services.provider !== undefined) oidcRoutes(api, services, services.provider);
-  let document: object | undefined;
-  api.get(
-    "/openapi.json",
-    { schema: { hide: true, querystring: NoQuery } },
-    async () => (document ??= completeOpenApi(api.swagger())),
-  );
 }
 
 async function addRateLimit(api: Server, factor: number): Promise<void> {

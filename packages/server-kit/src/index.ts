@@ -110,6 +110,7 @@ export {
   type ProblemFacts,
   problemSchemas,
 } from "./open-api/problem-schemas.ts";
+export { describedInThread, type DescribedRoute } from "./open-api/described-in-thread.ts";
 export {
   exportedSchemas,
   mapOperations,

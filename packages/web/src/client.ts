@@ -45,7 +45,7 @@ const REQUEST_MS = 10_000;
 /** The pause before a failed reading is repeated. */
 const READ_AGAIN_MS = 3_000;
 /** What the front page reads. Every visitor asks for the same, so the entry point can answer most of them itself. */
-const FRONT_PAGE = /^\/api\/(rules$|offer\?|fixtures\?ids=|games\?.*standalone=)/;
+const FRONT_PAGE = /^\/api\/(first-screen\?|rules$|offer\?|fixtures\?ids=|games\?.*standalone=)/;
 
 /** The demonstration's stream, which has no end, brings a signal of its own. */
 const fetchSameOrigin = (path: string, init: RequestInit): Promise<Response> =>

@@ -1,7 +1,17 @@
 // Reads the offer: its outline and the first screen of the list, and all of it while the desk or a search needs that.
-import { computed, effect } from "@preact/signals";
-import type { Answer } from "@quorumbook/client";
-import { fixtures, hasFirstScreen, isStranger, keepReading, offer, outline, serverClock } from "./client.ts";
+import { batch, computed, effect } from "@preact/signals";
+import type { RouteAnswer, Rules } from "@quorumbook/client";
+import {
+  fixtures,
+  games,
+  hasFirstScreen,
+  http,
+  isStranger,
+  keepReading,
+  offer,
+  outline,
+  serverClock,
+} from "./client.ts";
 import { isAtDesk } from "./follow-shown.ts";
 import { firstOf, groupsOf, LATE_MATCH_MS } from "./matches/match-day.ts";
 import { startOfDay } from "./text/time.ts";
@@ -10,36 +20,61 @@ import { isNarrow } from "./parts/frame/screen-width.ts";
 import { site } from "./site.ts";
 import { KeptPlaces } from "./stores/kept-places.ts";
 
+type FirstScreen = RouteAnswer<"GET /api/first-screen">;
+
 /** The scoreboards and the latest goals of a wide screen are chosen among this many live matches. */
 const LIVE_MAX = 60;
 
 const needsWhole = computed(() => isAtDesk.value || search.value !== "");
 
 /**
- * Reads the outline at once, and the rest when the servers have answered. Reads again whenever the page may have missed
- * changes.
+ * Reads the first screen in one request. If that fails, as it does at a node of 0.4.0, its parts are read one by one when
+ * the servers have answered. They are read again whenever the page may have missed changes.
  *
- * @returns the log index of the first outline; undefined if it could not be read
+ * @returns the log index of the first screen; undefined if it could not be read
  */
-export async function followOffer(): Promise<number | undefined> {
-  const first = await outline.read(resultsFrom());
-  let unused: Answer<unknown> | undefined = first.ok ? first : undefined;
+export async function followOffer(takeRules: (rules: Rules) => void): Promise<number | undefined> {
+  const from = resultsFrom();
+  const first = await http.get<FirstScreen>(
+    `/api/first-screen?resultsFrom=${new Date(from).toISOString()}&today=${new Date(today.peek()).toISOString()}`,
+    { retries: 0 },
+  );
+  let unused: FirstScreen | undefined;
+  if (first.ok) {
+    const { value, index } = first;
+    unused = value;
+    batch(() => {
+      takeRules(value.rules);
+      outline.begin(value.offer, from, index);
+      for (const fixture of value.fixtures) fixtures.put(fixture, index);
+      for (const game of [...value.games.open.items, ...value.games.suspended.items]) games.put(game);
+    });
+  }
   keepReading(async () => {
     if (isStranger.peek()) return true;
-    const answer = unused ?? (await outline.read(resultsFrom()));
-    const stale = unused || needsWhole.peek() ? [] : unfinishedOrListed();
+    const reading = unused ? readWhatIsLacking(unused) : readInParts();
     unused = undefined;
-    // A node of an older version has no outline.
-    const isRead = answer.ok
-      ? (await Promise.all([readFirstScreen(), outline.readAgain(stale), offer.readGamesOnOffer()])).every(
-          Boolean,
-        )
-      : answer.problem.code === "not_found" && (await offer.readAll(resultsFrom()));
+    const isRead = await reading;
     if (isRead) hasFirstScreen.value = true;
     return isRead;
   });
   effect(() => (needsWhole.value ? keepReading(() => offer.readAll(resultsFrom())) : undefined));
   return first.ok ? first.index : undefined;
+}
+
+/** This usually sends no request. */
+async function readWhatIsLacking({ games: { open, suspended } }: FirstScreen): Promise<boolean> {
+  const hasAllGames = open.nextCursor === null && suspended.nextCursor === null;
+  return (await readFirstScreen()) && (hasAllGames || (await offer.readGamesOnOffer()));
+}
+
+async function readInParts(): Promise<boolean> {
+  const answer = await outline.read(resultsFrom());
+  // A node of an older version has no outline.
+  if (!answer.ok) return answer.problem.code === "not_found" && (await offer.readAll(resultsFrom()));
+  const stale = needsWhole.peek() ? [] : unfinishedOrListed();
+  const parts = await Promise.all([readFirstScreen(), outline.readAgain(stale), offer.readGamesOnOffer()]);
+  return parts.every(Boolean);
 }
 
 function resultsFrom(): number {

@@ -1,6 +1,6 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
 import { computed, effect, signal, untracked } from "@preact/signals";
-import type { BetPlaced, EventStream, Limits, PersonalMessage } from "@quorumbook/client";
+import type { BetPlaced, EventStream, Limits, PersonalMessage, RouteAnswer } from "@quorumbook/client";
 import {
   account,
   bets,
@@ -102,6 +102,21 @@ function signedIn(userId: string): () => void {
 /** Reads the balance, the newest bets and the limits. A user's first such request opens the account. */
 export async function readOwn(): Promise<boolean> {
   const user = session.user.peek();
+  const answer = await http.get<RouteAnswer<"GET /api/account">>("/api/account", { retries: 0 });
+  if (session.user.peek() !== user) return true;
+  if (!answer.ok) return await readOwnInParts();
+  const { value, index } = answer;
+  takeLimits(value.limits, index);
+  account.apply(value.balance, index);
+  bets.putAll(value.bets.items, index);
+  multiples.putAll(value.multiples.items, index);
+  isOwnRead.value = true;
+  return true;
+}
+
+/** A node of 0.4.0 has only these routes, and a node that cannot read old bets still gives the balance. */
+async function readOwnInParts(): Promise<boolean> {
+  const user = session.user.peek();
   const balance = await commands.balance();
   const [newest, combined, hasLimits] = await Promise.all([
     commands.bets({}),
@@ -124,11 +139,14 @@ export async function readLimits(): Promise<boolean> {
   const user = session.user.peek();
   if (user === null) return true;
   const answer = await http.get<Limits>("/api/limits?remaining=true");
-  if (answer.ok && session.user.peek() === user && answer.index >= limitsAsOf) {
-    limitsAsOf = answer.index;
-    limits.value = answer.value;
-  }
+  if (answer.ok && session.user.peek() === user) takeLimits(answer.value, answer.index);
   return answer.ok;
+}
+
+function takeLimits(read: Limits, index: number): void {
+  if (index < limitsAsOf) return;
+  limitsAsOf = index;
+  limits.value = read;
 }
 
 /** Sends an entry of the slip; its state shows how it goes. */

@@ -4,6 +4,7 @@ import { batch, effect, signal } from "@preact/signals";
 import {
   EventStream,
   type PublicMessage,
+  type Rules,
   type ShownMessage,
   type Socket,
   type StateMessage,
@@ -110,11 +111,10 @@ export async function start(): Promise<void> {
   if (bookId !== null) http.history.sawBook(bookId);
   http.history.onChanged(startOver);
 
-  const outlined = followOffer();
-  while (!(await readRules())) await wait(POLL_MS / 5);
-  // The outline may be a moment older than the rules. Every later answer is at least as new as the outline, so the
-  // stream begins at its index and misses nothing.
-  const from = (await outlined) ?? http.seenIndex;
+  const firstIndex = await followOffer(takeRules);
+  if (firstIndex === undefined) while (!(await readRules())) await wait(POLL_MS / 5);
+  // Every later answer is at least as new as this index, so the stream begins there and misses nothing.
+  const from = firstIndex ?? http.seenIndex;
   tabStorage.setItem(BOOK_KEY, http.history.bookId ?? null);
   followShown(stream, from, refresh);
   stream.start();
@@ -132,12 +132,14 @@ function refresh(): void {
   refreshes.value += 1;
 }
 
+function takeRules(read: Rules): void {
+  rules.value = read;
+  currency.value = read.currency;
+}
+
 async function readRules(): Promise<boolean> {
   const answer = await commands.rules();
-  if (answer.ok) {
-    rules.value = answer.value;
-    currency.value = answer.value.currency;
-  }
+  if (answer.ok) takeRules(answer.value);
   // A node of an older version has no rules.
   const isAnswered = answer.ok || answer.problem.code === "not_found";
   polling.value = isAnswered ? null : (polling.peek() ?? { silentSince: Date.now() });

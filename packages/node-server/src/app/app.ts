@@ -1,5 +1,4 @@
 // The REST server: fastify with this node's hooks, schemas and routes.
-import swagger from "@fastify/swagger";
 import type { TypeBoxTypeProvider } from "@fastify/type-provider-typebox";
 import { upgradeOptions, allowOrigin } from "@quorumbook/server-kit";
 import type { TSchema } from "typebox";
@@ -13,6 +12,7 @@ import { seasonRoutes } from "../features/club/season-routes.ts";
 import { clusterRoutes } from "../features/cluster/routes.ts";
 import { customerRoutes } from "../features/customers/routes.ts";
 import { drawRoutes } from "../features/draws/routes.ts";
+import { firstReadRoutes } from "../features/first-reads/routes.ts";
 import { importRoutes } from "../features/fixtures/import-fixtures.ts";
 import { fixtureRoutes } from "../features/fixtures/routes.ts";
 import { freezeRoutes } from "../features/freezes/routes.ts";
@@ -52,7 +52,6 @@ import type { Services } from "../services.ts";
 import { answerClientError } from "../http/client-error.ts";
 import { docsRoutes } from "./docs-routes.ts";
 import { parseJsonBody } from "../http/json-body.ts";
-import { openApi, withHeaders } from "./open-api.ts";
 import { operationRoutes } from "./operation-routes.ts";
 import { NOT_FOUND, refusalOf, refuse, refuseFor } from "../http/problem.ts";
 import { partReader } from "../http/read-part.ts";
@@ -142,7 +141,7 @@ export async function createApp(
   });
   addRequestHooks(app, services, log);
   app.decorate("routeTable", new RouteTable());
-  await app.register(swagger, { openapi: openApi, transform: withHeaders });
+  docsRoutes(app);
   const routes = [
     accountRoutes,
     archiveRoutes,
@@ -173,6 +172,7 @@ export async function createApp(
     freezeRoutes,
     feedRoutes,
     offerRoutes,
+    firstReadRoutes,
     teamRoutes,
     matchModelRoutes,
     multipleRoutes,
@@ -188,12 +188,8 @@ export async function createApp(
     brakeRoute,
     storeRoute,
     pageRoute,
-    docsRoutes,
   ];
-  // The routes are added in a plugin, so that swagger's hook sees each of them.
-  await app.register(async (scope) => {
-    for (const add of routes) add(scope, services);
-  });
+  for (const add of routes) add(app, services);
   await app.ready();
   return app;
 }

@@ -34,7 +34,7 @@ const optional = (description: string) => Type.Optional(Type.String({ descriptio
 
 /** Adds to a route's description what its configuration says of token, key and index. */
 export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
-  const { guard, key, internal, shared } = route.config ?? {};
+  const { guard, key, shared } = route.config ?? {};
   const access = guard?.access ?? "anyone";
   const headers = {
     "Book-Min-Index": Type.Optional(
@@ -54,7 +54,6 @@ export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
     url,
     schema: {
       ...schema,
-      ...(internal === true ? { hide: true } : {}),
       tags: [TAGS[access]],
       headers: closed(headers),
       ...(access !== "anyone" && { security: [{ token: [] }] }),

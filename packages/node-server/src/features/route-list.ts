@@ -19,6 +19,7 @@ import { INBOX_ROUTES } from "./inbox/contract.ts";
 import { MARKET_LIMIT_ROUTES } from "./market-limits/contract.ts";
 import { MATCH_MODEL_ROUTES } from "./match-model/contract.ts";
 import { MULTIPLE_ROUTES } from "./multiples/contract.ts";
+import { FIRST_READ_ROUTES } from "./first-reads/contract.ts";
 import { OFFER_ROUTES } from "./offer/contract.ts";
 import { NEWS_ROUTES } from "./news/contract.ts";
 import { OVERDUE_ROUTES } from "./overdue/contract.ts";
@@ -63,6 +64,7 @@ export const ROUTE_LIST = [
   MULTIPLE_ROUTES,
   MARKET_LIMIT_ROUTES,
   OFFER_ROUTES,
+  FIRST_READ_ROUTES,
   NEWS_ROUTES,
   OVERDUE_ROUTES,
   PAYMENT_ROUTES,

@@ -52,7 +52,7 @@ export class Outline {
    * @returns the answer of its first page, or the problem of any page
    */
   async read(resultsFrom: number): Promise<Answer<unknown>> {
-    const path = `/api/offer?resultsFrom=${new Date(resultsFrom).toISOString()}`;
+    const path = pathOf(resultsFrom);
     const first = await this.#http.get<OutlinePage>(path);
     if (!first.ok) return first;
     let known = extended(NOTHING, first.value);
@@ -61,10 +61,13 @@ export class Outline {
       if (!next.ok) return next;
       known = extended(known, next.value);
     }
-    this.#path = path;
-    this.#minIndex = first.index;
-    this.#known.value = known;
+    this.#replace(known, resultsFrom, first.index);
     return first;
+  }
+
+  /** Begins with a first page that has come as part of another answer. @param index the log index of that answer */
+  begin(page: OutlinePage, resultsFrom: number, index: number): void {
+    this.#replace(extended(NOTHING, page), resultsFrom, index);
   }
 
   /** Reads the next page of the outline, if it has one. @returns false if the request failed */
@@ -98,6 +101,12 @@ export class Outline {
     return true;
   }
 
+  #replace(known: Known, resultsFrom: number, index: number): void {
+    this.#path = pathOf(resultsFrom);
+    this.#minIndex = index;
+    this.#known.value = known;
+  }
+
   #get<Value>(path: string): Promise<Answer<Value>> {
     return this.#http.get(path, { minIndex: this.#minIndex });
   }
@@ -105,6 +114,10 @@ export class Outline {
   #lastStart(): number {
     return this.#known.peek().rows.reduce((last, { startsAt }) => Math.max(last, Date.parse(startsAt)), 0);
   }
+}
+
+function pathOf(resultsFrom: number): string {
+  return `/api/offer?resultsFrom=${new Date(resultsFrom).toISOString()}`;
 }
 
 function extended(before: Known, { competitions, nextCursor, nextStartsAt }: OutlinePage): Known {

@@ -454,7 +454,7 @@ describe("a bettor", () => {
       await held;
       await route.fallback();
     });
-    await anna.route("**/api/bets", async (route) => {
+    await anna.route(/\/api\/(bets|account)$/, async (route) => {
       await held;
       await route.fallback();
     });

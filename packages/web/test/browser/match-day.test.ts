@@ -42,7 +42,7 @@ async function newMatch(home: string, away: string, more: Partial<NewFixture> = 
 test("a page that was opened before the first match shows matches as they come, by day and competition", async () => {
   const guest = await open("/settings", DESKTOP);
   const held = Promise.withResolvers<void>();
-  await guest.route("**/api/offer?*", (route) => held.promise.then(() => route.fallback()));
+  await guest.route("**/api/first-screen?*", (route) => held.promise.then(() => route.fallback()));
   await guest.goto("/");
   await guest.getByText("Loading matches …").waitFor();
   await expectAccessible(guest);
@@ -101,7 +101,7 @@ test("a page whose lists are a moment old learns what has happened since", async
   const { api, result } = await newMatch("Oldham", "Bury");
   const guest = await open(BLANK, DESKTOP);
   const kept = new Map<string, APIResponse>();
-  await guest.route(/api\/(offer|fixtures)\?/, async (route) => {
+  await guest.route(/api\/(first-screen|offer|fixtures)\?/, async (route) => {
     const url = route.request().url();
     const response = kept.get(url) ?? (await route.fetch());
     kept.set(url, response);
@@ -118,7 +118,7 @@ test("a page whose lists are a moment old learns what has happened since", async
   await guest.getByText("Crewe").first().waitFor();
   await guest.getByText("Barrow").first().waitFor();
   await expect.poll(() => oddsOf(guest, result, "opt1")).toBe(1.9);
-  expect(kept.size).toBe(2);
+  expect(kept.size).toBe(1);
   await guest.goto(BLANK);
 });
 

@@ -32,6 +32,11 @@ export async function startOddsServer(options: {
 }): Promise<OddsServer> {
   const http = createServer((request, response) => {
     const { pathname: path, searchParams } = new URL(request.url ?? "/", "http://x");
+    // The page then reads the parts.
+    if (path === "/api/first-screen") {
+      response.writeHead(404).end();
+      return;
+    }
     if (path.startsWith("/api/")) {
       const items = (searchParams.get("ids")?.split(",") ?? []).map((id) => fixtureOf(Number(id)));
       const answer = path === "/api/offer" ? outlineOf(options.games) : { items, nextCursor: null };

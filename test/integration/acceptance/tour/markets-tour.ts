@@ -39,6 +39,8 @@ export async function tourMarkets(stop: Stop): Promise<void> {
       fixtures: expect.arrayContaining([expect.objectContaining({ id: fixtureId })]),
     }),
   );
+  const screen = await anyone.get<{ fixtures: unknown[] }>("/api/first-screen");
+  expect(screen.body.fixtures).toContainEqual(expect.objectContaining({ id: fixtureId }));
   holds(await admin.get("/api/admin/fixtures?state=scheduled"), 200, form.page(form.fixture));
   holds(await anyone.get(fixture), 200, form.fixture);
   expectRefusal(await anyone.get("/api/fixtures/9000000000"), 404, "fixture_not_found");

@@ -87,6 +87,7 @@ async function bettor({ bettor: http, admin, name }: Stop): Promise<number> {
   const limits = { deposit: { day: 100_000 }, stake: {}, loss: {} };
   wrote(await http.put("/api/limits", limits, keyed()), 200, form.limits);
   holds(await http.get("/api/limits"), 200, form.limits);
+  expect((await http.get("/api/account")).body).toMatchObject({ limits });
   return id;
 }
 

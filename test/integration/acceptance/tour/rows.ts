@@ -96,6 +96,8 @@ export const NODE_ROUTES = [
   "POST /api/admin/users/{id}/caps",
   "POST /api/admin/model",
   "GET /api/offer",
+  "GET /api/first-screen",
+  "GET /api/account",
   "GET /api/teams",
   "GET /api/ratings",
   "PUT /api/ratings",

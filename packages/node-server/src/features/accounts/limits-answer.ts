@@ -67,3 +67,11 @@ function windows({ day, week, month }: LimitsRequest["deposit"]): LimitWindows {
     ...(month === undefined ? {} : { month: amount(month) }),
   };
 }
+
+export function remainingOf(book: Book, user: UserId, now: number): Pick<LimitsAnswer, "remaining"> {
+  const tightest = book.tightestBetLimit(user, now);
+  if (tightest === undefined || tightest.limit === "deposit") return {};
+  const { remaining: amount, limit, window } = tightest;
+  const at = book.moreRoomAt(user, now);
+  return { remaining: { amount, limit, window, ...(at !== undefined && { growsAt: timeToWire(at) }) } };
+}

@@ -1,8 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
-import type { Book, UserId } from "@quorumbook/betting-core";
 import type { App } from "../../app/app.ts";
-import { timeToWire } from "../../contract/times.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
@@ -10,8 +8,7 @@ import type { Services } from "../../services.ts";
 import { moveMoney } from "../payments/move-money.ts";
 import { balanceAnswer, transactionAnswer } from "./account-answer.ts";
 import { ACCOUNT_ROUTES } from "./contract.ts";
-import { limitsFromWire, ownLimitsAnswer } from "./limits-answer.ts";
-import type { LimitsAnswer } from "./schemas.ts";
+import { limitsFromWire, ownLimitsAnswer, remainingOf } from "./limits-answer.ts";
 
 export function accountRoutes(app: App, services: Services): void {
   const { machine } = services;
@@ -30,12 +27,4 @@ export function accountRoutes(app: App, services: Services): void {
       return ownLimitsAnswer(machine.book, actor, limits);
     },
   });
-}
-
-function remainingOf(book: Book, user: UserId, now: number): Pick<LimitsAnswer, "remaining"> {
-  const tightest = book.tightestBetLimit(user, now);
-  if (tightest === undefined || tightest.limit === "deposit") return {};
-  const { remaining: amount, limit, window } = tightest;
-  const at = book.moreRoomAt(user, now);
-  return { remaining: { amount, limit, window, ...(at !== undefined && { growsAt: timeToWire(at) }) } };
 }

@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
-import { amount, type RulesView } from "@quorumbook/betting-core";
+import { amount } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../app/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
@@ -9,25 +9,15 @@ import type { Services } from "../../services.ts";
 import { auditAnswer } from "./audit-answer.ts";
 import { bookNow } from "./book-now.ts";
 import { HOUSE_ROUTES } from "./contract.ts";
+import { rulesAnswer } from "./rules-answer.ts";
 import { rulesChange } from "./rules-change.ts";
 
 export function houseRoutes(app: App, services: Services): void {
-  const { machine, payUrl } = services;
-  function rulesAnswer(rules: RulesView) {
-    const seasonGame = rules.table === true ? machine.book.club.points.gameOf() : undefined;
-    const hadCashier = rules.payments !== "cashier" && machine.book.hadCashier();
-    return {
-      ...rules,
-      ...(hadCashier && { hadCashier }),
-      ...(payUrl !== undefined && { payUrl }),
-      ...(seasonGame && { seasonGame }),
-      ...(machine.book.club.isPointsOnly && { pointsOnly: true }),
-    };
-  }
+  const { machine } = services;
   serve(app, services, HOUSE_ROUTES, {
-    "GET /api/rules": () => rulesAnswer(machine.book.rules()),
+    "GET /api/rules": () => rulesAnswer(services, machine.book.rules()),
     async "PUT /api/admin/rules"({ body: { reason, ...change } }, { submit }) {
-      return rulesAnswer((await submit("setRules", { ...rulesChange(change), reason })).rules);
+      return rulesAnswer(services, (await submit("setRules", { ...rulesChange(change), reason })).rules);
     },
     "GET /api/admin/book": () => bookNow(services),
     async "POST /api/admin/bankroll"({ body }, { submit }) {

@@ -1,0 +1,15 @@
+// The rules of the book, with what else a page must know of it.
+import type { RulesView } from "@quorumbook/betting-core";
+import type { Services } from "../../services.ts";
+
+export function rulesAnswer({ machine, payUrl }: Services, rules: RulesView) {
+  const seasonGame = rules.table === true ? machine.book.club.points.gameOf() : undefined;
+  const hadCashier = rules.payments !== "cashier" && machine.book.hadCashier();
+  return {
+    ...rules,
+    ...(hadCashier && { hadCashier }),
+    ...(payUrl !== undefined && { payUrl }),
+    ...(seasonGame && { seasonGame }),
+    ...(machine.book.club.isPointsOnly && { pointsOnly: true }),
+  };
+}

@@ -11,7 +11,7 @@ import { type Row, rowOf } from "./lib/report.ts";
 import { freshKey } from "./load/bettors.ts";
 
 const [MATCHES, MARKETS, SHOWN] = [40, 10, 13];
-const [WARM_MS, MEASURE_MS] = [3_000, 6_000];
+const MEASURE_MS = 6_000;
 const SUSPENSIONS = 9;
 
 interface Cost {
@@ -41,21 +41,10 @@ export async function benchCrowd(count = 5_000, against?: string): Promise<Row[]
 async function measureOurs({ cluster, door }: BehindDoor, count: number): Promise<Measured> {
   const { leader } = await cluster.roles();
   await openMatches(leader);
-  const stop = new AbortController();
-  const feed = movePrices(leader, stop.signal);
-  // Its failure is thrown at the end. Unhandled, it would end this process and leave the entry point running.
-  feed.catch(() => undefined);
   const servers = [...cluster.nodes, door];
-  const pages = new Pages();
-  try {
+  return await whilePricesMove(leader, async (pages) => {
     const without = await costOf(servers, pages);
-    await pages.open(door.port, count, (page) => {
-      // All show the first match, which is the one that gets suspended.
-      const matches = Array.from({ length: SHOWN }, (_, at) =>
-        at === 0 ? 0 : at + (page % (MATCHES - SHOWN)),
-      );
-      return JSON.stringify({ type: "show", games: matches.map((match) => match * MARKETS + 1) });
-    });
+    await pages.open(door.port, count, showMessage);
     pages.sendPong();
     const { cores, bytesPerSecond } = await costOf(servers, pages);
     const suspensionsMs = await timeSuspensions(
@@ -65,11 +54,43 @@ async function measureOurs({ cluster, door }: BehindDoor, count: number): Promis
         Promise.all([pages.allReceive("gameResumed"), write(leader, "POST", "/api/fixtures/1/resume", {})]),
     );
     return { cores: cores - without.cores, bytesPerSecond, suspensionsMs };
+  });
+}
+
+/** The cores that the servers use for the feed and so many pages together. The matches must be open. */
+export async function crowdCores(
+  { cluster, door }: BehindDoor,
+  count: number,
+  milliseconds: number,
+): Promise<number> {
+  return await whilePricesMove((await cluster.roles()).leader, async (pages) => {
+    await pages.open(door.port, count, showMessage);
+    return (await costOf([...cluster.nodes, door], pages, milliseconds)).cores;
+  });
+}
+
+async function whilePricesMove<Result>(
+  leader: NodeProcess,
+  use: (pages: Pages) => Promise<Result>,
+): Promise<Result> {
+  const stop = new AbortController();
+  const feed = movePrices(leader, stop.signal);
+  // Its failure is thrown at the end. Unhandled, it would end this process and leave the entry point running.
+  feed.catch(() => undefined);
+  const pages = new Pages();
+  try {
+    return await use(pages);
   } finally {
     stop.abort();
     pages.close();
     await feed;
   }
+}
+
+/** All pages show the first match, which is the one that gets suspended. */
+function showMessage(page: number): string {
+  const matches = Array.from({ length: SHOWN }, (_, at) => (at === 0 ? 0 : at + (page % (MATCHES - SHOWN))));
+  return JSON.stringify({ type: "show", games: matches.map((match) => match * MARKETS + 1) });
 }
 
 async function measureBare(count: number): Promise<Measured> {
@@ -105,10 +126,15 @@ async function timeSuspensions(
   return timesMs;
 }
 
-async function costOf(servers: Parameters<typeof cpuUsOf>[0], pages: Pages): Promise<Cost> {
-  await sleep(WARM_MS);
+/** It first warms up for half of that time. */
+async function costOf(
+  servers: Parameters<typeof cpuUsOf>[0],
+  pages: Pages,
+  milliseconds = MEASURE_MS,
+): Promise<Cost> {
+  await sleep(milliseconds / 2);
   const [us, bytes, began] = [cpuUsOf(servers), pages.bytes, performance.now()];
-  await sleep(MEASURE_MS);
+  await sleep(milliseconds);
   const seconds = (performance.now() - began) / 1_000;
   return {
     cores: (cpuUsOf(servers) - us) / 1e6 / seconds,
@@ -116,7 +142,7 @@ async function costOf(servers: Parameters<typeof cpuUsOf>[0], pages: Pages): Pro
   };
 }
 
-async function openMatches(node: NodeProcess): Promise<void> {
+export async function openMatches(node: NodeProcess): Promise<void> {
   const totals = Array.from({ length: MARKETS - 1 }, (_, at) => ({
     type: "total",
     line: at + 0.5,

@@ -39,7 +39,7 @@ export async function benchFootprint(options: {
 
 type Figures = readonly (readonly [name: string, unit: string, value: number])[];
 
-async function club(book: Book): Promise<Figures> {
+export async function club(book: Book): Promise<Figures> {
   let peak = 0;
   const sampling = setInterval(() => (peak = Math.max(peak, book.mib())), SAMPLE_MS);
   try {

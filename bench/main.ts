@@ -17,6 +17,9 @@ interface Options extends YearsOptions {
   readonly against?: string;
   /** The size of the crowd. */
   readonly pages?: number;
+  /** How many pairs of turns `compare` takes, and how long a turn lasts. */
+  readonly pairs?: number;
+  readonly seconds?: number;
 }
 
 /** Loaded lazily. */
@@ -25,6 +28,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   auth: async () => (await import("./auth.ts")).benchAuth(),
   backup: async ({ rounds }) => (await import("./backup.ts")).benchBackup(rounds),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),
+  compare: async (options) => (await import("./compare.ts")).benchCompare(options),
   core: async () => (await import("./core.ts")).benchCore(),
   crowd: async ({ pages, against }) => (await import("./crowd.ts")).benchCrowd(pages, against),
   curves: async () => (await import("./curves.ts")).benchCurves(),
@@ -80,6 +84,9 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, table, tail, visitors)
+  npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout, in alternating pairs
+  npm run bench -- compare --only FIGURE,…   some of singles,visits,crowd,raft,memory,restart
+  npm run bench -- compare --pairs N --seconds N   default: 8 pairs (3 for memory) of 3 seconds a side
   npm run bench -- crowd --pages N      default: 5000
   npm run bench -- failover --only PART   log or system; --rounds N is the number of kills
   npm run bench -- crowd --against DIR    also that built checkout, as the peer; the same for failover
@@ -116,6 +123,8 @@ await runCommand("bench", async () => {
     ...count("bets", values.bets),
     ...count("minutes", values.minutes),
     ...count("pages", values.pages),
+    ...count("pairs", values.pairs),
+    ...count("seconds", values.seconds),
     ...count("rounds", values.rounds),
     ...count("betsADay", values["bets-a-day"], "bets-a-day"),
     ...(values.years !== undefined && { years: yearsIn(values.years) }),
@@ -154,6 +163,8 @@ function parse(argv: readonly string[]) {
         minutes: { type: "string" },
         only: { type: "string" },
         rounds: { type: "string" },
+        pairs: { type: "string" },
+        seconds: { type: "string" },
         pages: { type: "string" },
       },
       allowPositionals: true,
@@ -163,7 +174,7 @@ function parse(argv: readonly string[]) {
   }
 }
 
-function count<Name extends "bets" | "betsADay" | "minutes" | "pages" | "rounds">(
+function count<Name extends "bets" | "betsADay" | "minutes" | "pages" | "pairs" | "rounds" | "seconds">(
   name: Name,
   text: string | undefined,
   option: string = name,

@@ -11,8 +11,10 @@ export interface Row {
   readonly spread?: number;
   /** The machine's limit, measured in the same run. */
   readonly limit?: number;
-  /** Value divided by limit. */
+  /** Value divided by limit; in `compare`, by peer. */
   readonly ratio?: number;
+  /** The least and the greatest ratio of a pair. */
+  readonly ratios?: readonly [number, number];
   /** The other system's value in the same run. */
   readonly peer?: number;
 }
@@ -47,8 +49,10 @@ export function median(values: readonly number[]): number {
 export function table(rows: readonly Row[]): string {
   const cells = [
     ["", "median", "unit", "spread", "limit", "ratio", "peer"],
-    ...rows.map(({ name, value, unit, spread = "", limit = "", ratio = "", peer = "" }) =>
-      [name, value, unit, spread, limit, ratio, peer].map(String),
+    ...rows.map(({ name, value, unit, spread = "", limit = "", ratio = "", ratios, peer = "" }) =>
+      [name, value, unit, spread, limit, ratios ? `${ratio} (${ratios.join(" to ")})` : ratio, peer].map(
+        String,
+      ),
     ),
   ];
   const widths =
@@ -69,6 +73,6 @@ export function jsonLine(bench: string, rows: readonly Row[]): string {
 }
 
 /** Four digits: more would be noise. */
-function short(value: number): number {
+export function short(value: number): number {
   return Number(value.toPrecision(4));
 }

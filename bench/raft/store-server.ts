@@ -1,15 +1,20 @@
 // A raft-store node with clients in its process. It answers "status" with the leader's id, and a load with its results.
-import { RaftStore, type StateMachine } from "@quorumbook/raft-store";
+import type * as Library from "@quorumbook/raft-store";
 import { childOptions } from "../lib/child.ts";
 import { type Answered, closedLoop, type Load } from "../lib/closed-loop.ts";
 import type { MemberOptions, StoreStatus } from "../lib/start-store.ts";
 import { Level } from "level";
 
-type StoreOptions = MemberOptions & { readonly commandBytes: number; readonly inLevel?: true };
+type StoreOptions = MemberOptions & {
+  readonly commandBytes: number;
+  readonly inLevel?: true;
+  /** The file of another release's raft-store. */
+  readonly library?: string;
+};
 type StoreRequest = "status" | Load;
 
 /** A trivial state machine, so that the bench measures only the store. */
-class Counter implements StateMachine<Uint8Array, number> {
+class Counter implements Library.StateMachine<Uint8Array, number> {
   #count = 0;
 
   apply(): number {
@@ -32,7 +37,13 @@ class Counter implements StateMachine<Uint8Array, number> {
   }
 }
 
-const { commandBytes, inLevel, ...options } = childOptions() as StoreOptions;
+const {
+  commandBytes,
+  inLevel,
+  library = "@quorumbook/raft-store",
+  ...options
+} = childOptions() as StoreOptions;
+const { RaftStore } = (await import(library)) as typeof Library;
 const bytesAsTheyAre = { encode: (bytes: Uint8Array) => bytes, decode: (bytes: Uint8Array) => bytes };
 const store = await RaftStore.open({
   ...options,

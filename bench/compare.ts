@@ -1,0 +1,42 @@
+// `compare`: this checkout against another release, in alternating pairs.
+import { CommandError } from "@quorumbook/system/command";
+import { FIGURES } from "./compare/figures.ts";
+import { ratioRows, takePairs } from "./compare/pairs.ts";
+import { ownRelease, withRelease } from "./compare/release.ts";
+import { type Row, table } from "./lib/report.ts";
+
+interface CompareOptions {
+  /** A revision, or the folder of a checkout. */
+  readonly against?: string;
+  readonly only?: readonly string[];
+  readonly pairs?: number;
+  readonly seconds?: number;
+  readonly pages?: number;
+  readonly bets?: number;
+}
+
+export async function benchCompare(options: CompareOptions): Promise<Row[]> {
+  const names = [...FIGURES.keys()];
+  const { against, only = names, pairs, seconds = 3, pages = 2_000, bets = 100_000 } = options;
+  if (against === undefined)
+    throw new CommandError("name the other release with --against: a revision, or the folder of a checkout");
+  const unknown = only.find((name) => !FIGURES.has(name));
+  if (unknown !== undefined) throw new CommandError(`--only has ${unknown}, but takes ${names.join(", ")}`);
+  const size = { turnMs: seconds * 1_000, pages, bets };
+  return await withRelease(against, async (other) => {
+    const rows: Row[] = [];
+    for (const name of only) {
+      const figure = FIGURES.get(name)!;
+      const measured = await figure.prepare(ownRelease(), size, (ours) =>
+        figure.prepare(other, size, (theirs) =>
+          takePairs(ours, theirs, figure.warming, pairs ?? figure.pairs),
+        ),
+      );
+      const found = ratioRows(`compare.${name}`, measured);
+      // A later figure may fail, or take long.
+      if (only.length > 1) process.stderr.write(`${table(found)}\n`);
+      rows.push(...found);
+    }
+    return rows;
+  });
+}

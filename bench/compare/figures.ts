@@ -1,0 +1,148 @@
+// What two releases are compared by. Each figure is the load of another bench, cut into turns.
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { crowdCores, openMatches } from "../crowd.ts";
+import { club } from "../footprint.ts";
+import { type BehindDoor, withDoor } from "../lib/behind-door.ts";
+import type { Answered } from "../lib/closed-loop.ts";
+import { cpuUsOf } from "../lib/cpu-time.ts";
+import { programOf } from "../lib/program-of.ts";
+import { startStore } from "../lib/start-store.ts";
+import { withBook } from "../lib/started-book.ts";
+import { betRequest, betsOn, OddsSeen } from "../load/bets.ts";
+import { makeBettors, openGames } from "../load/bettors.ts";
+import { HttpConnection } from "../load/http-connection.ts";
+import { gather, play } from "../visit.ts";
+import type { Pair, Turn, Values } from "./pairs.ts";
+import type { Release } from "./release.ts";
+
+const SINGLES = { bettors: 200, games: 100, connections: 128 };
+const RAFT = { clients: 256, commandBytes: 200 };
+
+type Size = Readonly<Record<"turnMs" | "pages" | "bets", number>>;
+/** Starts one side, and keeps it running while its turns are taken. */
+type Prepare = (release: Release, size: Size, use: (turn: Turn) => Promise<Pair[]>) => Promise<Pair[]>;
+
+const singles: Prepare = ({ built }, { turnMs }, use) =>
+  withDoor(async (system) => {
+    const betWhile = await bettingAt(system);
+    return await use(() =>
+      rateOf("bets", [...system.cluster.nodes, system.door], () => {
+        const until = performance.now() + turnMs;
+        return betWhile(() => performance.now() < until);
+      }),
+    );
+  }, built);
+
+const visits: Prepare = ({ built }, { turnMs }, use) =>
+  withBook(programOf("main", built), 1, async (book) => {
+    const visitors = await gather(book);
+    return await use(async () => {
+      const { visits: count, seconds, cpuUs } = await play(book, visitors, turnMs);
+      return rate("visits", count, seconds, cpuUs);
+    });
+  });
+
+const crowd: Prepare = ({ built }, { turnMs, pages }, use) =>
+  withDoor(async (system) => {
+    await openMatches((await system.cluster.roles()).leader);
+    return await use(async () => [
+      ["pages_per_core", "pages", pages / (await crowdCores(system, pages, turnMs))],
+    ]);
+  }, built);
+
+const raft: Prepare = async ({ checkout }, { turnMs }, use) => {
+  const folder = await mkdtemp(join(tmpdir(), "quorumbook-bench-raft-"));
+  const stops: (() => Promise<void>)[] = [];
+  try {
+    const program = join(import.meta.dirname, "../raft/store-server.ts");
+    const library = join(checkout, "packages/raft-store/src/index.ts");
+    const nodes = await startStore(program, folder, stops, { commandBytes: RAFT.commandBytes, library });
+    const load = { clients: RAFT.clients, milliseconds: turnMs };
+    const processes = nodes.map((node) => node.process);
+    return await use(() =>
+      rateOf("writes", processes, async () => (await nodes[0]!.ask<Answered>(load)).count),
+    );
+  } finally {
+    for (const stop of stops) await stop();
+    await rm(folder, { recursive: true, force: true });
+  }
+};
+
+const memory: Prepare = ({ built }, _size, use) => use(() => withBook(programOf("main", built), 1, club));
+
+/** The node has a snapshot of all bets, or the figure would depend on when it took its last one. */
+const restart: Prepare = ({ built }, { bets }, use) =>
+  withDoor(async (system) => {
+    const betWhile = await bettingAt(system);
+    await betWhile((sent) => sent < bets);
+    const { leader } = await system.cluster.roles();
+    const node = system.cluster.nodes.find((each) => each !== leader)!;
+    const taken = await node.ask("POST", "/api/cluster/snapshot", { as: "admin", body: {} });
+    if (taken.status >= 300) throw new Error(`no snapshot was taken: ${JSON.stringify(taken.body)}`);
+    return await use(async () => {
+      await node.end("SIGKILL");
+      const began = performance.now();
+      node.start();
+      await node.ready();
+      return [
+        ["ready_ms", "ms", performance.now() - began],
+        ["cpu_ms", "ms", cpuUsOf([node]) / 1_000],
+      ];
+    });
+  }, built);
+
+/** Each has its number of pairs that only warm up, and of pairs that count by default. */
+export const FIGURES = new Map([
+  ["singles", { prepare: singles, warming: 3, pairs: 8 }],
+  ["visits", { prepare: visits, warming: 4, pairs: 8 }],
+  ["crowd", { prepare: crowd, warming: 1, pairs: 8 }],
+  ["raft", { prepare: raft, warming: 1, pairs: 8 }],
+  ["memory", { prepare: memory, warming: 0, pairs: 3 }],
+  ["restart", { prepare: restart, warming: 1, pairs: 8 }],
+]);
+
+/** Returns a function that places singles through the entry point, and gives their number. A refusal ends the bench. */
+async function bettingAt({ cluster, door }: BehindDoor) {
+  const tokens = await makeBettors(cluster, SINGLES.bettors);
+  const games = await openGames((await cluster.roles()).leader, SINGLES.games);
+  const next = betsOn(games, tokens.length, "any", new OddsSeen());
+  const bet = (connection: HttpConnection): Promise<void> =>
+    new Promise((resolve, reject) => {
+      const { bettor, body } = next();
+      connection.ask(betRequest(tokens[bettor]!, body), (status, answer) =>
+        status === 201 ? resolve() : reject(new Error(`a bet got ${status}: ${answer.toString()}`)),
+      );
+    });
+  return async (goesOn: (sent: number) => boolean): Promise<number> => {
+    let sent = 0;
+    const betInTurn = async (): Promise<void> => {
+      const connection = await HttpConnection.open(door.port);
+      while (goesOn(sent)) {
+        sent++;
+        await bet(connection);
+      }
+      connection.close();
+    };
+    await Promise.all(Array.from({ length: SINGLES.connections }, betInTurn));
+    return sent;
+  };
+}
+
+async function rateOf(
+  what: string,
+  servers: Parameters<typeof cpuUsOf>[0],
+  work: () => Promise<number>,
+): Promise<Values> {
+  const [began, usBefore] = [performance.now(), cpuUsOf(servers)];
+  const count = await work();
+  return rate(what, count, (performance.now() - began) / 1_000, cpuUsOf(servers) - usBefore);
+}
+
+function rate(what: string, count: number, seconds: number, cpuUs: number): Values {
+  return [
+    ["per_s", `${what}/s`, count / seconds],
+    ["per_cpu_s", `${what}/CPU s`, count / (cpuUs / 1e6)],
+  ];
+}

@@ -13,7 +13,7 @@ import {
   unixMillis,
 } from "@quorumbook/betting-core";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
-import { customersAnswer, reportAnswer, todayAnswer } from "@quorumbook/node-server";
+import { customersAnswer, DaybookKeeper, reportAnswer, todayAnswer } from "@quorumbook/node-server";
 import { threadUs } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 
@@ -29,12 +29,17 @@ export async function benchReports({ years = 1, betsADay = 10_000 }): Promise<Ro
   const files = new ArchiveFolder(await mkdtemp(join(tmpdir(), "quorumbook-reports-")));
   try {
     const book = await filledBook(files, Math.ceil(365 * years), betsADay);
+    const newKeeper = () =>
+      new DaybookKeeper({ book: () => book, bookId: () => "bench", dataDir: files.path });
+    let keeper = newKeeper();
     const customers = (query: object) => () =>
-      customersAnswer(book, book.at, query, { staff: [], blocked: [] });
+      keeper.read((counted) => customersAnswer(counted, book.at, query, { staff: [], blocked: [] }));
     const report = (query: object) => () =>
-      reportAnswer(book, book.at, { from: "2027-01-01", sort: "turnover", limit: 2_000, ...query });
+      keeper.read((counted) =>
+        reportAnswer(counted, book.at, { from: "2027-01-01", sort: "turnover", limit: 2_000, ...query }),
+      );
     const reads = {
-      today: () => todayAnswer(book, book.at),
+      today: () => keeper.read((counted) => todayAnswer(counted, book.at)),
       customers: customers({}),
       "customers.by_result": customers({ sort: "result" }),
       "customers.active": customers({ state: "active", order: "asc" }),
@@ -57,6 +62,17 @@ export async function benchReports({ years = 1, betsADay = 10_000 }): Promise<Ro
           again.map(({ ms }) => ms),
         ),
       );
+    }
+    const saving = await costOf(() => keeper.save(1).then(() => ({ progress: 1 })));
+    rows.push(rowOf("reports.save_ms", "ms", [saving.ms]));
+    all.push(saving);
+    for (const name of ["customers", "year.customer"] as const) {
+      keeper = newKeeper();
+      const cost = await costOf(reads[name]);
+      if (cost.progress < 1) throw new Error(`${name} was counted again after a restart`);
+      const counted = rows.find((row) => row.name === `reports.${name}.first_ms`)!;
+      rows.push(rowOf(`reports.${name}.restart_ms`, "ms", [cost.ms], [counted.value]));
+      all.push(cost);
     }
     return [
       ...rows,

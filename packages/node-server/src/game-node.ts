@@ -10,6 +10,7 @@ import type { GameNodeOptions, NodeKeys } from "./assembly/options.ts";
 import { startBackgroundWork } from "./assembly/start-background-work.ts";
 import { closeEntry } from "./features/approvals/entries.ts";
 import { requireSecondPerson } from "./features/approvals/require-second-person.ts";
+import { DaybookKeeper } from "./features/business/daybook-keeper.ts";
 import { disabledMembersJob } from "./features/club/disabled-members-job.ts";
 import { MoneyWatch } from "./features/freezes/money-watch.ts";
 import { NodeGuards } from "./features/guards/node-guards.ts";
@@ -187,6 +188,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       options.connectionsPerAddress,
     ),
     addressOf: clientAddressBy(options.trustedProxies ?? []),
+    daybook: new DaybookKeeper({ book: () => machine.book, bookId, dataDir }),
     refusals: replica.refusals,
     ...createReports(replica, { peers, backup, store, succession, accountsWatch, connections }),
     readiness: () => readiness.readiness,
@@ -216,7 +218,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       await credentials.start();
       readiness.start();
       backup?.start();
-      jobs.start(peers.job, guards.job, ...succession.newJobs());
+      jobs.start(peers.job, guards.job, services.daybook.job, ...succession.newJobs());
       if (storeKeeper !== undefined) jobs.start(storeKeeper.job);
       if (accountsWatch !== undefined) {
         jobs.start(accountsWatch.job, disabledMembersJob(services));
@@ -240,7 +242,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       // Only the jobs that write into the folder are awaited. The others may hang on another machine.
       void jobs.stop();
       await log.close();
-      await jobs.stop(replica.archiveJobs);
+      await jobs.stop([...replica.archiveJobs, services.daybook.job]);
       await failures?.idle();
       await credentials.stop();
       if (dataDir !== undefined) await removeBrakeFile(dataDir).catch(() => undefined);

@@ -25,3 +25,4 @@ export { ROUTE_LIST } from "./features/route-list.ts";
 export { isAllowed, ROLES } from "./security/roles.ts";
 export { isInScope } from "./security/scopes.ts";
 export { customersAnswer, reportAnswer, todayAnswer } from "./features/business/answers.ts";
+export { DaybookKeeper } from "./features/business/daybook-keeper.ts";

@@ -9,6 +9,7 @@ import type { NodeArchive } from "./archive/node-archive.ts";
 import type { Secrets } from "./backup/secrets.ts";
 import type { StoreKeeper } from "./backup/store/store-keeper.ts";
 import type { SuccessionWatch } from "./backup/succession/succession-watch.ts";
+import type { DaybookKeeper } from "./features/business/daybook-keeper.ts";
 import type { PeerReports } from "./features/cluster/cluster-answer.ts";
 import type { ClusterFiguresAnswer, FiguresReport, NodeAnswer } from "./features/cluster/schemas.ts";
 import type { NodeGuards } from "./features/guards/node-guards.ts";
@@ -37,6 +38,7 @@ export interface Services {
   /** This is undefined for a node without an archive folder. */
   readonly archive: NodeArchive | undefined;
   readonly archiveAccess: ArchiveAccess;
+  readonly daybook: DaybookKeeper;
   readonly refusals: RefusalCounts;
   readonly tokens: TokenVerifier;
   readonly isRevoked: (identity: Identity) => boolean;

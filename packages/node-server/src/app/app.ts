@@ -189,7 +189,9 @@ export async function createApp(
     storeRoute,
     pageRoute,
   ];
-  for (const add of routes) add(app, services);
+  await app.register(async (scope) => {
+    for (const add of routes) add(scope, services);
+  });
   await app.ready();
   return app;
 }

@@ -144,6 +144,14 @@ export const NODE_FAULTS: JobFaults<Parts> = {
     "signs-of-life": ({ place }) => vi.spyOn(place, "put").mockImplementation(broken),
     takeover: ({ succession }) => vi.spyOn(succession, "takeOver").mockImplementation(broken),
   },
+  "features/business/daybook-keeper.ts": {
+    async "report-counts"({ dataDir, daybook }) {
+      const draft = join(dataDir, "report-counts.new");
+      mkdirSync(draft);
+      await daybook.read(async (counted) => (counted.daybook.rowsRead += 1_000_000));
+      return { repair: () => rmdirSync(draft) };
+    },
+  },
   "features/club/disabled-members-job.ts": { "disabled-members": () => withoutAuth("disabled") },
   "features/duties/leader-duties.ts": {
     duties(parts) {

@@ -1,6 +1,6 @@
 // Figures by account, in one array of numbers. As 100 000 objects, they would make the garbage collector pause the book.
 
-import type { Figures } from "./figures.ts";
+import { type Figures, figuresAt } from "./figures.ts";
 
 const CELLS = 8;
 const [FIRST_BET_AT, LAST_BET_AT] = [6, 7];
@@ -16,15 +16,7 @@ export class AccountSums {
 
   /** An account without figures has zeros. */
   get(account: number): Figures {
-    const [cells, at] = [this.#cells, account * CELLS];
-    return {
-      bets: cells[at] ?? 0,
-      turnover: cells[at + 1] ?? 0,
-      settled: cells[at + 2] ?? 0,
-      result: cells[at + 3] ?? 0,
-      deposits: cells[at + 4] ?? 0,
-      withdrawals: cells[at + 5] ?? 0,
-    };
+    return figuresAt(this.#cells, account * CELLS);
   }
 
   /** It has a meaning only once `lastBetAt` is above 0. */
@@ -48,6 +40,19 @@ export class AccountSums {
     if (more.bets === 0) return;
     cells[at + FIRST_BET_AT] = Math.min(this.firstBetAt(account), time);
     cells[at + LAST_BET_AT] = Math.max(this.lastBetAt(account), time);
+  }
+
+  save(): Float64Array {
+    const last = this.#accounts.reduce((highest, account) => Math.max(highest, account), 0);
+    return this.#cells.slice(0, (last + 1) * CELLS);
+  }
+
+  /** Call it only while there are no sums. */
+  resume(saved: Float64Array): this {
+    this.#cells = saved.slice();
+    for (let account = 1; account * CELLS < saved.length; account++)
+      if (this.firstBetAt(account) !== 0) this.#accounts.push(account);
+    return this;
   }
 
   #open(account: number): void {

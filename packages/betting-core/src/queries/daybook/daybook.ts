@@ -7,6 +7,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { firstRowOf } from "../../state/settlements/settlement.ts";
 import { stateOf } from "../../state/state-of.ts";
 import { AccountSums } from "./account-sums.ts";
+import { type Day, resumedDay, savedDay } from "./day.ts";
 import { addFigures, addUnder, type Figures, figuresOf, noFigures } from "./figures.ts";
 import { sourceOf } from "./groups.ts";
 
@@ -21,15 +22,6 @@ const PERIODS_MAX = 4;
  */
 export type Counting<Answer> = Generator<number, Answer, undefined>;
 
-interface Day {
-  readonly total: Figures;
-  readonly bySource: Map<number, Figures>;
-  /** How many customers have placed a bet. */
-  customers: number;
-  firstRow: number;
-  lastRow: number;
-}
-
 /**
  * A written row never changes, and a correction is a new row. So the sums need each row only once: they cover one
  * stretch of the ledger, which grows forward with the book, and back as far as somebody asks. They are no part of the
@@ -41,6 +33,8 @@ export class Daybook {
   readonly days: Map<number, Day> = new Map();
   /** By account. They are complete once all days are covered. */
   readonly lifetimes: AccountSums = new AccountSums();
+  /** The work that this object has done. Rows of saved sums are no part of it. */
+  rowsRead = 0;
 
   /** The rows with `#low` < row ≤ `#high` are counted. */
   #low: number;
@@ -101,6 +95,58 @@ export class Daybook {
     return period.sums;
   }
 
+  /** Copies all sums into lists of numbers. Nothing may be counted until that is done. */
+  *save(): Counting<Float64Array[]> {
+    const head = Float64Array.of(
+      this.#low,
+      this.#high,
+      this.#lowDay,
+      this.days.size,
+      ...this.#markOf(this.#high),
+    );
+    const lists = [head, this.lifetimes.save()];
+    for (const [date, day] of this.days) {
+      yield 1;
+      lists.push(savedDay(date, day));
+    }
+    for (const [name, { next, sums }] of this.#periods) {
+      yield 1;
+      lists.push(Float64Array.of(next, ...name.split(" ").map(Number)), sums.save());
+    }
+    return lists;
+  }
+
+  /**
+   * Takes saved sums into a daybook that has counted nothing, unless this ledger lacks the row at which they end. The
+   * caller must know that they were counted in this book, and with the same days.
+   */
+  *resume([head, lifetimes, ...lists]: readonly Float64Array[]): Counting<void> {
+    const [low = 0, high = 0, lowDay = 0, days = 0, ...mark] = head!;
+    if (high > this.#lastWritten() || mark.length === 0 || this.#markOf(high).join() !== mark.join()) return;
+    [this.#low, this.#high, this.#lowDay] = [low, high, lowDay];
+    this.lifetimes.resume(lifetimes!);
+    for (const day of lists.slice(0, days)) {
+      yield 1;
+      this.days.set(...resumedDay(day));
+    }
+    for (let at = days; at < lists.length; at += 2) {
+      yield 1;
+      const [next = 0, ...name] = lists[at]!;
+      this.#periods.set(name.join(" "), { next, sums: new AccountSums().resume(lists[at + 1]!) });
+    }
+  }
+
+  /** What tells a row from that of any other history. It is empty if the row cannot be read. */
+  #markOf(row: number): number[] {
+    try {
+      const posting = this.state.ledger.postingOf(row);
+      return posting === undefined ? [] : [posting.index, posting.at, posting.account, posting.balance];
+    } catch (error) {
+      if (error instanceof ArchiveError) return [];
+      throw error;
+    }
+  }
+
   /** A large settlement can take a minute or two to write its rows, and the figures wait for it. */
   #lastWritten(): number {
     const [pending] = this.state.settlements.list;
@@ -112,7 +158,10 @@ export class Daybook {
     while (left() > 0) {
       yield 1 - left() / rows;
       const { reads } = files;
-      for (let done = 0; done < ROWS_PER_STEP && files.reads === reads && left() > 0; done++) readNext();
+      for (let done = 0; done < ROWS_PER_STEP && files.reads === reads && left() > 0; done++) {
+        readNext();
+        this.rowsRead++;
+      }
     }
   }
 

@@ -24,6 +24,20 @@ export function noFigures(): Figures {
   return { bets: 0, turnover: 0, settled: 0, result: 0, deposits: 0, withdrawals: 0 };
 }
 
+export const FIGURE_CELLS = 6;
+
+/** Reads figures from an array that has them in the order of their fields. Beyond its end, they are zeros. */
+export function figuresAt(cells: Float64Array, at: number): Figures {
+  return {
+    bets: cells[at] ?? 0,
+    turnover: cells[at + 1] ?? 0,
+    settled: cells[at + 2] ?? 0,
+    result: cells[at + 3] ?? 0,
+    deposits: cells[at + 4] ?? 0,
+    withdrawals: cells[at + 5] ?? 0,
+  };
+}
+
 export function netDepositsOf({ deposits, withdrawals }: Figures): number {
   return deposits - withdrawals;
 }

@@ -37,12 +37,25 @@ export function reportsAddUp(stage: Stage): Watcher {
       const fresh = new Daybook(book, dayOf);
       const followed = following.get(book) ?? fresh;
       coverDespiteOutages(stage, fresh);
-      Array.from(followed.cover(0));
+      const resumed = resumedFrom(followed, book);
+      deepEqual(resumed.days, followed.days, "the days that were saved");
+      for (const daybook of [followed, resumed]) Array.from(daybook.cover(0));
+      deepEqual(resumed.days, fresh.days, "the days that were counted on from saved ones");
+      deepEqual(resumed.lifetimes.save(), fresh.lifetimes.save(), "the customers' sums that were saved");
       deepEqual(followed.days, fresh.days, "the days that were counted as they came");
       for (const [day, result] of results)
         deepEqual([day, fresh.days.get(day)?.total.result ?? 0], [day, result]);
     },
   };
+}
+
+function resumedFrom(daybook: Daybook, book: Book): Daybook {
+  const resumed = new Daybook(book, dayOf);
+  function* copy() {
+    yield* resumed.resume(yield* daybook.save());
+  }
+  Array.from(copy());
+  return resumed;
 }
 
 /** Files are missing when they are first asked for, as on a new member, and each read is dropped after one step. */

@@ -1,5 +1,5 @@
 // Makes the answers of the routes in `contract.ts` from the book's daybook.
-import type { Book, UserId } from "@quorumbook/betting-core";
+import type { UserId } from "@quorumbook/betting-core";
 import {
   bettingReport,
   customerList,
@@ -13,7 +13,7 @@ import { timeToWire } from "../../contract/times.ts";
 import { DAY_MS, dayToWire, spanOf } from "../profit-by-day/days.ts";
 import { type BUSINESS_ROUTES, RECENT_DAYS } from "./contract.ts";
 import { count } from "./count.ts";
-import { daybookOf } from "./daybook-of.ts";
+import type { Counted } from "./daybook-keeper.ts";
 
 type Today = (typeof BUSINESS_ROUTES)["GET /api/admin/today"];
 type Report = (typeof BUSINESS_ROUTES)["GET /api/admin/reports/betting"];
@@ -22,8 +22,10 @@ type Customers = (typeof BUSINESS_ROUTES)["GET /api/admin/customers"];
 const LIABILITIES_SHOWN = 5;
 const NO_ROWS = { total: 0, items: [], nextCursor: null };
 
-export async function todayAnswer(book: Book, now: number): Promise<AnswerOf<Today>> {
-  const { daybook, timeZone } = daybookOf(book);
+export async function todayAnswer(
+  { book, daybook, timeZone }: Counted,
+  now: number,
+): Promise<AnswerOf<Today>> {
   const from = daybook.dayOf(now) - RECENT_DAYS + 1;
   const { progress } = await count(daybook.cover(from));
   const { answer: largest = [] } = await count(largestLiabilities(daybook, LIABILITIES_SHOWN));
@@ -36,11 +38,10 @@ export async function todayAnswer(book: Book, now: number): Promise<AnswerOf<Tod
 }
 
 export async function reportAnswer(
-  book: Book,
+  { book, daybook, timeZone }: Counted,
   now: number,
   query: RequestOf<Report>["query"],
 ): Promise<AnswerOf<Report>> {
-  const { daybook, timeZone } = daybookOf(book);
   const { by = "day", sort = "age" } = query;
   const { to = daybook.dayOf(now), from = Math.max(0, to - RECENT_DAYS + 1) } = spanOf(query);
   if (from > to) throw invalidField("/from", `must not be after today, which is ${dayToWire(to)}`);
@@ -62,12 +63,11 @@ export async function reportAnswer(
 }
 
 export async function customersAnswer(
-  book: Book,
+  { daybook }: Counted,
   now: number,
   query: RequestOf<Customers>["query"],
   users: Readonly<Record<"staff" | "blocked", readonly UserId[]>>,
 ): Promise<AnswerOf<Customers>> {
-  const { daybook } = daybookOf(book);
   const { sort = "opened", state } = query;
   const [betSince, noBetSince] = [query.betWithinDays, query.noBetForDays].map(
     (days) => days && now - days * DAY_MS,

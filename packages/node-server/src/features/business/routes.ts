@@ -1,7 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../app/app.ts";
-import { oneAtATime } from "../../http/one-at-a-time.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import { listedUsers } from "../../security/listed-users.ts";
@@ -10,12 +9,11 @@ import { customersAnswer, reportAnswer, todayAnswer } from "./answers.ts";
 import { BUSINESS_ROUTES } from "./contract.ts";
 
 export function businessRoutes(app: App, services: Services): void {
-  const { machine, postToAuth } = services;
-  const inTurn = oneAtATime("reports");
+  const { daybook, postToAuth } = services;
   serve(app, services, BUSINESS_ROUTES, {
-    "GET /api/admin/today": () => inTurn(() => todayAnswer(machine.book, logTime(services))),
+    "GET /api/admin/today": () => daybook.read((counted) => todayAnswer(counted, logTime(services))),
     "GET /api/admin/reports/betting": ({ query }) =>
-      inTurn(() => reportAnswer(machine.book, logTime(services), query)),
+      daybook.read((counted) => reportAnswer(counted, logTime(services), query)),
     async "GET /api/admin/customers"({ query }) {
       const lists = [listedUsers(postToAuth, "staff"), listedUsers(postToAuth, "disabled")] as const;
       const [staff, blocked] = await Promise.all(lists).catch((cause: unknown) => {
@@ -23,7 +21,9 @@ export function businessRoutes(app: App, services: Services): void {
           "auth-server has not said who is staff and who is blocked. Try again in a few seconds.";
         throw new ProblemError({ code: "overloaded", detail, retryAfter: 2 }, { cause });
       });
-      return await inTurn(() => customersAnswer(machine.book, logTime(services), query, { staff, blocked }));
+      return await daybook.read((counted) =>
+        customersAnswer(counted, logTime(services), query, { staff, blocked }),
+      );
     },
   });
 }

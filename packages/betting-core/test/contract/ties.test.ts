@@ -223,6 +223,19 @@ describe("two legs", () => {
     expect(desk.answer("recordFacts", { fixtureId: 2, facts, previewHash })).toBe("preview_stale");
   });
 
+  // The library of 0.4.0 computed these hashes. Its logs contain such hashes, and would replay differently with others.
+  it.each<[string, number, Facts, string]>([
+    ["is still open", 1, final([1, 0]), "93856d7c045b95c2"],
+    ["is won by the home side", 2, final([1, 0], { winner: 1 }), "920dc4504b5a0f3f"],
+    ["is won by the away side", 2, final([1, 0], { winner: 2 }), "b974a4c84b31b70e"],
+    ["has no known winner", 2, final([1, 0], { partial: true }), "a3b5319dcd4e3fdc"],
+  ])("keep the preview hash of 0.4.0 if the tie %s", (_, number, facts, previewHash) => {
+    const desk = deskWith(leg(number), { version: 5 });
+    desk.now = KICK_OFF + (number - 1) * WEEK;
+    expect(desk.book.previewFacts(1, facts, unixMillis(desk.now))).toMatchObject({ previewHash });
+    expect(desk.answer("recordFacts", { fixtureId: 1, facts, previewHash })).toBe("accepted");
+  });
+
   it("know their sides in another spelling", () => {
     const desk = twoLegs({}, { participants: ["West FC", "East FC"] });
     record(desk, 1, final([3, 0]));

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { TAKEN_PORT } from "../site/machine.ts";
 import { valueOf } from "../site/visits.ts";
+import { startMailServer } from "../stand-ins/mail-server.ts";
 import { within } from "../wait.ts";
 import type { Case } from "./case.ts";
 
@@ -20,25 +21,33 @@ const bareSite: Case = {
   },
 };
 
-function dismissed(kind: string): Case {
-  return {
-    says: /dismiss this note/,
-    cause:
-      ({ first }) =>
-      () =>
-        first.must(`dismiss ${kind}`),
-  };
-}
-
 export const ADVICE_CASES = {
   "no-pay-text": bareSite,
   "no-verification-text": bareSite,
   "no-terms": bareSite,
   "no-minimum-age": bareSite,
   "no-help-link": bareSite,
-  "no-alarm": dismissed("no-alarm"),
+  "no-alarm": {
+    says: /settings set SMTP_URL MAIL_FROM/,
+    cause:
+      ({ first }) =>
+      async (command) => {
+        startMailServer(first, "secret");
+        const input = "smtp://book:secret@127.0.0.1:25\nbook@bets.example\nhttp://localhost:8080\n";
+        await first.must(`${command} ORIGIN`, { input });
+        await within(20, "the next step shows", async () =>
+          (await first.must("check")).includes("add an address"),
+        );
+        // This mail server delivers no link with which to confirm an address.
+        await first.must("dismiss no-alarm");
+      },
+  },
   "page-unreached": {
-    ...dismissed("page-unreached"),
+    says: /dismiss this note/,
+    cause:
+      ({ first }) =>
+      () =>
+        first.must("dismiss page-unreached"),
     site: { settings: { QUORUMBOOK_ORIGIN: `https://127.0.0.1:${TAKEN_PORT}` } },
   },
   "no-second-admin": {

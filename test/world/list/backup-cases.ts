@@ -100,6 +100,8 @@ export const BACKUP_CASES = {
     async cause(site) {
       await pass(2 * STORED_WITHIN_SECONDS);
       await burn(site);
+      // A shorter outage suspends nothing.
+      await pass(60);
       site.machines = [newHeir(site)];
       await site.first.start(`restore ${site.store.url} --key backup.key`);
       return (command) => site.first.must(command);
@@ -122,6 +124,7 @@ export const BACKUP_CASES = {
       const heir = newHeir(site);
       await pass(STORED_WITHIN_SECONDS);
       await heir.start(`restore ${store.url} --key backup.key --replace`);
+      await pass(2 * STORED_WITHIN_SECONDS);
       return async (command) => {
         site.machines = [heir];
         await heir.must(`${command.replace("BACKUP_URL", store.url).replace("FILE", "backup.key")} --yes`);

@@ -206,6 +206,7 @@ export const MACHINE_CASES = {
     site: {
       settings: {
         QUORUMBOOK_SMTP_URL: "smtp://book:secret@127.0.0.1:25",
+        QUORUMBOOK_ORIGIN: "http://localhost:8080",
         QUORUMBOOK_MAIL_FROM: "book@bets.example",
       },
     },

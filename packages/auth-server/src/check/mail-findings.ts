@@ -33,8 +33,8 @@ export function mailJudge(outbox: Pick<Outbox, "verify">, clock: Clock): () => P
 export async function judgeAudience({ outbox, readBook, recovery }: Services): Promise<Item[]> {
   if (outbox === undefined)
     return noAlarm(
-      "there is no mail server",
-      "On a server, run quorumbook settings set SMTP_URL MAIL_FROM. Or let your monitoring run quorumbook check, and dismiss this note.",
+      "mail is not set up",
+      "On a server, run quorumbook settings set SMTP_URL MAIL_FROM. Without a domain, also set ORIGIN to the address of the page. Or let your monitoring run quorumbook check, and dismiss this note.",
     );
   if (readBook === undefined)
     return noAlarm("auth-server does not know the book's address", "Set QUORUMBOOK_BOOK_URL.");

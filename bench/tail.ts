@@ -1,5 +1,4 @@
 // `tail`: the latency of the slowest bets at a fixed rate, during a snapshot, a large settlement and a node's catch-up.
-import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError } from "@quorumbook/system/command";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
@@ -8,6 +7,7 @@ import { type HttpLoad, loadOverHttp } from "./load/http-load.ts";
 import type { Tallied } from "./load/tally.ts";
 
 const HELD = 1_000_000;
+const HELD_IN_SMALL = 10_000;
 const HELD_CONNECTIONS = 512;
 const CONNECTIONS = 64;
 const BETTORS = 1_000;
@@ -16,8 +16,7 @@ const PER_SECOND = 2_000;
 /** Latencies are ranked within windows of this length. */
 const WINDOW_MS = 8_000;
 const CALM_WINDOWS = 5;
-const PHASE_MS_MAX = 300_000;
-const LOOK_EVERY_MS = 4_000;
+const PHASE_MS_MAX = 600_000;
 const BANKROLL = "100000000000";
 const PARTS = ["snapshot", "settlement", "catchup"];
 const RANKS = ["p50", "p99", "p999"] as const;
@@ -29,8 +28,7 @@ interface Phase {
   readonly longestTurnMs: number;
 }
 
-/** Reads a metric from each node. */
-type Look = (metric: string) => Promise<number[]>;
+type Load = Omit<HttpLoad, "measureMs">;
 
 /**
  * @param held bets in the game that is settled
@@ -43,41 +41,22 @@ export async function benchTail(held = HELD, only: readonly string[] = PARTS): P
   try {
     const { leader } = await cluster.roles();
     const tokens = await makeBettors(cluster, BETTORS);
-    const [large = 0, ...games] = await openGames(leader, 101);
-    const ports = cluster.nodes.map(({ httpPort }) => httpPort);
+    const [small = 0, large = 0, ...games] = await openGames(leader, 102);
+    const { nodes } = cluster;
+    const ports = nodes.map(({ httpPort }) => httpPort);
     const load = { ports, tokens, games, policy: "any", connections: CONNECTIONS, warmMs: 0 } as const;
-    await hold(held, { ...load, games: [large], connections: HELD_CONNECTIONS, measureMs: 5_000 });
+    await hold(Math.min(held, HELD_IN_SMALL), small, load);
+    await hold(held, large, load);
     await cluster.commonDigest();
-    // The first window after the full load is slow, which would flatter every ratio.
-    await phase("warm-up", cluster.nodes, load, async () => undefined);
 
-    const snapshot = async (): Promise<void> => {
-      for (const node of cluster.nodes) {
-        const taken = await node.ask("POST", "/api/cluster/snapshot", {
-          as: "admin",
-          key: freshKey(),
-          body: {},
-        });
-        if (taken.status >= 300) throw new Error(`no snapshot: ${JSON.stringify(taken.body)}`);
-      }
-    };
-    const phases: Phase[] = [];
-    if (only.includes("snapshot")) phases.push(await phase("snapshot", cluster.nodes, load, snapshot));
-    const calm = await phase("calm", cluster.nodes, load, async (look) => {
-      // Reading the metrics costs the nodes time, so this phase does it as often as the next.
-      const end = performance.now() + (CALM_WINDOWS - 1) * WINDOW_MS + LOOK_EVERY_MS / 2;
-      while (performance.now() < end) await isWrittenSoon(look);
-    });
-    const settle = async (look: Look): Promise<void> => {
-      const paths = [`/api/games/${large}/close`, `/api/games/${large}/settle`];
-      for (const [at, path] of paths.entries()) {
-        const body = at === 0 ? {} : { winner: "opt1" };
-        const answer = await leader.ask("POST", path, { as: "admin", key: freshKey(), body });
-        if (answer.status >= 300) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
-      }
-      for (let isWritten = false; !isWritten; ) isWritten = await isWrittenSoon(look);
-    };
-    if (only.includes("settlement")) phases.push(await phase("settlement", cluster.nodes, load, settle));
+    await phase("warm-up", nodes, load, 1);
+    // At a process's first result, however small, V8 discards the optimized code of a bet. That is measured apart.
+    const phases = [await phase("first_result", nodes, load, 3, () => settle(leader, small))];
+    if (only.includes("snapshot"))
+      phases.push(await phase("snapshot", nodes, load, 1, () => takeSnapshots(nodes)));
+    const calm = await phase("calm", nodes, load, CALM_WINDOWS);
+    if (only.includes("settlement"))
+      phases.push(await phase("settlement", nodes, load, 1, () => settle(leader, large)));
     if (only.includes("catchup")) phases.push(await catchUp(cluster, load));
     return [calm, ...phases].flatMap((each) => rowsOf(each, calm));
   } finally {
@@ -85,51 +64,65 @@ export async function benchTail(held = HELD, only: readonly string[] = PARTS): P
   }
 }
 
-async function catchUp(cluster: TestCluster, load: Omit<HttpLoad, "measureMs">): Promise<Phase> {
+async function settle(leader: NodeProcess, game: number): Promise<void> {
+  await post(leader, `/api/games/${game}/close`);
+  await post(leader, `/api/games/${game}/settle`, { winner: "opt1" });
+}
+
+async function takeSnapshots(nodes: readonly NodeProcess[]): Promise<void> {
+  for (const node of nodes) await post(node, "/api/cluster/snapshot");
+}
+
+async function post(node: NodeProcess, path: string, body: object = {}): Promise<void> {
+  const answer = await node.ask("POST", path, { as: "admin", key: freshKey(), body });
+  if (answer.status >= 300) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
+}
+
+async function catchUp(cluster: TestCluster, load: Load): Promise<Phase> {
   const [victim] = (await cluster.roles()).followers;
   if (victim === undefined) throw new Error("a cluster of one node");
   const others = cluster.nodes.filter((node) => node !== victim);
   await victim.end("SIGKILL");
   const away = { ...load, ports: others.map(({ httpPort }) => httpPort) };
   await loadOverHttp({ ...away, connections: HELD_CONNECTIONS, measureMs: WINDOW_MS });
-  return await phase("catchup", others, away, async () => {
+  return await phase("catchup", others, away, 1, async () => {
     victim.start();
     await victim.ready();
   });
 }
 
-/** Measures the latency of bets while `happens` runs. */
+/** Measures the latency of bets until `happens` has ended, and every node has written all of its settlements. */
 async function phase(
   name: string,
   nodes: readonly NodeProcess[],
-  load: Omit<HttpLoad, "measureMs">,
-  happens: (look: Look) => Promise<void>,
+  load: Load,
+  windowsMin: number,
+  happens: () => Promise<void> = async () => undefined,
 ): Promise<Phase> {
-  // Each reading has the longest turn of the event loop since the reading before.
+  // Reading the metrics holds a node up, so it is done between windows. It also resets the longest turn.
   await Promise.all(nodes.map(metricsOf));
-  const turns: number[] = [];
-  const read = async (): Promise<string[]> => {
-    const texts = await Promise.all(nodes.map(metricsOf));
-    turns.push(...texts.map((text) => valueIn(text, "nodejs_eventloop_lag_max_seconds") * 1_000));
-    return texts;
-  };
   const began = performance.now();
   const windows: Tallied[] = [];
+  let longestTurnMs = 0;
   const over = new AbortController();
-  const happening = happens(async (metric) => (await read()).map((text) => valueIn(text, metric)))
-    .then(() => performance.now() - began)
-    .finally(() => over.abort());
-  do {
+  const happening = happens().finally(() => over.abort());
+  for (let isOver = false; !isOver; ) {
+    if (performance.now() - began > PHASE_MS_MAX) throw new Error(`the phase ${name} does not end`);
     const window = await loadOverHttp({ ...load, measureMs: WINDOW_MS, perSecond: PER_SECOND });
-    const { p50, p99, acceptedPerSecond } = window;
-    process.stderr.write(
-      `${name}: p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, ${Math.round(acceptedPerSecond)} bets a second\n`,
-    );
     windows.push(window);
-  } while (!over.signal.aborted && performance.now() - began < PHASE_MS_MAX);
-  const tookMs = await happening;
-  await read();
-  return { name, windows, tookMs, longestTurnMs: Math.max(...turns) };
+    const hasHappened = over.signal.aborted;
+    const metrics = await Promise.all(nodes.map(metricsOf));
+    const highest = (metric: string): number => Math.max(...metrics.map((text) => valueIn(text, metric)));
+    longestTurnMs = Math.max(longestTurnMs, highest("nodejs_eventloop_lag_max_seconds") * 1_000);
+    const unwritten = highest("quorumbook_book_unwritten_bets");
+    const [p50, p99, rate] = [window.p50, window.p99, window.acceptedPerSecond].map(Math.round);
+    process.stderr.write(
+      `${name}: p50 ${p50} ms, p99 ${p99} ms, ${rate} bets a second, ${unwritten} to write\n`,
+    );
+    isOver = hasHappened && unwritten === 0 && windows.length >= windowsMin;
+  }
+  await happening;
+  return { name, windows, tookMs: performance.now() - began, longestTurnMs };
 }
 
 /** The latencies of the phase's worst window, each divided by the median of the calm windows. */
@@ -147,12 +140,6 @@ function rowsOf({ name, windows, tookMs, longestTurnMs }: Phase, calm: Phase): R
   ];
 }
 
-/** Waits a moment, and says whether every node has then written all of its settlements. */
-async function isWrittenSoon(look: Look): Promise<boolean> {
-  await sleep(LOOK_EVERY_MS);
-  return (await look("quorumbook_book_unwritten_bets")).every((bets) => bets === 0);
-}
-
 async function metricsOf(node: NodeProcess): Promise<string> {
   return await (await fetch(`http://127.0.0.1:${node.httpPort}/metrics`)).text();
 }
@@ -163,11 +150,12 @@ function valueIn(metrics: string, name: string): number {
   return Number(line.slice(name.length));
 }
 
-async function hold(count: number, load: HttpLoad): Promise<void> {
+async function hold(count: number, game: number, usual: Load): Promise<void> {
+  const load = { ...usual, games: [game], connections: HELD_CONNECTIONS, measureMs: 5_000 };
   for (let held = 0; held < count; ) {
     const { acceptedPerSecond } = await loadOverHttp(load);
     if (acceptedPerSecond < 1) throw new Error("no bets are taken");
     held += (acceptedPerSecond * load.measureMs) / 1_000;
-    process.stderr.write(`${Math.round(held)} bets in the large game\n`);
+    process.stderr.write(`${Math.round(held)} bets in game ${game}\n`);
   }
 }

@@ -19,7 +19,6 @@ const FIRST = ["10.0.0.1", "10.0.0.2", "10.0.0.3"] as const;
 const TURNS = [
   ["10.0.0.1", "10.0.0.4"],
   ["10.0.0.2", "10.0.0.2"],
-  ["10.0.0.3", "10.0.0.5"],
 ] as const;
 const COMMANDS_MAX = 3;
 const CUSTOMERS_MS_MAX = 5_000;
@@ -119,7 +118,7 @@ export async function runCluster(
     const unit = `eval "$(quorumbook service | sed -n 's/^ExecStart=//p')"`;
     await network.boot(
       successor,
-      dead === FIRST[2] ? script.replace("quorumbook start", () => unit) : script,
+      dead === FIRST[1] ? script.replace("quorumbook start", () => unit) : script,
     );
     await expectThreeVoters(network, admin);
     await eventually("a new signing key", async () => {

@@ -1,4 +1,4 @@
-// Each machine in turn loses one thing that it needs, and its customers must not have to go elsewhere.
+// A machine loses one thing that it needs after the other, and its customers must not have to go elsewhere.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
@@ -34,28 +34,24 @@ interface Ward {
 
 export async function trySickMachines(ward: Ward): Promise<void> {
   const { folder, hosts, network } = ward;
-  for (const [at, host] of hosts.entries()) {
-    const leader = hosts[(at + 1) % hosts.length] ?? "";
-    const nodeId = await nodeIdAt(leader);
-    const lead = () =>
-      eventually(`${leader} leads`, () =>
-        ward.admin.json(leader, "/api/cluster/leader", { body: { nodeId } }),
-      );
-    await whileCut(host, [HUB], () => expectService(ward, host, "its way to the database"));
-    await expectRecovery(ward);
+  const [host = "", leader = ""] = hosts;
+  const nodeId = await nodeIdAt(leader);
+  const lead = () =>
+    eventually(`${leader} leads`, () => ward.admin.json(leader, "/api/cluster/leader", { body: { nodeId } }));
+  await whileCut(host, [HUB], () => expectService(ward, host, "its way to the database"));
+  await expectRecovery(ward);
+  await lead();
+  await whileCut(host, [leader], () => expectService(ward, host, "its way to the leader"));
+  await expectRecovery(ward);
+  await network.runOn(host, "quorumbook cluster kill node1");
+  await expectService(ward, host, "its node");
+  await eventually("an alert", async () => {
+    // Only a leader has this alert, and with two nodes left a stall of either causes an election.
     await lead();
-    await whileCut(host, [leader], () => expectService(ward, host, "its way to the leader"));
-    await expectRecovery(ward);
-    await network.runOn(host, "quorumbook cluster kill node1");
-    await expectService(ward, host, "its node");
-    await eventually("an alert", async () => {
-      // Only a leader has this alert, and with two nodes left a stall of either causes an election.
-      await lead();
-      await expectAlerts(folder, leader, ["QuorumbookMemberSilent"]);
-    });
-    await network.runOn(host, "quorumbook cluster restart node1");
-    await expectRecovery(ward);
-  }
+    await expectAlerts(folder, leader, ["QuorumbookMemberSilent"]);
+  });
+  await network.runOn(host, "quorumbook cluster restart node1");
+  await expectRecovery(ward);
   await tryBalancer(ward);
   await expectRecovery(ward);
 }

@@ -213,6 +213,20 @@ test("an admin's lift ends by itself, and holds on the other nodes too", () => {
   expect([first.hold, second.hold]).not.toContain(undefined);
 });
 
+test("a node skips the minute after a takeover only if another has waited out that same takeover", async () => {
+  const [first, at] = [await running(A), Date.now()];
+  await first.notes.write("began", { at, replaced: [B] }, first.key);
+  let takeoverWaitedOut = at - 1;
+  const late = node(A, { peers: () => [{ role: "leader", reachable: true, takeoverWaitedOut }] });
+  await late.look();
+  expect(late.standing.hold).toContain("60 more seconds");
+  late.standing.lift(1);
+  expect(late.standing.takeoverWaitedOut).toBeUndefined();
+  pass(1);
+  takeoverWaitedOut = at;
+  expect([late.standing.hold, late.standing.takeoverWaitedOut]).toEqual([undefined, at]);
+});
+
 test("a new leader whose backup fails does not call it complete", async () => {
   const { notes } = await running(A);
   const at = Date.now();

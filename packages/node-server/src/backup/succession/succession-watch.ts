@@ -15,7 +15,7 @@ import { type MarkOptions, OwnMark } from "./own-mark.ts";
 import { endBook, livingAmong, rivalsIn } from "./rivals.ts";
 import { type Present, SignsOfLife, type SignsOptions } from "./signs-of-life.ts";
 
-type PeerReport = Pick<NodeAnswer, "role" | "reachable" | "ended" | "holdLiftedUntil">;
+type PeerReport = Pick<NodeAnswer, "role" | "reachable" | "ended" | "holdLiftedUntil" | "takeoverWaitedOut">;
 
 export interface SuccessionWatchOptions extends SignsOptions, MarkOptions {
   readonly bookId: () => string | undefined;
@@ -83,6 +83,8 @@ export class SuccessionWatch {
   #renewal: { readonly done: Promise<unknown>; isLate: boolean } | undefined;
   #hasAnswer = false;
   #liftedUntil = 0;
+  /** The time that is written in the note which has set `#paysFrom`. It is only a name, and no clock is compared with it. */
+  #waitedFor: number | undefined;
 
   constructor(options: SuccessionWatchOptions) {
     this.#options = options;
@@ -135,7 +137,7 @@ export class SuccessionWatch {
 
   /** Whether payouts are held only because nobody has needed the lease. That is no fault, and `renewLease` ends it. */
   get isResting(): boolean {
-    if (this.isSilent || this.#isTakingOver || performance.now() < this.#paysFrom) return false;
+    if (this.isSilent || this.#isTakingOver || this.#waitLeftMs > 0) return false;
     return !this.isContested && this.#leased !== undefined && !this.#hasLease && !this.#isTroubled;
   }
 
@@ -152,9 +154,15 @@ export class SuccessionWatch {
       return `This node has not read the store of the backup within the last minute, so it cannot tell whether another book has replaced this one. Repair the store. ${LIFT}`;
     if (this.#isTakingOver)
       return `This restored book has not yet taken the address of its backup. Check that the store takes writes. ${LIFT}`;
-    const leftMs = this.#paysFrom - performance.now();
+    const leftMs = this.#waitLeftMs;
     if (leftMs <= 0) return undefined;
     return `This book has just replaced another, which may pay for ${Math.ceil(leftMs / 1000)} more seconds. Wait. ${LIFT}`;
+  }
+
+  /** Names a recent takeover by its time, once the minute after it is over. A node that starts later need not wait again. */
+  get takeoverWaitedOut(): number | undefined {
+    const isRecent = performance.now() < this.#paysFrom + SETTLED_MS;
+    return isRecent && this.#waitLeftMs <= 0 ? this.#waitedFor : undefined;
   }
 
   /** An admin has lifted the hold up to this time, at any node. */
@@ -322,6 +330,16 @@ export class SuccessionWatch {
     return this.#origin !== undefined && this.#began === undefined;
   }
 
+  get #waitLeftMs(): number {
+    const now = performance.now();
+    if (
+      now < this.#paysFrom &&
+      this.#options.peers().some((peer) => peer.takeoverWaitedOut === this.#waitedFor)
+    )
+      this.#paysFrom = now;
+    return this.#paysFrom - now;
+  }
+
   get #hasLease(): boolean {
     return this.#leaseAgeMs < LEASE_MS;
   }
@@ -389,7 +407,7 @@ export class SuccessionWatch {
     if (began === undefined || (began.at === this.#began?.at && began.lifts === this.#began.lifts)) return;
     this.#began = began;
     if (began.replaced.length > 0 && this.#options.log.now() - began.at < SETTLED_MS)
-      this.#paysFrom = performance.now() + LEASE_MS;
+      [this.#paysFrom, this.#waitedFor] = [performance.now() + LEASE_MS, began.at];
   }
 
   #noteMark(): void {

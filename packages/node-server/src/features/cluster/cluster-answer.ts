@@ -41,13 +41,14 @@ export function successionReport(
   book: Book,
   withoutUser: number,
 ): Partial<NodeAnswer> {
-  const { ended, hold, isResting, signFailure, liftedUntil, isTrial } = succession;
+  const { ended, hold, isResting, signFailure, liftedUntil, takeoverWaitedOut, isTrial } = succession;
   const hasCashier = book.index > 0 && book.rules().payments === "cashier";
   return {
     ...(ended !== undefined && { ended }),
     ...(hold !== undefined && (hasCashier || succession.isContested) && !isResting && { storeHold: hold }),
     ...(signFailure !== undefined && { signFailure }),
     ...(liftedUntil !== undefined && { holdLiftedUntil: liftedUntil }),
+    ...(takeoverWaitedOut !== undefined && { takeoverWaitedOut }),
     ...(isTrial && { trial: true }),
     ...(withoutUser > 0 && { customersWithoutUser: withoutUser }),
   };

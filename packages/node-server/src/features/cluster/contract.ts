@@ -32,7 +32,7 @@ export const CLUSTER_ROUTES = {
       "every answer that shows the cluster adds `bookVersion` and `archiveFiles`. Each node then has " +
       "`release`, `bookVersionMax`, `filesMissing`, `streamUncut`, `objectStore` and `backup`. While " +
       "they apply, it also has `ended`, `store`, `storeHold`, `signFailure`, `holdLiftedUntil`, `haltedAt`, " +
-      "`trial` and `customersWithoutUser`, and the cluster has `accountsOnOneMachine`.",
+      "`takeoverWaitedOut`, `trial` and `customersWithoutUser`, and the cluster has `accountsOnOneMachine`.",
     query: ReadQuery,
     answer: ClusterAnswer,
     access: "anyone",

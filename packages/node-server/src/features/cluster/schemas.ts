@@ -96,6 +96,12 @@ export const NodeAnswer = closed({
   holdLiftedUntil: Type.Optional(
     Type.Integer({ description: "An admin has lifted that hold up to this time, in ms since 1970" }),
   ),
+  takeoverWaitedOut: Type.Optional(
+    Type.Integer({
+      description:
+        "The book has recently replaced another at this time, and the minute without payouts is over",
+    }),
+  ),
   haltedAt: Type.Optional(
     Type.Integer({
       description: "The node cannot apply this entry. It waits for a decision, or only stores and votes",

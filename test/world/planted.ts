@@ -48,6 +48,15 @@ export const PLANTED: Readonly<Record<string, readonly SourceChange[]>> = {
   ],
   "feeds-give-up": [change("system/src/feeds/run-feeds", /waitsForKey: true/, "waitsForKey: false")],
   "start-without-room": [change("system/src/start/start-command", /await waitForRoom.*/, "")],
+  "endless-drain": [change("server-kit/src/drain", /app\.server\.closeAllConnections\(\)/, "undefined")],
+  "endless-stop": [change("system/src/processes/part", /isClosed, STOP_GRACE_MS/, "isClosed, Infinity")],
+  "endless-start": [change("system/src/supervisor/wait-for-start", /!system\.canFallBack/, "true")],
+  "second-minute": [
+    change("node-server/src/backup/succession/succession-watch", /return isRecent/, "return false"),
+  ],
+  "trusted-mirror": [
+    change("system/src/cluster-machine/secrets/inherit-keys", /state !== "sealed"/, "false"),
+  ],
 
   // These are made up.
   "own-digest": [

@@ -1,11 +1,12 @@
 // The composition root: creates all parts of the server, and closes them in reverse order.
 import { setTimeout as pause } from "node:timers/promises";
-import { type AccountsSecrets, ConfigError, Jobs, readAccountsSecrets } from "@quorumbook/server-kit";
+import { type AccountsSecrets, ConfigError, drain, Jobs, readAccountsSecrets } from "@quorumbook/server-kit";
 import type { FastifyServerOptions } from "fastify";
 import type { Accounts } from "./accounts/accounts.ts";
 import { ensureFirstAdmin } from "./accounts/first-admin.ts";
 import { buildApp } from "./app.ts";
 import { BookGuard } from "./backup/book-guard.ts";
+import { answeringJob } from "./backup/roll-call.ts";
 import { jobsOf } from "./jobs.ts";
 import type { AuthConfig } from "./config.ts";
 import type { Server } from "./http/fastify-types.ts";
@@ -101,13 +102,13 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       everyMs: KEYS_REREAD_MS,
       run: rereadKeys,
     });
-    jobs.start(guards.job);
+    jobs.start(guards.job, answeringJob(database, config.dataDir));
     return {
       app,
       rereadKeys,
       async close() {
-        await jobs.stop();
-        await app.close();
+        // A job that hangs must not keep the port from the next server.
+        await Promise.all([jobs.stop(), drain(app)]);
         await database.close();
       },
     };

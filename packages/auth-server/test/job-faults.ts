@@ -51,5 +51,6 @@ export const AUTH_FAULTS: JobFaults<Parts> = {
     journal: without("journal_batches"),
   },
   "serve.ts": { keys: ({ auth }) => damage(accountsSecretsFile(auth.dataDir)) },
+  "backup/roll-call.ts": { "roll-call": without("journal_entries") },
   "guards/account-guards.ts": { guards: without("site") },
 };

@@ -54,3 +54,12 @@ story(
     await site.audit();
   },
 );
+
+story("a later machine whose start hangs falls back", async () => {
+  const site = await Site.open({ machines: 2 });
+  site.first.programs.set("/usr/bin/caddy", () => new Promise(() => undefined));
+  const setting = site.first.run(SET_DOMAIN);
+  await site.first.says(/goes back to the last ones that worked: not ready within 120 s: caddy/, 140);
+  assert.match((await setting).output, /holds the change, but it fails on node1/);
+  await expectService(site);
+});

@@ -58,6 +58,12 @@ for (const isAtOnce of [true, false])
 const STILL_USED = /a machine of that book still uses the database/;
 const withoutBackup = ({ safe }: Site): string => safe.settings.replace(/^QUORUMBOOK_BACKUP_URL=.*/m, "");
 
+function mirrorOf({ volume }: Store): Store {
+  const mirror = new Store();
+  really(() => cpSync(volume.root, mirror.volume.root, { recursive: true }));
+  return mirror;
+}
+
 story("a backup file takes over a rotated database, once no old machine uses it", async () => {
   const site = await Site.open({ machines: 2 });
   const file = `${new Store().url}/book.backup`;
@@ -86,8 +92,7 @@ story(
     await site.first.must("rotate-secrets");
     site.startBetting();
     await pass(10);
-    const mirror = new Store();
-    really(() => cpSync(site.store.volume.root, mirror.volume.root, { recursive: true }));
+    const mirror = mirrorOf(site.store);
     for (const settings of [withoutBackup(site), site.safe.settings.replace(site.store.url, mirror.url)]) {
       const heir = newHeir(site, settings);
       assert.equal(await heir.tryStart(`restore ${mirror.url} --key backup.key`), false);
@@ -101,6 +106,32 @@ story(
     await settle(site);
   },
 );
+
+for (const machines of [1, 2])
+  story(
+    `a stale mirror starts no second book next to ${machines === 1 ? "a single machine" : "a cluster"} that never rotated`,
+    async () => {
+      const site = await Site.open({ machines });
+      site.startBetting();
+      await pass(10);
+      const mirror = mirrorOf(site.store);
+      site.store.volume.state = "hangs";
+      const heir = newHeir(site, site.safe.settings.replace(site.store.url, mirror.url));
+      await heir.refuses(`restore ${mirror.url} --key backup.key`, 78, STILL_USED);
+      await site.audit();
+      await burn(site);
+      await heir.start();
+      await signIn(heir.url, "ann");
+    },
+  );
+
+story("a machine that has outlived a cluster that never rotated does not hold up the restore", async () => {
+  const site = await Site.open({ machines: 2 });
+  await pass(5);
+  site.first.cutPower();
+  await restore(site);
+  await expectService(site);
+});
 
 story("an emptied database takes no sign-up, and so stays fit for the restore of the accounts", async () => {
   const site = await Site.open({ machines: 2 });

@@ -45,6 +45,28 @@ story("a machine without its way to the leader serves its customers within five 
   );
 });
 
+story(
+  "the way to a spare node is mended before a bet needs it, whenever the link to the leader breaks",
+  async () => {
+    const site = await Site.open();
+    const [, second] = site.three;
+    const client = await signIn(second.url, "ann");
+    for (let round = 0; round < 8; round++) {
+      // The spare is the machine that was not cut off last time, and now it leads.
+      const leader = site.others(second)[round % 2]!;
+      await site.makeLeader(leader);
+      await pass(5 + 0.4 * round);
+      const mend = cut([second], [leader]);
+      await within(
+        SERVED_WITHIN_SECONDS,
+        "Ann bets",
+        async () => (await site.ann.bet(client)) === "accepted",
+      );
+      mend();
+    }
+  },
+);
+
 mainStory(
   "the leader loses its power, the others take over customers, feed and backup, and it is replaced",
   async () => {
@@ -83,6 +105,18 @@ story("a survivor that lags behind is recovered, and grows into a cluster again"
   while (site.machines.length < 3) await site.addMachine();
   await expectService(site);
   await site.audit();
+});
+
+story("a machine that joins a recovered book does not hold the payouts for a minute of its own", async () => {
+  const site = await Site.open({ machines: 2 });
+  await recover(site, site.first);
+  await settle(site);
+  const newcomer = await site.addMachine();
+  await pass(3);
+  assert.deepEqual(
+    (await newcomer.view())?.nodes.map(({ storeHold }) => storeHold),
+    [undefined, undefined],
+  );
 });
 
 story("auth-server says within two seconds that a database which hangs is not ready", async () => {

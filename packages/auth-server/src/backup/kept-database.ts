@@ -6,7 +6,7 @@ import { connectTo, openDatabase } from "../storage/open-database.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { hasSharedKeys, SharedKeys } from "../tokens/shared-keys.ts";
 import { checkAccounts } from "./restore-accounts.ts";
-import { callServers, rollCall } from "./roll-call.ts";
+import { type Called, callServers, rollCall } from "./roll-call.ts";
 
 type Store = Pick<AuthConfig, "dataDir" | "databaseUrl" | "keysSecret">;
 
@@ -43,17 +43,18 @@ export function stateOfSharedKeys(store: Store): Promise<"none" | "open" | "seal
 /** Makes the call early, so that {@link useOfDatabase} has less to wait. */
 export function beginRollCall(store: Store): Promise<void> {
   return using(connectTo(store), async (database) => {
-    if (await hasSharedKeys(database)) await callServers(database);
+    if ((await lastBatchIn(database.queries)) !== undefined) await callServers(database);
   });
 }
 
-/** Says whether any auth-server runs on the database. It takes over a minute to show that none does. */
+/** Says whether the called one uses the database. It takes over a minute to show that no server at all does. */
 export function useOfDatabase(
   store: Store,
+  called: Called,
   onWait: (seconds: number) => void,
   stop: AbortSignal,
 ): ReturnType<typeof rollCall> {
-  return using(connectTo(store), (database) => rollCall(database, onWait, stop));
+  return using(connectTo(store), (database) => rollCall(database, called, onWait, stop));
 }
 
 /** Without a secret, the server then keeps new keys in its folder. */

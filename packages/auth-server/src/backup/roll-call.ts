@@ -1,13 +1,32 @@
 // Finds out whether a server still uses a database, without any of its secrets. A call is an entry in the journal, and every
-// server since release 0.4.0 answers it within a minute, by sealing it into a batch.
+// server since release 0.4.0 answers it within a minute, by sealing it into a batch. A living book answers within seconds.
 import { setTimeout as pause } from "node:timers/promises";
-import { inTransaction } from "../storage/guard.ts";
-import { lastBatchIn, TRIM_EVERY_MS } from "../storage/journal/batches.ts";
+import type { Job } from "@quorumbook/server-kit";
+import { hasEnded } from "../storage/ended/ended-file.ts";
+import { guarded, inTransaction } from "../storage/guard.ts";
+import { lastBatchIn, sealBatch, TRIM_EVERY_MS } from "../storage/journal/batches.ts";
 import { ANY_TABLE, UNSEALED } from "../storage/journal/entries.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 
-const ANSWER_MS_MAX = TRIM_EVERY_MS + 10_000;
+const ANSWER_MS_MAX = { "any server": TRIM_EVERY_MS + 10_000, "a living book": 10_000 };
+const ANSWER_EVERY_MS = 4_000;
 const LOOK_MS = 1_000;
+
+export type Called = keyof typeof ANSWER_MS_MAX;
+
+/** The backup seals batches too, but a book whose store is away must also answer. */
+export function answeringJob(database: SqlDatabase, dataDir: string): Job {
+  return {
+    name: "roll-call",
+    purpose: "show a restore that the database is in use",
+    subject: "accounts",
+    everyMs: ANSWER_EVERY_MS,
+    async run() {
+      const calls = await guarded(database, () => unansweredCalls(database));
+      if (calls.length > 0 && !hasEnded(dataDir)) await sealBatch(database, Date.now());
+    },
+  };
+}
 
 /** Makes a call, unless one is still unanswered. Returns its time. */
 export async function callServers(database: SqlDatabase): Promise<number> {
@@ -22,12 +41,13 @@ export async function callServers(database: SqlDatabase): Promise<number> {
 /** The use is unknown if no server has ever kept the journal, or the wait was stopped. */
 export async function rollCall(
   database: SqlDatabase,
+  called: Called,
   onWait: (seconds: number) => void,
   stop: AbortSignal,
 ): Promise<"used" | "unused" | "unknown"> {
   if ((await lastBatchIn(database.queries)) === undefined) return "unknown";
   const at = await callServers(database);
-  let leftMs = ANSWER_MS_MAX - Math.max(0, Date.now() - at);
+  let leftMs = ANSWER_MS_MAX[called] - Math.max(0, Date.now() - at);
   if (leftMs > 0) onWait(Math.ceil(leftMs / 1000));
   for (; leftMs > 0 && !stop.aborted; leftMs -= LOOK_MS) {
     await pause(LOOK_MS);

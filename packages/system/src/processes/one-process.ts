@@ -88,6 +88,12 @@ export class OneProcess {
     return process.exit(code ?? exitCodes.broken);
   };
 
+  /** A part cannot be killed alone, so the whole process starts again, unless it is ending anyway. */
+  readonly killHung = (spec: ProcessSpec): void => {
+    if (!this.#stop.aborted)
+      this.collapse(spec, { how: "killed", code: exitCodes.broken, lastWords: "its stop has not ended" });
+  };
+
   #replace({ flags = [], env }: Tuning, words: readonly string[], crashes: number): void {
     const args = [
       ...flags,

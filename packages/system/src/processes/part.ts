@@ -22,6 +22,8 @@ export interface PartEvents extends Pick<ProcessEvents, "changed" | "said" | "lo
    * A part without it holds nothing that others need, and is started again alone.
    */
   readonly collapsed?: ((spec: ProcessSpec, exit: ProcessExit) => never) | undefined;
+  /** A part has not stopped in time. If it holds files that its next run needs, this must start the process again. */
+  readonly hung?: ((spec: ProcessSpec) => void) | undefined;
 }
 
 export class Part implements Managed {
@@ -37,8 +39,10 @@ export class Part implements Managed {
   #running: RunningPart | undefined;
   #startedAt = 0;
   #restartTimer: NodeJS.Timeout | undefined;
-  /** Starts and stops take turns. */
-  #turn: Promise<void> = Promise.resolve();
+  /** The present run, from its start until it is told to close. It gives undefined if the start has failed. */
+  #run: Promise<RunningPart | undefined> | undefined;
+  /** The last run has closed, or was given up. A start waits only for this, which has a time limit. */
+  #closed: Promise<void> = Promise.resolve();
 
   constructor(spec: ProcessSpec, load: () => Promise<RunPart>, events: PartEvents) {
     this.spec = spec;
@@ -64,27 +68,36 @@ export class Part implements Managed {
     clearTimeout(this.#restartTimer);
     this.#startedAt = performance.now();
     this.#setState("up");
-    void this.#inTurn(() => this.#open());
+    const run: Promise<RunningPart | undefined> = this.#closed.then(() =>
+      this.#open(() => this.#run === run),
+    );
+    this.#run = run;
   }
 
-  async #open(): Promise<void> {
+  /** @param isWanted turns false once this run is told to close. From then on, it must not disturb the next one */
+  async #open(isWanted: () => boolean): Promise<RunningPart | undefined> {
     try {
-      const run = await this.#load();
-      this.#running = await run({
+      const runPart = await this.#load();
+      const running = await runPart({
         env: this.spec.env,
         output: this.#log,
-        onFatal: (error) => this.#fail(error),
+        onFatal: (error) => this.#fail(error, isWanted()),
       });
+      if (isWanted()) this.#running = running;
+      return running;
     } catch (error) {
-      this.#goDown(this.#record(error));
+      const exit = this.#record(error);
+      if (isWanted()) this.#goDown(exit);
+      return undefined;
     }
   }
 
   /** Takes a failure after which the part must not go on. A wrong setting stops only this part. */
-  #fail(error: unknown): void {
+  #fail(error: unknown, isWanted: boolean): void {
     const exit = this.#record(error);
     if (exit.code !== exitCodes.config) this.#events.collapsed?.(this.spec, exit);
-    void this.#inTurn(() => this.#close());
+    if (!isWanted) return;
+    void this.#close();
     this.#goDown(exit);
   }
 
@@ -144,7 +157,7 @@ export class Part implements Managed {
 
   pause(): boolean {
     if (this.#state === "down") return false;
-    void this.#inTurn(() => this.#close());
+    void this.#close();
     this.#setState("paused");
     return true;
   }
@@ -157,26 +170,26 @@ export class Part implements Managed {
 
   async stop(): Promise<void> {
     clearTimeout(this.#restartTimer);
-    let isClosed = false;
-    void this.#inTurn(async () => {
-      await this.#close();
-      isClosed = true;
-    });
-    if ((await until(() => isClosed, STOP_GRACE_MS, 10)) !== true)
-      this.#events.said(`${this.spec.name} did not stop within ${STOP_GRACE_MS / 1000} s`);
-    clearTimeout(this.#restartTimer);
+    await this.#close();
     this.#setState("down");
   }
 
-  async #close(): Promise<void> {
-    const running = this.#running;
-    this.#running = undefined;
-    await running?.close("SIGTERM").catch((error: unknown) => this.#record(error));
+  #close(): Promise<void> {
+    if (this.#run !== undefined) this.#closed = this.#closeOrGiveUp(this.#run);
+    this.#run = this.#running = undefined;
+    return this.#closed;
   }
 
-  #inTurn(step: () => Promise<void>): Promise<void> {
-    this.#turn = this.#turn.then(step);
-    return this.#turn;
+  /** A run that is still starting is closed when it has started, however late that is. */
+  async #closeOrGiveUp(run: Promise<RunningPart | undefined>): Promise<void> {
+    let isClosed = false;
+    void run
+      .then((running) => running?.close("SIGTERM"))
+      .catch((error: unknown) => this.#record(error))
+      .finally(() => (isClosed = true));
+    if (await until(() => isClosed, STOP_GRACE_MS, 10)) return;
+    this.#events.said(`${this.spec.name} did not stop within ${STOP_GRACE_MS / 1000} s`);
+    this.#events.hung?.(this.spec);
   }
 
   #setState(state: ProcessState): void {

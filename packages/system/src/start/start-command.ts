@@ -209,7 +209,7 @@ export async function startCommand(
         stop.signal,
       );
       await own.prepare(!isInCluster);
-      together = { parts: run.parts, collapsed: own.collapse };
+      together = { parts: run.parts, collapsed: own.collapse, hung: own.killHung };
     }
     if (isTrial) print(TRIAL_WORDS);
     for (const warning of warningsOnNames(given)) print(warning);
@@ -327,15 +327,16 @@ async function runSystem(
         : `starting ${nodes} game nodes, auth-server and the entry point${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
     );
     if (machine !== undefined || readMemberKey(folder.path) !== undefined) keeper.start(jobs);
-    await (isProposal ? supervisor.startOnProbation(stop) : supervisor.start(stop)).catch(
-      async (error: unknown) => {
-        const isWrongSetting = error instanceof CommandError && error.exitCode === exitCodes.config;
-        const mayLearn = () =>
-          machine !== undefined && supervisor.report().nodes.some(({ state }) => state === "up");
-        if (isWrongSetting) await until(() => stop.aborted || keeper.hasCaughtUp || !mayLearn(), CATCH_UP_MS);
-        if (!again.signal.aborted) throw error;
-      },
-    );
+    await (isProposal
+      ? supervisor.startOnProbation(stop)
+      : supervisor.start(stop, attempts.canFallBack(held))
+    ).catch(async (error: unknown) => {
+      const isWrongSetting = error instanceof CommandError && error.exitCode === exitCodes.config;
+      const mayLearn = () =>
+        machine !== undefined && supervisor.report().nodes.some(({ state }) => state === "up");
+      if (isWrongSetting) await until(() => stop.aborted || keeper.hasCaughtUp || !mayLearn(), CATCH_UP_MS);
+      if (!again.signal.aborted) throw error;
+    });
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) await servers.startFeeds();
     servers.haveStarted = !stop.aborted;

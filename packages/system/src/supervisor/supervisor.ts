@@ -62,7 +62,7 @@ const OTHERS_START_MS = 1_000;
 const ORPHAN_GRACE_MS = 6_000;
 
 /** How the servers run inside this process. */
-export interface Together extends Pick<PartEvents, "collapsed"> {
+export interface Together extends Pick<PartEvents, "collapsed" | "hung"> {
   readonly parts: Parts;
 }
 
@@ -112,7 +112,7 @@ export class Supervisor {
         ? new ManagedProcess(spec, { ...events, ...more })
         : new Part(spec, together.parts[part], {
             ...events,
-            collapsed: part === "auth" ? undefined : together.collapsed,
+            ...(part !== "auth" && { collapsed: together.collapsed, hung: together.hung }),
           });
     this.#auth = plan.auth === undefined ? [] : [manage(plan.auth, "auth")];
     this.#nats = plan.nats.map((spec) => manage(spec));
@@ -158,9 +158,10 @@ export class Supervisor {
   /**
    * Starts everything and waits until it serves. A majority of the nodes is enough for that.
    *
+   * @param canFallBack whether the machine has earlier settings, to which a late start should make it return
    * @throws CommandError when it does not become ready
    */
-  async start(signal: AbortSignal): Promise<void> {
+  async start(signal: AbortSignal, canFallBack = false): Promise<void> {
     this.#nodes.writeList();
     const all = this.#all();
     const nodes = this.#nodes.all.map(({ server }) => server);
@@ -180,6 +181,7 @@ export class Supervisor {
         // The entry point's probe reaches only a node, but logins come from auth-server.
         isHeldBack: (one, waiting) => one === this.#gateway && this.#auth.some((auth) => waiting.has(auth)),
         hasTimeLimit: this.#plan.isInCluster !== true,
+        canFallBack,
         beforeEachLook: async () => this.#restartNats(await leftOut.next()),
         say: this.#log,
       },

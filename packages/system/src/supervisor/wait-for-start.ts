@@ -24,6 +24,8 @@ export interface Starting {
   /** Whether its probe must wait for another process. */
   readonly isHeldBack: (one: Managed, waiting: ReadonlySet<Managed>) => boolean;
   readonly hasTimeLimit: boolean;
+  /** With this, only the nodes may wait without a limit, since they depend on the other machines. */
+  readonly canFallBack: boolean;
   readonly beforeEachLook: () => Promise<void>;
   readonly say: Say;
 }
@@ -36,7 +38,7 @@ export interface Starting {
 export async function waitForStart(system: Starting, signal: AbortSignal): Promise<void> {
   const { all, nodes, awaitingOthers, say } = system;
   const waiting = new Set(all);
-  const began = performance.now();
+  let timedFrom = performance.now();
   const restartsWhenReady = new Map<Managed, number>();
   let servesSince: number | undefined;
   const showProgress = startProgress(nodes, say);
@@ -77,7 +79,9 @@ export async function waitForStart(system: Starting, signal: AbortSignal): Promi
       return;
     }
     await showProgress(left);
-    if (system.hasTimeLimit && !serves && performance.now() - began > READY_MS) {
+    if (!system.hasTimeLimit && (!system.canFallBack || nodes.some((one) => waiting.has(one))))
+      timedFrom = performance.now();
+    else if (!serves && performance.now() - timedFrom > READY_MS) {
       const names = left.map((one) => `${one.spec.name} (log: ${one.spec.logFile})`);
       throw new CommandError(`not ready within ${READY_MS / 1000} s: ${names.join(", ")}`);
     }

@@ -66,11 +66,18 @@ export class Attempts {
       setback.retryAt = undefined;
   }
 
+  /** Whether `valuesFor(held)` has settings of the cluster that this machine could exchange for those that last worked. */
+  canFallBack({ values }: Pick<Held, "values">): boolean {
+    return (
+      this.#setbackOf(values)?.retryAt === undefined && !isDeepStrictEqual(this.#fallbackOf(values), values)
+    );
+  }
+
   /** The servers have not started with `valuesFor(held)`. Returns whether that now gives other values. */
   fail({ values, revision }: Held, reason: string): boolean {
     const [proposal, last] = [this.triedIn(values), this.#setbackOf(values)];
     if (proposal !== undefined) this.#own = { id: proposal.id, failure: reason };
-    else if (last?.retryAt !== undefined || isDeepStrictEqual(this.#fallbackOf(values), values)) return false;
+    else if (!this.canFallBack({ values })) return false;
     else {
       const count = (last?.count ?? 0) + 1;
       const failure = { revision: last?.failure.revision ?? revision, reason };

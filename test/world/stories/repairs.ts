@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import type { Item } from "@quorumbook/server-kit";
 import { cut } from "../site/partition.ts";
 import { Site } from "../site/site.ts";
 import { ask } from "../site/visits.ts";
@@ -105,9 +106,17 @@ story("only damage gets the advice to restore, and a container with it waits for
   await waitsWith(65, /Restore a backup/, {});
 });
 
-story("an idle cluster logs nothing, and has no problem", async () => {
+story("an idle cluster logs nothing, and has an empty list", async () => {
   const site = await Site.open();
   await within(60, "all is well", () => site.first.must("check", NO_LOGIN));
+  const listed = async (): Promise<Item[]> => {
+    const { items } = JSON.parse(await site.first.must("check --json", { isQuiet: true })) as {
+      items: Item[];
+    };
+    return items.filter(({ isDismissed }) => isDismissed !== true);
+  };
+  // Only advice can be dismissed, such as the steps of setting up that this site leaves out.
+  await site.first.must(`dismiss ${(await listed()).map(({ kind }) => kind).join(" ")}`);
   const logs = () =>
     Promise.all(site.machines.map((machine) => machine.must("logs --lines 10000", { isQuiet: true })));
   await pass(10);
@@ -115,5 +124,5 @@ story("an idle cluster logs nothing, and has no problem", async () => {
   await pass(70);
   assert.deepEqual(await logs(), before);
   for (const machine of site.machines) assert.equal(await machine.must("logs --level warn"), "");
-  await site.first.must("check", NO_LOGIN);
+  assert.deepEqual(await listed(), []);
 });

@@ -21,6 +21,8 @@ export interface ContinuousBackupOptions extends Shipped {
 }
 
 const ROUND_MS = 1_000;
+/** auth-server may come up later than this node, so a failure to reach it is logged only after this long. */
+const ACCOUNTS_QUIET_MS = 30_000;
 /** The leader looks this often for a safety decision, which must be in the place within a second. */
 const LOOK_MS = 250;
 /** A store that hangs shows no failure for a while. A safety decision that has waited this long is reported anyway. */
@@ -64,6 +66,7 @@ export class ContinuousBackup {
   readonly #changes: Job = {
     ...this.#smallJob("changes", "back up the changes of the accounts", () => this.#sendChanges()),
     retryMs: ROUND_MS,
+    quietMs: ACCOUNTS_QUIET_MS,
   };
   /** A place that forbids deleting is asked ever more rarely. It still has a complete backup. */
   readonly #pruning: Job = {
@@ -76,9 +79,12 @@ export class ContinuousBackup {
       this.#complete("archive", async () => shipment.isChecked && (await shipment.sendArchive())),
     ),
     this.#largeJob("snapshot", "back up a snapshot", (shipment) => this.#sendSnapshot(shipment)),
-    this.#largeJob("accounts", "back up the accounts", ({ copy }) =>
-      this.#currentAccounts()?.sendWhole(copy),
-    ),
+    {
+      ...this.#largeJob("accounts", "back up the accounts", ({ copy }) =>
+        this.#currentAccounts()?.sendWhole(copy),
+      ),
+      quietMs: ACCOUNTS_QUIET_MS,
+    },
     this.#pruning,
     this.#largeJob("renewal", "see what the backup has", (shipment) => this.#renew(shipment)),
   ];

@@ -37,6 +37,7 @@ export class AccountsWatch {
     subject: "accounts",
     everyMs: ASK_EVERY_MS,
     busyMs: QUICK_MS,
+    quietMs: 30_000,
     run: () => this.#reportAll(),
   };
 

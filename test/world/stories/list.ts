@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Kind } from "@quorumbook/server-kit";
-import type { NODE_CASES } from "../../integration/list/node-cases.ts";
+import type { NODE_CASES } from "../../../packages/node-server/test/support/list-cases.ts";
 import { ADVICE_CASES } from "../list/advice-cases.ts";
 import { BACKUP_CASES } from "../list/backup-cases.ts";
 import { type Case, listAt, playCase } from "../list/case.ts";
@@ -9,8 +9,8 @@ import { Site } from "../site/site.ts";
 import { ask } from "../site/visits.ts";
 import { mainStory, story } from "../story.ts";
 
-/** Every kind of item needs a case: here, or among those of a single node. */
-const CASES: Record<Exclude<Kind, keyof typeof NODE_CASES>, Case> = {
+/** Every kind of item needs a case: here, or among those of a single node. auth-server's galera.test.ts has that of a database server. */
+const CASES: Record<Exclude<Kind, keyof typeof NODE_CASES | "database-server">, Case> = {
   ...MACHINE_CASES,
   ...BACKUP_CASES,
   ...ADVICE_CASES,

@@ -200,13 +200,18 @@ describe.skipIf(!existsSync(PROVIDER))(
       expect(rows).toEqual([]);
     });
 
-    it("check names a server that does not flush its commits", async () => {
+    it("check names a server that does not flush its commits, until it does", async () => {
       const [{ servers }] = await openPair();
       await expect.poll(() => servers?.findings()).toEqual([]);
       await galera.run(2, "set global innodb_flush_log_at_trx_commit = 2");
       await expect
         .poll(async () => (await servers?.findings())?.[0]?.text)
         .toContain(`${galera.addresses[2]} can lose commits`);
+      expect(await servers?.findings()).toMatchObject([
+        { kind: "database-server", id: `accounts: database ${galera.addresses[2]}` },
+      ]);
+      await galera.run(2, "set global innodb_flush_log_at_trx_commit = 1");
+      await expect.poll(() => servers?.findings()).toEqual([]);
     });
 
     it("moves away from a server without a majority and back, and repeats neither its commit nor a lost id", async () => {

@@ -10,7 +10,7 @@ export const Item = Type.Object({
   level: Type.Enum(LEVELS, { description: OPEN_LIST }),
   effect: Type.String({ description: "What customers notice" }),
   manual: Type.String({ description: "Its place in the manual, as a path in the installed package" }),
-  details: Type.Optional(Type.Array(Type.String())),
+  details: Type.Optional(Type.Immutable(Type.Array(Type.String()))),
   screen: Type.Optional(Type.String({ description: "The screen of the console on which it is mended" })),
   isDismissed: Type.Optional(Type.Boolean({ description: "Absent if it cannot be dismissed" })),
 });

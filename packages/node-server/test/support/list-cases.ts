@@ -5,19 +5,14 @@ import { createServer } from "node:https";
 import { BOOK_VERSION, minorUnits, SYSTEM } from "@quorumbook/betting-core";
 import { type Item, receivedItems } from "@quorumbook/server-kit";
 import { freePort } from "@quorumbook/test-support";
-import { onTestFinished, vi } from "vitest";
-import { GaleraPool } from "../../../packages/auth-server/src/storage/galera/galera-pool.ts";
-import { GaleraServer } from "../../../packages/auth-server/src/storage/galera/galera-server.ts";
-import type { NodeAnswer } from "../../../packages/node-server/src/features/cluster/schemas.ts";
-import { judge } from "../../../packages/node-server/src/features/check/judge.ts";
-import type { InboxAnswer } from "../../../packages/node-server/src/features/inbox/contract.ts";
-import { tryPage } from "../../../packages/node-server/src/machine/try-page.ts";
-import { HOUR, MatchDay } from "../../../packages/node-server/test/support/match-day.ts";
-import {
-  type MemoryNodeOptions,
-  startMemoryNode,
-} from "../../../packages/node-server/test/support/memory-node.ts";
-import { Authority } from "../../../packages/raft-store/test/integration/certificates.ts";
+import { onTestFinished } from "vitest";
+import type { NodeAnswer } from "../../src/features/cluster/schemas.ts";
+import { judge } from "../../src/features/check/judge.ts";
+import type { InboxAnswer } from "../../src/features/inbox/contract.ts";
+import { tryPage } from "../../src/machine/try-page.ts";
+import { HOUR, MatchDay } from "./match-day.ts";
+import { type MemoryNodeOptions, startMemoryNode } from "./memory-node.ts";
+import { Authority } from "../../../raft-store/test/integration/certificates.ts";
 
 type Mend = () => unknown;
 
@@ -197,7 +192,9 @@ export const NODE_CASES = {
   "feed-stale": ofFeed(/Enter what is missing/, { notices: ["Three results are overdue."] }),
   "feed-waits": ofFeed(/decide it/, { waiting: [{ ref: "1", name: "North v South", reason }] }),
   "digests-differ": ofMember(/replace it/, { digest: { index: 7, value: "other" } }),
-  "object-store": ofMember(/put them back/, { objectStore: { lacksSnapshot: true, filesMissing: 0 } }),
+  "object-store": ofMember(/put them back/, {
+    objectStore: { lacksSnapshot: true, filesMissing: 0, cutFails: false },
+  }),
   "files-missing": ofMember(/fetches them/, { filesMissing: 2 }),
   "no-sign-of-life": ofMember(/delete old versions/, { signFailure: "MaxVersionsExceeded" }),
   "no-page": { says: /restart the book/, cause: () => stoppedPage("http", createPlainServer()) },
@@ -213,21 +210,6 @@ export const NODE_CASES = {
       const { list, mend: start } = await stoppedPage("https", server);
       await start();
       return { list, mend: () => server.setSecureContext(authority.issue("localhost")) };
-    },
-  },
-  // The trial `galera` does this with real servers.
-  "database-server": {
-    says: /Start that server/,
-    async cause() {
-      const state = { cluster: "one", isReady: false, size: 1, flushesCommits: true };
-      const look = vi.spyOn(GaleraServer.prototype, "look").mockImplementation(async function (
-        this: GaleraServer,
-      ) {
-        Object.defineProperty(this, "state", { value: state });
-      });
-      onTestFinished(() => look.mockRestore());
-      const pool = new GaleraPool([{ host: "127.0.0.1", port: await freePort() }]);
-      return { list: () => pool.findings(), mend: () => (state.isReady = true) };
     },
   },
   "older-release": {

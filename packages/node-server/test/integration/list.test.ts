@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { NODE_CASES, type NodeCase } from "./node-cases.ts";
+import { NODE_CASES, type NodeCase } from "../support/list-cases.ts";
 
 it.each(Object.entries<NodeCase>(NODE_CASES))(
   "the item %s says what mends it, and then goes",
@@ -9,6 +9,6 @@ it.each(Object.entries<NodeCase>(NODE_CASES))(
       (await list()).filter((item) => item.kind === kind).map(({ remedy }) => remedy);
     expect(await remedies()).toEqual([expect.stringMatching(says)]);
     await mend();
-    await expect.poll(remedies).toEqual([]);
+    expect(await remedies()).toEqual([]);
   },
 );

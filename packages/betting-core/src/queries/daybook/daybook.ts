@@ -97,13 +97,9 @@ export class Daybook {
 
   /** Copies all sums into lists of numbers. Nothing may be counted until that is done. */
   *save(): Counting<Float64Array[]> {
-    const head = Float64Array.of(
-      this.#low,
-      this.#high,
-      this.#lowDay,
-      this.days.size,
-      ...this.#markOf(this.#high),
-    );
+    // The saved stretch ends at its last row with figures, because a later row may be reserved and never written.
+    const high = [...this.days.values()].reduce((last, { lastRow }) => Math.max(last, lastRow), this.#low);
+    const head = Float64Array.of(this.#low, high, this.#lowDay, this.days.size, ...this.#markOf(high));
     const lists = [head, this.lifetimes.save()];
     for (const [date, day] of this.days) {
       yield 1;

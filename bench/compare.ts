@@ -24,10 +24,11 @@ export async function benchCompare(options: CompareOptions): Promise<Row[]> {
   if (unknown !== undefined) throw new CommandError(`--only has ${unknown}, but takes ${names.join(", ")}`);
   const size = { turnMs: seconds * 1_000, pages, bets };
   return await withRelease(against, async (other) => {
+    const own = ownRelease();
     const rows: Row[] = [];
     for (const name of only) {
       const figure = FIGURES.get(name)!;
-      const measured = await figure.prepare(ownRelease(), size, (ours) =>
+      const measured = await figure.prepare(own, size, (ours) =>
         figure.prepare(other, size, (theirs) =>
           takePairs(ours, theirs, figure.warming, pairs ?? figure.pairs),
         ),

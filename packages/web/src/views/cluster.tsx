@@ -1,5 +1,5 @@
 import "../styles/console.css";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { Cluster, ClusterNode, NodeFigures } from "@quorumbook/client";
 import { cluster, commands, notices, streamState, watching } from "../client.ts";
 import { type Agreement, agreementOf } from "../audit/agreement.ts";
@@ -26,7 +26,6 @@ export function ClusterPage() {
   }, []);
   const known = cluster.cluster.value;
   const isOperator = may("GET /api/cluster/figures");
-  const offered = useOffered(isOperator);
   useDemo(isOperator);
   useFigures(isOperator);
   const connection = streamState.value;
@@ -36,7 +35,7 @@ export function ClusterPage() {
       <div class="page-head">
         <h1>{strings.cluster.title}</h1>
         <span class="button-row">
-          {offered.has("/api/cluster/snapshot") && (
+          {isOperator && (
             <button type="button" class="button small" onClick={() => void takeSnapshot()}>
               {strings.cluster.snapshot}
             </button>
@@ -58,13 +57,13 @@ export function ClusterPage() {
       <Playground />
       {isOperator && <NeedsYou />}
       {known ? (
-        <Nodes known={known} isOperator={isOperator} mayChange={offered.has("/api/cluster/leader")} />
+        <Nodes known={known} isOperator={isOperator} />
       ) : (
         <p class="quiet">{strings.cluster.loading}</p>
       )}
       {isOperator && <CommitChart />}
       {isOperator && <DemoPanel />}
-      {offered.has("/api/cluster/learners") && <AddLearnerForm />}
+      {isOperator && <AddLearnerForm />}
       <Elections />
     </section>
   );
@@ -79,19 +78,8 @@ function useFigures(isOperator: boolean): void {
   }, [isOperator]);
 }
 
-const NOTHING: ReadonlySet<string> = new Set();
-
-/** The routes that the nodes offer. Cluster operations differ between installations. */
-function useOffered(isOperator: boolean): ReadonlySet<string> {
-  const [offered, setOffered] = useState(NOTHING);
-  useEffect(() => {
-    if (isOperator) void commands.offeredPaths().then(setOffered);
-  }, [isOperator]);
-  return isOperator ? offered : NOTHING;
-}
-
-function Nodes(props: { known: Cluster; isOperator: boolean; mayChange: boolean }) {
-  const { known, isOperator, mayChange } = props;
+function Nodes(props: { known: Cluster; isOperator: boolean }) {
+  const { known, isOperator } = props;
   const agreement = agreementOf(known.nodes);
   const voters = known.nodes.filter(({ role }) => role !== "learner");
   const spare = voters.filter(({ reachable }) => reachable).length - Math.floor(voters.length / 2) - 1;
@@ -129,7 +117,6 @@ function Nodes(props: { known: Cluster; isOperator: boolean; mayChange: boolean 
             agreement={agreement}
             known={known}
             isOperator={isOperator}
-            mayChange={mayChange}
           />
         ))}
       </ul>
@@ -144,10 +131,9 @@ interface NodeCardProps {
   readonly agreement: Agreement | null;
   readonly known: Cluster;
   readonly isOperator: boolean;
-  readonly mayChange: boolean;
 }
 
-function NodeCard({ node, figures, agreement, known, isOperator, mayChange }: NodeCardProps) {
+function NodeCard({ node, figures, agreement, known, isOperator }: NodeCardProps) {
   const leads = node.nodeId === known.leader;
   const leaderIndex = known.nodes.find((candidate) => candidate.nodeId === known.leader)?.lastIndex ?? null;
   const behind =
@@ -184,7 +170,7 @@ function NodeCard({ node, figures, agreement, known, isOperator, mayChange }: No
           </dd>
         </div>
       </dl>
-      {mayChange && <MemberActions node={node} leads={leads} />}
+      {isOperator && <MemberActions node={node} leads={leads} />}
       {isOperator && <DemoActions nodeId={node.nodeId} />}
     </li>
   );

@@ -23,6 +23,10 @@ export interface Membership {
   readonly isTakingOver?: boolean | undefined;
 }
 
+export function hasLeader({ nodeId, leader, members }: Membership): boolean {
+  return leader === nodeId || members.some((member) => member.nodeId === leader && member.reachable);
+}
+
 export type MemberChange =
   | { readonly type: "add-learner"; readonly nodeId: string; readonly address: string }
   | { readonly type: "promote" | "remove"; readonly nodeId: string };

@@ -1,8 +1,7 @@
 // The cluster sends nothing to a machine that it has removed, so that machine can only suspect it.
 import { connect } from "node:net";
 import { typedCommand } from "../../lib/typed-command.ts";
-import type { Membership } from "../../supervisor/own-node.ts";
-import { hasLeader } from "../secrets/member-secrets.ts";
+import { hasLeader, type Membership } from "../../supervisor/own-node.ts";
 import { joinAddressBeside } from "./addresses.ts";
 import type { Machine } from "./machine.ts";
 

@@ -3,7 +3,7 @@ import type { ClusterValues } from "../shared-values/cluster-values.ts";
 import type { JoinSecretRecords } from "../join/admit-listed.ts";
 import type { Machine } from "../join/machine.ts";
 import type { ValuesAnswer } from "../join/messages.ts";
-import type { Membership } from "../../supervisor/own-node.ts";
+import { hasLeader, type Membership } from "../../supervisor/own-node.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 import { answerForValues, askForValues } from "./catch-up.ts";
 import { enrol, followMembers } from "./follow-members.ts";
@@ -44,8 +44,4 @@ export function memberSecrets(
         );
     },
   };
-}
-
-export function hasLeader({ nodeId, leader, members }: Membership): boolean {
-  return leader === nodeId || members.some((member) => member.nodeId === leader && member.reachable);
 }

@@ -1,10 +1,7 @@
 // Asks a node on this machine, with the key in its folder instead of an account.
-import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type BrakeAccess, readBrakeFile } from "@quorumbook/node-server/operations";
-import { readDataDir } from "../../config/settings.ts";
 import { CommandError } from "../../lib/command-error.ts";
+import { nodesHere } from "../online/nodes-here.ts";
 import type { Shell } from "../shell.ts";
 
 /** An election takes about a second. */
@@ -37,19 +34,4 @@ export async function askHere<Answer>(
     }
   }
   throw new CommandError(`${ifUnanswered}. ${failure} Repeat this, here or on another machine`);
-}
-
-/** @throws CommandError if no node has left a key that this user can read */
-export async function nodesHere(env: Shell["env"]): Promise<readonly BrakeAccess[]> {
-  const root = env["QUORUMBOOK_NODE_DATA"] || readDataDir(env);
-  try {
-    const inner = existsSync(root) ? readdirSync(root).filter((name) => name.startsWith("node")) : [];
-    const found = await Promise.all([root, ...inner.map((name) => join(root, name))].map(readBrakeFile));
-    if (found.some(Boolean)) return found.filter((access) => access !== undefined);
-  } catch (error) {
-    throw new CommandError(`${(error as Error).message}. Run this as the user who runs the node`);
-  }
-  throw new CommandError(
-    `no node runs in ${root}. Run this in the folder of quorumbook start, or set QUORUMBOOK_NODE_DATA`,
-  );
 }

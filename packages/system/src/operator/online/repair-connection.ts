@@ -4,9 +4,9 @@ import { type BrakeAccess, REPAIR_PATH } from "@quorumbook/node-server/operation
 import { readDataDir } from "../../config/settings.ts";
 import { readRunningSystem } from "../../data-folder/running-system.ts";
 import { unlessDiskFails } from "../../processes/log-file.ts";
-import { nodesHere } from "../desk/ask-here.ts";
 import type { Shell } from "../shell.ts";
 import { Connection } from "./connection.ts";
+import { nodesHere } from "./nodes-here.ts";
 
 const ANSWER_MS = 5_000;
 

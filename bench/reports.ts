@@ -70,8 +70,11 @@ export async function benchReports({ years = 1, betsADay = 10_000 }): Promise<Ro
       keeper = newKeeper();
       const cost = await costOf(reads[name]);
       if (cost.progress < 1) throw new Error(`${name} was counted again after a restart`);
-      const counted = rows.find((row) => row.name === `reports.${name}.first_ms`)!;
-      rows.push(rowOf(`reports.${name}.restart_ms`, "ms", [cost.ms], [counted.value]));
+      // Without the file, this read would also do the counting that earlier ones have done for it.
+      const upTo = rows.findIndex((row) => row.name === `reports.${name}.first_ms`);
+      const firsts = rows.slice(0, upTo + 1).filter((row) => row.name.endsWith("first_ms"));
+      const recountMs = firsts.reduce((sum, { value }) => sum + value, 0);
+      rows.push(rowOf(`reports.${name}.restart_ms`, "ms", [cost.ms], [recountMs]));
       all.push(cost);
     }
     return [

@@ -6,7 +6,7 @@ const DRAIN_MS_MAX = 6_000;
 const IDLE_MS_AT_THE_END = 1;
 
 /**
- * Closes an app, and gives its running requests a limited time. A closing server of Node no longer enforces its time limits,
+ * Closes an app, and gives its running requests a limited time. A closing server of Node does not enforce its time limits,
  * so it would wait for ever for a connection that has sent nothing, or half a request.
  */
 export async function drain(app: { readonly server: Server; close(): PromiseLike<unknown> }): Promise<void> {

@@ -10,9 +10,10 @@ import {
   unixMillis,
 } from "@quorumbook/betting-core";
 import { newFolder } from "@quorumbook/test-support";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { customersAnswer, reportAnswer } from "../../src/features/business/answers.ts";
 import { DaybookKeeper } from "../../src/features/business/daybook-keeper.ts";
+import { startMemoryNode } from "../support/memory-node.ts";
 
 const BEGINS_AT = Date.UTC(2027, 0, 1);
 const HOUR_MS = 3_600_000;
@@ -66,6 +67,26 @@ it.each([0, 7])(
   },
 );
 
+it("counts that were saved just after a correction are used too", async () => {
+  const node = await startMemoryNode();
+  onTestFinished(() => node.close());
+  const gameId = await node.openGame();
+  const bet = { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" };
+  await node.post("/api/bets", bet, { as: "ann" });
+  // The bet loses its win, so the last row that the correction has reserved stays empty.
+  const steps = {
+    close: {},
+    settle: { winner: "opt1" },
+    resettle: { winner: "opt2", reason: "A typing error" },
+  };
+  for (const [step, body] of Object.entries(steps))
+    expect((await node.post(`/api/games/${gameId}/${step}`, body, { as: "admin" })).status).toBe(200);
+  const [{ book }, dataDir] = [node.node.services.machine, newFolder()];
+  const { keeper, read } = await started(book, dataDir);
+  await keeper.save(1);
+  expect((await started(book, dataDir)).read).toEqual({ ...read, rowsRead: 0 });
+});
+
 function afterDeletion(): Book {
   const book = bookWith(20);
   vi.spyOn(book.archive, "forgotten", "get").mockReturnValue(1);
@@ -99,4 +120,15 @@ it("the file is written again only when more rows were read", async () => {
   writeFileSync(path, "untouched");
   await keeper.save(1);
   expect(readFileSync(path, "utf8")).toBe("untouched");
+});
+
+it("the file goes when old records are deleted, although nobody asks for a report", async () => {
+  const { dataDir, path } = await saved();
+  const book = bookWith(20);
+  const keeper = new DaybookKeeper({ book: () => book, bookId: () => "first", dataDir });
+  await keeper.save(1);
+  expect(existsSync(path)).toBe(true);
+  vi.spyOn(book.archive, "forgotten", "get").mockReturnValue(1);
+  await keeper.save(1);
+  expect(existsSync(path)).toBe(false);
 });

@@ -39,6 +39,8 @@ export class DaybookKeeper {
   readonly #options: KeeperOptions;
   /** A book that a snapshot has replaced takes its daybook with it. */
   readonly #kept = new WeakMap<Book, Kept>();
+  /** How many segments a book had forgotten at the last call of `save`. */
+  readonly #forgotten = new WeakMap<Book, number>();
   readonly #inTurn = oneAtATime("reports");
   readonly job: Job = {
     name: "report-counts",
@@ -63,8 +65,14 @@ export class DaybookKeeper {
 
   /** Writes the file if it lacks at least so many of the rows that were read. */
   async save(rowsMin: number): Promise<void> {
-    const [path, kept] = [this.#path, this.#kept.get(this.#options.book())];
-    if (path === undefined || kept === undefined) return;
+    const [path, book] = [this.#path, this.#options.book()];
+    if (path === undefined) return;
+    // The sums of deleted records must go too, even if nobody asks this node for a report again.
+    const { forgotten } = book.archive;
+    if (forgotten > (this.#forgotten.get(book) ?? forgotten)) await rm(path, { force: true });
+    this.#forgotten.set(book, forgotten);
+    const kept = this.#kept.get(book);
+    if (kept === undefined || kept.basis !== this.#basisOf(book)) return;
     const { rowsRead } = kept.daybook;
     if (rowsRead - kept.savedRows < rowsMin) return;
     // No read may count while the sums are copied, but none waits for the disk.

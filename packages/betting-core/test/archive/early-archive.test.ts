@@ -5,7 +5,8 @@ import { atOnce } from "../../src/features/positions/steps.ts";
 import { checkBook } from "../../src/index.ts";
 import { command, reason } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR } from "../fixtures.ts";
-import { multiple, payAll, place } from "../multiples/multiples-desk.ts";
+import { market } from "../contract/desk.ts";
+import { multiple, numberedMatch, payAll, place } from "../multiples/multiples-desk.ts";
 import { Early, LARGE, timeOn } from "./early-desk.ts";
 
 test.each([
@@ -131,4 +132,32 @@ test("the review of a withdrawal and the list of winners show archived bets as t
   desk.age(3);
   expect(early.isArchived(1)).toBe(true);
   expect(read()).toEqual(before);
+});
+
+test("a multiple at the feed's prices is cashed out without approval, days after its first leg", () => {
+  const early = new Early({ pendingMoney: true, pricing: { margin: 100, marginMax: 100 } });
+  const { desk } = early;
+  desk.accept("watchGains", { needsApproval: true, feedAccounts: ["feeds"] });
+  const fromFeed = { actor: "feeds", byKey: true, startsAt: timeOn(20) };
+  for (const game of [6, 7])
+    desk.accept("putFixture", numberedMatch(game, [market("bothScore", [1.9, 1.9])], fromFeed));
+  const multipleId = place(desk, 1_000, [
+    [6, 1],
+    [7, 1],
+  ]);
+  early.settle(6);
+  early.goTo(6);
+  desk.accept("cashOutMultiple", { actor: "alice", multipleId, price: 1_500, accept: "any" });
+  expect(multiple(desk, multipleId).payout).toBeGreaterThan(1_500);
+  expect(desk.book.gains.unapproved().customers).toEqual([]);
+});
+
+test("a segment that was planned under the rule does not leave without it", () => {
+  const { desk } = new Early();
+  desk.now = timeOn(5);
+  desk.accept("expire", { actor: "system" });
+  const draft = desk.book.archive.next(desk.policy)!;
+  desk.accept("setRules", { archiveEarly: false, reason });
+  desk.log(draft.stored({ hash: desk.files.write(draft), node: "a", voters: ["a"] }));
+  expect(desk.book.archive.segments).toHaveLength(draft.number - 1);
 });

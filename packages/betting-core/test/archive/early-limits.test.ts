@@ -31,6 +31,28 @@ test("a new limit counts archived stakes and deposits, until the end of the day 
   expect(answers()).toEqual(["accepted", "accepted"]);
 });
 
+test("a limit counts the archived stakes of an account that is linked later", () => {
+  const early = new Early({ linkAccounts: true });
+  early.bet(1, 3_000);
+  early.goTo(5);
+  early.limit({ stake: { week: 5_000 } });
+  early.desk.accept("linkAccounts", { userId: "alice", otherId: "bob", by: "staff", reason });
+  const remaining = 2_000 - 100 * LARGE;
+  expect(early.desk.refusal("placeBet", early.desk.slip(2, 1, remaining + 1))).toMatchObject({ remaining });
+  expect(early.moreRoomAt).toBe(timeOn(9));
+});
+
+test("after the rule has ended, the time that is told follows the rows that stay in memory", () => {
+  const early = new Early();
+  early.goTo(5, 12);
+  early.desk.accept("setRules", { archiveEarly: false, reason });
+  early.limit({ stake: { week: 1_000 } });
+  early.bet(1, 1_000);
+  expect(early.moreRoomAt).toBe(timeOn(12, 12));
+  early.goTo(12, 12);
+  expect(early.room).toBe(1_000);
+});
+
 test("a win outside the window does not hide a loss of the same day", () => {
   const early = new Early();
   early.goTo(1, 9);
@@ -151,6 +173,10 @@ test("random months count as the naive sum does, and more room comes at the very
     for (let step = 0; step < 60; step++) {
       if (step === 30)
         early.limit({ [dice.pick(["stake", "loss"])]: { day: 5_000, week: 6_000, month: 15_000 } });
+      if (step === 45 && seed % 4 === 1) {
+        desk.accept("setRules", { archiveEarly: false, reason });
+        desk.policy = { rows: 1 };
+      }
       waitUntil(desk.now + dice.pick([0, 0, 0, 1, HOUR, 7 * HOUR, DAY, 3 * DAY]));
       move(early, dice);
       checkUsage(desk.book, ALICE);

@@ -92,11 +92,19 @@ function partsOf(
     }
   }
   const days = usage.daysIn(account, window, at);
+  function* allLeaving(): Generator<Leaving, undefined> {
+    if (days !== undefined && state.rules?.archiveEarly === true)
+      return yield* dayByDay(days, rows(), ms, at);
+    // Without the rule, the rows in memory stay there, and the window moves out of the archive.
+    for (const day of days === undefined ? [] : dayByDay(days, [], ms, at))
+      yield { ...day, at: Math.min(day.at, state.archive.floor.at + ms) };
+    return yield* oneByOne(rows(), ms);
+  }
   const owed = owedTo(state, account)
     .map(({ settlement, gain }) => ({ at: settlement.at + ms, stake: 0, loss: 0 - gain }))
     .filter((each) => each.at > at);
   return [
-    partOf({ stake, loss }, days === undefined ? oneByOne(rows(), ms) : dayByDay(days, rows(), ms, at)),
+    partOf({ stake, loss }, allLeaving()),
     partOf({ stake: 0, loss: owed.reduce((sum, each) => sum + each.loss, 0) }, owed.values()),
   ];
 }

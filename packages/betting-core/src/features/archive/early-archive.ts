@@ -9,6 +9,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { countsForLimits, stakeBehind, useOfRow } from "../accounts/limit-rows.ts";
 import { DAY_MS, WINDOW_MS } from "../accounts/limit-windows.ts";
 import { reviewsWins } from "../accounts/older-gain-rules/review-wins.ts";
+import { countsAllCashOuts } from "../accounts/older-gain-rules/unapproved-gains.ts";
 import { mayHoldMoneyOf } from "../accounts/pending-holds.ts";
 
 /** Daily limits, keys that last a day and the inbox all look back less far than this. */
@@ -47,7 +48,16 @@ export function isStillRead(state: BookState, game: GameRecord, segmentAt: numbe
   if (!mayArchiveEarly(state) || Math.max(closedAt, settledAt) < at - WINDOW_MS.month) return false;
   // Limits read the bets behind a refund's row. Only the rulings have the time of a void, and an old book kept none.
   if (lastBet !== 0 && (rulings.at(-1)?.at ?? segmentAt) >= segmentAt) return true;
-  return mayHoldMoneyOf(state, id, at) || (reviewsWins(state) && state.multiplesIndex.byGame.has(id));
+  // These rules ask who has priced each leg of a multiple, and how.
+  const readsLegs = reviewsWins(state) || countsAllCashOuts(state);
+  return mayHoldMoneyOf(state, id, at) || (readsLegs && state.multiplesIndex.byGame.has(id));
+}
+
+/** Whether this is the first segment that leaves early. */
+export function beginsDaySums(state: BookState, segment: Extent): boolean {
+  return (
+    state.daySums.start === undefined && mayArchiveEarly(state) && segment.at > state.at - WINDOW_MS.month
+  );
 }
 
 /** Adds a segment's ledger rows to the sums by day, as far as a limit can still count them. Call it before any row leaves. */
@@ -56,8 +66,7 @@ export function sumForLimits(state: BookState, segment: Extent): void {
   const { floor } = archive;
   const monthAgo = state.at - WINDOW_MS.month;
   daySums.dropBefore(dayOf(monthAgo));
-  if (mayArchiveEarly(state) && segment.at > monthAgo)
-    daySums.start ??= { ledger: floor.ledger, at: floor.at };
+  if (beginsDaySums(state, segment)) daySums.start = { ledger: floor.ledger, at: floor.at };
   if (daySums.start === undefined) return;
   for (let row = floor.ledger + 1; row <= segment.ledger; row++) {
     const account = ledger.account.get(row);

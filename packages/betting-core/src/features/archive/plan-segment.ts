@@ -10,7 +10,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { gamesOfWaiting } from "../../state/tables/waiting-table.ts";
 import { frozenGames } from "../freezes/frozen-money.ts";
 import { picksOf } from "../multiples/multiple-record.ts";
-import { isStillRead, planTimeOf } from "./early-archive.ts";
+import { beginsDaySums, isStillRead, planTimeOf } from "./early-archive.ts";
 
 /** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
 export const SEGMENT_ROWS_MAX = 16_384;
@@ -82,6 +82,8 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
   const hasher = state.hasher.start(TAG.segment).text(JSON.stringify(extent));
   for (const { text, version } of games) hasher.word(text.id).integer(version);
   for (const { ids } of records) for (const id of ids) hasher.integer(id);
+  // If the rule ends before a majority has the file, its rows must not leave without their sums.
+  if (beginsDaySums(state, extent)) hasher.text("early");
   return { extent, games, records, name: hasher.finish().hex() };
 }
 

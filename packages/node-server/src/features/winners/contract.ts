@@ -6,7 +6,7 @@ import { closed, Text } from "../../contract/scalars.ts";
 import { UserParams } from "../customers/schemas.ts";
 import { stakeTermFields, WinnerAnswer, WinnersAnswer } from "./schemas.ts";
 
-/** Bets stay in memory for at least this long, so these reads need no file of the archive. */
+/** Bets stay in memory for this long. Only in a book that archives early do these reads need files. */
 export const DAYS_MAX = 30;
 
 const period = {

@@ -85,18 +85,23 @@ function causeOf(state: BookState, { account, moved, uncounted }: GainChange): C
   return state.rules?.reviewGains === true ? (moved ?? streakOf(state, account, uncounted)) : null;
 }
 
+/** Whether the gain of every cash-out counts, unless only the server's own feeds have made its prices. */
+export function countsAllCashOuts({ rules, watch }: BookState): boolean {
+  const { pendingMoney = false, reviewGains = false, reviewProfit, payments } = rules ?? {};
+  const isReplaced = reviewProfit !== undefined && payments === "cashier";
+  return watch.now.needsApproval && ((pendingMoney && !isReplaced) || reviewGains);
+}
+
 /** Without a second admin, a cash-out at the model's prices in play is ordinary: the match has made its gain. */
 function countsCashOut(state: BookState, games: readonly number[]): boolean {
-  const { pendingMoney = false, reviewGains = false, reviewProfit, payments } = state.rules ?? {};
-  const isReplaced = reviewProfit !== undefined && payments === "cashier";
-  if (state.watch.now.needsApproval) return (pendingMoney && !isReplaced) || reviewGains;
+  if (countsAllCashOuts(state)) return true;
   const followsMatch = (id: number): boolean => {
     const { desk, text } = state.games.get(id)!;
     return desk?.byModel === true && text.startsAt <= state.at;
   };
   const isRepriced = (id: number): boolean =>
     lacksResult(state, id) && (state.games.get(id)!.quotes?.changes ?? 0) > 0 && !followsMatch(id);
-  return reviewGains && peopleBehind(state, games.filter(isRepriced))?.length !== 0;
+  return state.rules?.reviewGains === true && peopleBehind(state, games.filter(isRepriced))?.length !== 0;
 }
 
 /** What waits goes first. A joined gain has the bet under another one's name, so its log index and its cause find it. */

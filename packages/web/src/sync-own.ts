@@ -1,6 +1,6 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
 import { computed, effect, signal, untracked } from "@preact/signals";
-import type { BetPlaced, EventStream, Limits, PersonalMessage, RouteAnswer } from "@quorumbook/client";
+import type { Bet, BetPlaced, EventStream, Limits, PersonalMessage, RouteAnswer } from "@quorumbook/client";
 import {
   account,
   bets,
@@ -32,6 +32,8 @@ import { resumeMultiples } from "./sync-multiples.ts";
 
 /** Whether the balance, the newest bets and the limits of the signed-in user have all arrived. */
 export const isOwnRead = signal(false);
+/** Whether that reading has left out ended bets, because they are in the archive. */
+export const lacksOlderBets = signal(false);
 
 /**
  * The newest log index that the page had seen at the sign-in. Every later answer is at least as new, and the personal
@@ -80,6 +82,7 @@ function signedIn(userId: string): () => void {
   return () => {
     stopReading();
     isOwnRead.value = false;
+    lacksOlderBets.value = false;
     for (const store of [
       account,
       bets,
@@ -108,29 +111,45 @@ export async function readOwn(): Promise<boolean> {
   const { value, index } = answer;
   takeLimits(value.limits, index);
   account.apply(value.balance, index);
-  bets.putAll(value.bets.items, index);
-  multiples.putAll(value.multiples.items, index);
+  const singles = [...value.bets.items, ...(value.open?.bets.items ?? [])];
+  const combined = [...value.multiples.items, ...(value.open?.multiples.items ?? [])];
+  bets.putAll(singles, index);
+  multiples.putAll(combined, index);
+  lacksOlderBets.value = value.open !== undefined;
   isOwnRead.value = true;
-  return true;
+  // An older bet may have ended while the page was away.
+  const mayBeStale = hasOtherOpen(bets.all.peek(), singles) || hasOtherOpen(multiples.all.peek(), combined);
+  return value.open !== undefined && mayBeStale ? await readNewestBets() : true;
+}
+
+function hasOtherOpen(
+  known: readonly Pick<Bet, "id" | "status">[],
+  read: readonly Pick<Bet, "id">[],
+): boolean {
+  return known.some(({ id, status }) => status === "open" && !read.some((bet) => bet.id === id));
 }
 
 /** A node of 0.4.0 has only these routes, and a node that cannot read old bets still gives the balance. */
 async function readOwnInParts(): Promise<boolean> {
   const user = session.user.peek();
   const balance = await commands.balance();
-  const [newest, combined, hasLimits] = await Promise.all([
-    commands.bets({}),
-    commands.multiples({}),
-    readLimits(),
-  ]);
+  const [hasBets, hasLimits] = await Promise.all([readNewestBets(), readLimits()]);
   if (session.user.peek() !== user) return true;
   if (balance.ok) account.apply(balance.value, balance.index);
-  if (newest.ok) bets.putAll(newest.value.items, newest.index);
-  // An older node has no multiples, so a failure here is no reason to read again.
-  if (combined.ok) multiples.putAll(combined.value.items, combined.index);
-  const isRead = balance.ok && newest.ok && hasLimits;
+  const isRead = balance.ok && hasBets && hasLimits;
   if (isRead) isOwnRead.value = true;
   return isRead;
+}
+
+/** Reads a whole page of singles, and one of multiples. */
+export async function readNewestBets(): Promise<boolean> {
+  const user = session.user.peek();
+  const [singles, combined] = await Promise.all([commands.bets({}), commands.multiples({})]);
+  if (session.user.peek() !== user) return true;
+  if (singles.ok) bets.putAll(singles.value.items, singles.index);
+  // An older node has no multiples, so a failure here is no reason to read again.
+  if (combined.ok) multiples.putAll(combined.value.items, combined.index);
+  return singles.ok;
 }
 
 let limitsAsOf = 0;

@@ -55,3 +55,4 @@ export { ADJUSTED_MEMBERS_MAX, ADJUSTED_POINTS_MAX } from "../features/points/ad
 export { TENTHS } from "../features/points/score-pick.ts";
 export { STAGES } from "../markets/stage.ts";
 export { unwrittenBets } from "../queries/unwritten-bets.ts";
+export { recentCounts } from "../queries/recent-counts.ts";

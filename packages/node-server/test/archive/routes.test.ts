@@ -2,6 +2,7 @@
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import type { ArchivistPace } from "../../src/archive/archivist.ts";
 import { ArchiveAnswer } from "../../src/features/archive/schemas.ts";
@@ -189,4 +190,27 @@ it("forgetting deletes the files; single rows are gone, and balances stay", asyn
     expectProblem(await node.get(url, admin), 410, "archive_forgotten");
   expect((await node.get("/api/bets", ann)).body).toEqual({ items: [], nextCursor: null });
   expect((await node.get("/api/balance", ann)).body).toMatchObject({ balance });
+});
+
+it("a visit leaves out the ended bets of an early archive, but no open one", async () => {
+  const pace = { idleMs: 5, freeBytesMin: 0 };
+  const archive = { folder: join(newFolder(), "archive"), policy: { rows: 2, ageMs: 2 * DAY_MS }, pace };
+  const node = await startMemoryNode({ archive, rules: { archiveEarly: true } });
+  onTestFinished(() => node.close());
+  const read = async (path: string) => JSON.parse((await node.get(`/api/${path}`, ann)).text);
+  const [lasting, decided] = [await node.openGame(), await node.openGame()];
+  const place = (gameId: number, as = "ann") => node.post("/api/bets", { ...BET, gameId }, { as });
+  for (const gameId of [lasting, decided, decided]) await place(gameId);
+  await node.post(`/api/games/${decided}/void`, { reason: "Called off" }, admin);
+  node.advance(4 * DAY_MS);
+  await place(lasting, "bob");
+  const withIds = (...ids: number[]) => ({ bets: { items: ids.map((id) => ({ id })) } });
+  await expect.poll(() => node.node.services.machine.book.archive.segments.at(-1)?.bets).toBe(3);
+  expect(await read("account")).toMatchObject({ ...withIds(3), open: withIds(1) });
+
+  await place(lasting);
+  await place(lasting);
+  const account = await read("account");
+  expect(account).toMatchObject({ ...withIds(6, 5), open: withIds(6, 5, 1) });
+  expect(await read(`bets?cursor=${account.bets.nextCursor}`)).toMatchObject(withIds(3, 2, 1).bets);
 });

@@ -56,3 +56,11 @@ it("the first screen has 40 matches, and each of the reader's days begins with i
   // This reader's midnight comes between the cup's match and the others.
   expect((await read(`first-screen?today=${day.time(-22 * HOUR)}`)).fixtures).toMatchObject(fortyFrom(1));
 });
+
+it("in a private club, a member's first screen is given to no guest after them", async () => {
+  const { node, day, read } = await start({ rules: { membersOnly: true } });
+  await day.open();
+  expect((await read("first-screen", "ann")).fixtures).toHaveLength(1);
+  for (const path of ["first-screen", "account"])
+    expectProblem(await node.get(`/api/${path}`), 401, "unauthenticated");
+});

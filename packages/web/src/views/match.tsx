@@ -6,6 +6,7 @@ import { formatList } from "../text/list.ts";
 import { isProvisional, sidesOf } from "../matches/play.ts";
 import { isOrganiser } from "../may.ts";
 import { OwnBets } from "../parts/bets/own-bets.tsx";
+import { useOlderBets } from "../parts/bets/use-older-bets.ts";
 import { MatchLagNotice } from "../parts/safer-gambling/lag-notice.tsx";
 import { isRoundFirst, showsPicks, isPointsOnly } from "../parts/club/has-rounds.ts";
 import { useFound } from "../parts/controls/use-found.ts";
@@ -61,6 +62,7 @@ function Match({ fixture }: { fixture: Fixture }) {
 
 function Betting({ fixture }: { fixture: Fixture }) {
   const [mainId] = fixture.gameIds;
+  useOlderBets(Boolean(fixture.facts));
   const facts = factsText(fixture);
   const unknown = fixture.guess?.unknownSides.map((side) => fixture.participants[side - 1] ?? "") ?? [];
   return (

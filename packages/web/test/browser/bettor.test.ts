@@ -47,6 +47,27 @@ describe("a bettor", () => {
       .waitFor();
   });
 
+  test("finds a bet named in the statement that a large book's first answer has left out", async () => {
+    const anna = await open(BLANK);
+    const call = suite.callAs(await register(anna));
+    const gameId = await newGame();
+    await call("POST", "/api/bets", { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" });
+    const none = { items: [], nextCursor: null };
+    let question = "";
+    await anna.route("**/api/account", async (route) => {
+      const response = await route.fetch();
+      const whole = (await response.json()) as { bets: { items: [{ question: string }] } };
+      [{ question }] = whole.bets.items;
+      await route.fulfill({
+        response,
+        json: { ...whole, bets: none, open: { bets: none, multiples: none } },
+      });
+    });
+    await anna.goto("/account");
+    await expectBalance(anna, "99.00");
+    await anna.getByTestId("statement").getByText(question).waitFor();
+  });
+
   test("is warned of a stake above the cap or the balance before sending it", async () => {
     const anna = await open(BLANK);
     const name = await register(anna);

@@ -12,6 +12,7 @@ import { MultipleAnswer } from "../multiples/schemas.ts";
 import { OFFER_ROUTES } from "../offer/contract.ts";
 
 const OFFER = OFFER_ROUTES["GET /api/offer"];
+const pages = { bets: BetsPage, multiples: pageOf(MultipleAnswer) };
 
 export const FIRST_READ_ROUTES = {
   "GET /api/first-screen": {
@@ -40,13 +41,14 @@ export const FIRST_READ_ROUTES = {
     summary: "Own balance, limits and newest bets",
     description:
       "The fields are the answers of `GET /api/balance`, `GET /api/limits?remaining=true`, " +
-      "`GET /api/bets` and `GET /api/multiples`.",
+      "`GET /api/bets` and `GET /api/multiples`. In a book that archives early, these two pages may end " +
+      "after the last two days. Then `open` has the first pages of both with `status=open`.",
     query: ReadQuery,
     answer: closed({
       balance: BalanceAnswer,
       limits: LimitsAnswer,
-      bets: BetsPage,
-      multiples: pageOf(MultipleAnswer),
+      ...pages,
+      open: Type.Optional(closed(pages)),
     }),
     access: "user",
     scopes: ["bets", "read"],

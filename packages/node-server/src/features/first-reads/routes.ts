@@ -7,14 +7,13 @@ import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { balanceAnswer } from "../accounts/account-answer.ts";
 import { ownLimitsAnswer, remainingOf } from "../accounts/limits-answer.ts";
-import { betDetailAnswer } from "../bets/bet-answer.ts";
 import { fixtureAnswer } from "../fixtures/fixture-answer.ts";
 import { gameAnswer } from "../games/game-answer.ts";
 import { rulesAnswer } from "../house/rules-answer.ts";
-import { multipleAnswer } from "../multiples/answers.ts";
 import { offerAnswer, readOffer } from "../offer/offer-answer.ts";
 import { FIRST_READ_ROUTES } from "./contract.ts";
 import { firstInSight } from "./first-in-sight.ts";
+import { newestBets } from "./newest-bets.ts";
 
 const GAMES_MAX = 200;
 
@@ -43,8 +42,7 @@ export function firstReadRoutes(app: App, services: Services): void {
           ...ownLimitsAnswer(book, actor, book.limits(actor, now)),
           ...remainingOf(book, actor, now),
         },
-        bets: pageAnswer(book.bets({ userId: actor }), betDetailAnswer),
-        multiples: pageAnswer(book.multiples.list({ userId: actor }), multipleAnswer),
+        ...newestBets(book, actor),
       };
     },
   });

@@ -12,6 +12,7 @@ import type { BetRecord } from "../../stores/bets.ts";
 import { PagedList } from "../../stores/paged-list.ts";
 import { SoldBets } from "../../stores/sold-bets.ts";
 import { problemText, strings } from "../../strings.ts";
+import { useOlderBets } from "../bets/use-older-bets.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
 /** Few rows initially, so that the forms below stay within reach. */
@@ -53,6 +54,7 @@ export function Statement({ onRead }: { onRead: () => void }) {
       read();
     });
   }, []);
+  useOlderBets();
 
   const known = new Map(bets.all.value.map((bet) => [bet.id, bet]));
   const isCashOut = ({ cause, betId = 0, at }: Transaction): boolean => {

@@ -4,6 +4,7 @@ import { bets, fixtures, games, multiples } from "../../client.ts";
 import { stageOf } from "../../matches/play.ts";
 import { club } from "../../strings/club.ts";
 import { namesOf, type Picked } from "../bets/leg.tsx";
+import { useOlderBets } from "../bets/use-older-bets.ts";
 import { lastStart, shownInRound } from "../day/listing.ts";
 import { columnsOf, MatchLine } from "../day/match-line.tsx";
 import { Icon } from "../graphics/icon.tsx";
@@ -18,6 +19,7 @@ export function MoneyRound({ round, fixtureIds }: { round: Round; fixtureIds: re
     shownInRound.value = fixtureIds;
     return () => void (shownInRound.value = []);
   }, [fixtureIds.join()]);
+  useOlderBets();
   const matches = fixtureIds
     .flatMap((id) => fixtures.find(id) ?? [])
     .map((fixture) => ({ fixture, own: betsOn(fixture) }));

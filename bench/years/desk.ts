@@ -19,7 +19,8 @@ import {
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 
 export const DAY_MS = 86_400_000;
-const BANKROLL = 1_000_000_000_000;
+/** It covers the margins of a week of matches, also at some million bets a day. */
+const BANKROLL = 10_000_000_000_000;
 const TICK_MS = 20;
 
 export class Desk {

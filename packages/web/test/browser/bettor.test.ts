@@ -68,6 +68,17 @@ describe("a bettor", () => {
     await anna.getByTestId("statement").getByText(question).waitFor();
   });
 
+  test("is told in the slip when a used limit leaves more", async () => {
+    const anna = await open(BLANK);
+    const call = suite.callAs(await register(anna));
+    const gameId = await newGame();
+    await call("PUT", "/api/limits", { deposit: {}, stake: { week: 100 }, loss: {} });
+    await call("POST", "/api/bets", { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" });
+    await anna.reload();
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    await anna.locator(".slip-foot").getByText("You can stake more from").waitFor();
+  });
+
   test("is warned of a stake above the cap or the balance before sending it", async () => {
     const anna = await open(BLANK);
     const name = await register(anna);

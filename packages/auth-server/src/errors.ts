@@ -18,6 +18,10 @@ export class StoreError extends Error {
   }
 }
 
+export function isUnavailable(error: unknown): error is StoreError & { readonly code: "STORE_UNAVAILABLE" } {
+  return error instanceof StoreError && error.code === "STORE_UNAVAILABLE";
+}
+
 /** The signing keys on disk cannot be read or written. The message names the file, never its content. */
 export class KeyStoreError extends Error {
   readonly code = "KEY_STORE_FAILED";

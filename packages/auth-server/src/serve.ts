@@ -15,7 +15,7 @@ import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { cookieSecretsAt } from "./rotation/cookie-secrets.ts";
 import { followRotation } from "./rotation/follow-rotation.ts";
 import { openJournal } from "./storage/journal/batches.ts";
-import { openDatabase } from "./storage/open-database.ts";
+import { onceAvailable, openDatabase } from "./storage/open-database.ts";
 import { openKeyRing } from "./tokens/key-ring.ts";
 import { publishedKeysAt } from "./tokens/signing-keys.ts";
 import { wallClock } from "./units.ts";
@@ -49,8 +49,8 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
   const clock = wallClock;
   const database = await openDatabase(config, onWait);
   try {
-    await openJournal(database, clock());
-    const keyRing = await openKeyRing(config, database);
+    await onceAvailable(() => openJournal(database, clock()), onWait);
+    const keyRing = await onceAvailable(() => openKeyRing(config, database), onWait);
     let rotated: AccountsSecrets | undefined;
     const readKeys = async () => {
       rotated = readAccountsSecrets(config.dataDir);
@@ -79,11 +79,11 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       if (username !== undefined) app.log.info({ username }, "made the first admin");
     };
     const { guards } = services;
-    await guards.reread();
+    await onceAvailable(() => guards.reread(), onWait);
     const guard = new BookGuard({ config, database, guards, beforeServing, onFatal });
     const jobs: Jobs = new Jobs("auth-server", (message) => app.log.warn(message));
     const app = await buildApp({ config, services, database, logger, onFatal, guard, keyRing, jobs });
-    await guard.start();
+    await onceAvailable(() => guard.start(), onWait);
     if (config.mail !== undefined && services.outbox === undefined) {
       app.log.warn("no mail goes out, because its links need QUORUMBOOK_ORIGIN");
     }
@@ -124,7 +124,7 @@ async function untilSecretFits<Keys>(
 ): Promise<Keys> {
   for (let tries = 0; ; tries += 1) {
     try {
-      return await read();
+      return await onceAvailable(read, onWait);
     } catch (error) {
       if (awaitsSecret !== true || !(error instanceof ConfigError)) throw error;
       if (tries === 0)

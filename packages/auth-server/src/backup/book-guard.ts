@@ -3,7 +3,7 @@
 import { ConfigError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import type { AuthConfig } from "../config.ts";
-import { StoreError } from "../errors.ts";
+import { isUnavailable, StoreError } from "../errors.ts";
 import { SiteStanding } from "../storage/ended/site-standing.ts";
 import { type AccountGuards, ReportedGuards } from "../guards/account-guards.ts";
 import type { Server } from "../http/fastify-types.ts";
@@ -27,7 +27,7 @@ export interface BookGuardOptions {
   readonly config: Pick<AuthConfig, "dataDir" | "databaseUrl" | "awaitsBook">;
   readonly database: SqlDatabase;
   readonly guards: AccountGuards;
-  /** It is called once, before the server takes requests. Until then, an empty database stays fit for a restore. */
+  /** It must succeed once before the server takes requests. Until then, an empty database stays fit for a restore. */
   readonly beforeServing: () => Promise<void>;
   readonly onFatal: (error: Error) => void;
 }
@@ -49,7 +49,8 @@ export class BookGuard {
   async start(): Promise<void> {
     const { config, database } = this.#options;
     const bettors = database.queries.selectFrom("users").select("id").where("role", "=", "bettor");
-    if (config.awaitsBook !== true || (await bettors.limit(1).execute()).length > 0) await this.#open();
+    const hasCustomers = async () => (await guarded(database, () => bettors.limit(1).execute())).length > 0;
+    if (config.awaitsBook !== true || (await hasCustomers())) await this.#open();
   }
 
   async hasLost(customer: string | undefined): Promise<boolean> {
@@ -86,7 +87,11 @@ export class BookGuard {
           this.#agreedOn ??= customers[0];
           if (reported !== undefined && standing.bookId !== undefined && standing.hasEnded !== true)
             await guards.note(standing.bookId, reported);
-          await this.#open().catch(onFatal);
+          await this.#open().catch((error: Error) => {
+            // The node repeats its report, and a busy database may be free by then.
+            if (isUnavailable(error)) throw error;
+            onFatal(error);
+          });
         }
         return {
           withoutUser,
@@ -98,7 +103,11 @@ export class BookGuard {
   }
 
   async #open(): Promise<void> {
-    await (this.#opening ??= this.#options.beforeServing());
+    this.#opening ??= this.#options.beforeServing().catch((error: unknown) => {
+      this.#opening = undefined;
+      throw error;
+    });
+    await this.#opening;
     this.#isWaiting = false;
   }
 

@@ -56,6 +56,8 @@ export function prepared(pool: Pool): PreparedPool {
 }
 
 function adapt(connection: PoolConnection, onReadOnly: () => void): MysqlPoolConnection {
+  // A rollback on the closed connection fails too, and its own error would hide this one.
+  let timedOut: StoreError | undefined;
   return {
     config: connection.config,
     threadId: connection.threadId ?? 0,
@@ -64,13 +66,18 @@ function adapt(connection: PoolConnection, onReadOnly: () => void): MysqlPoolCon
     release: () => connection.release(),
     query(sql, parameters, callback) {
       const values = parameters as (string | number | null)[];
+      const timeout = MIGRATION.test(sql) ? MIGRATION_TIMEOUT_MS : QUERY_TIMEOUT_MS;
       const settle = (error: unknown, result: unknown) => {
         // A late answer would be mistaken for that of the next query.
-        if (error !== null && codeOf(error) === "PROTOCOL_SEQUENCE_TIMEOUT") connection.destroy();
+        if (codeOf(error) === "PROTOCOL_SEQUENCE_TIMEOUT") {
+          const message = `the database gave no answer within ${timeout / 1000} s`;
+          timedOut = new StoreError("STORE_UNAVAILABLE", message, { cause: error });
+          connection.destroy();
+        }
         if (READ_ONLY.has(numberOf(error) ?? 0)) onReadOnly();
-        callback?.(error, result as never);
+        callback?.(timedOut ?? error, result as never);
       };
-      const options = { sql, values, timeout: MIGRATION.test(sql) ? MIGRATION_TIMEOUT_MS : QUERY_TIMEOUT_MS };
+      const options = { sql, values, timeout };
       // Without values there is nothing to gain from preparing, and some statements cannot be.
       if (values.length === 0) connection.query(options, settle);
       else connection.execute(options, settle);

@@ -5,7 +5,7 @@ import { makeFolder } from "@quorumbook/raft-store/platform";
 import type { AuthConfig } from "../config.ts";
 import { hasEnded } from "./ended/ended-file.ts";
 import { onlyLoginsOnce } from "./ended/only-logins.ts";
-import { messageOf, StoreError } from "../errors.ts";
+import { isUnavailable, messageOf, StoreError } from "../errors.ts";
 import { migrate } from "./migrate.ts";
 import type { SqlDatabase } from "./schema.ts";
 import { openSqliteDatabase } from "./sqlite-database.ts";
@@ -26,7 +26,10 @@ export async function openDatabase(
   }
   const database = await connectTo({ dataDir, databaseUrl });
   try {
-    await migrateWhenUp(database, onWait);
+    await onceAvailable(async () => {
+      if (database.kind === "mysql") await (await loadMysql()).checkMysqlSettings(database);
+      await migrate(database);
+    }, onWait);
     return { ...database, queries: database.queries.withPlugin(onlyLoginsOnce(() => hasEnded(dataDir))) };
   } catch (error) {
     await database.close();
@@ -52,16 +55,17 @@ export function sqliteFileOf(dataDir: string): string {
   return join(dataDir, "accounts.sqlite");
 }
 
-async function migrateWhenUp(database: SqlDatabase, onWait: (error: StoreError) => void): Promise<void> {
+/** Repeats a step of the start while the database is busy, or is starting itself. */
+export async function onceAvailable<Result>(
+  step: () => Promise<Result>,
+  onWait?: (error: StoreError) => void,
+): Promise<Result> {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      if (database.kind === "mysql") await (await loadMysql()).checkMysqlSettings(database);
-      await migrate(database);
-      return;
+      return await step();
     } catch (error) {
-      const isUnavailable = error instanceof StoreError && error.code === "STORE_UNAVAILABLE";
-      if (!isUnavailable || attempt === ATTEMPTS_MAX) throw error;
-      onWait(error);
+      if (!isUnavailable(error) || attempt === ATTEMPTS_MAX) throw error;
+      onWait?.(error);
       await pause(PAUSE_MS);
     }
   }

@@ -5,7 +5,9 @@ import { sql } from "kysely";
 import { newFolder, waitFor } from "@quorumbook/test-support";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { Authority } from "../../../raft-store/test/integration/certificates.ts";
+import { readConfig } from "../../src/config.ts";
 import { StoreError } from "../../src/errors.ts";
+import { createAuthServer } from "../../src/serve.ts";
 import { guarded, inTransaction } from "../../src/storage/guard.ts";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
 import { openMysqlDatabase } from "../../src/storage/mysql-database.ts";
@@ -27,6 +29,7 @@ import { marksContract } from "../contract/marks-contract.ts";
 import { destinationsContract } from "../contract/destinations-contract.ts";
 import { shownNamesContract } from "../contract/shown-names-contract.ts";
 import { userRepositoryContract } from "../contract/user-repository-contract.ts";
+import { START } from "../fixtures.ts";
 import { HOW_TO_INSTALL, installSqlServer, isInstalled, PRODUCTS, type SqlServer } from "./sql-server.ts";
 import { expectKept, serve } from "./auth-program.ts";
 
@@ -154,7 +157,7 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
 
   it("keeps one admin when two are demoted at once", async () => {
     const { users } = await openRepositories();
-    const by = { actor: undefined, at: (await import("../fixtures.ts")).START };
+    const by = { actor: undefined, at: START };
     for (let round = 0; round < 5; round += 1) {
       const made = await Promise.all(
         ["a", "b"].map((name) =>
@@ -279,6 +282,56 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
     expect((await server.get("/readyz")).status).toBe(503);
     sqlServer.resume();
     await waitFor(async () => (await server.get("/readyz")).status === 200);
+  });
+
+  describe("while another server holds the admins' rows for too long", () => {
+    async function holdAdmins(env: Record<string, string> = {}) {
+      const url = await sqlServer.newDatabase();
+      const config = readConfig({
+        QUORUMBOOK_AUTH_PORT: "0",
+        QUORUMBOOK_AUTH_DATA: newFolder(),
+        QUORUMBOOK_ADMIN: `chief:${PASSWORD}`,
+        DATABASE_URL: url,
+        ...env,
+      });
+      const database = await openDatabase(config);
+      await sqlUserRepository(database).createFirstAdmin({
+        username: "chief",
+        passwordHash: "h",
+        createdAt: START,
+      });
+      await database.close();
+      const other = await sqlServer.connect(url);
+      onTestFinished(() => other.destroy());
+      for (const statement of ["begin", "select * from users for update"]) await other.query(statement);
+      const fatal: string[] = [];
+      const onFatal = ({ message }: Error): void => void fatal.push(message);
+      return { options: { config, logger: false, onFatal }, fatal, release: () => other.destroy() };
+    }
+
+    it("a start waits, and names the cause", async () => {
+      const { options, release } = await holdAdmins();
+      const reasons: string[] = [];
+      const onWait = ({ message }: Error): void => {
+        reasons.push(message);
+        release();
+      };
+      await (await createAuthServer({ ...options, onWait })).close();
+      expect(reasons).toContain("the database gave no answer within 4 s");
+    });
+
+    it("a node's first report is refused, and its next one opens the server", async () => {
+      const { options, fatal, release } = await holdAdmins({ QUORUMBOOK_AWAIT_BOOK: "1" });
+      const server = await createAuthServer(options);
+      onTestFinished(() => server.close());
+      const report = async () =>
+        (await server.app.inject({ method: "POST", url: "/internal/book", payload: { customers: [] } }))
+          .statusCode;
+      expect([await report(), fatal]).toEqual([503, []]);
+      release();
+      expect(await report()).toBe(200);
+      expect((await server.app.inject("/api/auth/site")).statusCode).toBe(200);
+    });
   });
 
   it("refuses a query while the pool is exhausted, and leaks no connection", async () => {

@@ -45,6 +45,15 @@ it("mails a problem that has lasted, each change, and its end, but no change of 
   expect(await sees([], [], [])).toEqual(["Club: all is well again"]);
 });
 
+it("what could not be checked raises no alarm, and does not end one", async () => {
+  const { sees } = server();
+  const unread = [itemOf("book-unchecked", "The book was not read.", "Look again.")];
+  expect(await sees(unread, unread)).toEqual([]);
+  await sees([feed], [feed]);
+  expect(await sees(unread, unread, unread)).toEqual(["Club: not everything could be checked"]);
+  expect(await sees([], [])).toEqual(["Club: all is well again"]);
+});
+
 it("mails the admins that it last knew while the database is away", async () => {
   const { sees, world } = server();
   await sees([]);

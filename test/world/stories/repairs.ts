@@ -42,7 +42,7 @@ mainStory(
       env: { ...NO_LOGIN.env, QUORUMBOOK_URL: second.url },
     });
     const { key } = JSON.parse(first.read("data/node1/brake.json")) as { key: string };
-    await first.must(`leader transfer ${first.nodeId}`);
+    assert.doesNotMatch(await first.must(`leader transfer ${first.nodeId}`), /no continuous backup/);
     const headers = { authorization: `Bearer ${key}` };
     assert.equal((await ask(`${first.url}/api/cluster/halt`, { headers })).status, 401);
   },

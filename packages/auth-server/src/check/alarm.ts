@@ -8,6 +8,8 @@ import type { Clock } from "../units.ts";
 const HOUR_MS = 3_600_000;
 /** A fault that comes and goes must not fill a mailbox. The state after the last change is mailed later. */
 export const MAILS_AN_HOUR_MAX = 12;
+/** The problems that were mailed are off the list, but perhaps only because nobody could look. */
+const UNKNOWN = "unknown";
 
 export interface AlarmParts {
   readonly findings: () => Promise<readonly Item[]>;
@@ -43,10 +45,7 @@ export class Alarm {
     const { findings, audience, isMyTurn, outbox, clock, onFailure } = this.#parts;
     const found = await findings();
     const problems = found.filter(({ isProblem }) => isProblem);
-    const state = problems
-      .map(({ id }) => id)
-      .toSorted()
-      .join("\n");
+    const state = this.#stateOf(found);
     const hasLasted = state === this.#seen;
     this.#seen = state;
     this.#audience = await audience().catch(withoutDatabase(this.#audience));
@@ -59,9 +58,16 @@ export class Alarm {
     this.#mailedAt.push(clock());
     if (!(await isMyTurn(`check ${change}`).catch(withoutDatabase(true)))) return;
     const subjects = [...new Set(problems.map(({ subject }) => subject))].join(", ");
-    const subject = `${siteName}: ${subjects === "" ? "all is well again" : `something is wrong with ${subjects}`}`;
+    const relief = state === UNKNOWN ? "not everything could be checked" : "all is well again";
+    const subject = `${siteName}: ${subjects === "" ? relief : `something is wrong with ${subjects}`}`;
     const text = `${describeList(found.filter(({ level }) => level !== "advice"))}\n\nYou get this mail as an admin of ${siteName}, whenever the problems change.\n`;
     for (const to of addresses) outbox.post({ to, siteName, subject, text }, onFailure);
+  }
+
+  #stateOf(found: readonly Item[]): string {
+    const ids = found.filter(({ isProblem }) => isProblem).map(({ id }) => id);
+    if (ids.length > 0) return ids.toSorted().join("\n");
+    return this.#mailed !== "" && found.some(({ level }) => level === "unchecked") ? UNKNOWN : "";
   }
 }
 

@@ -29,6 +29,19 @@ it("daily work reaches only an admin, and leaves the findings as they were", asy
   expect((await check()).findings).toEqual(findings);
 });
 
+it("does not give the length of the inbox's first page as all that waits", async () => {
+  const { node, find } = await start({ rules: { payments: "cashier" } });
+  await Promise.all(
+    Array.from({ length: 51 }, (_, at) => node.post("/api/deposits", { amount: 700 }, { as: `user${at}` })),
+  );
+  expect((await find("payments"))?.text).toMatch(/50 or more/);
+});
+
+it.each(["bettor", "trader", "cashier", "support"])("the role %s does not get the list", async (role) => {
+  const { node } = await start({});
+  expect((await node.get("/api/cluster/check", { as: role, role })).status).toBe(403);
+});
+
 it("a book of version 5 learns of the newer rules, and keeps its own choices when it adopts them", async () => {
   const own = { payments: "cashier", confirmResults: "person", inPlay: { feedLagMs: 30_000 } } as const;
   const { node, find } = await start({ version: 5, rules: { ...own, reviewGains: true } });

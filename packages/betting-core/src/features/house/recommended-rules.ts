@@ -55,7 +55,8 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     rules: { reviewProfit: {} },
     does: "A withdrawal waits for an admin's review if it takes out much more than the customer has paid in.",
     prevents: "keeps winnings from rigged prices or results from leaving unseen.",
-    caution: "Somebody must look at the inbox every day.",
+    caution:
+      "Today's balances will count as paid in, so settle any doubts about them first. From then on, somebody must look at the inbox every day.",
     replaces: "reviewGains",
   },
   {

@@ -5,7 +5,7 @@ import { type Item, itemOf, type Kind } from "@quorumbook/server-kit";
 import type { Identity } from "../../security/identity.ts";
 import type { Services } from "../../services.ts";
 import type { InboxAnswer } from "../inbox/contract.ts";
-import { inboxFor } from "../inbox/inbox-answer.ts";
+import { inboxFor, LISTED_MAX } from "../inbox/inbox-answer.ts";
 
 /** Freezes and a feed's matches have items of their own, and debtors only explain the payments. */
 type Work = Exclude<keyof InboxAnswer, "freezes" | "matches" | "debtors">;
@@ -39,7 +39,8 @@ export function dailyWork(services: Services, identity: Identity, notCustomers: 
   const waiting = { ...inbox, approvals };
   const items = Object.entries(WORK).flatMap(([field, [kind, what, action]]) => {
     const count = waiting[field as Work]?.length ?? 0;
-    return count === 0 ? [] : itemOf(kind, `${what}: ${count}.`, `${action} in the inbox.`);
+    const text = `${what}: ${count}${count >= LISTED_MAX ? " or more" : ""}.`;
+    return count === 0 ? [] : itemOf(kind, text, `${action} in the inbox.`);
   });
   const { book } = services.machine;
   return [...items, ...suspensions(book), ...missingResults(book, services.log.now())];

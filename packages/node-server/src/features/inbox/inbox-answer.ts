@@ -23,7 +23,7 @@ import { reviewAnswer } from "../reviews/answers.ts";
 import { REVIEW_ROUTES } from "../reviews/contract.ts";
 
 /** Further payments and late bets follow as these are dealt with. */
-const LISTED_MAX = 50;
+export const LISTED_MAX = 50;
 const ORPHANED = {
   state: "outdated",
   refusal:

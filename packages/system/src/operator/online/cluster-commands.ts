@@ -4,7 +4,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { readCount, readUrl } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { adviceOnRules } from "./advice-on-rules.ts";
-import { formatCluster } from "./format-cluster.ts";
+import { formatAfterTransfer, formatCluster } from "./format-cluster.ts";
 import { memberAddresses } from "./member-addresses.ts";
 import { takeSnapshot } from "./take-snapshot.ts";
 import { waitUntilReady } from "./wait-until-ready.ts";
@@ -56,7 +56,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
       const view = await api.ask((commands) =>
         commands.call("POST /api/cluster/leader", { body: { nodeId: successor } }),
       );
-      output.answer(view, `${successor} has been asked to lead\n\n${formatCluster(view)}`);
+      output.answer(view, `${successor} has been asked to lead\n\n${formatAfterTransfer(view)}`);
     });
 
   shell

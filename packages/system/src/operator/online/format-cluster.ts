@@ -3,6 +3,15 @@ import { table } from "../../lib/table.ts";
 
 /** The cluster as a table, and one sentence on its health. */
 export function formatCluster(view: Cluster, addresses: ReadonlyMap<string, string> = new Map()): string {
+  return `${tableOf(view, addresses)}\n\n${[...versionLines(view), ...archiveLines(view), ...streamLines(view), ...backupLines(view), ...accountsLines(view), ...standingLines(view), healthOf(view)].join("\n")}\n`;
+}
+
+/** Only a leader reports on the backup, and the last report of a new one is still that of a follower. */
+export function formatAfterTransfer(view: Cluster): string {
+  return `${tableOf(view, new Map())}\n\n${healthOf(view)}\n`;
+}
+
+function tableOf(view: Cluster, addresses: ReadonlyMap<string, string>): string {
   const rows = view.nodes.map((node) => [
     node.nodeId,
     node.role,
@@ -17,7 +26,7 @@ export function formatCluster(view: Cluster, addresses: ReadonlyMap<string, stri
   ]);
   const head = ["node", "role", "reachable", "last", "commit", "applied", "lag", "digest", "release"];
   if (addresses.size > 0) head.push("address");
-  return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), ...streamLines(view), ...backupLines(view), ...accountsLines(view), ...standingLines(view), healthOf(view)].join("\n")}\n`;
+  return table([head, ...rows]);
 }
 
 function versionLines({ bookVersion, nodes }: Cluster): string[] {

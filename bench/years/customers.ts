@@ -57,7 +57,8 @@ export class Customers {
 
   #join(): UserId {
     const name = nameOf(++this.count);
-    if (this.count % LIMITED_EVERY === 0) this.#desk.accept({ type: "setLimits", actor: name, limits: LIMITS });
+    if (this.count % LIMITED_EVERY === 0)
+      this.#desk.accept({ type: "setLimits", actor: name, limits: LIMITS });
     this.#book("deposit", name, FIRST_DEPOSIT);
     return name;
   }

@@ -1,4 +1,5 @@
 // A page that opens does not know yet that its club is private, so it first asks as a guest.
+import { testFetch } from "@quorumbook/test-support/kit";
 import { expect, test } from "vitest";
 import { expectBalance } from "./support/balance.ts";
 import { BLANK, PASSWORD, register } from "./support/browser.ts";
@@ -19,7 +20,7 @@ test("a member sees the offer at once, and after the end of their session only w
   await anna.reload();
   await anna.getByLabel("User name").fill(name);
   expect(await price.count()).toBe(0);
-  expect((await fetch(`${suite.system.origin}/api/first-screen`)).status).toBe(401);
+  expect((await testFetch(`${suite.system.origin}/api/first-screen`)).status).toBe(401);
 
   await anna.getByLabel("Password", { exact: true }).fill(PASSWORD);
   await anna.getByRole("button", { name: "Sign in" }).click();

@@ -1,5 +1,5 @@
 // A page that opens does not know yet that its club is private, so it first asks as a guest.
-import { testFetch } from "@quorumbook/test-support/kit";
+import { testFetch } from "@quorumbook/test-support";
 import { expect, test } from "vitest";
 import { expectBalance } from "./support/balance.ts";
 import { BLANK, PASSWORD, register } from "./support/browser.ts";

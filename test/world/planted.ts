@@ -57,6 +57,8 @@ export const PLANTED: Readonly<Record<string, readonly SourceChange[]>> = {
   "trusted-mirror": [
     change("system/src/cluster-machine/secrets/inherit-keys", /state !== "sealed"/, "false"),
   ],
+  "abandoned-join": [change("system/src/cluster-machine/join/join-port", /caller\.destroyed/, "false")],
+  "leftover-learner": [change("system/src/cluster-machine/join/next-step", /address === own\.address/, "false")],
 
   // These are made up.
   "own-digest": [

@@ -161,3 +161,31 @@ story("a member that has just started admits a machine only once it has caught u
   site.machines.push(second, third);
   await within(30, "all three vote", () => site.doAllVote());
 });
+
+story("a join that is given up and repeated at another member leaves no learner behind", async () => {
+  const site = await Site.open();
+  const [first, , third] = site.three;
+  const [fourth, input] = [site.newMachine(), await third.must("join-token")];
+  const mend = cut([third], site.others(third));
+  await pass(3);
+  fourth.launch("join", { input });
+  await pass(1);
+  fourth.kill();
+  await fourth.must("join", { input: await first.must("join-token") });
+  // By then the node has given up the first try, and only its launcher could make another.
+  await pass(6);
+  mend();
+  await pass(8);
+  assert.equal((await first.view())?.nodes.length, 4);
+  await fourth.start();
+  site.machines.push(fourth);
+  await settle(site);
+});
+
+story("a join that reaches the log after its repeat leaves no learner behind", async () => {
+  const site = await Site.open({ machines: 2 });
+  const [first, second] = site.three;
+  await first.must(`members add node-late ${second.address}:8101`);
+  await second.says(/node-late is replaced/, 5);
+  await settle(site);
+});

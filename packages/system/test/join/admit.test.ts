@@ -308,6 +308,11 @@ describe("a replacement", () => {
       nodeId: "node3",
     });
     expect(nextChange(machine, seen(member(1), member(4)))).toBeUndefined();
+    const unstarted = member(5, { voter: false, reachable: false });
+    expect(nextChange(machine, seen(member(1), member(4), unstarted))).toBeUndefined();
+    expect(
+      nextChange(machine, seen(member(1), member(4), { ...unstarted, address: member(4).address })),
+    ).toEqual({ type: "remove", nodeId: "node5" });
     expect(remembered(machine, learning)).toBe(machine);
     expect(remembered(machine, seen(member(1), member(4)))).toEqual({
       ...machine,

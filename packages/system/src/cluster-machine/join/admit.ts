@@ -64,8 +64,9 @@ export async function addLearner(
   if (seen.members.some((member) => member.nodeId === nodeId)) throw new CommandError(USED);
   const old = request.replaces === undefined ? undefined : named(seen.members, request.replaces);
   if (old !== undefined) await requireDead(admitter, old);
-  const holder = seen.members.find((member) => member.address === address && member !== old);
-  if (holder !== undefined && (holder.voter || holder.reachable)) {
+  const holders = seen.members.filter((member) => member.address === address && member !== old);
+  const holder = holders.find(({ voter, reachable }) => voter || reachable);
+  if (holder !== undefined) {
     throw new CommandError(
       `${holder.nodeId} has the address ${address}. If this machine takes its place, add: --replace ${holder.nodeId}`,
     );
@@ -73,12 +74,12 @@ export async function addLearner(
   // Reading them can fail, and must not cost the token.
   const secrets = admitter.secrets();
   // A learner that never came is left over from a join whose answer was lost.
-  if (holder !== undefined) await commit(admitter, { type: "remove", nodeId: holder.nodeId });
+  for (const leftover of holders) await commit(admitter, { type: "remove", nodeId: leftover.nodeId });
   await commit(admitter, { type: "add-learner", nodeId, address });
   onAdded?.();
 
   const peers = seen.members
-    .filter((member) => member !== old && member !== holder)
+    .filter((member) => member !== old && !holders.includes(member))
     .map(
       (member) => [member.nodeId, member.nodeId === seen.nodeId ? admitter.address : member.address] as const,
     );

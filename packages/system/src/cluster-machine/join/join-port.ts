@@ -145,8 +145,10 @@ function isRequest(value: unknown): value is JoinRequest | ListedRequest {
 async function answerTo(
   request: JoinRequest | ListedRequest,
   socket: TLSSocket,
-  { admitter, say }: JoinPortOptions,
+  options: JoinPortOptions,
 ): Promise<JoinAnswer> {
+  const { say } = options;
+  const admitter = whileConnected(socket, options.admitter);
   try {
     const answer =
       "token" in request
@@ -159,4 +161,19 @@ async function answerTo(
     say(`a join has failed: ${String(error)}`);
     return { refusal: "the member has failed, and its own output says why" };
   }
+}
+
+/** A caller that has left may have joined at another member by now. Its old request must not remove or double it. */
+function whileConnected(caller: TLSSocket, admitter: ListedAdmitter): ListedAdmitter {
+  const { node } = admitter;
+  return {
+    ...admitter,
+    node: {
+      members: () => node.members(),
+      change: async (change) =>
+        caller.destroyed
+          ? { code: "caller_left", detail: "The caller has left." }
+          : await node.change(change),
+    },
+  };
 }

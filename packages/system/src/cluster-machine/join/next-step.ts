@@ -4,6 +4,9 @@ import type { Machine } from "./machine.ts";
 /**
  * Returns the change that this machine still owes: its own vote, and then the removal of the member that it replaces.
  * The leader refuses the vote until the learner has caught up. A restart continues here.
+ *
+ * A join that got no answer can reach the log at any later time. Its learner can never start, because this machine has
+ * its address, so that one is removed too.
  */
 export function nextChange(
   { nodeId, replaces }: Machine,
@@ -12,7 +15,9 @@ export function nextChange(
   const own = members.find((member) => member.nodeId === nodeId);
   if (own === undefined || leader === null) return undefined;
   if (!own.voter) return { type: "promote", nodeId };
-  const old = members.find((member) => member.nodeId === replaces);
+  const old =
+    members.find((member) => member.nodeId === replaces) ??
+    members.find(({ address, voter, reachable }) => address === own.address && !voter && !reachable);
   return old && { type: "remove", nodeId: old.nodeId };
 }
 

@@ -51,7 +51,7 @@ export function findingsRoute(
   const judgeMail = outbox && mailJudge(outbox, accounts.clock);
   app.post("/internal/check", { schema: { hide: true } }, async () => {
     const [{ items, setup }, ...others] = await Promise.all([
-      Promise.race([ofDatabase(services), pause(DATABASE_MS_MAX, UNREAD, { ref: false })]),
+      Promise.race([ofDatabase(services, app.log), pause(DATABASE_MS_MAX, UNREAD, { ref: false })]),
       dataDir === undefined ? [] : freeBytesIn(dataDir).then((free) => judgeDisk("auth-server", free)),
       // Each node judges its own machine's Caddy.
       caddyHost === undefined ? judgePage(pageOrigin, accounts.clock()) : [],
@@ -62,14 +62,15 @@ export function findingsRoute(
   });
 }
 
-async function ofDatabase(services: Services): Promise<Stored> {
+async function ofDatabase(services: Services, log: Server["log"]): Promise<Stored> {
   try {
     await services.accounts.users.tryWrite();
     const items = [...(await ofKeys(services)), ...(await judgeAudience(services))];
     return { items, setup: await setupOf(services) };
   } catch (error) {
-    if (error instanceof StoreError) return UNREAD;
-    throw error;
+    // A missing table must not hide the other findings, or be blamed on this server.
+    if (!(error instanceof StoreError)) log.error({ err: error }, "the check cannot use the database");
+    return UNREAD;
   }
 }
 

@@ -58,7 +58,10 @@ export const PLANTED: Readonly<Record<string, readonly SourceChange[]>> = {
     change("system/src/cluster-machine/secrets/inherit-keys", /state !== "sealed"/, "false"),
   ],
   "abandoned-join": [change("system/src/cluster-machine/join/join-port", /caller\.destroyed/, "false")],
-  "leftover-learner": [change("system/src/cluster-machine/join/next-step", /address === own\.address/, "false")],
+  "leftover-learner": [
+    change("system/src/cluster-machine/join/next-step", /address === own\.address/, "false"),
+  ],
+  "leftover-answers": [change("auth-server/src/backup/book-guard", /lacksLeader !== true/, "true")],
 
   // These are made up.
   "own-digest": [
@@ -87,6 +90,9 @@ export const PLANTED: Readonly<Record<string, readonly SourceChange[]>> = {
   ],
   "accounts-stay": [
     change("system/src/cluster-machine/join/admit", /takesAccounts \? nodeId/, "false ? nodeId"),
+  ],
+  "forgotten-receipt-keys": [
+    change("node-server/src/assembly/create-backup-parts", /origin, keys\(\)\.retiredReceiptKeys/, "origin"),
   ],
   "no-catch-up": [change("system/src/cluster-machine/secrets/catch-up", /if \(own === ""\)/, "if (true)")],
   "blind-restore": [

@@ -102,7 +102,7 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       everyMs: KEYS_REREAD_MS,
       run: rereadKeys,
     });
-    jobs.start(guards.job, answeringJob(database, config.dataDir));
+    jobs.start(guards.job, answeringJob(database, guard));
     return {
       app,
       rereadKeys,

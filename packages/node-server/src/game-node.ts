@@ -109,6 +109,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       post,
       onPasskeysAsked: () => guards.tighten({ staffPasskeys: true }, "auth-server"),
       book: () => (log.status().ready ? machine.book : undefined),
+      lacksLeader: () => log.status().leader === undefined,
       standing() {
         const id = bookId();
         return id !== undefined && succession.hasLooked ? { bookId: id, hasEnded: hasEnded() } : undefined;

@@ -133,6 +133,19 @@ story("a machine that has outlived a cluster that never rotated does not hold up
   await expectService(site);
 });
 
+story(
+  "a machine without a majority does not hold up the restore of a mirror, whose mark it never reads",
+  async () => {
+    const site = await Site.open({ machines: 2 });
+    await pass(5);
+    const mirror = mirrorOf(site.store);
+    site.first.cutPower();
+    const heir = newHeir(site, site.safe.settings.replace(site.store.url, mirror.url));
+    await heir.start(`restore ${mirror.url} --key backup.key`);
+    await signIn(heir.url, "ann");
+  },
+);
+
 story("an emptied database takes no sign-up, and so stays fit for the restore of the accounts", async () => {
   const site = await Site.open({ machines: 2 });
   const { first, store } = site;

@@ -17,8 +17,12 @@ const Report = Type.Object({
   customers: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: 100 })),
   bookId: Type.Optional(Type.String({ pattern: "^[0-9a-f]{16}$" })),
   hasEnded: Type.Optional(Type.Boolean()),
+  lacksLeader: Type.Optional(Type.Boolean()),
   guards: Type.Optional(ReportedGuards),
 });
+
+/** Nodes report every two seconds. This also outlasts an election. */
+const LIVES_ON_MS = 6_000;
 
 /** Nodes and probes need these while the server waits for the book. */
 const ALWAYS_SERVED = new Set(["/internal/book", "/healthz", "/metrics"]);
@@ -39,10 +43,16 @@ export class BookGuard {
   #opening: Promise<void> | undefined;
   /** The book's first customer, once book and accounts have agreed. From then on, no report can stop this process. */
   #agreedOn: string | undefined;
+  #livesUntil = 0;
 
   constructor(options: BookGuardOptions) {
     this.#options = options;
     this.standing = new SiteStanding(options.config.dataDir, options.config.awaitsBook === true);
+  }
+
+  /** Whether a node has just reported a book that can take bets. */
+  get isBookAlive(): boolean {
+    return performance.now() < this.#livesUntil;
   }
 
   /** Only accounts without a customer wait for the book. So logins do not depend on the nodes. */
@@ -73,9 +83,11 @@ export class BookGuard {
     app.post(
       "/internal/book",
       { schema: { hide: true, body: Report } },
-      async ({ body: { customers, guards: reported, ...standing } }) => {
+      async ({ body: { customers, guards: reported, lacksLeader, ...standing } }) => {
         await this.standing.note(standing);
         if (customers === undefined) return {};
+        if (lacksLeader !== true && standing.hasEnded !== true)
+          this.#livesUntil = performance.now() + LIVES_ON_MS;
         const { onFatal, guards } = this.#options;
         const withoutUser = customers.length - (await this.#countUsers(customers));
         if (this.#agreedOn === undefined && (await this.hasLost(customers[0]))) {

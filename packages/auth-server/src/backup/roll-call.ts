@@ -2,11 +2,11 @@
 // server since release 0.4.0 answers it within a minute, by sealing it into a batch. A living book answers within seconds.
 import { setTimeout as pause } from "node:timers/promises";
 import type { Job } from "@quorumbook/server-kit";
-import { hasEnded } from "../storage/ended/ended-file.ts";
 import { guarded, inTransaction } from "../storage/guard.ts";
 import { lastBatchIn, sealBatch, TRIM_EVERY_MS } from "../storage/journal/batches.ts";
 import { ANY_TABLE, UNSEALED } from "../storage/journal/entries.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
+import type { BookGuard } from "./book-guard.ts";
 
 const ANSWER_MS_MAX = { "any server": TRIM_EVERY_MS + 10_000, "a living book": 10_000 };
 const ANSWER_EVERY_MS = 4_000;
@@ -14,8 +14,8 @@ const LOOK_MS = 1_000;
 
 export type Called = keyof typeof ANSWER_MS_MAX;
 
-/** The backup seals batches too, but a book whose store is away must also answer. */
-export function answeringJob(database: SqlDatabase, dataDir: string): Job {
+/** The backup seals batches too, but a book whose store is away must also answer. A server that has outlived its book does not. */
+export function answeringJob(database: SqlDatabase, guard: Pick<BookGuard, "isBookAlive">): Job {
   return {
     name: "roll-call",
     purpose: "show a restore that the database is in use",
@@ -23,7 +23,7 @@ export function answeringJob(database: SqlDatabase, dataDir: string): Job {
     everyMs: ANSWER_EVERY_MS,
     async run() {
       const calls = await guarded(database, () => unansweredCalls(database));
-      if (calls.length > 0 && !hasEnded(dataDir)) await sealBatch(database, Date.now());
+      if (calls.length > 0 && guard.isBookAlive) await sealBatch(database, Date.now());
     },
   };
 }

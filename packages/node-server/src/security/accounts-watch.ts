@@ -19,6 +19,7 @@ export interface AccountsWatchOptions {
   readonly members?: () => readonly string[] | undefined;
   /** Returns the book's standing, once this node has looked for a mark. */
   readonly standing: () => { readonly bookId: string; readonly hasEnded: boolean } | undefined;
+  readonly lacksLeader?: () => boolean;
   readonly post: PostToAuth;
   readonly onPasskeysAsked?: () => Promise<void>;
 }
@@ -67,6 +68,7 @@ export class AccountsWatch {
       await this.#ask({
         customers: firstCustomersOf(book, CUSTOMERS_MAX),
         ...standing,
+        ...(this.#options.lacksLeader?.() === true && { lacksLeader: true }),
         ...(book.index > 0 && { guards }),
       });
     } else if (standing?.hasEnded === true) await this.#ask(standing);

@@ -80,7 +80,7 @@ async function join({ site, dice }: Scene, replaced?: Machine): Promise<void> {
 async function remove({ site, machine, dice }: Scene): Promise<void> {
   await insist(`${machine.name} is removed`, async () => {
     const { code, output } = await dice.pick(site.others(machine)).run(`members remove ${machine.nodeId}`);
-    return code === 0 || /not a member/.test(output);
+    return code === 0 || output.includes(`There is no member ${machine.nodeId}`);
   });
   site.machines = site.others(machine);
   machine.cutPower();

@@ -43,6 +43,10 @@ class Life {
   readonly #oldCopy: Scene["oldCopy"];
   /** Draws the plan. Each fault and act gets dice of its own, so the plan does not depend on the product's timing. */
   readonly #dice = new Dice(`life ${world.options.seed}`);
+  /** These acts have begun, and have not ended. */
+  readonly #running = new Set<string>();
+  /** When a fault or an act last ended. */
+  #changedAt = 0;
 
   constructor(site: Site) {
     this.#site = site;
@@ -105,7 +109,10 @@ class Life {
   async #act(name: string, act: (scene: Scene) => Promise<unknown>): Promise<void> {
     const scene = await this.#nextScene();
     note("act", name);
+    this.#running.add(name);
     await act(scene);
+    this.#running.delete(name);
+    this.#changedAt = world.now;
   }
 
   async #strike(name: string, begin: (scene: Scene) => () => unknown): Promise<void> {
@@ -116,17 +123,32 @@ class Life {
     const mend = begin(scene);
     const { server } = scene.machine;
     await pass(seconds);
-    if (seconds > NOTICE_SECONDS && PLAIN_FAULTS.test(name)) {
-      const { output } = await scene.dice.pick(this.#site.others(scene.machine)).run("check");
-      // The end of another fault may have started the machine again.
-      const stillMatters =
-        scene.machine.server === server &&
-        this.#site.machines.includes(scene.machine) &&
-        store === this.#site.store;
-      demand("honest check", !(stillMatters && output.includes("All is well")), `it misses this: ${name}`);
-    }
+    // The end of another fault may have started the machine again, and an act may have made the book do without it.
+    const stillMatters = (): boolean =>
+      scene.machine.server === server &&
+      this.#site.machines.includes(scene.machine) &&
+      store === this.#site.store &&
+      !this.#running.has(name.startsWith("the store") ? "a move of the backup" : "a machine joins or leaves");
+    if (seconds > NOTICE_SECONDS && PLAIN_FAULTS.test(name))
+      await this.#expectNotice(name, scene, stillMatters);
     note("fault", `over: ${name}`);
     await mend();
+    this.#changedAt = world.now;
+  }
+
+  /** A book that was down until a moment ago has not tried its store yet, so it gets the whole time to notice that fault. */
+  async #expectNotice(
+    name: string,
+    { site, dice, machine }: Scene,
+    stillMatters: () => boolean,
+  ): Promise<void> {
+    const isMissed = async (): Promise<boolean> =>
+      (await dice.pick(site.others(machine)).run("check")).output.includes("All is well") && stillMatters();
+    if (!(await isMissed())) return;
+    const wasDisturbed = this.#running.size > 0 || world.now - this.#changedAt < NOTICE_SECONDS * 1_000;
+    demand("honest check", name.startsWith("the store") && wasDisturbed, `it misses this: ${name}`);
+    await pass(NOTICE_SECONDS);
+    demand("honest check", !(await isMissed()), `it still misses this: ${name}`);
   }
 
   /** The survivor has been cut off for a while, so it lacks acknowledged bets. */

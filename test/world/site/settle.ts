@@ -21,6 +21,8 @@ const ADVICE: readonly (readonly [RegExp, (site: Site) => unknown])[] = [
     /has just replaced another/,
     ({ first, machines }) => machines.length > 1 && first.run("lift-hold --minutes 1"),
   ],
+  // Like a repeat of the failed change, this makes a machine that has fallen back try again.
+  [/repeat the command, or set another value/, ({ first }) => first.run("settings set BACKUP_DAYS=21")],
   [/rotate-keys --now/, ({ first }) => first.run("rotate-keys --now")],
   [/removed machine.*DATABASE_URL|DATABASE_URL.*removed machine/i, changeDatabaseLogin],
 ];
@@ -68,10 +70,12 @@ export async function assertFeedsHaveKey(site: Site): Promise<void> {
 
 async function followAdvice(site: Site, noteNews: (text: string) => void): Promise<void> {
   const { code, output } = await site.first.run("check", { isQuiet: true });
-  const problems = code === 0 ? ["All is well."] : (output.match(/^PROBLEM.*\n.*/gm) ?? [output]);
+  // What could not be checked leaves the exit code at 0, and its advice is to look again.
+  const isWell = code === 0 && output.includes("All is well");
+  const problems = isWell ? ["All is well."] : (output.match(/^(?:PROBLEM|not checked).*\n.*/gm) ?? [output]);
   problems.forEach(noteNews);
   for (const [advice, follow] of ADVICE) if (advice.test(problems.join("\n"))) await follow(site);
-  assert.ok(code === 0, output);
+  assert.ok(isWell, output);
   assert.ok(await site.doAllVote(), "the voters are not the operator's machines");
   if (site.hasFeed) await assertFeedsHaveKey(site);
 }

@@ -89,3 +89,33 @@ it.each([
 ])("%j gives %j", (changes, ids) => {
   expect(idsOf(changes)).toEqual(ids);
 });
+
+/** The remedies by kind in a cluster without a leader, whose last members are silent. */
+function remediesOf(ids: string[], silent: number, host?: string): Record<string, string> {
+  const nodes = ids.map((nodeId, at) => ({ nodeId, reachable: at < ids.length - silent }));
+  const members = ids.map((nodeId, at) => ({ nodeId, address: host && `${host}:${8101 + at}` }));
+  const items = judge({
+    cluster: { leader: null, nodes },
+    members,
+    machines: new Map(),
+    feeds: [],
+    holdsPayouts: false,
+  } as never);
+  return Object.fromEntries(items.map(({ kind, remedy }) => [kind, remedy]));
+}
+
+const NUMBERED = ["node1", "node2", "node3"];
+
+it.each([
+  [NUMBERED, "127.0.0.1", /cluster restart node3/],
+  [NUMBERED, "10.0.0.1", /^Go to its machine/],
+  [["node-8f60e5", "node-7d6406", "node1"], "127.0.0.1", /^Go to its machine.*its output says.*--replace/],
+])("advises on a silent member of %j at %s with %s", (ids, host, advice) => {
+  expect(remediesOf(ids, 1, host)["node-silent"]).toMatch(advice);
+});
+
+it("names recover only when a Raft cluster lacks its majority", () => {
+  expect(remediesOf(NUMBERED, 2, "10.0.0.1")["no-leader"]).toMatch(/Only if .* lost for good.*recover/);
+  expect(remediesOf(NUMBERED, 1, "10.0.0.1")["no-leader"]).not.toContain("recover");
+  expect(remediesOf(NUMBERED, 2)["no-leader"]).not.toContain("recover");
+});

@@ -24,6 +24,6 @@ export function noNode(where: string): Item {
   return itemOf(
     "no-answer",
     `No node answers ${where}.`,
-    "Start the system: run quorumbook start in the book's folder, or start its service. If it runs already, check that address, and see quorumbook cluster status.",
+    "Start the system: run quorumbook start in the book's folder, or start its service. If it does not start, its output says what to do. If it runs already, check that address, and see quorumbook cluster status.",
   );
 }

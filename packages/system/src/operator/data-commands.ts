@@ -86,7 +86,11 @@ export function dataCommands(program: Command, shell: Shell): void {
         .addHelpText(
           "after",
           "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +
-            "\nterm, then the highest last index (verify shows both). docs/operate/damage.md has the procedure.",
+            "\nterm, then the highest last index (verify shows both). docs/operate/damage.md has the procedure.\n" +
+            "\nOn a machine that runs quorumbook start, stop it, keep a copy of data, and run this in the book's folder:" +
+            "\n  quorumbook recover --data data/node1 --node ID --members ID=ADDRESS:8101 --accept-data-loss" +
+            "\nID and ADDRESS:8101 stand for this machine's id and its address as a member. The folder is node1 on every machine." +
+            "\nThen start it, let new machines join, and do what quorumbook check says.",
         ),
     )
     .action(
@@ -112,7 +116,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         output.answer(
           forced,
           `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +
-            `${forced.epoch}); start it, then add members with empty folders. A book of version 4 notes what it may lack, and holds its withdrawals: go on with quorumbook reconcile`,
+            `${forced.epoch}); start it, then add members with empty folders. Then quorumbook check lists what is left to do. If withdrawals are held, go on with quorumbook reconcile`,
         );
       },
     );

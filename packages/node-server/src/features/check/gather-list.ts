@@ -50,7 +50,7 @@ export async function gatherList(
       cluster,
       halt,
       setAside: book.freezes().map(({ index }) => index),
-      sharesMachine: members.every(({ address }) => address?.startsWith("127.0.0.1:") === true),
+      members,
       machines,
       feeds: isRebuilding ? [] : book.feeds(),
       now: services.log.now(),

@@ -14,8 +14,8 @@ export interface Observed {
   readonly halt?: LogHalt | undefined;
   /** The entries that the answering node has set aside. */
   readonly setAside?: readonly number[];
-  /** All nodes run on one machine, under one launcher. */
-  readonly sharesMachine?: boolean;
+  /** Only the members of a Raft log have addresses. */
+  readonly members?: readonly { readonly nodeId: string; readonly address?: string | undefined }[];
   readonly machines: ReadonlyMap<string, MachineReport>;
   readonly feeds: readonly FeedView[];
   readonly now: number;
@@ -44,8 +44,8 @@ export function judge(observed: Observed): Item[] {
   const { cluster, machines, feeds, now } = observed;
   return [
     ...judgeHalts(cluster.nodes, observed.halt, observed.setAside),
-    ...ofCluster(cluster),
-    ...cluster.nodes.flatMap((node) => ofMember(node, observed.sharesMachine === true)),
+    ...ofCluster(observed),
+    ...cluster.nodes.flatMap((node) => ofMember(node, hasOneLauncher(observed))),
     ...ofDisks(machines),
     ...ofClocks(observed),
     ...ofBackup(observed),
@@ -72,7 +72,23 @@ function ofSpelling(machines: Observed["machines"]): Item[] {
   return merged(new Map([...machines].map(([nodeId, report]) => [nodeId, itemsOf(report)])));
 }
 
-function ofCluster({ leader, nodes }: ClusterAnswer): Maybe[] {
+/** A launcher numbers its nodes. A member that has joined has a random id and its own launcher, even on this host. */
+function hasOneLauncher({ members = [] }: Observed): boolean {
+  return members.every(
+    ({ nodeId, address }) => /^node\d+$/.test(nodeId) && address?.startsWith("127.0.0.1:"),
+  );
+}
+
+/** Silence does not prove a loss, so the advice leaves that judgement to the operator. */
+function adviceOnLostMajority({ cluster: { nodes }, members = [] }: Observed): string {
+  const voters = nodes.filter(({ role }) => role !== "learner");
+  const hasMajority = voters.filter(({ reachable }) => reachable).length > voters.length / 2;
+  if (hasMajority || members.every(({ address }) => address === undefined)) return "";
+  return " No member can be replaced without a leader. Only if their disks are lost for good, follow quorumbook recover --help, which gives up the bets that only they had.";
+}
+
+function ofCluster(observed: Observed): Maybe[] {
+  const { leader, nodes } = observed.cluster;
   const digests = Map.groupBy(
     nodes.flatMap(({ reachable, digest }) => (reachable && digest) || []),
     ({ index }) => index,
@@ -82,7 +98,7 @@ function ofCluster({ leader, nodes }: ClusterAnswer): Maybe[] {
       itemOf(
         "no-leader",
         "There is no leader, so nobody can bet.",
-        "Start the nodes that do not answer. If most of them run already, repair the network between them.",
+        `Start the nodes that do not answer. If most of them run already, repair the network between them.${adviceOnLostMajority(observed)}`,
       ),
     [...digests.values()].some((same) => new Set(same.map(({ value }) => value)).size > 1) &&
       itemOf(
@@ -112,7 +128,7 @@ function ofMember(
         `${nodeId} does not answer.`,
         sharesMachine
           ? `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId} says why.`
-          : "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists, see --replace in quorumbook join --help.",
+          : "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it does not start, its output says what to do. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists, see --replace in quorumbook join --help.",
         nodeId,
       ),
     ];
@@ -219,7 +235,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
       itemOf(
         "store-gone",
         `On ${gone}, the store of the backup lacks what the book has written there. It gets no copy, and payouts wait.`,
-        "Mount its disk, or bring its objects back. If they are lost, and no other site runs this book, run quorumbook accept-store on a server.",
+        "Mount the disk that QUORUMBOOK_BACKUP_URL names, or bring the files back there. If they are lost, and no other site runs this book, run quorumbook accept-store on a server.",
       ),
     elsewhere !== "" &&
       itemOf(

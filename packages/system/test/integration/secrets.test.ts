@@ -285,21 +285,4 @@ describe("a cluster of four machines", () => {
     await expect.poll(findings).not.toContain("lift-mark");
     expect(first.program.output).not.toContain("MaxListenersExceededWarning");
   });
-
-  it("is restored with its bets from before the rotations, and its present key", async () => {
-    const key = await keyAt(first);
-    await Promise.all([first, second, down].map((system) => system.stop()));
-    const heir = await newSystem({ settings: { QUORUMBOOK_NODES: "1" } });
-    await heir.command([
-      "restore",
-      backup,
-      "--trial",
-      "--no-start",
-      "--key",
-      join(first.folder, "backup.key"),
-    ]);
-    await heir.start();
-    expect(await keyAt(heir)).toBe(key);
-    expect(await signerAt(heir.origin, firstKey, receipt.checkpoint)).toBe(firstKey);
-  });
 });

@@ -30,7 +30,7 @@ export async function benchCompare(options: CompareOptions): Promise<Row[]> {
       const figure = FIGURES.get(name)!;
       const measured = await figure.prepare(own, size, (ours) =>
         figure.prepare(other, size, (theirs) =>
-          takePairs(ours, theirs, figure.warming, pairs ?? figure.pairs),
+          takePairs(ours, theirs, figure.warming, pairs ?? figure.pairs, figure.swaps),
         ),
       );
       const found = ratioRows(`compare.${name}`, measured);

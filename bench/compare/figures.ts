@@ -94,9 +94,10 @@ const restart: Prepare = ({ built }, { bets }, use) =>
   }, built);
 
 /** Each has its number of pairs that only warm up, and of pairs that count by default. */
-export const FIGURES = new Map([
+export const FIGURES = new Map<string, { prepare: Prepare; warming: number; pairs: number; swaps?: false }>([
   ["singles", { prepare: singles, warming: 3, pairs: 8 }],
-  ["visits", { prepare: visits, warming: 4, pairs: 8 }],
+  // A book in one process gives up its compiled code if it rests for four seconds.
+  ["visits", { prepare: visits, warming: 8, pairs: 8, swaps: false }],
   ["crowd", { prepare: crowd, warming: 1, pairs: 8 }],
   ["raft", { prepare: raft, warming: 1, pairs: 8 }],
   ["memory", { prepare: memory, warming: 0, pairs: 3 }],

@@ -6,12 +6,21 @@ export type Values = readonly (readonly [name: string, unit: string, value: numb
 export type Turn = () => Promise<Values>;
 export type Pair = Readonly<Record<"ours" | "theirs", Values>>;
 
-/** The sides go first in turn. @param warming this many pairs come before those that count */
-export async function takePairs(ours: Turn, theirs: Turn, warming: number, count: number): Promise<Pair[]> {
+/**
+ * @param warming this many pairs come before those that count
+ * @param swaps whether the sides go first in turn. That cancels a drift, but each side then rests for two turns
+ */
+export async function takePairs(
+  ours: Turn,
+  theirs: Turn,
+  warming: number,
+  count: number,
+  swaps = true,
+): Promise<Pair[]> {
   const pairs: Pair[] = [];
   while (pairs.length < warming + count)
     pairs.push(
-      pairs.length % 2 === 0
+      !swaps || pairs.length % 2 === 0
         ? { ours: await ours(), theirs: await theirs() }
         : { theirs: await theirs(), ours: await ours() },
     );

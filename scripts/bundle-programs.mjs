@@ -27,8 +27,6 @@ const programs = {
   platform: "packages/raft-store/src/platform/index.ts",
   auth: "packages/auth-server/src/main.ts",
   "sqlite-thread": "packages/auth-server/src/storage/sqlite/sqlite-thread.ts",
-  "auth-docs-thread": "packages/auth-server/src/http/auth-docs-thread.ts",
-  "node-docs-thread": "packages/node-server/src/app/node-docs-thread.ts",
   node: "packages/node-server/src/main.ts",
 };
 
@@ -69,5 +67,7 @@ export async function bundlePrograms(dist, plugins = []) {
   cpSync(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
   cpSync(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));
   cpSync(inRoot("examples/season/premier-league-2023-24-prior.csv"), join(dist, "demo-season.csv"));
+  for (const server of ["node-server", "auth-server"])
+    cpSync(inRoot(`packages/${server}/description`), dist, { recursive: true });
   return built;
 }

@@ -47,13 +47,27 @@ export function messagesOf(node: OpenApi, union: "ClientMessage" | "ServerMessag
   return new Map(schemas.map((schema) => [String(schema.properties!["type"]!.enum![0]), schema]));
 }
 
-/** Starts both servers for a moment, and asks each for its document. */
-export async function openApiDocuments(): Promise<{ readonly node: OpenApi; readonly auth: OpenApi }> {
+/** Asks each server for its document. */
+export function openApiDocuments(): Promise<{ readonly node: OpenApi; readonly auth: OpenApi }> {
+  return withServers({}, async (node, auth) => ({
+    node: (await node.inject("/api/openapi.json")).json<OpenApi>(),
+    auth: (await auth.inject("/api/auth/openapi.json")).json<OpenApi>(),
+  }));
+}
+
+type NodeApp = Awaited<ReturnType<typeof createGameNode>>["app"];
+type AuthApp = Awaited<ReturnType<typeof createAuthServer>>["app"];
+
+/** Starts both servers for a moment. @param settings those of auth-server */
+export async function withServers<Result>(
+  settings: Readonly<Record<string, string>>,
+  use: (node: NodeApp, auth: AuthApp) => Promise<Result>,
+): Promise<Result> {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-reference-"));
   const onFatal = (error: unknown): never => {
     throw error;
   };
-  const config = readConfig({ QUORUMBOOK_AUTH_DATA: folder, QUORUMBOOK_AUTH_PORT: "0" });
+  const config = readConfig({ ...settings, QUORUMBOOK_AUTH_DATA: folder, QUORUMBOOK_AUTH_PORT: "0" });
   const auth = await createAuthServer({ config, logger: false, onFatal });
   try {
     const url = await auth.app.listen({ host: "127.0.0.1", port: 0 });
@@ -71,12 +85,7 @@ export async function openApiDocuments(): Promise<{ readonly node: OpenApi; read
       logger: auth.app.log,
       onFatal,
     });
-    const documents = {
-      node: (await node.app.inject("/api/openapi.json")).json<OpenApi>(),
-      auth: (await auth.app.inject("/api/auth/openapi.json")).json<OpenApi>(),
-    };
-    await node.close();
-    return documents;
+    return await use(node.app, auth.app).finally(() => node.close());
   } finally {
     await auth.close();
     await rm(folder, { recursive: true });

@@ -1,7 +1,7 @@
 // Bundles the programs and the libraries of a checkout, so that tests can run a release when its source is long gone.
 
-import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { build, type BuildOptions } from "rolldown";
 import type { Library } from "./releases.ts";
 
@@ -11,8 +11,6 @@ const PROGRAMS = {
   "exit-with-parent": "system/src/processes/exit-with-parent.ts",
   auth: "auth-server/src/main.ts",
   "sqlite-thread": "auth-server/src/storage/sqlite/sqlite-thread.ts",
-  "auth-docs-thread": "auth-server/src/http/auth-docs-thread.ts",
-  "node-docs-thread": "node-server/src/app/node-docs-thread.ts",
   node: "node-server/src/main.ts",
 };
 /** These go into the bundle, because a later `node_modules` may lack them. All other libraries stay imports. */
@@ -30,7 +28,7 @@ function optionsFor(checkout: string): BuildOptions {
   };
 }
 
-/** @returns the code of the programs, by file name */
+/** @returns the code of the programs and the descriptions of their routes, by file name */
 export async function bundlePrograms(checkout: string): Promise<Record<string, string>> {
   const { output } = await build({
     ...optionsFor(checkout),
@@ -47,7 +45,11 @@ export async function bundlePrograms(checkout: string): Promise<Record<string, s
       chunkFileNames: "[name]-[hash].js",
     },
   });
-  return Object.fromEntries(output.flatMap((file) => ("code" in file ? [[file.fileName, file.code]] : [])));
+  const files: Record<string, string> = {};
+  for (const file of output) if ("code" in file) files[file.fileName] = file.code;
+  for (const path of globSync("packages/*/description/*", { cwd: checkout }))
+    files[basename(path)] = readFileSync(join(checkout, path), "utf8");
+  return files;
 }
 
 /** @returns the code of a library, as one module. It keeps its names, which errors and stack traces show. */

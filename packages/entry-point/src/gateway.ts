@@ -62,12 +62,9 @@ export class Gateway {
       handle: (incoming, body, reply) => this.#handle(incoming, body, reply),
       upgrade: (request, client, head) => {
         const incoming = incomingOf(request);
-        const headers = forwardedHeaders(
-          incoming,
-          requestIdOf(incoming),
-          clientOf(incoming, this.#isBalancer),
-        );
-        passUpgrade({ incoming: request, client, head, headers }, this.#pool);
+        const from = clientOf(incoming, this.#isBalancer);
+        const headers = forwardedHeaders(incoming, requestIdOf(incoming), from);
+        passUpgrade({ incoming: request, client, head, headers, forwardedFor: from.address }, this.#pool);
       },
     });
   }

@@ -1,15 +1,12 @@
 import { type IncomingMessage, request } from "node:http";
 import type { Duplex } from "node:stream";
+import { localSockets, type LocalUpgrade } from "@quorumbook/server-kit";
 import { problemBody, problems, type ProblemCode } from "./answers.ts";
 import { NodeConnection } from "./node-connection.ts";
 import { routeOf } from "./route-of.ts";
 import type { Targets, Upstream } from "./upstream.ts";
 
-interface Handshake {
-  readonly incoming: IncomingMessage;
-  readonly client: Duplex;
-  /** What the client sent after its request. */
-  readonly head: Buffer;
+interface Handshake extends LocalUpgrade {
   /** The headers for the node. */
   readonly headers: readonly string[];
 }
@@ -46,6 +43,12 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
     return;
   }
   tried.add(node);
+  const takeOver = localSockets.get(`${node.address.host}:${node.address.port}`);
+  if (takeOver !== undefined) {
+    if (takeOver(handshake)) cutWhenHung(client, node, pool);
+    else tryNext(handshake, pool, tried);
+    return;
+  }
   const connection = new NodeConnection(node.address);
   const opening = request({
     createConnection: () => connection.socket,
@@ -79,10 +82,7 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
     client.once("close", () => server.destroy());
     connection.passTo(client);
     client.pipe(server);
-    // The client reconnects and resumes at another node, instead of showing old odds.
-    node.carry(client, () => {
-      if (pool.pick(new Set([node]))?.isSilent === false) client.destroy();
-    });
+    cutWhenHung(client, node, pool);
   });
   opening.once("response", (answer) => {
     stopWaiting();
@@ -98,6 +98,13 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
     client.once("close", () => opening.destroy());
   });
   opening.end();
+}
+
+/** The client reconnects and resumes at another node, instead of showing old odds. */
+function cutWhenHung(client: Duplex, node: Upstream, pool: Targets): void {
+  node.carry(client, () => {
+    if (pool.pick(new Set([node]))?.isSilent === false) client.destroy();
+  });
 }
 
 /**

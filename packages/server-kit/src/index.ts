@@ -34,6 +34,7 @@ export {
   type ProblemTable,
   type Refusal,
 } from "./problem.ts";
+export { localSockets, type LocalUpgrade } from "./local-sockets.ts";
 export { upgradeOptions } from "./upgrade-options.ts";
 export { inSlices } from "./in-slices.ts";
 export { cleanText } from "./text/clean-text.ts";
@@ -111,7 +112,6 @@ export {
   type ProblemFacts,
   problemSchemas,
 } from "./open-api/problem-schemas.ts";
-export { describedInThread, type DescribedRoute } from "./open-api/described-in-thread.ts";
 export {
   exportedSchemas,
   mapOperations,

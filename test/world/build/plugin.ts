@@ -8,6 +8,8 @@ const here = (path: string): string => join(import.meta.dirname, path);
 const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
   // All processes share the modules. So the body of a program becomes a function, which each process calls.
   [/\/main\.ts$/, /^([^]* from "[^"]+";)([^]*)$/, "$1 export async function simulatedMain() {$2}"],
+  // For the same reason, an entry point would find the nodes of other machines in this map.
+  [/\/local-sockets\.ts$/, /(?<=const localSockets = ).*/, "{ get() {}, set() {}, delete() {} };"],
   [/\/dispatch\/apply\.ts$/, /state\.fault\?\.\(\{ kind: "request" \}, (.*)\);/g, "$& simulated.bug?.($1);"],
   // A life has too few entries for a digest at every thousandth.
   [/\/betting-state-machine\.ts$/, /(?<=const DIGEST_EVERY = )\w+/, "10"],

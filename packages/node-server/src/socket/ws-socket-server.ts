@@ -1,6 +1,7 @@
 // The socket port on `ws`, sharing the HTTP server of the REST routes.
 import { type IncomingMessage, type Server, STATUS_CODES } from "node:http";
 import type { Duplex } from "node:stream";
+import { localSockets, type LocalUpgrade } from "@quorumbook/server-kit";
 import { type RawData, type WebSocket, WebSocketServer } from "ws";
 import {
   type AcceptConnection,
@@ -21,6 +22,7 @@ export class WsSocketServer implements SocketServer {
   readonly #gate: SocketGate;
   readonly #onUpgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
   #listen: AcceptConnection | undefined;
+  #localAddress: string | undefined;
 
   constructor(http: Server, gate: SocketGate) {
     this.#http = http;
@@ -38,6 +40,12 @@ export class WsSocketServer implements SocketServer {
     this.#listen = listen;
   }
 
+  /** Lets an entry point in this process hand its clients over, instead of connecting to this address. */
+  offerLocally(host: string, port: number): void {
+    this.#localAddress = `${host}:${port}`;
+    localSockets.set(this.#localAddress, (upgrade) => this.#takeOver(upgrade, host));
+  }
+
   get connections(): number {
     return this.#ws.clients.size;
   }
@@ -51,15 +59,32 @@ export class WsSocketServer implements SocketServer {
     const { origin, host, "x-forwarded-for": forwardedFor } = request.headers;
     const peer = request.socket.remoteAddress;
     const handshake = { peer, forwardedFor: forwardedFor?.toString(), origin, host };
+    const refusal = this.#open(request, socket, head, handshake);
+    if (refusal !== undefined) refuse(socket, refusal);
+  }
+
+  #takeOver({ incoming, client, head, forwardedFor }: LocalUpgrade, peer: string): boolean {
+    const { origin, host } = incoming.headers;
+    const refusal = this.#open(incoming, client, head, { peer, forwardedFor, origin, host });
+    if (refusal?.status === 503) return false;
+    if (refusal !== undefined) refuse(client, refusal);
+    return true;
+  }
+
+  /** Returns the gate's refusal, if there is one, without sending it. */
+  #open(
+    request: IncomingMessage,
+    socket: Duplex,
+    head: Buffer,
+    handshake: Handshake,
+  ): HandshakeAnswer | undefined {
     const release = this.#gate.admit(handshake);
-    if (typeof release !== "function") {
-      refuse(socket, release);
-      return;
-    }
+    if (typeof release !== "function") return release;
     socket.once("close", release);
     this.#ws.handleUpgrade(request, socket, head, (connection) =>
       this.#accept(connection, socket, handshake),
     );
+    return undefined;
   }
 
   #accept(ws: WebSocket, socket: Duplex, handshake: Handshake): void {
@@ -81,6 +106,7 @@ export class WsSocketServer implements SocketServer {
   }
 
   async close(code: number, reason: string): Promise<void> {
+    if (this.#localAddress !== undefined) localSockets.delete(this.#localAddress);
     this.#http.off("upgrade", this.#onUpgrade);
     this.#http.on("upgrade", (_request, socket: Duplex) => refuse(socket, this.#gate.refuse("stopping")));
     for (const ws of this.#ws.clients) ws.close(code, reason);
@@ -131,4 +157,7 @@ function refuse(socket: Duplex, { status, headers, body }: HandshakeAnswer): voi
   const all = [...headers, "connection", "close", "content-length", String(Buffer.byteLength(body))];
   const lines = all.map((text, at) => (at % 2 === 0 ? `${text}: ` : `${text}\r\n`)).join("");
   socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ""}\r\n${lines}\r\n${body}`);
+  // A client that never closes its side must not keep the connection.
+  const cut = setTimeout(() => socket.destroy(), CLOSE_MS_MAX).unref();
+  socket.resume().once("close", () => clearTimeout(cut));
 }

@@ -1,8 +1,9 @@
 import { EventEmitter } from "node:events";
-import type { Server } from "node:http";
+import type { IncomingMessage, Server } from "node:http";
 import { Duplex } from "node:stream";
+import { localSockets } from "@quorumbook/server-kit";
 import { expect, it } from "vitest";
-import type { SocketConnection } from "../../src/socket/socket-server.ts";
+import type { Handshake, SocketConnection } from "../../src/socket/socket-server.ts";
 import { WsSocketServer } from "../../src/socket/ws-socket-server.ts";
 
 /** The other end of a socket: counts what reaches it. */
@@ -54,3 +55,44 @@ it("a turn's messages to a connection share one write, and count as unsent until
   await new Promise((resolve) => setImmediate(resolve));
   expect(wire.writes).toHaveLength(2);
 });
+
+it.each([
+  { gate: "admits", status: 101, sent: "HTTP/1.1 101" },
+  { gate: "refuses", status: 429, sent: "HTTP/1.1 429" },
+  { gate: "leaves to another node", status: 503, sent: undefined },
+])(
+  "the gate $gate a client that the entry point hands over, by its true address",
+  async ({ status, sent }) => {
+    const seen: Handshake[] = [];
+    const refusal = { status, headers: [], body: "" };
+    const server = new WsSocketServer(new EventEmitter() as Server, {
+      admit(handshake) {
+        seen.push(handshake);
+        return status === 101 ? () => undefined : refusal;
+      },
+      refuse: () => refusal,
+    });
+    server.offerLocally("127.0.0.1", 1);
+    const client = new Wire();
+    const headers: IncomingMessage["headers"] = {
+      upgrade: "websocket",
+      "sec-websocket-key": Buffer.alloc(16).toString("base64"),
+      "sec-websocket-version": "13",
+      "x-forwarded-for": "192.0.2.66",
+      origin: "https://book.example",
+      host: "book.example",
+    };
+    const incoming = { method: "GET", headers } as IncomingMessage;
+    const upgrade = { incoming, client, head: Buffer.alloc(0), forwardedFor: "192.0.2.1" };
+
+    expect(localSockets.get("127.0.0.1:1")?.(upgrade)).toBe(sent !== undefined);
+    expect(client.writes[0]?.slice(0, 12)).toBe(sent);
+    expect(seen).toEqual([
+      { peer: "127.0.0.1", forwardedFor: "192.0.2.1", origin: headers.origin, host: headers.host },
+    ]);
+
+    client.destroy();
+    await server.close(1001, "stopping");
+    expect(localSockets.has("127.0.0.1:1")).toBe(false);
+  },
+);

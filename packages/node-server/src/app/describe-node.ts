@@ -1,0 +1,22 @@
+// Describes a node's routes for `npm run docs:reference`. A running server only reads the result.
+import swagger from "@fastify/swagger";
+import Fastify, { type RouteOptions } from "fastify";
+import { completeOpenApi } from "./complete-open-api.ts";
+import { docsPage } from "./docs-page.ts";
+import { openApi, withHeaders } from "./open-api.ts";
+
+export async function describeNode(
+  routes: readonly RouteOptions[],
+): Promise<{ document: object; page: string }> {
+  // This app gets no request, so it compiles no schema.
+  const app = Fastify({ exposeHeadRoutes: false });
+  app.setValidatorCompiler(() => () => true);
+  app.setSerializerCompiler(() => JSON.stringify);
+  await app.register(swagger, { openapi: openApi, transform: withHeaders });
+  for (const { method, url, schema = {}, config, handler } of routes)
+    if (config?.internal !== true) app.route({ method, url, schema, handler, ...(config && { config }) });
+  await app.ready();
+
+  const document = completeOpenApi(app.swagger());
+  return { document, page: docsPage(document) };
+}

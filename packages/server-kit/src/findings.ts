@@ -20,7 +20,14 @@ export async function freeBytesIn(folder: string): Promise<number | null> {
 export function judgeDisk(owner: string, freeBytes: number | null): Item[] {
   if (freeBytes === null || freeBytes >= FREE_BYTES_MIN) return [];
   const text = `The disk of ${owner} has ${Math.floor(freeBytes / (1 << 20))} MiB free.`;
-  return [itemOf("disk-full", text, "Make room, or enlarge it. Delete no file of the book.", owner)];
+  return [
+    itemOf(
+      "disk-full",
+      text,
+      "Make room on the disk of the book's data folder, or enlarge it. Delete no file of the book.",
+      owner,
+    ),
+  ];
 }
 
 export interface Validity {

@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
 import { FREE_BYTES_MIN, judgeCertificate, judgeDisk, spanOf } from "../src/findings.ts";
+import { describeList } from "../src/list/describe-list.ts";
+import { itemOf } from "../src/list/item.ts";
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -23,4 +25,10 @@ it("a disk is reported below one GiB", () => {
 
 it("spans are told in the unit that a person would use", () => {
   expect([-8_000, 150_000, 5 * HOUR, 365 * DAY].map(spanOf)).toEqual(["8 s", "3 min", "5 h", "365 days"]);
+});
+
+it("ends the list with a warning of a missing backup, until that is dismissed", () => {
+  const item = itemOf("no-backup", "There is none.", "Set one up.");
+  expect(describeList([item])).toMatch(/\nAll is well\..*\nBut this book has no continuous backup.*$/);
+  expect(describeList([{ ...item, isDismissed: true }])).toMatch(/\nAll is well\..*$/);
 });

@@ -37,12 +37,14 @@ export const systemCommands: readonly SystemCommand[] = [
     description: "set up a book for a club or an operator, by a few questions",
     run: async (words) => {
       const { initCommand } = await import("./init/init-command.ts");
-      const init = (argv: readonly string[]) =>
-        initCommand(argv, process.env, { input: process.stdin, output: process.stdout });
+      const init = (argv: readonly string[], env: NodeJS.ProcessEnv = process.env) =>
+        initCommand(argv, env, { input: process.stdin, output: process.stdout });
       const isPlaced = readPlacement(process.env) !== undefined;
       if (!isPlaced && !words.some((word) => /^--cluster(?:=|$)/.test(word))) return init(words);
       const { foundCluster } = await import("./cluster-machine/join/found-cluster.ts");
-      return foundCluster(words, { env: process.env, init, write: toOutput });
+      // A cluster keeps the database's address by itself, with all other settings.
+      const initFirst = (argv: readonly string[]) => init(argv, { ...process.env, DATABASE_URL: "" });
+      return foundCluster(words, { env: process.env, init: initFirst, write: toOutput });
     },
   },
   {

@@ -103,6 +103,11 @@ story(
     assert.match((await third.run("cluster restart node1")).output, /its files are missing/);
     await third.stop();
     await third.refuses("start", 65, new RegExp(`join ${replace}`));
+    await third.refuses(
+      "check",
+      1,
+      new RegExp(`damaged or missing files.*join-token.*join ${replace} --address`, "s"),
+    );
     third.remove("data");
     for (const words of beginningsOn(third)) await third.refuses(words, 65, /no new book/);
     assert.deepEqual(

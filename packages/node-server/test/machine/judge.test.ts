@@ -90,18 +90,25 @@ it.each([
   expect(idsOf(changes)).toEqual(ids);
 });
 
-/** The remedies by kind in a cluster without a leader, whose last members are silent. */
-function remediesOf(ids: string[], silent: number, host?: string): Record<string, string> {
+/** The remedies by kind in a cluster whose last members are silent. */
+function remediesOf(
+  ids: string[],
+  silent: number,
+  host?: string,
+  leader: string | null = null,
+): Record<string, string> {
   const nodes = ids.map((nodeId, at) => ({ nodeId, reachable: at < ids.length - silent }));
   const members = ids.map((nodeId, at) => ({ nodeId, address: host && `${host}:${8101 + at}` }));
   const items = judge({
-    cluster: { leader: null, nodes },
+    cluster: { leader, nodes },
     members,
     machines: new Map(),
     feeds: [],
     holdsPayouts: false,
   } as never);
-  return Object.fromEntries(items.map(({ kind, remedy }) => [kind, remedy]));
+  return Object.fromEntries(
+    items.map(({ kind, remedy, details = [] }) => [kind, [remedy, ...details].join("\n")]),
+  );
 }
 
 const NUMBERED = ["node1", "node2", "node3"];
@@ -118,4 +125,16 @@ it("names recover only when a Raft cluster lacks its majority", () => {
   expect(remediesOf(NUMBERED, 2, "10.0.0.1")["no-leader"]).toMatch(/Only if .* lost for good.*recover/);
   expect(remediesOf(NUMBERED, 1, "10.0.0.1")["no-leader"]).not.toContain("recover");
   expect(remediesOf(NUMBERED, 2)["no-leader"]).not.toContain("recover");
+});
+
+it("gives joined machines whole commands, and offers a replacement only under a leader", () => {
+  const ids = ["node-8f60e5", "node-7d6406", "node1"];
+  expect(remediesOf(ids, 1, "10.0.0.1", "node-8f60e5")["node-silent"]).toMatch(
+    /join-token\n.*join --replace node1\n.*quorumbook start/,
+  );
+  const lost = remediesOf(ids, 2, "10.0.0.1");
+  expect(lost["no-leader"]).toContain(
+    "quorumbook recover --data data/node1 --node node-8f60e5 --members node-8f60e5=10.0.0.1:8101 --accept-data-loss",
+  );
+  expect(lost["node-silent"]).not.toContain("join-token");
 });

@@ -10,13 +10,17 @@ const LABELS: Readonly<Record<Item["level"], string>> = {
   advice: "advice",
 };
 
+/** A missing backup was released as a note, so it cannot change the verdict that scripts read. */
+const NO_BACKUP =
+  "But this book has no continuous backup: if its disks are lost, so are all bets and balances. Take no real money until you have followed the note above.";
+
 export function describeList(items: readonly Item[]): string {
   const shown = byUrgency(items).filter(({ isDismissed }) => isDismissed !== true);
   const dismissed = items.filter(({ isDismissed }) => isDismissed === true).map(({ kind }) => kind);
   return [
     ...shown.map(describeItem),
     ...(dismissed.length > 0 ? [`Dismissed: ${dismissed.join(", ")}.`] : []),
-    verdictOn(items),
+    verdictOn(items) + (shown.some(({ kind }) => kind === "no-backup") ? `\n${NO_BACKUP}` : ""),
   ].join("\n\n");
 }
 

@@ -54,7 +54,7 @@ export const KINDS = {
   "disk-full": {
     level: "fault",
     id: "disk: *",
-    effect: "Bets are refused once only 64 MiB are left.",
+    effect: "With less than 64 MiB free, bets are refused.",
     manual: "operate/sizing.md#disk",
   },
   "disk-fails": {

@@ -1,7 +1,8 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { writeFileAtomically } from "./data-folder.ts";
-import { isSystemError, type ProcessIdentity } from "../processes/process-identity.ts";
+import { unlessDiskFails } from "../processes/log-file.ts";
+import { isAlive, isSystemError, type ProcessIdentity } from "../processes/process-identity.ts";
 
 /** The content of `cluster.json`: the processes that run on a data folder. */
 export interface RunningSystem {
@@ -26,6 +27,11 @@ export function readRunningSystem(dataDir: string): RunningSystem | undefined {
     if (isSystemError(error, "ENOENT", "ENOTDIR")) return undefined;
     throw error;
   }
+}
+
+export function isRunning(dataDir: string): boolean {
+  const system = unlessDiskFails(() => readRunningSystem(dataDir));
+  return system !== undefined && isAlive(system.supervisor);
 }
 
 export function writeRunningSystem(dataDir: string, system: RunningSystem): void {

@@ -190,12 +190,22 @@ export async function initCommand(
   const backup = await setUpBackup(answers.backup, env, file);
   // A script must get the file that it always got.
   const isTaken = options.has("recommended") || (terminal.input.isTTY === true && willAsk(options));
+  const database = isTaken && !hasBook ? databaseLines(env) : [];
   // It may get passwords later, so only its owner reads it.
-  writeFileAtomically(file, fileOf(answers, keys, (isTaken ? habits : []).concat(game ?? []), backup.lines));
+  writeFileAtomically(
+    file,
+    fileOf(answers, keys, (isTaken ? habits : []).concat(game ?? []), [...backup.lines, ...database]),
+  );
   const isContainer = readPlacement(env) !== undefined;
   terminal.output.write(
     `Wrote ${file}.${isContainer ? "" : ` Start the book with: ${typedCommand("start")}`}\n`,
   );
+  if (env["DATABASE_URL"])
+    terminal.output.write(
+      database.length > 0
+        ? `The accounts will be in the database of DATABASE_URL, which is saved in ${file}.\n`
+        : `Warning: DATABASE_URL is set, but was not saved. Add it to ${file}, or a start without it keeps the accounts in SQLite.\n`,
+    );
   if (game !== undefined) terminal.output.write(`${game.does}\n`);
   if (habits.length > 0) {
     const heading = isTaken
@@ -228,6 +238,14 @@ export async function initCommand(
   )
     throw new CommandError(`a source does not work. Mend ${file}, or run init again with --force`);
   return exitCodes.ok;
+}
+
+function databaseLines(env: NodeJS.ProcessEnv): string[] {
+  if (!env["DATABASE_URL"]) return [];
+  return ["DATABASE_URL", "QUORUMBOOK_KEYS_SECRET"].flatMap((name) => {
+    const value = env[name];
+    return value ? [envLine(name, value)] : [];
+  });
 }
 
 function gameOf(typed: string | undefined): Habit | undefined {
@@ -310,7 +328,7 @@ function fileOf(
   { name, kind, currency: code, domain, feeds, admins, bankroll }: Answers,
   keys: Keys,
   habits: readonly Habit[],
-  backup: readonly string[],
+  stores: readonly string[],
 ): string {
   const exponent = decimalsOf(code);
   const amount = ALLOWANCE_MAJOR_UNITS * 10 ** exponent;
@@ -329,7 +347,7 @@ function fileOf(
     ...(domain === "" ? [] : [envLine("QUORUMBOOK_DOMAIN", domain)]),
     ...(feeds === "" ? [] : [envLine("QUORUMBOOK_FEEDS", feeds)]),
     ...Object.entries(keys).map((line) => envLine(...line)),
-    ...backup,
+    ...stores,
     ...doors,
     ...(admins === "2" ? ["QUORUMBOOK_SECOND_PERSON=settle,void,bankroll"] : []),
     ...habits.flatMap(({ variables = {} }) => Object.entries(variables).map((line) => envLine(...line))),

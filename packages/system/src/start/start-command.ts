@@ -51,6 +51,8 @@ import { secretsTaker } from "../cluster-machine/secrets/secrets-taker.ts";
 import { withHeld } from "../cluster-machine/settings/held-settings.ts";
 import { REVERTIBLE } from "../cluster-machine/settings/holdable.ts";
 import { withoutSecrets } from "../cluster-machine/settings/secret-parts.ts";
+import { noteStart } from "../data-folder/last-start.ts";
+import { noteFailure } from "./note-failure.ts";
 import { OwnServers } from "./own-servers.ts";
 import { reportJobs } from "./report-jobs.ts";
 import { START_VARIABLES } from "./start-variables.ts";
@@ -115,6 +117,19 @@ interface Sources {
 
 /** `quorumbook start`: runs until it is told to stop. Returns the exit code. */
 export async function startCommand(
+  argv: readonly string[],
+  given: NodeJS.ProcessEnv,
+  run: Programs,
+): Promise<number> {
+  try {
+    return await runUntilStopped(argv, given, run);
+  } catch (error) {
+    noteFailure(error, given);
+    throw error;
+  }
+}
+
+async function runUntilStopped(
   argv: readonly string[],
   given: NodeJS.ProcessEnv,
   run: Programs,
@@ -313,6 +328,7 @@ async function runSystem(
   const stopReports = reportJobs(jobs, folder.path);
   try {
     supervisor.announce();
+    noteStart(folder.path, ports.entry);
     if (machine !== undefined) {
       const { memberSecrets } = await import("../cluster-machine/secrets/member-secrets.ts");
       const offer = (sealed: string): void => keeper.offer(sealed);

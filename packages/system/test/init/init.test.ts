@@ -211,3 +211,13 @@ it("quorumbook service prints a unit for this folder, which may use port 443 if 
   );
   expect([unit, unitOf({})].map((text) => text.includes("CAP_NET_BIND_SERVICE"))).toEqual([true, false]);
 });
+
+it.each([
+  ["--yes --recommended", true, /which is saved in/],
+  ["--yes", false, /Warning: DATABASE_URL .* SQLite/],
+])("init %s saves DATABASE_URL: %s, and says so", async (words, isSaved, said) => {
+  const [file, output, url] = [newFile(), new PassThrough(), "mysql://book:secret@db.example/book"];
+  await initCommand(words.split(" "), { DATABASE_URL: url }, { input: Readable.from([]), output }, file);
+  expect(loaded(file)["DATABASE_URL"]).toBe(isSaved ? url : undefined);
+  expect((await output.end().toArray()).join("")).toMatch(said);
+});

@@ -38,7 +38,7 @@ function ofRules(rules: RulesView): Item[] {
   const item = itemOf(
     "recommended-rules",
     `Recommended rules that this book lacks: ${lacking.length}.`,
-    `Run quorumbook rules adopt, which shows what would change before it asks.${raise}`,
+    `Run quorumbook rules adopt, which shows what would change before it asks. It needs an admin, who signs in with quorumbook login.${raise}`,
     lacking.map(({ name }) => name).join(" "),
   );
   return [{ ...item, details: lacking.map(({ name, prevents }) => `${name} ${prevents}`) }];
@@ -53,7 +53,13 @@ function ofAdmins({ secondPerson, machines }: Services): Item[] {
 function ofSite({ machines, payUrl }: Services, { verifiedOnly }: RulesView): Item[] {
   const lacks = (field: string, kind: Kind, what: string): Item[] =>
     machines.setup?.empty.includes(field) === true
-      ? [itemOf(kind, `The site has no ${what}.`, "Fill that in under Site.")]
+      ? [
+          itemOf(
+            kind,
+            `The site has no ${what}.`,
+            "Sign in to the book's page as an admin, and fill that in under Site.",
+          ),
+        ]
       : [];
   return [
     ...(payUrl === undefined ? lacks("payText", "no-pay-text", "payment instructions") : []),

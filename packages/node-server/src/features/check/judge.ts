@@ -7,6 +7,7 @@ import type { LogHalt } from "../../replication/log/log-administration.ts";
 import type { ClusterAnswer, NodeAnswer } from "../cluster/schemas.ts";
 import { merged } from "./by-machine.ts";
 import { judgeHalts } from "./judge-halts.ts";
+import { stepsToRecover, stepsToReplace } from "./lost-machines.ts";
 
 export interface Observed {
   readonly cluster: ClusterAnswer;
@@ -45,7 +46,7 @@ export function judge(observed: Observed): Item[] {
   return [
     ...judgeHalts(cluster.nodes, observed.halt, observed.setAside),
     ...ofCluster(observed),
-    ...cluster.nodes.flatMap((node) => ofMember(node, hasOneLauncher(observed))),
+    ...cluster.nodes.flatMap((node) => ofMember(node, observed)),
     ...ofDisks(machines),
     ...ofClocks(observed),
     ...ofBackup(observed),
@@ -79,12 +80,45 @@ function hasOneLauncher({ members = [] }: Observed): boolean {
   );
 }
 
-/** Silence does not prove a loss, so the advice leaves that judgement to the operator. */
-function adviceOnLostMajority({ cluster: { nodes }, members = [] }: Observed): string {
-  const voters = nodes.filter(({ role }) => role !== "learner");
-  const hasMajority = voters.filter(({ reachable }) => reachable).length > voters.length / 2;
-  if (hasMajority || members.every(({ address }) => address === undefined)) return "";
-  return " No member can be replaced without a leader. Only if their disks are lost for good, follow quorumbook recover --help, which gives up the bets that only they had.";
+function noLeader(observed: Observed): Item {
+  const { cluster, members = [] } = observed;
+  const item = itemOf(
+    "no-leader",
+    "There is no leader, so nobody can bet.",
+    "Start the nodes that do not answer. If most of them run already, repair the network between them.",
+  );
+  const voters = cluster.nodes.filter(({ role }) => role !== "learner");
+  const left = voters.filter(({ reachable }) => reachable).map(({ nodeId }) => nodeId);
+  if (left.length > voters.length / 2 || members.every(({ address }) => address === undefined)) return item;
+  const remedy = `${item.remedy} No member can be replaced without a leader. Only if their disks are lost for good, recover the book, which gives up the bets that only they had.`;
+  if (!hasJoinedMachines(observed)) return { ...item, remedy: `${remedy} See quorumbook recover --help.` };
+  const survivors = members.filter(({ nodeId }) => left.includes(nodeId));
+  return {
+    ...item,
+    remedy: `${remedy} These are the steps.`,
+    details: stepsToRecover(survivors, voters.length - left.length),
+  };
+}
+
+/** Only `quorumbook join` gives such ids. Nodes that run as separate programs have other folders and commands. */
+function hasJoinedMachines({ members = [] }: Observed): boolean {
+  return members.some(({ nodeId }) => /^node-[\da-f]{6}$/.test(nodeId));
+}
+
+function silent(nodeId: string, observed: Observed): Item {
+  const itemWith = (remedy: string): Item =>
+    itemOf("node-silent", `${nodeId} does not answer.`, remedy, nodeId);
+  if (hasOneLauncher(observed))
+    return itemWith(
+      `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId} says why.`,
+    );
+  const start =
+    "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it does not start, its output says what to do, and so does quorumbook check there. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists,";
+  if (!hasJoinedMachines(observed))
+    return itemWith(`${start} replace its node, as docs/operate/recovery.md says.`);
+  if (observed.cluster.leader === null)
+    return itemWith(`${start} see to a leader first, because quorumbook join --replace needs one.`);
+  return { ...itemWith(`${start} replace it by these steps.`), details: stepsToReplace(nodeId) };
 }
 
 function ofCluster(observed: Observed): Maybe[] {
@@ -94,12 +128,7 @@ function ofCluster(observed: Observed): Maybe[] {
     ({ index }) => index,
   );
   return [
-    leader === null &&
-      itemOf(
-        "no-leader",
-        "There is no leader, so nobody can bet.",
-        `Start the nodes that do not answer. If most of them run already, repair the network between them.${adviceOnLostMajority(observed)}`,
-      ),
+    leader === null && noLeader(observed),
     [...digests.values()].some((same) => new Set(same.map(({ value }) => value)).size > 1) &&
       itemOf(
         "digests-differ",
@@ -118,26 +147,18 @@ function ofCluster(observed: Observed): Maybe[] {
 }
 
 function ofMember(
-  { nodeId, reachable, lagMs, filesMissing = 0 }: NodeAnswer,
-  sharesMachine: boolean,
+  { nodeId, reachable, role, lagMs, filesMissing = 0 }: NodeAnswer,
+  observed: Observed,
 ): Maybe[] {
-  if (!reachable)
-    return [
-      itemOf(
-        "node-silent",
-        `${nodeId} does not answer.`,
-        sharesMachine
-          ? `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId} says why.`
-          : "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it does not start, its output says what to do. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists, see --replace in quorumbook join --help.",
-        nodeId,
-      ),
-    ];
+  if (!reachable) return [silent(nodeId, observed)];
   return [
     (lagMs ?? 0) > LAG_MS_MAX &&
       itemOf(
         "node-lags",
         `${nodeId} is ${spanOf(lagMs ?? 0)} behind the leader.`,
-        "Check its disk and its network. It catches up by itself once they work.",
+        role === "learner"
+          ? "A new member first fetches the whole book, so wait a while. Check its disk and its network if it gets no closer."
+          : "Check its disk and its network. It catches up by itself once they work.",
         nodeId,
       ),
     filesMissing > 0 &&
@@ -255,7 +276,7 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
       itemOf(
         "backup-fails",
         `The continuous backup ${failing ? "fails" : "is behind"}.${old.join("")}`,
-        `Make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. There, quorumbook logs shows the error. The backup then catches up by itself.`,
+        `If the database or the store has a problem above, mend that first. Otherwise make sure that the store in QUORUMBOOK_BACKUP_URL has room, and that ${leader} can write there and read the accounts. There, quorumbook logs shows the error. The backup then catches up by itself.`,
       ),
     ageMs === undefined &&
       lacking.length === 0 &&

@@ -317,7 +317,9 @@ export class RaftLog implements ReplicatedLog {
   }
 
   async close(): Promise<void> {
-    await this.#store.close({ transfer: true });
+    // A lone voter has nobody to hand over to, and the attempt would be logged as a warning.
+    const { members, nodeId } = this.#store.status();
+    await this.#store.close({ transfer: members.some((member) => member.voter && member.nodeId !== nodeId) });
     this.#listeners.clear();
   }
 }

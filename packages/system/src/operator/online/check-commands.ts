@@ -4,7 +4,6 @@ import {
   type Item,
   minuteOf,
   NO_ACCOUNTS,
-  noNode,
   NOTHING_CHECKED,
   receivedItems,
   sentItems,
@@ -15,6 +14,7 @@ import { typedCommand } from "../../lib/typed-command.ts";
 import type { Shell } from "../shell.ts";
 import type { Connection } from "./connection.ts";
 import { dismissCommand } from "./dismiss-command.ts";
+import { whySilent } from "./why-silent.ts";
 
 interface Check {
   readonly isWell: boolean;
@@ -60,7 +60,7 @@ export function checkCommands(program: Command, shell: Shell): void {
   shell
     .repair(program.command("check").description("list what needs a person, and how to mend it"))
     .addHelpText("after", HELP)
-    .action(async (_, command) => report(command, await checkOf(shell.of(command).api)));
+    .action(async (_, command) => report(command, await checkOf(shell.of(command).api, shell.env)));
 
   dismissCommand(program, shell);
 
@@ -86,7 +86,7 @@ export function checkCommands(program: Command, shell: Shell): void {
 }
 
 /** The two faults that keep a node from telling are findings too. Any other failure is the caller's own. */
-async function checkOf(api: Connection): Promise<Check> {
+async function checkOf(api: Connection, env: Shell["env"]): Promise<Check> {
   try {
     return await api.ask((commands) => commands.call("GET /api/cluster/check", { query: {} }));
   } catch (error) {
@@ -101,7 +101,7 @@ async function checkOf(api: Connection): Promise<Check> {
     );
     if (hasNode && hasAccounts) throw error;
     // Where no node answers, the way to auth-server may be all that it lacks.
-    const fault = hasNode ? NO_LOGIN : noNode(`at ${api.url.origin}`);
+    const fault = hasNode ? NO_LOGIN : whySilent(api.url, env);
     return { isWell: false, ...sentItems([fault, NOTHING_CHECKED]) };
   }
 }

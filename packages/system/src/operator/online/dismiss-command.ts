@@ -12,6 +12,11 @@ export function dismissCommand(program: Command, shell: Shell): void {
     .action(async (names: readonly string[], { undo }: { readonly undo?: true }, command) => {
       const { api, output } = shell.of(command);
       const check = await api.ask((commands) => commands.call("GET /api/cluster/check", { query: {} }));
+      // The dismissals are stored as a whole, so those that a partial list lacks would be forgotten.
+      if (receivedItems(check).some(({ kind }) => kind === "book-unchecked"))
+        throw new CommandError(
+          "this node has not caught up, so its list lacks some advice. Try again in a moment",
+        );
       const advice = receivedItems(check).filter(({ isDismissed }) => isDismissed !== undefined);
       const kinds = advice.map(({ kind }) => kind);
       const unknown = names.find((name) => !kinds.includes(name));

@@ -1,13 +1,25 @@
 import { ConfigError } from "@quorumbook/auth-server";
+import { DEFAULT_PORT, readDataDir } from "../../config/settings.ts";
+import { readLastStart } from "../../data-folder/last-start.ts";
+import { readRunningSystem } from "../../data-folder/running-system.ts";
+import { unlessDiskFails } from "../../processes/log-file.ts";
 import { parseHttpUrl } from "../lib/readers.ts";
 
 export const ENTRY_POINT = "http://127.0.0.1:8080";
 
 /** The address to use without --url. @throws ConfigError */
 export function entryPointFrom(env: Readonly<Record<string, string | undefined>>): URL {
-  const text = env["QUORUMBOOK_URL"] || ENTRY_POINT;
+  const text = env["QUORUMBOOK_URL"] || `http://127.0.0.1:${portHere(env) ?? DEFAULT_PORT}`;
   const url = parseHttpUrl(text);
   if (url === undefined)
     throw new ConfigError("QUORUMBOOK_URL", `"${text}" must start with http:// or https://`);
   return url;
+}
+
+/** The port of the book in this folder, which its service may have set without the file of settings. */
+export function portHere(env: Readonly<Record<string, string | undefined>>): number | undefined {
+  const dataDir = readDataDir(env);
+  const port =
+    readLastStart(dataDir).entryPort ?? unlessDiskFails(() => readRunningSystem(dataDir))?.entryPort;
+  return Number.isInteger(port) ? port : undefined;
 }

@@ -2,7 +2,7 @@
 // It then depends on neither the entry point nor the accounts. The key goes only to the address that is stored with it.
 import { type BrakeAccess, REPAIR_PATH } from "@quorumbook/node-server/operations";
 import { readDataDir } from "../../config/settings.ts";
-import { readRunningSystem } from "../../data-folder/running-system.ts";
+import { isRunning, readRunningSystem } from "../../data-folder/running-system.ts";
 import { unlessDiskFails } from "../../processes/log-file.ts";
 import type { Shell } from "../shell.ts";
 import { Connection } from "./connection.ts";
@@ -32,9 +32,9 @@ export async function repairConnection(
     .catch(() => undefined);
   found.abort();
   if (node === undefined) {
-    if (running !== undefined && usual.isGuest)
+    if (isRunning(readDataDir(env)) && usual.isGuest)
       tell(
-        "No node of this machine takes its key, so the command asks the entry point. quorumbook logs may say why.",
+        "No node of this machine can be asked directly, so the command tries the entry point, which needs a login. quorumbook logs may say why.",
       );
     return usual;
   }

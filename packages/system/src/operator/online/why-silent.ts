@@ -1,0 +1,61 @@
+// When no node answers, the book's folder may still tell why.
+import { type Item, minuteOf, noNode } from "@quorumbook/server-kit";
+import { readMachine } from "../../cluster-machine/join/machine.ts";
+import { ENV_FILE } from "../../config/env-file.ts";
+import { ADDRESS } from "../../config/placement.ts";
+import { DEFAULT_PORT, readDataDir } from "../../config/settings.ts";
+import { readLastStart } from "../../data-folder/last-start.ts";
+import { isRunning } from "../../data-folder/running-system.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
+import type { Shell } from "../shell.ts";
+import { portHere } from "./entry-point.ts";
+
+const START = "Start the system: run quorumbook start in the book's folder, or start its service.";
+
+export function whySilent({ origin }: URL, env: Shell["env"]): Item {
+  const item = noNode(`at ${origin}`);
+  const dataDir = readDataDir(env);
+  const ports = [portHere(env) ?? DEFAULT_PORT, env["PORT"]];
+  // Any other address may be that of another book.
+  if (!ports.some((port) => [`http://127.0.0.1:${port}`, `http://localhost:${port}`].includes(origin)))
+    return item;
+  if (isRunning(dataDir))
+    return {
+      ...item,
+      remedy:
+        "The system runs here, and may still be starting, so look again in a moment. If this lasts, quorumbook logs says why. Remove that cause, then stop the book, and start it.",
+    };
+  const { failure } = readLastStart(dataDir);
+  if (failure === undefined) return item;
+
+  const { at, exitCode, lines } = failure;
+  const isDamage = exitCode === exitCodes.damaged;
+  const cause = isDamage
+    ? "damaged or missing files"
+    : exitCode === exitCodes.config
+      ? "a wrong setting"
+      : "an error";
+  const text = `${item.text} The last start here ended with ${cause}, at ${minuteOf(at)}.`;
+  const steps = isDamage ? stepsToRejoin(dataDir, env) : undefined;
+  if (steps === undefined)
+    return { ...item, text, remedy: `First remove the cause that is named below. ${START}`, details: lines };
+  // The node's message goes on with all the remedies that its library knows.
+  const [seen = ""] = (lines[0] ?? "").split(" Nothing was changed.", 1);
+  const remedy =
+    "If a disk is only not mounted, mount it. Otherwise let this machine join again by the steps below, and start it.";
+  return { ...item, text, remedy, details: [seen, ...steps] };
+}
+
+/** A container and a lone machine have other remedies, which the start has named. */
+function stepsToRejoin(dataDir: string, env: Shell["env"]): string[] | undefined {
+  const machine = readMachine(dataDir);
+  if (machine === undefined || Object.keys(machine.peers).length === 0 || env[ADDRESS]) return undefined;
+  const port = env["PORT"] ? `PORT=${env["PORT"]} ` : "";
+  return [
+    "Run quorumbook check on another machine. If it finds no leader, change nothing here, and follow that list first.",
+    `Stop the service here. Move ${dataDir} and ${ENV_FILE} to another folder, and keep them until all is well.`,
+    "In the book's folder on another machine, run: quorumbook join-token",
+    `Here, give that token to this command on standard input: ${port}quorumbook join --replace ${machine.nodeId} --address ${machine.host}`,
+    `${START} It fetches the book from the others. Then run quorumbook check again.`,
+  ];
+}

@@ -1,0 +1,25 @@
+import { withoutSecrets } from "../cluster-machine/settings/secret-parts.ts";
+import { readHeld } from "../cluster-machine/shared-values/held-files.ts";
+import { readDataDir } from "../config/settings.ts";
+import { readLastStart, writeLastStart } from "../data-folder/last-start.ts";
+import { isRunning } from "../data-folder/running-system.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+
+/** Keeps the reason of a failed start for `check`, because nobody watches the output of a service. */
+export function noteFailure(error: unknown, env: NodeJS.ProcessEnv): void {
+  if (!(error instanceof CommandError) || error.exitCode === exitCodes.usage) return;
+  const dataDir = readDataDir(env);
+  try {
+    // A second start that was turned away says nothing about the first.
+    if (isRunning(dataDir)) return;
+    const held = { ...env, ...readHeld(dataDir).values };
+    const lines = error.message
+      .split("\n")
+      .map((line) => withoutSecrets(withoutSecrets(line.trim(), held), env));
+    const failure = { at: Date.now(), exitCode: error.exitCode, lines };
+    writeLastStart(dataDir, { ...readLastStart(dataDir), failure });
+  } catch {
+    // The start's own error is the one to report.
+  }
+}

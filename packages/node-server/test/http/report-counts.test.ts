@@ -84,7 +84,9 @@ it("counts that were saved just after a correction are used too", async () => {
   const [{ book }, dataDir] = [node.node.services.machine, newFolder()];
   const { keeper, read } = await started(book, dataDir);
   await keeper.save(1);
-  expect((await started(book, dataDir)).read).toEqual({ ...read, rowsRead: 0 });
+  // Only that empty row is read again.
+  expect(read.rowsRead).toBeGreaterThan(1);
+  expect((await started(book, dataDir)).read).toEqual({ ...read, rowsRead: 1 });
 });
 
 function afterDeletion(): Book {

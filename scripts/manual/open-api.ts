@@ -85,7 +85,11 @@ export async function withServers<Result>(
       logger: auth.app.log,
       onFatal,
     });
-    return await use(node.app, auth.app).finally(() => node.close());
+    try {
+      return await use(node.app, auth.app);
+    } finally {
+      await node.close();
+    }
   } finally {
     await auth.close();
     await rm(folder, { recursive: true });

@@ -20,6 +20,9 @@ export function noteFailure(error: unknown, env: NodeJS.ProcessEnv): void {
     const failure = { at: Date.now(), exitCode: error.exitCode, lines };
     writeLastStart(dataDir, { ...readLastStart(dataDir), failure });
   } catch {
-    // The start's own error is the one to report.
+    // The caller goes on to throw the start's own error, which this one must not hide.
+    process.stderr.write(
+      "quorumbook: the reason for this failure could not be saved for `quorumbook check`\n",
+    );
   }
 }

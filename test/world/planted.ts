@@ -61,6 +61,9 @@ export const PLANTED: Readonly<Record<string, readonly SourceChange[]>> = {
   "leftover-learner": [
     change("system/src/cluster-machine/join/next-step", /address === own\.address/, "false"),
   ],
+  "deaf-restart": [
+    change("system/src/cluster-machine/shared-values/keeper", /held\.revision <= revision/, "true"),
+  ],
   "leftover-answers": [change("auth-server/src/backup/book-guard", /lacksLeader !== true/, "true")],
 
   // These are made up.

@@ -9,6 +9,7 @@ import {
   type MemberReport,
   recordIn,
 } from "@quorumbook/server-kit";
+import { until } from "../../lib/until.ts";
 import type { Attempts } from "./attempts.ts";
 import { type ClusterValues, isOpen, isSealedToMembers, type View } from "./cluster-values.ts";
 import {
@@ -117,9 +118,7 @@ export class Keeper {
     const { cluster, servers } = this.#options;
     const key = await this.#ownKey();
     const view = await cluster.look();
-    const offered = this.#offered;
-    this.#offered = undefined;
-    const held = view ?? (await cluster.newest(offered));
+    const held = await this.#newest(view);
     if (held.revision > 0 && !this.#isStopped) await this.#takeOrFail(held, view);
     if (view === undefined || this.#isStopped) return false;
     this.hasCaughtUp ||= isOpen(view);
@@ -129,6 +128,18 @@ export class Keeper {
     if (servers.haveStarted && (this.#due.size === 0 || this.#failure !== undefined))
       await this.#turn.leave(view);
     return hasWritten || this.#due.size > 0 || this.#trialId !== this.#tried?.id;
+  }
+
+  async #newest(view: View | undefined): Promise<Held> {
+    const offered = this.#offered;
+    this.#offered = undefined;
+    return view ?? (await this.#options.cluster.newest(offered));
+  }
+
+  #keep({ revision, values, sealed }: Held): void {
+    const { dataDir } = this.#options.cluster;
+    if (sealed !== readHeld(dataDir).sealed)
+      writeHeldFile(dataDir, "values.json", JSON.stringify({ revision, values, sealed }));
   }
 
   async #ownKey(): Promise<MemberKey> {
@@ -159,18 +170,13 @@ export class Keeper {
   }
 
   async #take(held: Held, view: View | undefined): Promise<void> {
-    const { cluster, servers, takers, attempts } = this.#options;
+    const { servers, takers, attempts } = this.#options;
     const { revision, sealed } = held;
     if (view !== undefined) attempts.follow(view);
     const values = attempts.valuesFor(held);
     const given = JSON.stringify([sealed, values]);
     if (given !== this.#given) {
-      if (sealed !== readHeld(cluster.dataDir).sealed)
-        writeHeldFile(
-          cluster.dataDir,
-          "values.json",
-          JSON.stringify({ revision, values: held.values, sealed }),
-        );
+      this.#keep(held);
       for (const taker of [...takers, servers])
         for (const server of await taker.take(values, view)) this.#due.add(server);
       this.#given = given;
@@ -190,7 +196,7 @@ export class Keeper {
     const { cluster, servers, attempts } = this.#options;
     const values = attempts.valuesFor(held);
     try {
-      await servers.restart(this.#due, values);
+      await this.#followDuring(servers.restart(this.#due, values), held);
     } catch (error) {
       const reason = servers.withoutSecrets((error as Error).message, values);
       if (this.#isStopped || !attempts.fail(held, reason)) throw error;
@@ -200,6 +206,24 @@ export class Keeper {
       if (view !== undefined) await this.#decide(view);
       await this.#restart(held);
     }
+  }
+
+  /** A server that misses a rotation while it restarts gets ready only with the new secrets. So the takers do not wait for it. */
+  async #followDuring(restart: Promise<void>, { revision }: Held): Promise<void> {
+    const { cluster, takers } = this.#options;
+    let isOver = false;
+    void Promise.allSettled([restart]).then(() => (isOver = true));
+    const follow = async (): Promise<void> => {
+      const view = await cluster.look();
+      const held = await this.#newest(view);
+      if (held.revision <= revision || this.#isStopped) return;
+      this.#keep(held);
+      for (const taker of takers) await taker.take(held.values, view);
+    };
+    // A failure here says nothing about the restart. The next step takes the same values, and reports it.
+    while (!(await until(() => isOver || this.#isStopped, IDLE_FACTOR * cluster.pace.lookMs, 10)))
+      await follow().catch(() => undefined);
+    await restart;
   }
 
   /** Only the first machine can adopt a proposal, but any machine can withdraw it. */

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { cut } from "../site/partition.ts";
 import { product } from "../runtime/programs.ts";
 import { burn, restore } from "../site/disasters.ts";
 import type { Machine } from "../site/machine.ts";
@@ -108,3 +109,22 @@ story(
     await site.audit();
   },
 );
+
+story("a machine that misses a rotation while a setting restarts its node catches up", async () => {
+  const site = await Site.open();
+  const [first, second] = site.three;
+  const oldKey = await receiptKeyAt(first);
+  let mend: (() => void) | undefined;
+  second.server!.child.stdout.on("data", (text: string) => {
+    if (text.includes("restarting node")) mend ??= cut([second], site.others(second));
+  });
+  first.launch("settings set BACKUP_DAYS=12");
+  await second.says(/restarting node/, 30);
+  await pass(5);
+  await first.must("rotate-secrets");
+  mend!();
+  await second.says(/has taken new secrets/, 20);
+  await expectNewKey(site.machines, oldKey);
+  await settle(site);
+  await site.audit();
+});

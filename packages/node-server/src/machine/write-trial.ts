@@ -39,7 +39,7 @@ export class WriteTrial {
         itemOf(
           "write-refused",
           text,
-          "Mend the problems above first. Then check that node's connection to the leader, and see quorumbook logs on its machine.",
+          "If that node has just started, look again in a minute. Mend any other problems first. Then check that node's connection to the leader, and see quorumbook logs on its machine.",
           code,
         ),
       ];

@@ -38,7 +38,7 @@ function ofRules(rules: RulesView): Item[] {
   const item = itemOf(
     "recommended-rules",
     `Recommended rules that this book lacks: ${lacking.length}.`,
-    `Run quorumbook rules adopt, which shows what would change before it asks. It needs an admin, who signs in with quorumbook login.${raise}`,
+    `Run quorumbook rules adopt, which shows what would change before it asks. It needs an admin: set QUORUMBOOK_USER and QUORUMBOOK_PASSWORD, or run quorumbook login and confirm that in a browser.${raise}`,
     lacking.map(({ name }) => name).join(" "),
   );
   return [{ ...item, details: lacking.map(({ name, prevents }) => `${name} ${prevents}`) }];

@@ -72,7 +72,7 @@ function judgeLeaks(reports: readonly Report[], leaked: ClusterRecords["leaked"]
     const remedy = name.endsWith("_JOIN_SECRET")
       ? `It admits no machine any more. Run quorumbook settings set ${name}, and put the new one into the containers' environment too.`
       : name === "DATABASE_URL"
-        ? "Create a second user in the database, with the same rights and a new password. Run quorumbook settings set DATABASE_URL, and give it the address with that user on standard input. Then drop the old user."
+        ? "Create a second user in the database, with the same rights and a new password. Run quorumbook settings set DATABASE_URL, and give it the address with that user on standard input. Then drop the old user. quorumbook settings shows the present address."
         : `Get a new one from its provider, run quorumbook settings set ${name}, and then revoke the old one.`;
     return [itemOf("password-known", text, remedy, name)];
   });

@@ -64,16 +64,22 @@ function judgeDifferences(reports: readonly Report[]): Item[] {
   });
 }
 
+/** The operator chooses these passwords. All others come from a provider. */
+const LEAK_REMEDIES: Readonly<Record<string, string>> = {
+  QUORUMBOOK_JOIN_SECRET:
+    "It admits no machine any more. Run quorumbook settings set QUORUMBOOK_JOIN_SECRET, and put the new one into the containers' environment too.",
+  DATABASE_URL:
+    "Create a second user in the database, with the same rights and a new password. Run quorumbook settings set DATABASE_URL, and give it the address with that user on standard input. Then drop the old user. quorumbook settings shows the present address.",
+};
+
 function judgeLeaks(reports: readonly Report[], leaked: ClusterRecords["leaked"]): Item[] {
   return Object.entries(leaked).flatMap(([name, leaks]) => {
     const leak = leaks.find(({ digest }) => reports.some(({ passwords }) => passwords?.[name] === digest));
     if (leak === undefined) return [];
     const text = `The removed machine ${leak.knownTo} knows the password in ${name}, which is still in use.`;
-    const remedy = name.endsWith("_JOIN_SECRET")
-      ? `It admits no machine any more. Run quorumbook settings set ${name}, and put the new one into the containers' environment too.`
-      : name === "DATABASE_URL"
-        ? "Create a second user in the database, with the same rights and a new password. Run quorumbook settings set DATABASE_URL, and give it the address with that user on standard input. Then drop the old user. quorumbook settings shows the present address."
-        : `Get a new one from its provider, run quorumbook settings set ${name}, and then revoke the old one.`;
+    const remedy =
+      LEAK_REMEDIES[name] ??
+      `Get a new one from its provider, run quorumbook settings set ${name}, and then revoke the old one.`;
     return [itemOf("password-known", text, remedy, name)];
   });
 }

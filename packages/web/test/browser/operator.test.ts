@@ -39,7 +39,7 @@ test("the nodes' figures and the chart of commits update without a request", asy
       "WebSockets",
       "Snapshot",
       "just now",
-      "0.4.0",
+      "0.5.0",
       "State hash",
     ]) {
       await expect.poll(() => card.textContent()).toContain(word);

@@ -241,13 +241,15 @@ test("four members play three rounds and begin a new season, and each message ar
     processes: { name: string; identity: { pid: number } }[];
   };
   process.kill(processes.find(({ name }) => name === "auth")!.identity.pid, "SIGKILL");
-  await system.cluster("kill", "leader");
+  const { leader } = (await call("GET", "/api/cluster")) as { leader: string };
+  await system.cluster("kill", leader);
   await expect.poll(() => call("GET", "/api/auth/news/club")).toMatchObject({ sending: "on" });
   await bet(ann, 2, 1, "30");
   await bet(juergen, 2, 0, "10");
   await league.play(2, [0, 0], [0, 3]);
   await arrives("2 result", "juergen", "ann", "bob", "chat");
   expect(mails().at(-1)).toMatch(/Winner: Ann .*Your place in the season: 1 /s);
+  await system.cluster("restart", leader);
 
   // Round 3: Ann ends her mails, Bob takes a break, and the source never gets one result.
   await ann.page.goto(/http\S+#stop=\S+/.exec(mails().at(-1) ?? "")?.[0] ?? "");

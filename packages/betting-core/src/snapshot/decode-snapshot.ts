@@ -32,6 +32,7 @@ export async function readSnapshot(
 ): Promise<BookState> {
   const state = new BookState(options);
   const archive = new ArchiveRestore(state);
+  const { storedTables } = state;
   let tables: readonly Table[] = [];
   let finishTables = (): void => undefined;
   let header: SnapshotHeader | undefined;
@@ -70,10 +71,13 @@ export async function readSnapshot(
         parts = JSON.parse(new ByteReader(payload).text(TEXT_MAX)) as DigestParts;
         break;
       default: {
-        batch.push(new Uint8Array(payload.subarray(1)));
-        if (payload[0] === 1) break;
-        const table = state.storedTables.find(({ declaration }) => declaration.section === section);
-        for (const stored of new ByteReader(joined(batch)).texts()) {
+        const part = payload.subarray(1);
+        if (payload[0] === 1) {
+          batch.push(new Uint8Array(part));
+          break;
+        }
+        const table = storedTables.find(({ declaration }) => declaration.section === section);
+        for (const stored of new ByteReader(batch.length === 0 ? part : joined([...batch, part])).texts()) {
           const text = textOf(section, stored);
           if (table !== undefined) table.restore(...(JSON.parse(text) as [number, object]));
           else if (section === SECTION.archive) archive.row(text);

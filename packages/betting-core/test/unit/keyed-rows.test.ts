@@ -24,6 +24,9 @@ test("keyed rows hold what a map holds, and a frozen copy stays what it was", ()
         restored.restore(frozen.cells(0, 5));
         restored.restore(frozen.cells(5, 100));
         expect(restored.freeze().cells(0, 100)).toEqual(cells);
+        const keys = cells.filter((_, at) => at % 2 === 0);
+        if (after.length % 2 === 0) keys[restored.append(77)] = 77;
+        expect(keys.map((key) => restored.find(key))).toEqual([...keys.keys()]);
       }
     }),
   );

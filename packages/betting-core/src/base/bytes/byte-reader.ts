@@ -113,10 +113,11 @@ export class ByteReader {
       this.#malformed(`${this.#bytes.length - this.#at} bytes are left over`);
   }
 
-  /** The fast path for short ASCII text. For other text it returns undefined and does not advance. */
+  /** The fast path for ASCII text. For other text it returns undefined and does not advance. */
   #ascii(length: number): string | undefined {
+    if (this.#at + length > this.#bytes.length) return undefined;
     const units = shortLists[length];
-    if (units === undefined || this.#at + length > this.#bytes.length) return undefined;
+    if (units === undefined) return this.#longAscii(length);
     for (let at = 0; at < length; at++) {
       const unit = this.#bytes[this.#at + at] as number;
       if (unit > 0x7f) return undefined;
@@ -124,6 +125,14 @@ export class ByteReader {
     }
     this.#at += length;
     return String.fromCharCode(...units);
+  }
+
+  /** Read as UTF-8, a byte above 127 either shortens the text or becomes the replacement character. */
+  #longAscii(length: number): string | undefined {
+    const text = decoder.decode(this.#bytes.subarray(this.#at, this.#at + length));
+    if (text.length !== length || text.includes("\ufffd")) return undefined;
+    this.#at += length;
+    return text;
   }
 
   #malformed(message: string): never {

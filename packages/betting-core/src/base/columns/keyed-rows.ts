@@ -20,6 +20,8 @@ export class KeyedRows {
   #columns: Values[];
   /** A hash table with linear probing. A slot has its row's place plus 1, or 0 if it is free. */
   #slots = new Uint32Array(2 * ROWS_MIN);
+  /** Restored rows are not in the hash table yet. */
+  #isIndexed = true;
   /** A snapshot may still read the columns. */
   #isShared = false;
 
@@ -30,14 +32,15 @@ export class KeyedRows {
 
   /** Returns the place of the key's row, or −1. */
   find(key: number): number {
+    this.index();
     return this.#slots[this.#slotOf(key)]! - 1;
   }
 
   /** Adds a row of zeros for a key that has none, and returns its place. */
   append(key: number): number {
     const place = this.size;
-    if (place === this.#columns[KEY]!.length) this.#copy(place + (place >>> 2) + ROWS_MIN);
-    if (4 * place >= 3 * this.#slots.length) this.#growSlots();
+    this.#reserve(1);
+    if (!this.#isIndexed || isCrowded(place, this.#slots.length)) this.#fillSlots();
     this.set(place, KEY, key);
     this.#slots[this.#slotOf(key)] = ++this.size;
     return place;
@@ -78,10 +81,17 @@ export class KeyedRows {
   /** Appends rows as `cells` gave them. */
   restore(cells: readonly number[]): void {
     const fields = this.#columns.length;
-    for (let at = 0; at < cells.length; at += fields) {
-      const place = this.append(cells[at]!);
-      for (let field = 1; field < fields; field++) this.set(place, field, cells[at + field]!);
-    }
+    const count = cells.length / fields;
+    this.#reserve(count);
+    for (let field = 0; field < fields; field++)
+      for (let row = 0; row < count; row++) this.set(this.size + row, field, cells[row * fields + field]!);
+    this.size += count;
+    this.#isIndexed = false;
+  }
+
+  /** Enters all restored rows into the hash table. Otherwise the first search has to. */
+  index(): void {
+    if (!this.#isIndexed) this.#fillSlots();
   }
 
   /** The slot that has the key, or the free one where it belongs. */
@@ -89,15 +99,29 @@ export class KeyedRows {
     const slots = this.#slots;
     const keys = this.#columns[KEY]!;
     const mask = slots.length - 1;
-    let slot = Math.imul(key, 0x9e3779b1) >>> Math.clz32(mask);
+    let slot = homeOf(key, mask);
     while (slots[slot] !== 0 && keys[slots[slot]! - 1] !== key) slot = (slot + 1) & mask;
     return slot;
   }
 
-  #growSlots(): void {
-    this.#slots = new Uint32Array(2 * this.#slots.length);
-    for (let place = 0; place < this.size; place++)
-      this.#slots[this.#slotOf(this.get(place, KEY))] = place + 1;
+  #fillSlots(): void {
+    let length = this.#slots.length;
+    while (isCrowded(this.size, length)) length *= 2;
+    const slots = new Uint32Array(length);
+    const keys = this.#columns[KEY]!;
+    const mask = length - 1;
+    for (let place = 0; place < this.size; place++) {
+      let slot = homeOf(keys[place]!, mask);
+      while (slots[slot] !== 0) slot = (slot + 1) & mask;
+      slots[slot] = place + 1;
+    }
+    this.#slots = slots;
+    this.#isIndexed = true;
+  }
+
+  #reserve(more: number): void {
+    const { size } = this;
+    if (size + more > this.#columns[KEY]!.length) this.#copy(size + (size >>> 2) + Math.max(more, ROWS_MIN));
   }
 
   #copy(rows: number): void {
@@ -108,4 +132,12 @@ export class KeyedRows {
     });
     this.#isShared = false;
   }
+}
+
+function homeOf(key: number, mask: number): number {
+  return Math.imul(key, 0x9e3779b1) >>> Math.clz32(mask);
+}
+
+function isCrowded(rows: number, slots: number): boolean {
+  return 4 * rows >= 3 * slots;
 }

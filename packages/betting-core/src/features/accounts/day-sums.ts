@@ -126,6 +126,7 @@ export class DaySums implements StoredTable {
   rehash(): void {
     for (const [day, { lists, digest }] of this.#days) {
       digest.reset();
+      for (const rows of lists) rows.index();
       for (const list of [ACCOUNTS, STAKES])
         for (let place = 0; place < lists[list].size; place++)
           digest.add(this.#hash(day, list, lists[list], place));

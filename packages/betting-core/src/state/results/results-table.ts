@@ -161,7 +161,10 @@ export class ResultsTable implements StoredTable {
 
   rehash(): void {
     this.digest.reset();
-    for (const day of this.days()) for (const list of this.#listsOf(day)) this.#weighAll(list, 1);
+    for (const list of [...this.days()].flatMap((day) => this.#listsOf(day))) {
+      list.rows.index();
+      this.#weighAll(list, 1);
+    }
   }
 
   #add(day: number, of: Holder, key: number, { result, staked, bets, sold }: ResultSums): void {

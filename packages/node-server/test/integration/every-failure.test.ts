@@ -81,6 +81,9 @@ test.each([1, 3])(
       now = Math.max(now, at);
       await submit(decodeLogged(bytes) as Command);
     }
+    // The life may have stopped payouts, and then no withdrawal would reach its rule.
+    for (const { index } of machine.book.freezes())
+      await submit({ type: "releaseFreeze", actor: SYSTEM, index, reason: "The life is over" });
     const random = new Random(1);
     for (const type of TYPES) {
       for (let tries = 0; !failsAt.has(type) && tries < TRIES_MAX; tries++) {

@@ -25,8 +25,10 @@ export const MULTIPLES_AT_RISK: Sweep = {
   row: SWEEP.multiplesAtRisk,
   visit(state, step, last) {
     const multiple = state.multiples.held(last + 1 - step);
-    if (multiple === undefined || (multiple.status !== "open" && multiple.cashOuts.length === 0)) return 0;
+    if (multiple === undefined) return 0;
     state.risk.count(multiple.account, wagersOfMultiple(multiple), 1);
+    // A lost multiple has wagers too. It takes no share of the slice, because released books have fixed the pace.
+    if (multiple.status !== "open" && multiple.cashOuts.length === 0) return 0;
     return MARKETS_PER_SLICE / MULTIPLES_PER_SLICE;
   },
 };

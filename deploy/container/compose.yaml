@@ -10,6 +10,7 @@ services:
     env_file: .env
     environment:
       QUORUMBOOK_DOMAIN: ${QUORUMBOOK_ORIGIN:?copy settings.env.example to .env, and fill it in}
+      QUORUMBOOK_KEEP_CONTAINER: "1"
     ports: ["80:80", "443:443"]
     # Caddy may then use those ports without root.
     sysctls: { net.ipv4.ip_unprivileged_port_start: 0 }

@@ -33,6 +33,7 @@ spec:
             - { name: ZONE, value: "book-members.$(NAMESPACE).svc.cluster.local" }
             - { name: QUORUMBOOK_ADDRESS, value: "$(POD).$(ZONE)" }
             - { name: QUORUMBOOK_MACHINES, value: "book-0.$(ZONE),book-1.$(ZONE),book-2.$(ZONE)" }
+            - { name: QUORUMBOOK_KEEP_CONTAINER, value: "1" }
           ports: [{ name: http, containerPort: 8080 }]
           # There is no liveness probe, because a pod that waits for its cluster gains nothing from a restart.
           # The disruption budget counts ready pods, so this asks about the pod's own node.

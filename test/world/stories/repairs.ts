@@ -93,7 +93,10 @@ story("only damage gets the advice to restore, and a container with it waits for
   assert.doesNotMatch(await first.refuses("start", 78, /QUORUMBOOK_FUND/, { env: wrong }), DESTRUCTIVE);
 
   const waitsWith = async (code: number, reason: RegExp, env: NodeJS.ProcessEnv) => {
-    const server = first.boot("start", { env: { ...env, QUORUMBOOK_ADDRESS: first.address } });
+    const container = { ...env, QUORUMBOOK_ADDRESS: first.address };
+    // The deployment of an earlier release relies on the exit.
+    await first.refuses("start", code, reason, { env: container });
+    const server = first.boot("start", { env: { ...container, QUORUMBOOK_KEEP_CONTAINER: "1" } });
     await first.says(/so that you can enter it/);
     await pass(60);
     assert.ok(first.isRunning);

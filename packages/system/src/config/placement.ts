@@ -7,8 +7,9 @@ import { readHost } from "./host-name.ts";
 export const ADDRESS = "QUORUMBOOK_ADDRESS";
 export const MACHINES = "QUORUMBOOK_MACHINES";
 export const JOIN_SECRET = "QUORUMBOOK_JOIN_SECRET";
+export const KEEP_CONTAINER = "QUORUMBOOK_KEEP_CONTAINER";
 /** These are never copied into a file of settings. */
-export const PLACEMENT: readonly string[] = [ADDRESS, MACHINES, JOIN_SECRET];
+export const PLACEMENT: readonly string[] = [ADDRESS, MACHINES, JOIN_SECRET, KEEP_CONTAINER];
 
 /** Whoever poses as a member gets a hash of the secret, and can try guesses against it. */
 const SECRET_LENGTH_MIN = 32;

@@ -54,6 +54,11 @@ export const START_VARIABLES: Variables = [
     "",
     "32 or more random characters, with which those machines join. It ends when you remove a machine",
   ],
+  [
+    "QUORUMBOOK_KEEP_CONTAINER",
+    "",
+    "`1`: with damaged files or a wrong setting, `start` waits instead of exiting, so that you can [enter its container](docs/operate/containers.md#a-container-that-does-not-start)",
+  ],
   SHARED_VARIABLES.bankroll,
   SHARED_VARIABLES.fund,
   SHARED_VARIABLES.rules,

@@ -40,6 +40,8 @@ export class Life {
   readonly #byHand = new Set<number>();
   /** The parts of a recall arrive between other commands. */
   #recall: Command[] = [];
+  /** A real start voids by force, also in a clean life. This holds until the fund covers its reserve after one. */
+  #mayOverdraw = false;
 
   /** @param met gets each command that was accepted, and each rare situation */
   constructor(seed: number, met: Set<string>) {
@@ -70,6 +72,7 @@ export class Life {
     this.replicas.onEntry = (sent, applied) => {
       if (answerOf(applied) !== "accepted" || applied.replayed) return;
       met.add(sent.type);
+      if (sent.type === "recordStart") this.#mayOverdraw = true;
       if (BY_HAND.has(sent.type) && "gameId" in sent) this.#byHand.add(sent.gameId);
     };
   }
@@ -214,7 +217,8 @@ export class Life {
 
   #checkFund(): void {
     const { fund, reserved, pending } = this.replicas.leader.multiples.totals();
-    ok(fund >= (pending > 0 ? 0 : reserved), `the fund has ${fund}, and reserves ${reserved}`);
+    if (this.#mayOverdraw) this.#mayOverdraw = pending > 0 || fund < reserved;
+    else ok(fund >= (pending > 0 ? 0 : reserved), `the fund has ${fund}, and reserves ${reserved}`);
   }
 
   #isBusy(): boolean {

@@ -227,7 +227,7 @@ function wrongSecret(): ConfigError {
   return new ConfigError(
     KEYS_SECRET,
     "does not open the signing keys in the database. Set it as on the other auth-servers. " +
-      "If that secret is lost, give all a new one, and run: quorumbook rotate-keys --now",
+      "Only if no server has that secret any more, give all a new one, and run: quorumbook rotate-keys --now",
   );
 }
 

@@ -5,7 +5,7 @@ import { type Output, outputTo } from "./lib/output.ts";
 import { readUrl } from "./lib/readers.ts";
 import { Connection } from "./online/connection.ts";
 import { credentialsFrom } from "./online/credentials.ts";
-import { ENTRY_POINT, entryPointFrom } from "./online/entry-point.ts";
+import { DEFAULT_URL, entryPointFrom } from "./online/entry-point.ts";
 import { repairConnection } from "./online/repair-connection.ts";
 
 export interface Shell {
@@ -36,7 +36,7 @@ export function createShell(
       local(command)
         .option(
           "--url <address>",
-          `the entry point, or a node (default: QUORUMBOOK_URL, or ${ENTRY_POINT})`,
+          `the entry point, or a node (default: ${DEFAULT_URL})`,
           readUrl,
         )
         .addHelpText(

@@ -6,7 +6,7 @@ import type { Command } from "commander";
 import { parseDomain } from "../../config/domain.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { readUrl } from "../lib/readers.ts";
-import { ENTRY_POINT, entryPointFrom } from "../online/entry-point.ts";
+import { DEFAULT_URL, entryPointFrom } from "../online/entry-point.ts";
 import { SavedLogin, loginFolderFrom } from "../online/saved-login.ts";
 import type { Shell } from "../shell.ts";
 
@@ -18,7 +18,7 @@ export function loginCommands(program: Command, shell: Shell): void {
   const add = (name: string, description: string) =>
     shell
       .local(program.command(name).description(description))
-      .option("--url <address>", `the entry point (default: QUORUMBOOK_URL, or ${ENTRY_POINT})`, readUrl);
+      .option("--url <address>", `the entry point (default: ${DEFAULT_URL})`, readUrl);
   const loginAt = (url: URL): SavedLogin => {
     const folder = loginFolderFrom(env);
     if (folder === undefined)

@@ -5,7 +5,8 @@ import { readRunningSystem } from "../../data-folder/running-system.ts";
 import { unlessDiskFails } from "../../processes/log-file.ts";
 import { parseHttpUrl } from "../lib/readers.ts";
 
-export const ENTRY_POINT = "http://127.0.0.1:8080";
+/** What the help of --url says. */
+export const DEFAULT_URL = `QUORUMBOOK_URL, the book in this folder, or http://127.0.0.1:${DEFAULT_PORT}`;
 
 /** The address to use without --url. @throws ConfigError */
 export function entryPointFrom(env: Readonly<Record<string, string | undefined>>): URL {

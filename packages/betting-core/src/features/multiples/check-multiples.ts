@@ -49,6 +49,7 @@ function checkIndex(state: BookState): void {
     byAccount: sorted(reserves.byAccount, (sum) => sum),
     open: sorted(openByAccount, (ids) => [...ids].sort((one, other) => one - other)),
     legs: sorted(byGame, ({ held, sold, unpaid, mark }) => [held, sold.size, unpaid, mark.hex()]),
+    freed: sorted(byGame, ({ freedLoads }) => Object.entries(freedLoads).filter(([, load]) => load !== 0)),
     count,
     cost,
     queue,

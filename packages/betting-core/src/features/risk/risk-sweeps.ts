@@ -1,6 +1,7 @@
 // When the rule `risk` is turned on, it has to count the bets that stand already. One match can have too many for one entry,
 // so two sweeps count them, newest first. Until they end, the limits allow for the bets that have been counted so far.
 
+import { SINCE } from "../../base/versions.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { SWEEP } from "../../state/tables/sweeps-table.ts";
 import { beginSweep, MARKETS_PER_SLICE, type Sweep } from "../games/sweep.ts";
@@ -26,10 +27,14 @@ export const MULTIPLES_AT_RISK: Sweep = {
   visit(state, step, last) {
     const multiple = state.multiples.held(last + 1 - step);
     if (multiple === undefined) return 0;
-    state.risk.count(multiple.account, wagersOfMultiple(multiple), 1);
-    // A lost multiple has wagers too. It takes no share of the slice, because released books have fixed the pace.
-    if (multiple.status !== "open" && multiple.cashOuts.length === 0) return 0;
-    return MARKETS_PER_SLICE / MULTIPLES_PER_SLICE;
+    const wagers = wagersOfMultiple(multiple);
+    state.risk.count(multiple.account, wagers, 1);
+    // The open legs of a lost multiple are wagers too. Older books have fixed a pace that leaves them out.
+    const takesShare =
+      multiple.status === "open" ||
+      multiple.cashOuts.length > 0 ||
+      (wagers.length > 0 && state.version >= SINCE.realRisk);
+    return takesShare ? MARKETS_PER_SLICE / MULTIPLES_PER_SLICE : 0;
   },
 };
 

@@ -125,6 +125,11 @@ export class ReplicaSet {
       this.unarchived = undefined;
       return;
     }
+    // In version 4, a real start also counts the legs of final multiples as restored, until those leave memory.
+    if (this.version === 4 && "restored" in outcome && "restored" in applied.outcome) {
+      deepStrictEqual({ ...outcome, restored: applied.outcome.restored }, applied.outcome);
+      return;
+    }
     // What has left memory may get another refusal, and a tick may have other work.
     if (answer === "accepted" || answer === "waiting" || outcome.status !== "rejected") {
       if (command.type !== "expire") deepStrictEqual(outcome, applied.outcome);

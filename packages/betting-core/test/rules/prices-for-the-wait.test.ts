@@ -144,3 +144,22 @@ test("the offer lasts through the whole interval", () => {
   }
   expect(oddsOf(desk, 1)).not.toContain(null);
 });
+
+test("a match shows a wait only once a goal has been reported after it began", () => {
+  const desk = playing(firstHalf([0, 0]));
+  desk.accept("setLive", firstHalf([1, 0]));
+  desk.accept("setPrices", { gameId: 1, odds: prices(1.3, 5, 9) });
+  expect(desk.answer("placeBet", desk.slip(1, DRAW, 100))).toBe("waiting");
+  expect(desk.book.fixture(1)?.waits).toBeUndefined();
+  desk.now++;
+  desk.accept("setLive", firstHalf([2, 0]));
+  expect(desk.book.fixture(1)?.waits).toHaveLength(1);
+});
+
+test("a bet from the interval outlasts the start of the second half", () => {
+  const desk = playing(goalless(45, { phase: "halfTime", validMs: 10 * MINUTE }));
+  lead(desk, 5 * MINUTE);
+  const answer = desk.answer("placeBet", desk.slip(1, DRAW, 100));
+  desk.accept("setLive", goalless(45));
+  expect([answer, ...wait(desk)]).toEqual(["waiting"]);
+});

@@ -55,8 +55,14 @@ export async function audit(replicas: ReplicaSet, byHand: ReadonlySet<number>, d
   deepStrictEqual(restored.history.root(), leader.history.root());
   if (leader.archive.forgotten > 0) return;
   if (unarchived !== undefined) {
-    // A game whose multiples have all left memory needs no visit, so the queues may differ.
     const others = answersOf(unarchived, now, 200);
+    // After an early archive, a limit counts the whole day on its edge. So it may be stricter, but never looser.
+    if (leader.rules().archiveEarly === true)
+      others.accounts.forEach((other, at) => {
+        const { limit } = answers.accounts[at]!;
+        if (limit && other.limit && limit.remaining < other.limit.remaining) other.limit = limit;
+      });
+    // A game whose multiples have all left memory needs no visit, so the queues may differ.
     deepStrictEqual(
       { ...others, multiples: { ...others.multiples, pending: answers.multiples.pending } },
       answers,

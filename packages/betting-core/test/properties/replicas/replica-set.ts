@@ -128,6 +128,7 @@ export class ReplicaSet {
     // In version 4, a real start also counts the legs of final multiples as restored, until those leave memory.
     if (this.version === 4 && "restored" in outcome && "restored" in applied.outcome) {
       deepStrictEqual({ ...outcome, restored: applied.outcome.restored }, applied.outcome);
+      if (outcome.restored !== applied.outcome.restored) this.unarchived = undefined;
       return;
     }
     // What has left memory may get another refusal, and a tick may have other work.

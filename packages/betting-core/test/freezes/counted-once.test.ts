@@ -1,6 +1,7 @@
 // Money that is both frozen and held for another reason.
 
 import { expect, test } from "vitest";
+import { GAINS_MAX } from "../../src/features/accounts/older-gain-rules/unapproved-gains.ts";
 import type { FailedWork } from "../../src/index.ts";
 import { command } from "../contract/desk.ts";
 import { place } from "../multiples/multiples-desk.ts";
@@ -54,4 +55,16 @@ test("a frozen win that needs no approval is held back on top of a pending cash-
   const before = purse.free;
   freeze(purse.desk, { kind: "match", id: 1 });
   expect([purse.waiting, before - purse.free]).toEqual([0, 600]);
+});
+
+test("a win that was joined to a frozen one frees none of the frozen money", () => {
+  const purse = new Reviewed({}, GAINS_MAX + 1);
+  purse.desk.accept("watchGains", { needsApproval: true, feedAccounts: [] });
+  for (let game = 1; game <= GAINS_MAX + 1; game++) {
+    purse.rig(game, 100_000);
+    purse.settle(game);
+  }
+  const before = purse.free;
+  freeze(purse.desk, { kind: "match", id: 2 });
+  expect(before - purse.free).toBe(600_000);
 });

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { unixMillis, userId } from "../../src/index.ts";
+import { stateOf } from "../../src/state/state-of.ts";
 import { CLUB } from "../club/club-desk.ts";
 import { type Desk, deskWith, type Fields, market, race, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { MODEL } from "../contract/live-desk.ts";
@@ -55,6 +56,17 @@ describe("a postponed match with picks", () => {
     const desk = picked({ markets: [TOTAL] });
     lapse(desk);
     expect(redate(desk, terms)).toEqual([]);
+  });
+
+  test("keeps its tie and its guess without their markets, and gains neither", () => {
+    const marked = { tie: { ref: "semi", leg: 1 }, guess: { unknownSides: [1] } };
+    const kept = [marked, {}].map((terms) => {
+      const desk = picked(terms);
+      lapse(desk);
+      const { tieMarkets, guess } = stateOf.get(desk.book)!.fixtures.get(1)!;
+      return { tieMarkets, guess };
+    });
+    expect(kept).toEqual([{ tieMarkets: [], guess: { unknownSides: [1], markets: [] } }, {}]);
   });
 
   test("remembers its old markets through a second lapse without any", () => {

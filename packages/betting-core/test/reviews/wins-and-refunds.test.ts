@@ -5,6 +5,7 @@ import { ArchiveError } from "../../src/base/errors.ts";
 import { atOnce } from "../../src/features/positions/steps.ts";
 import { evidenceOf } from "../../src/features/reviews/evidence.ts";
 import { countBefore, Reading } from "../../src/features/reviews/reading.ts";
+import { refundsOn } from "../../src/features/reviews/refunds.ts";
 import { userId } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import {
@@ -20,7 +21,7 @@ import {
   reason,
   RESULT,
 } from "../contract/desk.ts";
-import { finish, fundedDesk, numberedMatch, payAll, place } from "../multiples/multiples-desk.ts";
+import { finish, fundedDesk, legOf, numberedMatch, payAll, place } from "../multiples/multiples-desk.ts";
 import { CashierDesk } from "./cashier-desk.ts";
 
 const MINUTE = 60_000;
@@ -186,6 +187,50 @@ describe("the refunds on a match", () => {
     desk.accept("closeGame", { gameId: 4 });
     desk.accept("settleGame", { gameId: 4, grades: ["void", "void"] });
     expect(refundsAfterADraw(desk)).toMatchObject([{ userId: "bob", bets: 2, paid: 500 }]);
+  });
+
+  test("count a void builder once", () => {
+    const desk = fundedDesk(1);
+    desk.place(1, 1, 100);
+    const legs = [legOf(desk, [1, 1], [2, 1])];
+    const builders = desk.book.multiples.priceBuilders({ legs } as never);
+    const { multipleId } = desk.accept("placeMultiple", {
+      actor: "bob",
+      stake: 100,
+      legs,
+      builders,
+      accept: "any",
+    });
+    desk.accept("voidMultiple", { multipleId, reason });
+    finish(desk, 1, 1, 0);
+    expect(evidence(desk).matches[0]!.refunds).toMatchObject([{ userId: "bob", bets: 1, paid: 100 }]);
+  });
+
+  test("are looked for only in the multiples from its opening to its result", () => {
+    const desk = fundedDesk(2);
+    const double = (game: number) =>
+      place(desk, 100, [
+        [game, 1],
+        [4, 1],
+      ]);
+    double(1);
+    desk.now += MINUTE;
+    desk.accept("putFixture", numberedMatch(3, [RESULT]));
+    double(7);
+    desk.accept("closeGame", { gameId: 7 });
+    desk.accept("settleGame", { gameId: 7, winner: "opt1" });
+    desk.now += MINUTE;
+    double(1);
+    const state = stateOf.get(desk.book)!;
+    const read: unknown[] = [];
+    const reading = {
+      *walk(rows: Iterable<unknown>) {
+        read.push(...rows);
+        yield;
+      },
+    };
+    atOnce(refundsOn(state, [[state.games.get(7)!]], reading as unknown as Reading));
+    expect(read).toMatchObject([{ placedAt: desk.now - MINUTE }]);
   });
 
   test("have what its abandonment has voided", () => {

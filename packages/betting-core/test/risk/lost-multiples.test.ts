@@ -75,3 +75,14 @@ test("checkBook finds a wrong sum of the loads that they have freed", async () =
   internals(book).multiplesIndex.byGame.get(2)!.freedLoads[0]! += 1;
   expect(() => checkBook(book)).toThrow("sums of multiples");
 });
+
+test.each(["open", "cashed out"])("in version 5, multiples that are %s do fill a slice", (status) => {
+  const desk = twoMatches(5);
+  for (let count = 0; count < MULTIPLES_PER_SLICE + 2; count++) {
+    const multipleId = place(desk, 10, [[1, 3], LATER]);
+    if (status !== "open")
+      desk.accept("cashOutMultiple", { actor: "alice", multipleId, price: 1, accept: "any" });
+  }
+  desk.accept("setRules", { risk: RISK, reason });
+  expect(restOfSweep(desk)).toBe(2);
+});

@@ -2,7 +2,7 @@
 // failure, `start` becomes a process that only waits. That one holds no lock and no port, so every repair can run beside it.
 // The deployment has to ask for this, because others act on the exit code.
 import { replaceProcess } from "@quorumbook/raft-store/platform";
-import { KEEP_CONTAINER } from "../config/placement.ts";
+import { ADDRESS, KEEP_CONTAINER } from "../config/placement.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 
 /** The word by which the process tells its successor to wait. The exit code follows it. */
@@ -11,7 +11,8 @@ const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /** It does not return in a container whose start has ended with a failure that needs a person. */
 export function keepContainerOpen(code: number | null, env: NodeJS.ProcessEnv): void {
-  if (env[KEEP_CONTAINER] !== "1" || (code !== exitCodes.damaged && code !== exitCodes.config)) return;
+  if (!env[ADDRESS] || env[KEEP_CONTAINER] !== "1") return;
+  if (code !== exitCodes.damaged && code !== exitCodes.config) return;
   replaceProcess([...process.execArgv, process.argv[1] ?? "", "start", AWAIT_PERSON, String(code)], env);
 }
 

@@ -4,7 +4,7 @@ import type { Attribution } from "../storage/audit-log.ts";
 import { type UnixMillis, type UserId, unixMillis } from "../units.ts";
 import type { User } from "../contract/user.ts";
 
-export const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks"] as const;
+export const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks", "games"] as const;
 export type Scope = (typeof SCOPES)[number];
 
 const DAY_MS = 86_400_000;

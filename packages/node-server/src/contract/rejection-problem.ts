@@ -138,7 +138,7 @@ function problemOf(rejection: Rejection): Refusal {
       return rejection.facts === undefined
         ? {
             code,
-            detail: "The game has another result. Resettle it to correct that.",
+            detail: "The game has another result.",
             facts: resultAnswer(rejection),
           }
         : {

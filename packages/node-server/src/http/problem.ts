@@ -7,6 +7,7 @@ import { INTERNAL_ERROR, PROBLEMS, ProblemError, type Refusal } from "../contrac
 import { withClockNote } from "../replication/book/book-time.ts";
 import type { Services } from "../services.ts";
 import { type RouteReply, setHeaders } from "./route-request.ts";
+import { withNextCall } from "./with-next-call.ts";
 import { withOutcomes } from "./with-outcomes.ts";
 
 export function problemBody(refusal: Refusal): kit.ProblemBody {
@@ -28,8 +29,10 @@ export function refuse(reply: RouteReply, refusal: Refusal): string {
 /** Works like {@link refuse} for whatever a request has thrown. The client learns nothing of an internal error. */
 export function refuseFor(error: unknown, reply: RouteReply, services: Services): string {
   const refusal = error instanceof Error ? refusalOf(error) : undefined;
-  if (refusal !== undefined)
-    return refuse(reply, withClockNote(withOutcomes(refusal, reply.request, services), services));
+  if (refusal !== undefined) {
+    const explained = withNextCall(withOutcomes(refusal, reply.request, services), reply.request);
+    return refuse(reply, withClockNote(explained, services));
+  }
   const { method, url } = reply.request;
   reply.log.error({ err: error, url }, "request failed");
   return refuse(reply, method === "GET" ? INTERNAL_ERROR : FAILED_WRITE);

@@ -79,6 +79,7 @@ export const house = {
       feed: "Import matches, set prices and record results",
       cashier: "Confirm payments",
       breaks: "Set exclusions for a national register",
+      games: "Run games, from opening to correcting a result",
     } satisfies Record<KeyScope, string>,
     endsSoon: "Ends soon",
     hasEnded: "Has ended",

@@ -19,6 +19,7 @@ import { gameAnswer } from "./game-answer.ts";
 import { gameCommand, otherSpellings } from "./game-command.ts";
 import { gameNotFound, gameNow } from "./game-now.ts";
 import { previewResult } from "./preview-result.ts";
+import { respectTakeover } from "./respect-takeover.ts";
 import { setManyPrices } from "./set-many-prices.ts";
 import { verdict } from "./verdict.ts";
 import { wirePrices } from "./wire-pricing.ts";
@@ -26,9 +27,7 @@ import { wirePrices } from "./wire-pricing.ts";
 export function gameRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
   const changeBy =
-    (
-      type: "suspendGame" | "closeGame" | "voidGame",
-    ): Handlers<typeof GAME_ROUTES>["POST /api/games/:id/close"] =>
+    (type: "suspendGame" | "closeGame"): Handlers<typeof GAME_ROUTES>["POST /api/games/:id/close"] =>
     async ({ params, body }, { submit, fromFeed }) => {
       await submit(type, { gameId: gameId(params.id), ...body, ...fromFeed });
       return gameNow(services, params.id);
@@ -83,10 +82,14 @@ export function gameRoutes(app: App, services: Services): void {
       return gameNow(services, params.id);
     },
     "POST /api/games/:id/close": changeBy("closeGame"),
-    "POST /api/games/:id/void": changeBy("voidGame"),
+    async "POST /api/games/:id/void"({ params, body }, call) {
+      await respectTakeover(services, call, params.id);
+      await call.submit("voidGame", { gameId: gameId(params.id), ...body });
+      return gameNow(services, params.id);
+    },
     async "POST /api/games/:id/withdraw"(
       { params, query, body: { outcome, force, deduction = 0, ...reasons } },
-      { submit, actor },
+      call,
     ) {
       const fields = {
         gameId: gameId(params.id),
@@ -96,26 +99,29 @@ export function gameRoutes(app: App, services: Services): void {
         ...(deduction !== 0 && { deduction }),
       };
       if (query.dryRun === "true")
-        return previewWithdrawal(services, { type: "withdrawOutcome", actor, ...fields });
-      await submit("withdrawOutcome", fields);
+        return previewWithdrawal(services, { type: "withdrawOutcome", actor: call.actor, ...fields });
+      await respectTakeover(services, call, params.id);
+      await call.submit("withdrawOutcome", fields);
       return gameNow(services, params.id);
     },
     "POST /api/games/:id/settle/preview": (request, call) =>
       previewResult(services, call, "settleGame", request),
     "POST /api/games/:id/resettle/preview": (request, call) =>
       previewResult(services, call, "resettleGame", request),
-    async "POST /api/games/:id/settle"({ params, body }, { submit }) {
+    async "POST /api/games/:id/settle"({ params, body }, call) {
       const { previewHash } = body;
-      const settled = await submit("settleGame", {
+      await respectTakeover(services, call, params.id);
+      const settled = await call.submit("settleGame", {
         gameId: gameId(params.id),
         ...verdict(body),
         ...(previewHash !== undefined && { previewHash }),
       });
       return settledAnswer(services, settled);
     },
-    async "POST /api/games/:id/resettle"({ params, body }, { submit }) {
+    async "POST /api/games/:id/resettle"({ params, body }, call) {
       const { reason, publicReason, voided, previewHash } = body;
-      const settled = await submit("resettleGame", {
+      await respectTakeover(services, call, params.id);
+      const settled = await call.submit("resettleGame", {
         gameId: gameId(params.id),
         ...verdict(body),
         reason,
@@ -138,8 +144,9 @@ export function gameRoutes(app: App, services: Services): void {
     "PUT /api/prices": async ({ body }, call) => ({
       items: await setManyPrices(services, body.prices, call),
     }),
-    async "POST /api/games/:id/reschedule"({ params, body: { startsAt, closesAt, reason } }, { submit }) {
-      await submit("rescheduleGame", {
+    async "POST /api/games/:id/reschedule"({ params, body: { startsAt, closesAt, reason } }, call) {
+      await respectTakeover(services, call, params.id);
+      await call.submit("rescheduleGame", {
         gameId: gameId(params.id),
         ...(startsAt !== undefined && { startsAt: wireTime(startsAt, "/startsAt") }),
         ...(closesAt !== undefined && { closesAt: wireTime(closesAt, "/closesAt") }),

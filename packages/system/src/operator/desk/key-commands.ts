@@ -5,7 +5,7 @@ import { userIdOf } from "./user-id-of.ts";
 import type { Context, OnDesk } from "./desk-command.ts";
 import { readTime } from "./typed-values.ts";
 
-const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks"] as const;
+const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks", "games"] as const;
 
 interface KeyOptions {
   readonly scope: (typeof SCOPES)[number];

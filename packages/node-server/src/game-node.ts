@@ -32,6 +32,7 @@ import { AccessLog } from "./security/access-log.ts";
 import { AccountsWatch } from "./security/accounts-watch.ts";
 import { authLink } from "./security/auth-link.ts";
 import { openCredentials } from "./security/credentials.ts";
+import { bettorsAmong } from "./security/listed-users.ts";
 import { RateLimiter } from "./security/rate-limiter.ts";
 import { SecondPerson } from "./security/second-person.ts";
 import type { Services } from "./services.ts";
@@ -157,6 +158,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     machines,
     jobs,
     postToAuth,
+    bettorsAmong: (ids, deadline) => bettorsAmong(post, ids, deadline),
     hasEmbeddedAccounts: () => accountsWatch?.isEmbedded === true,
     webRoot: options.webRoot,
     brakeKey: newBrakeKey(),

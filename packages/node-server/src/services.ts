@@ -17,6 +17,7 @@ import type { Machines } from "./machine/machines.ts";
 import type { Notary } from "./receipts/notary.ts";
 import type { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import type { CommandGateway } from "./replication/book/command-gateway.ts";
+import type { Deadline } from "./replication/log/deadline.ts";
 import type { Readiness } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
 import type { AccessLog } from "./security/access-log.ts";
@@ -44,6 +45,8 @@ export interface Services {
   readonly isRevoked: (identity: Identity) => boolean;
   readonly programKeys: ProgramKeys;
   readonly postToAuth: PostToAuth;
+  /** Asks auth-server which of these ids belong to bettors. */
+  readonly bettorsAmong: (ids: readonly string[], deadline: Deadline) => Promise<ReadonlySet<UserId>>;
   /** Whether auth-server has said that its accounts are in a file on its machine. */
   readonly hasEmbeddedAccounts: () => boolean;
   /** The folder of the built web page. */

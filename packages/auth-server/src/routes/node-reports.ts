@@ -1,11 +1,12 @@
-// What game nodes report: uses of keys, and events for the audit log. They also ask who is staff, and who is
-// disabled. The entry point hides these paths.
+// What game nodes report: uses of keys, and events for the audit log. They also ask who is staff, who is
+// disabled, and who has signed up. The entry point hides these paths.
 import { Type } from "typebox";
 import { deviceName } from "../http/device-name.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
 import type { Services } from "../services.ts";
 import { hashKey } from "../tokens/program-key.ts";
+import { parseUserId } from "../units.ts";
 
 /** A list of this length has about 1.6 MB. */
 const DISABLED_MAX = 100_000;
@@ -20,6 +21,8 @@ const KeyUses = Type.Object({
     { minItems: 1, maxItems: 100 },
   ),
 });
+
+const AskedUsers = Type.Object({ userIds: Type.Array(Type.String(), { maxItems: 1_000 }) });
 
 const NodeEvent = Type.Object({
   /** The user's own token or key, so that nobody can write an entry in another name. */
@@ -60,6 +63,13 @@ export function nodeReportRoutes(
   app.post("/internal/staff", { schema: { hide: true } }, async () => ({
     userIds: (await accounts.users.list({ onlyStaff: true, limit: STAFF_MAX })).map(({ id }) => id),
   }));
+
+  app.post("/internal/bettors", { schema: { hide: true, body: AskedUsers } }, async ({ body }) => {
+    const userIds: string[] = [];
+    for (const id of body.userIds.flatMap((text) => parseUserId(text) ?? []))
+      if ((await accounts.users.findCredentialsById(id))?.role === "bettor") userIds.push(id);
+    return { userIds };
+  });
 
   app.post("/internal/audit", { schema: { hide: true, body: NodeEvent } }, async ({ body }) => {
     const { token, action, route, address, userAgent } = body;

@@ -1,21 +1,60 @@
-// Finds the customer whom a request names.
+// Finds the customer whom a request names. The accounts know a customer from sign-up, and the book from their first request.
+// So a write of staff opens the account of a customer who has only signed up, and a read does not.
 import type { AccountView, UserId } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { Deadline } from "../replication/log/deadline.ts";
 import type { Services } from "../services.ts";
 
+/** For a read. @throws ProblemError `not_found` */
 export function accountOf({ machine }: Services, id: string): AccountView {
   const account = machine.book.account(id as UserId);
   if (account !== undefined) return account;
   throw new ProblemError({
     code: "not_found",
-    detail: `User ${id} has no account. It opens with the user's first request.`,
+    detail: `User ${id} has no account. It opens with the user's first request, or with the first write of staff that names them.`,
   });
 }
 
-/** A write must not be refused only because this node has not applied the new account yet. */
+/** For a write. @throws ProblemError as `customersToChange` does */
 export async function customerToChange(services: Services, id: string, deadline: Deadline): Promise<UserId> {
+  await customersToChange(services, [id], deadline);
+  return id as UserId;
+}
+
+/** Opens the accounts that are missing, unless one id is unknown. @throws ProblemError `not_found` or `overloaded` */
+export async function customersToChange(
+  services: Services,
+  ids: readonly string[],
+  deadline: Deadline,
+): Promise<void> {
   services.gateway.requireVersion(2);
-  if (!services.machine.book.hasAccount(id as UserId)) await services.gateway.barrier(deadline);
-  return accountOf(services, id).userId;
+  const [unknown] = await openSignedUp(services, ids, deadline);
+  if (unknown === undefined) return;
+  throw new ProblemError({
+    code: "not_found",
+    detail: `There is no customer ${unknown}. GET /api/auth/users?q=NAME finds a customer's id.`,
+  });
+}
+
+/**
+ * Opens the accounts of those who have only signed up, unless an id is unknown to both the book and the accounts.
+ *
+ * @returns the unknown ids
+ * @throws ProblemError `overloaded` if the accounts do not answer
+ */
+export async function openSignedUp(
+  { bettorsAmong, gateway, machine }: Services,
+  ids: readonly string[],
+  deadline: Deadline,
+): Promise<UserId[]> {
+  const lacking = (): UserId[] => (ids as UserId[]).filter((id) => !machine.book.hasAccount(id));
+  // This node may not have applied a new account yet.
+  if (lacking().length > 0) await gateway.barrier(deadline);
+  const asked = lacking();
+  if (asked.length === 0) return [];
+  const bettors = await bettorsAmong(asked, deadline);
+  const unknown = asked.filter((id) => !bettors.has(id));
+  if (unknown.length === 0)
+    await Promise.all(asked.flatMap((id) => gateway.ensureAccount(id, deadline) ?? []));
+  return unknown;
 }

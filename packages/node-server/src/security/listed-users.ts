@@ -1,13 +1,47 @@
-// Only auth-server knows who is staff, and who is disabled.
+// Only auth-server knows who is staff, who is disabled, and who has signed up.
 import { userId, type UserId } from "@quorumbook/betting-core";
+import { CallError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
+import { ProblemError } from "../contract/problem-codes.ts";
 import { compileGuard } from "../contract/validation.ts";
+import type { Deadline } from "../replication/log/deadline.ts";
 import type { PostToAuth } from "./auth-link.ts";
+
+/** The rest of the request's time is for opening the account, and for the write itself. */
+const BETTORS_WAIT_MS = 2_000;
 
 const guard = compileGuard(Type.Object({ userIds: Type.Array(Type.String()) }));
 
 export async function listedUsers(post: PostToAuth, list: "staff" | "disabled"): Promise<UserId[]> {
-  const answer = await post(list, {});
+  return usersIn(await post(list, {}));
+}
+
+/**
+ * Returns those of the ids that belong to bettors who are not erased.
+ *
+ * @param post a node without the accounts' address has none, and knows no bettor
+ * @throws ProblemError `overloaded` if the accounts do not answer
+ */
+export async function bettorsAmong(
+  post: PostToAuth | undefined,
+  userIds: readonly string[],
+  deadline: Deadline,
+): Promise<ReadonlySet<UserId>> {
+  if (post === undefined) return new Set();
+  try {
+    return new Set(
+      usersIn(await post("bettors", { userIds }, Math.ceil(deadline.within(BETTORS_WAIT_MS)) || 1)),
+    );
+  } catch (cause) {
+    // An auth-server of an older release lacks the route.
+    if (cause instanceof CallError && cause.status === 404) return new Set();
+    const detail =
+      "The book does not have this customer yet, and auth-server does not answer; nothing was changed. Try again.";
+    throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
+  }
+}
+
+function usersIn(answer: unknown): UserId[] {
   if (!guard.accepts(answer)) throw new Error("auth-server did not return a list of users");
   return answer.userIds.map(userId);
 }

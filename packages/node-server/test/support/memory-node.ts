@@ -22,6 +22,7 @@ import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { performDuties } from "../../src/features/duties/leader-duties.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
 import type { GuardedAction } from "../../src/contract/route.ts";
+import type { PostToAuth } from "../../src/security/auth-link.ts";
 import { carrier } from "./carrier.ts";
 import { createTokenIssuer, type TokenIssuer } from "./token-issuer.ts";
 import { assertDescribed } from "./described.ts";
@@ -80,6 +81,8 @@ export interface MemoryNodeOptions {
   readonly saleGainMax?: number;
   readonly bankroll?: number;
   readonly payUrl?: string;
+  /** Takes the place of auth-server's internal routes. */
+  readonly postToAuth?: PostToAuth;
   /** The keys of programs, as auth-server reports them. */
   readonly keys?: readonly object[];
   /** Default: {@link ROUND_RULES}. `{}` gives those of a new book. */
@@ -147,12 +150,14 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     fetchKeys: issuer.fetchKeys,
     revocationsUrl: new URL("http://auth.invalid/internal/revocations"),
     fetchRevocations: async () => ({ items: self.revoked }),
-    postToAuth: async (path, asked) => ({
-      userIds: options.listedUsers?.[path] ?? [],
-      valid: (options.keys ?? []).filter((key) =>
-        JSON.stringify(asked).includes((key as { keyHash: string }).keyHash),
-      ),
-    }),
+    postToAuth:
+      options.postToAuth ??
+      (async (path, asked) => ({
+        userIds: options.listedUsers?.[path] ?? [],
+        valid: (options.keys ?? []).filter((key) =>
+          JSON.stringify(asked).includes((key as { keyHash: string }).keyHash),
+        ),
+      })),
     // auth-server answers like this when it has no backup key.
     fetchAccounts: async () => new Response(null, { status: 204 }),
     secondPerson: options.secondPerson ?? [],

@@ -9,7 +9,8 @@ export const customers = {
   kinds: { bet: "Single ", multiple: "Accumulator M", payment: "Payment " },
   moreHits: "There may be more. Type more of the name.",
   since: (time: string) => `Since ${time}`,
-  noAccount: "The book has no account for this user. It opens one at the user's first visit.",
+  noAccount:
+    "The book has no account for this user. It opens one at the user's first visit, or when staff first change something for them.",
   withdrawable: "Can withdraw",
   heldGains: "Held gains of cash-outs",
   openStake: "In open bets",

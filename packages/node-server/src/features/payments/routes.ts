@@ -76,12 +76,14 @@ export function paymentRoutes(app: App, services: Services): void {
           undefined
       )
         await requireNoHold(services);
-      const entered = submit("enterPayment", { ...body, userId, amount: amount(body.amount) });
-      // The book tests the reference before the customer. An unknown one then gets the answer of the other routes.
-      const booked = await entered.catch(async (error: unknown) => {
-        if (error instanceof ProblemError && error.refusal.code === "invalid_request")
-          await customerToChange(services, userId, deadline);
-        throw error;
+      const enter = () => submit("enterPayment", { ...body, userId, amount: amount(body.amount) });
+      // The book tests the reference before the customer, and does not remember `invalid_request` under the key.
+      const booked = await enter().catch(async (error: unknown) => {
+        if (!(error instanceof ProblemError && error.refusal.code === "invalid_request")) throw error;
+        const [fault] = (error.refusal.facts?.["errors"] ?? []) as readonly { readonly path: string }[];
+        if (fault?.path !== "/userId") throw error;
+        await customerToChange(services, userId, deadline);
+        return await enter();
       });
       return bookedAnswer(booked, cashierPaymentAnswer);
     },

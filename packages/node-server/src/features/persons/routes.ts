@@ -5,7 +5,7 @@ import { AUTH_SERVER } from "@quorumbook/server-kit";
 import { timeToWire } from "../../contract/times.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../app/app.ts";
-import { customerToChange } from "../../http/account-of.ts";
+import { customersToChange, customerToChange } from "../../http/account-of.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
@@ -21,9 +21,10 @@ export function personRoutes(app: App, services: Services): void {
   serve(app, services, PERSON_ROUTES, {
     "GET /api/admin/users/:id/person": ({ params }) => personAnswer(params.id),
     async "POST /api/admin/users/:id/break"({ params, body }, { submit, deadline, reply }) {
+      const until = wireTime(body.until, "/until");
       const userId = await customerToChange(services, params.id, deadline);
       const by = reply.request.identity?.scope === undefined ? "staff" : "register";
-      await submit("setBreak", { userId, by, until: wireTime(body.until, "/until"), reason: body.reason });
+      await submit("setBreak", { userId, by, until, reason: body.reason });
       return personAnswer(userId);
     },
     async "POST /api/admin/users/:id/lift-break"({ params, body }, { submit, deadline }) {
@@ -39,8 +40,8 @@ export function personRoutes(app: App, services: Services): void {
       // The link must be there before the first request of a new user.
       if (isProved)
         for (const id of [params.id, body.otherId]) await gateway.ensureAccount(id as UserId, deadline);
-      const userId = await customerToChange(services, params.id, deadline);
-      const otherId = await customerToChange(services, body.otherId, deadline);
+      const [userId, otherId] = [params.id as UserId, body.otherId as UserId];
+      await customersToChange(services, [userId, otherId], deadline);
       const by = isProved ? (body.by ?? "staff") : "staff";
       await submit("linkAccounts", { userId, otherId, by, reason: body.reason });
       return personAnswer(userId);

@@ -13,6 +13,7 @@ import { invalidField } from "../../contract/invalid-field.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { unchanged } from "../../contract/unchanged.ts";
 import type { App } from "../../app/app.ts";
+import { openSignedUp } from "../../http/account-of.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
@@ -86,7 +87,7 @@ export function pointsRoutes(app: App, services: Services): void {
         return { ...row, round: round ? pointsRound(asked, round) : null, at: timeToWire(row.at) };
       });
     },
-    async "POST /api/admin/points/adjustments"({ body }, { submit }) {
+    async "POST /api/admin/points/adjustments"({ body }, { submit, deadline }) {
       const { book, season, round } = askedSeason(services, body);
       if (season !== book.club.seasons().length)
         throw invalidField("/round", "must be a round of the present season");
@@ -96,6 +97,12 @@ export function pointsRoutes(app: App, services: Services): void {
           throw invalidField(`/members/${place}/points`, "must have at most one decimal");
         return { userId: asUserId(userId), tenths };
       });
+      // The book names the field of a member whom nobody knows.
+      await openSignedUp(
+        services,
+        members.map(({ userId }) => userId),
+        deadline,
+      );
       const { changed } = await submit("adjustPoints", {
         members,
         ...(round && { round: roundNumberOf(round) }),

@@ -4,6 +4,7 @@ import { referenceFault, SINCE } from "@quorumbook/betting-core/internal";
 import { InputError } from "@quorumbook/server-kit";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { App } from "../../app/app.ts";
+import { openSignedUp } from "../../http/account-of.ts";
 import { IMPORT_BYTES_MAX } from "../../http/request-limits.ts";
 import { refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
@@ -28,6 +29,9 @@ export function reconciliationRoutes(app: App, services: Services): void {
       if (fault !== undefined) throw refused(fault);
       // A node that lags would compare the report with an older state.
       await gateway.barrier(call.deadline);
+      // Only a restored book takes a payment that it lacks, and it may have lost the opening of the account too.
+      if (body.userId !== undefined && machine.book.restores().length > 0)
+        await openSignedUp(services, [body.userId], call.deadline);
       const { payment, conflict, did } = await followMovement(services, call, body);
       if (conflict !== undefined) throw new ProblemError({ code: "payment_differs", detail: conflict });
       return {

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { build as buildWeb } from "vite";
 import { runScript } from "../packages/raft-store/src/platform/scripts.mjs";
 import { bundleLibrary, copyTypes, LIBRARIES } from "./bundle-libraries.mjs";
-import { bundlePrograms } from "./bundle-programs.mjs";
+import { API_VIEWER, bundlePrograms } from "./bundle-programs.mjs";
 import { billOfMaterials, thirdPartyLicenses } from "./third-party-licenses.mjs";
 
 // With any other value, vite builds the page for debugging.
@@ -33,5 +33,6 @@ const references = runScript("node", ["scripts/api-docs/write-references.mjs", "
 });
 if (references.status !== 0) throw new Error("The references of the libraries could not be written.");
 const modules = [built, web].flatMap(({ output }) => output.flatMap(({ moduleIds = [] }) => moduleIds));
+modules.push(API_VIEWER);
 writeFileSync(join(dist, "third-party-licenses.txt"), thirdPartyLicenses(modules));
 writeFileSync(join(dist, "sbom.cdx.json"), billOfMaterials(root, modules));

@@ -8,6 +8,9 @@ import { build } from "rolldown";
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const inRoot = (path) => join(root, path);
 
+/** The viewer of /api/docs is copied as it is, so no bundle lists it. */
+export const API_VIEWER = inRoot("node_modules/swagger-ui-dist/swagger-ui-bundle.js");
+
 /** The options that programs and libraries share. */
 export const shared = {
   // With "import" or "default" named here too, require() would be given ES modules.
@@ -69,5 +72,7 @@ export async function bundlePrograms(dist, plugins = []) {
   cpSync(inRoot("examples/season/premier-league-2023-24-prior.csv"), join(dist, "demo-season.csv"));
   for (const server of ["node-server", "auth-server"])
     cpSync(inRoot(`packages/${server}/description`), dist, { recursive: true });
+  for (const name of ["swagger-ui-bundle.js", "swagger-ui-bundle.js.LICENSE.txt", "swagger-ui.css"])
+    cpSync(join(dirname(API_VIEWER), name), join(dist, name));
   return built;
 }

@@ -2,6 +2,9 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { describeAccounts } from "@quorumbook/auth-server/describe";
 import { describeNode } from "@quorumbook/node-server/describe";
+import { docsPage } from "./api-page/docs-page.ts";
+import { withManual } from "./api-page/with-manual.ts";
+import { accountRoutes, bookRoutes } from "./declared-routes.ts";
 import { withServers } from "./open-api.ts";
 
 type Route = Parameters<typeof describeNode>[0][number];
@@ -21,11 +24,11 @@ const LINE_DEPTH = 3;
 /** Returns the text of each file, by its path in the project. */
 export async function descriptionFiles(): Promise<Map<string, string>> {
   const routes = await routesOfServers();
-  const { document, page } = await describeNode(routes.filter((route) => !isOfAccounts(route)));
-  const accounts = await describeAccounts(routes.filter(isOfAccounts));
+  const book = withManual(await describeNode(routes.filter((route) => !isOfAccounts(route))), bookRoutes());
+  const accounts = withManual(await describeAccounts(routes.filter(isOfAccounts)), accountRoutes());
   return new Map([
-    ["packages/node-server/description/node-api.json", `${inLines(document)}\n`],
-    ["packages/node-server/description/node-api.html", `${page.replaceAll("<details", "\n<details")}\n`],
+    ["packages/node-server/description/node-api.json", `${inLines(book)}\n`],
+    ["packages/node-server/description/node-api.html", docsPage(book, accounts)],
     ["packages/auth-server/description/accounts-api.json", `${inLines(accounts)}\n`],
   ]);
 }

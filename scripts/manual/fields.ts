@@ -9,6 +9,7 @@ export interface Schema {
   readonly default?: unknown;
   readonly const?: unknown;
   readonly enum?: readonly unknown[];
+  readonly "x-extensible-enum"?: readonly unknown[];
   readonly anyOf?: readonly Schema[];
   readonly oneOf?: readonly Schema[];
   readonly items?: Schema | readonly Schema[];
@@ -60,7 +61,8 @@ export function typeOf(schema: Schema, style: FieldStyle): string {
 
 function kindsOf(schema: Schema, style: FieldStyle): string[] {
   if (schema.$ref !== undefined) return [typeOf(schema, style)];
-  const words = schema.enum ?? ("const" in schema ? [schema.const] : undefined);
+  const words =
+    schema.enum ?? schema["x-extensible-enum"] ?? ("const" in schema ? [schema.const] : undefined);
   if (words !== undefined) return words.map((word) => code(JSON.stringify(word)));
   const choices = schema.anyOf ?? schema.oneOf;
   if (choices !== undefined) return choices.flatMap((choice) => kindsOf(choice, style));

@@ -43,7 +43,8 @@ export function resolved({ components }: OpenApi, schema: Schema): Schema {
 
 /** The schemas of the socket's messages in one direction, by their type. */
 export function messagesOf(node: OpenApi, union: "ClientMessage" | "ServerMessage"): Map<string, Schema> {
-  const schemas = node.components.schemas[union]!.oneOf!.map((choice) => resolved(node, choice));
+  const known = node.components.schemas[union]!.oneOf!.filter((choice) => nameOf(choice) !== "OtherMessage");
+  const schemas = known.map((choice) => resolved(node, choice));
   return new Map(schemas.map((schema) => [String(schema.properties!["type"]!.enum![0]), schema]));
 }
 

@@ -7,6 +7,7 @@ interface Schema {
   readonly type?: string | readonly string[];
   readonly description?: string;
   readonly enum?: readonly Word[];
+  readonly "x-extensible-enum"?: readonly Word[];
   readonly anyOf?: readonly Schema[];
   readonly oneOf?: readonly Schema[];
   readonly allOf?: readonly Schema[];
@@ -40,6 +41,8 @@ export interface OpenApi {
 }
 
 const LIMITS = /^(?:min|max|exclusive|pattern$|format$|multipleOf$)/;
+/** These stand for what a later release adds to a choice, so they are not among its members. */
+const FOR_LATER = /\/Other(?:Problem|Message)$/;
 /** A client sends these schemas, and no route names them. */
 const SENT = /^ClientMessage$/;
 
@@ -58,14 +61,17 @@ export function openApiShapes({ paths, components }: OpenApi): Interface {
   function describe(schema: Schema): Shape {
     const { type, description, properties = {}, required = [], additionalProperties: rest } = schema;
     const union = (of: Ref[]): Shape => ({ is: "union", of, ...(description && { description }) });
-    const alternatives = schema.anyOf ?? schema.oneOf;
-    if (schema.enum !== undefined) return union(schema.enum.map((word) => shapes.add({ is: "word", word })));
+    const alternatives = (schema.anyOf ?? schema.oneOf)?.filter(({ $ref = "" }) => !FOR_LATER.test($ref));
+    const words = schema.enum ?? schema["x-extensible-enum"];
+    if (words !== undefined) return union(words.map((word) => shapes.add({ is: "word", word })));
     if (alternatives !== undefined && schema.properties === undefined) return union(alternatives.map(refOf));
     if (schema.allOf !== undefined) return { is: "plain", name: "allOf", of: schema.allOf.map(refOf) };
     if (typeof type === "object") return union(type.map((each) => refOf({ ...schema, type: each })));
     if (schema.prefixItems !== undefined)
       return { is: "plain", name: "tuple", of: schema.prefixItems.map(refOf) };
-    const limits: Limits = Object.fromEntries(Object.entries(schema).filter(([name]) => LIMITS.test(name)));
+    const limits: Limits = Object.fromEntries(
+      Object.entries(schema).filter(([name, value]) => LIMITS.test(name) && value !== "int64"),
+    );
     if (type === "array") return { is: "list", of: refOf(schema.items ?? {}), limits };
     if (type !== "object") return { is: "plain", name: type ?? "unknown", limits };
     const fields = Object.entries(properties).map(([name, field]) => [

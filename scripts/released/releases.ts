@@ -16,11 +16,17 @@ const UNPACKED = new URL("../../node_modules/.cache/released/", import.meta.url)
 
 /** The releases that have stored a file of this name, oldest first. */
 export function releasesWith(file: string): string[] {
-  const releases = readdirSync(HERE).filter(
-    (name) => /^\d+\.\d+\.\d+$/.test(name) && existsSync(new URL(`${name}/${file}`, HERE)),
-  );
+  const releases = releasesSince("0.0.0").filter((name) => existsSync(new URL(`${name}/${file}`, HERE)));
   if (releases.length === 0) throw new Error(`No release in scripts/released has ${file}.`);
-  return releases.sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
+  return releases;
+}
+
+/** The stored releases from this one on, oldest first. */
+export function releasesSince(first: string): string[] {
+  const byAge = (one: string, other: string): number => one.localeCompare(other, "en", { numeric: true });
+  return readdirSync(HERE)
+    .filter((name) => /^\d+\.\d+\.\d+$/.test(name) && byAge(name, first) >= 0)
+    .sort(byAge);
 }
 
 /** The text of a stored file, unpacked if it is packed. */

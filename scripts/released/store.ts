@@ -41,6 +41,7 @@ const files: Record<string, string> = {
   "libraries.json.gz": JSON.stringify(libraryShapes(checkout)),
   "game-node.json.gz": JSON.stringify(openApiShapes(documents.node as unknown as OpenApi)),
   "auth-server.json.gz": JSON.stringify(openApiShapes(documents.auth as unknown as OpenApi)),
+  "descriptions.json.br": JSON.stringify(documents),
   "programs.json.br": JSON.stringify(await bundlePrograms(checkout)),
   "commands.json": `${JSON.stringify(book, null, 2)}\n`,
   "golden-files.json": `${JSON.stringify(goldenFiles(checkout), null, 2)}\n`,

@@ -107,11 +107,13 @@ export {
 } from "./request-stream.ts";
 export {
   FieldErrors,
-  OPEN_LIST,
   problemContent,
   type ProblemFacts,
   problemSchemas,
 } from "./open-api/problem-schemas.ts";
+export { forGenerators } from "./open-api/for-generators.ts";
+export { OPEN_LIST, openChoice } from "./open-api/open-choice.ts";
+export { withSharedNames } from "./open-api/with-shared-names.ts";
 export {
   exportedSchemas,
   mapOperations,
@@ -152,3 +154,4 @@ export {
 } from "./cluster-records.ts";
 export { visitPage } from "./visit-page.ts";
 export { allowOrigin, ORIGINS_FORM, parseOrigins, readOrigins } from "./other-origins.ts";
+export { withoutLinks } from "./without-links.ts";

@@ -2,6 +2,7 @@
 import {
   exportedSchemas,
   FieldErrors,
+  forGenerators,
   mapOperations,
   mapValues,
   type OpenApiDocument,
@@ -10,6 +11,7 @@ import {
   type ProblemFacts,
   problemSchemas,
   withNames,
+  withSharedNames,
 } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { PROBLEMS, type ProblemCode } from "./problem.ts";
@@ -41,10 +43,25 @@ const ON_ANY_ROUTE: readonly ProblemCode[] = [
   "overloaded",
 ];
 
+/** The shapes that stand in several schemas, each with one of its places. */
+const SHARED_SHAPES = {
+  NamedUser: "AuditList.items.user",
+  Destination: "GetDestinationAnswer.destination",
+  MailNews: "GetNewsAnswer.mail",
+  DeviceNews: "GetNewsAnswer.devices",
+  ChatNews: "GetNewsClubAnswer.chat",
+  SitePage: "GetSiteAnswer.pages",
+  SiteProvider: "GetSiteAnswer.oidc",
+  SharedMark: "GetUserPersonAnswer.shared",
+  PasskeyProof: "LoginBody.secondFactor.0",
+  RecoveryCodeProof: "LoginBody.secondFactor.1",
+};
+
 export function completeOpenApi(document: object): object {
   const complete = mapOperations(document as OpenApiDocument, completeOperation);
   const known = { NoBody: schemas.NoBody, ...exportedSchemas(schemas) };
-  return withNames(complete, "/api/auth", known, problemSchemas(PROBLEMS, PROBLEM_FACTS));
+  const named = withNames(complete, "/api/auth", known, problemSchemas(PROBLEMS, PROBLEM_FACTS));
+  return forGenerators(withSharedNames(named, SHARED_SHAPES));
 }
 
 function completeOperation(operation: OpenApiOperation): OpenApiOperation {

@@ -1,5 +1,6 @@
 // Adds refusals, answer headers and names to the OpenAPI document, so that routes do not have to repeat them.
 import {
+  forGenerators,
   mapOperations,
   mapValues,
   type OpenApiDocument,
@@ -7,11 +8,13 @@ import {
   problemContent,
   type ProblemKind,
   withNames,
+  withSharedNames,
 } from "@quorumbook/server-kit";
 import type { TObject } from "typebox";
 import { PROBLEMS } from "../contract/problem-codes.ts";
 import { withoutNull } from "../contract/route.ts";
 import { schemasOfRefusalsAndMessages, schemasOfRoutes } from "./named-schemas.ts";
+import { SHARED_SHAPES } from "./shared-shapes.ts";
 import { IMPORT_PATH } from "../http/request-limits.ts";
 
 type Json = Readonly<Record<string, unknown>>;
@@ -37,11 +40,16 @@ const STATUSES = Map.groupBy(Object.entries(PROBLEMS), ([, { status }]) => statu
 /** The document with a response for every status that a route may be refused with. */
 export function completeOpenApi(document: object): object {
   const { components, ...rest } = mapOperations(document as OpenApiDocument, completeOperation);
-  const responses = Object.fromEntries(
-    [...STATUSES].map(([status, problems]) => [`Refusal${status}`, refusal(problems)]),
-  );
+  const responses = {
+    ...Object.fromEntries([...STATUSES].map(([status, problems]) => [`Refusal${status}`, refusal(problems)])),
+    OtherRefusal: {
+      description: "A refusal that a later release has added",
+      content: { "application/problem+json": { schema: { $ref: "#/components/schemas/OtherProblem" } } },
+    },
+  };
   const complete = { ...rest, components: { ...components, headers: HEADERS, responses } };
-  return withNames(complete, "/api", schemasOfRoutes(), schemasOfRefusalsAndMessages());
+  const named = withNames(complete, "/api", schemasOfRoutes(), schemasOfRefusalsAndMessages());
+  return forGenerators(withSharedNames(named, SHARED_SHAPES));
 }
 
 function completeOperation(operation: OpenApiOperation, _method: string, path: string): OpenApiOperation {
@@ -52,7 +60,11 @@ function completeOperation(operation: OpenApiOperation, _method: string, path: s
   return {
     ...operation,
     ...(requestBody && { requestBody: path === IMPORT_PATH ? withCsv(requestBody) : withNeed(requestBody) }),
-    responses: { ...answersOf(operation, path), ...Object.fromEntries(refusals) },
+    responses: {
+      ...answersOf(operation, path),
+      ...Object.fromEntries(refusals),
+      default: { $ref: "#/components/responses/OtherRefusal" },
+    },
   };
 }
 

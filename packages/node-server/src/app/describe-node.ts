@@ -2,12 +2,9 @@
 import swagger from "@fastify/swagger";
 import Fastify, { type RouteOptions } from "fastify";
 import { completeOpenApi } from "./complete-open-api.ts";
-import { docsPage } from "./docs-page.ts";
 import { openApi, withHeaders } from "./open-api.ts";
 
-export async function describeNode(
-  routes: readonly RouteOptions[],
-): Promise<{ document: object; page: string }> {
+export async function describeNode(routes: readonly RouteOptions[]): Promise<object> {
   // This app gets no request, so it compiles no schema.
   const app = Fastify({ exposeHeadRoutes: false });
   app.setValidatorCompiler(() => () => true);
@@ -17,6 +14,5 @@ export async function describeNode(
     if (config?.internal !== true) app.route({ method, url, schema, handler, ...(config && { config }) });
   await app.ready();
 
-  const document = completeOpenApi(app.swagger());
-  return { document, page: docsPage(document) };
+  return completeOpenApi(app.swagger());
 }

@@ -1,5 +1,6 @@
 // The schemas that have a name in the OpenAPI document.
-import { exportedSchemas, pascalCase, problemSchemas } from "@quorumbook/server-kit";
+import { exportedSchemas, openChoice, pascalCase, problemSchemas } from "@quorumbook/server-kit";
+import { Type } from "typebox";
 import { PROBLEMS } from "../contract/problem-codes.ts";
 import { PROBLEM_FACTS } from "./problem-facts.ts";
 import { EmptyBody } from "../contract/requests.ts";
@@ -40,16 +41,20 @@ export function schemasOfRoutes(): Readonly<Record<string, unknown>> {
 
 export function schemasOfRefusalsAndMessages(): Readonly<Record<string, unknown>> {
   const sent = Object.values(CLIENT_MESSAGES).map(({ schema }) => schema);
-  const messages = [...sent, ...SERVER_MESSAGES].map(
-    (schema: Message) => [`${pascalCase(schema.properties.type.const)}Message`, schema] as const,
-  );
+  const nameOf = ({ properties }: Message): string => `${pascalCase(properties.type.const)}Message`;
+  const messages = [...sent, ...SERVER_MESSAGES].map((schema) => [nameOf(schema), schema] as const);
+  const received = SERVER_MESSAGES.map((schema) => [schema.properties.type.const, nameOf(schema)] as const);
   return {
     ...problemSchemas(PROBLEMS, PROBLEM_FACTS),
     ...Object.fromEntries(messages),
     ClientMessage: { description: "What a client sends over the WebSocket at /ws", oneOf: sent },
+    OtherMessage: Type.Object(
+      { type: Type.String(), index: Type.Optional(scalars.Index) },
+      { description: "A message that a later release has added. Skip it, but remember its `index`." },
+    ),
     ServerMessage: {
+      ...openChoice("type", Object.fromEntries(received), "OtherMessage"),
       description: `What a node sends over the WebSocket at /ws. ${scalars.OPEN_LIST}`,
-      oneOf: SERVER_MESSAGES,
     },
   };
 }

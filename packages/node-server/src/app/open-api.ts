@@ -10,17 +10,27 @@ export const openApi = {
     title: "Quorumbook game node",
     description:
       "A real-time bookmaker whose book is replicated by Raft. Refusals are application/problem+json. " +
+      "POST /api/auth/login gives a token, and POST /api/auth/keys a key for a program: /api/auth/openapi.json describes both. " +
+      "Send either as `Authorization: Bearer …`. /api/docs leads through a first bet. " +
       "The schemas ClientMessage and ServerMessage describe the WebSocket at /ws.",
     version: VERSION,
   },
+  // Generators name their classes after these, so they stay. /api/docs groups by each operation's `x-subject`.
   tags: [
     { name: "anyone", description: "No token needed, unless the book has the rule `membersOnly`" },
     { name: "bettors", description: "Any valid token" },
-    { name: "admins", description: "Role admin" },
+    { name: "admins", description: "Staff and their keys. Each route names its roles and scopes" },
     { name: "operators", description: "Role operator or admin" },
   ],
   components: {
-    securitySchemes: { token: { type: "http" as const, scheme: "bearer", bearerFormat: "JWT" } },
+    securitySchemes: {
+      token: {
+        type: "http" as const,
+        scheme: "bearer",
+        bearerFormat: "JWT",
+        description: "The `accessToken` of POST /api/auth/login, or the `key` of POST /api/auth/keys",
+      },
+    },
   },
 };
 

@@ -24,9 +24,13 @@ export function compress<Body>(reply: RouteReply, body: Body): Body | Promise<Bo
 
 /** Returns undefined if the text is short, or the client takes no encoding. */
 export function encodingFor(request: RouteRequest, text: string): Encoding | undefined {
-  const accepted = request.headers["accept-encoding"]?.toString().toLowerCase().match(ACCEPTED);
-  if (!accepted || text.length < LENGTH_MIN) return undefined;
+  const accepted = acceptedEncodings(request);
+  if (accepted.length === 0 || text.length < LENGTH_MIN) return undefined;
   return accepted.includes("br") ? "br" : "gzip";
+}
+
+export function acceptedEncodings({ headers }: Pick<RouteRequest, "headers">): readonly string[] {
+  return headers["accept-encoding"]?.toString().toLowerCase().match(ACCEPTED) ?? [];
 }
 
 /** The work is done outside the main thread. The result is undefined if it fails. */

@@ -1,6 +1,6 @@
 // The part of an item that all releases know. Older servers discard a finding that has other fields.
 import { Type } from "typebox";
-import { OPEN_LIST } from "../open-api/problem-schemas.ts";
+import { OPEN_LIST } from "../open-api/open-choice.ts";
 
 export const SUBJECTS = [
   "members",

@@ -1,6 +1,6 @@
 // One item on the list of what needs a person. Today shows that list, `quorumbook check` prints it, and alarms come from it.
 import { Type } from "typebox";
-import { OPEN_LIST } from "../open-api/problem-schemas.ts";
+import { OPEN_LIST } from "../open-api/open-choice.ts";
 import { Finding } from "./finding.ts";
 import { type Kind, type KindDeclaration, KINDS, LEVELS } from "./kinds.ts";
 

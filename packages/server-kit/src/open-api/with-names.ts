@@ -149,7 +149,7 @@ function plain(value: unknown): unknown {
 }
 
 /** Equal schemas have equal keys, whatever the order of their keywords and the description of the whole. */
-function keyOf({ description: _description, ...schema }: Json): string {
+export function keyOf({ description: _description, ...schema }: Json): string {
   return JSON.stringify(schema, (_name, value: unknown) =>
     isJson(value)
       ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
@@ -157,7 +157,7 @@ function keyOf({ description: _description, ...schema }: Json): string {
   );
 }
 
-function isJson(value: unknown): value is Json {
+export function isJson(value: unknown): value is Json {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 

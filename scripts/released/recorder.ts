@@ -68,7 +68,7 @@ registerHooks({
     if (!url.endsWith("/betting-core/src/create-book.ts")) return next(url, context);
     const source = `
       import { recorded } from "${import.meta.url}";
-      import { encodeCommand } from "./dispatch/command-codec.ts";
+      import { encodeCommand } from "./all-features/declared.ts";
       import { createBook as create } from "${url}?itself";
       export * from "${url}?itself";
       export const createBook = (config, options) => recorded(create(config, options), config, encodeCommand);`;

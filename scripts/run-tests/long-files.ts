@@ -34,6 +34,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/betting-core/test/properties/history.test.ts",
   "packages/betting-core/test/properties/invariants.test.ts",
   "packages/betting-core/test/properties/limits.test.ts",
+  "packages/betting-core/test/properties/plain-book.test.ts",
   "packages/betting-core/test/properties/reference-model.test.ts",
   "packages/betting-core/test/properties/replicas/replicas.test.ts",
   "packages/betting-core/test/properties/settlement-pace.test.ts",

@@ -81,7 +81,7 @@ const VERSIONED = /^packages\/(?:betting-core|node-server|web|system|sources)\/s
 const bareVersion = ban(
   "comparing a version with a bare number",
   /(?<!\w)version(?:\s*\?\?\s*\w+\))?\s*(?:[<>]=?|[!=]==)\s*[1-9]/g,
-  "name the rule in SINCE, in betting-core's base/versions.ts",
+  "name the rule in SINCE, in betting-core's kernel/base/versions.ts",
 );
 
 /** Banned in the whole project. */

@@ -1,7 +1,8 @@
 import { importsOf } from "./imports-of.ts";
 import { type Fault, type ProjectFile, projectFile, type Rule } from "./project-file.ts";
 
-const WITHOUT_CIRCLES = /^packages\/(?:system|entry-point|node-server|auth-server)\/src\//;
+const WITHOUT_CIRCLES =
+  /^packages\/(?:(?:system|entry-point|node-server|auth-server)\/src|betting-core\/src\/features)\//;
 
 /** An import, seen from the deepest folder that holds both files: `from` and `to` are two of its folders or files. */
 interface Step {

@@ -21,7 +21,11 @@ const exactly =
 const library = (one: Import) => one.target === undefined && !sibling(one) && !builtIn(one);
 
 const platform = exactly("@quorumbook/raft-store/platform");
-const book = exactly("@quorumbook/betting-core", "@quorumbook/betting-core/internal");
+const book = exactly(
+  "@quorumbook/betting-core",
+  "@quorumbook/betting-core/internal",
+  "@quorumbook/betting-core/kernel",
+);
 
 const raft = "packages/raft-store/src";
 const boundaries: readonly Boundary[] = [

@@ -1,10 +1,11 @@
 import { bannedCalls } from "./banned-calls.ts";
-import { bookFloors } from "./book-floors.ts";
+import { bookLayers } from "./book-layers.ts";
 import { deadFiles } from "./dead-files.ts";
 import { declaredJobs } from "./declared-jobs.ts";
 import { fileNames } from "./file-names.ts";
 import { folderCircles } from "./folder-circles.ts";
 import { importBoundaries } from "./import-boundaries.ts";
+import { namedPaths } from "./named-paths.ts";
 import { noDiary } from "./no-diary.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
 import { finishedTexts } from "./finished-texts.ts";
@@ -12,13 +13,14 @@ import { testedExamples } from "./tested-examples.ts";
 
 export const rules: readonly Rule[] = [
   importBoundaries,
-  bookFloors,
+  bookLayers,
   folderCircles,
   bannedCalls,
   declaredJobs,
   deadFiles,
   finishedTexts,
   noDiary,
+  namedPaths,
   testedExamples,
   fileNames,
 ];

@@ -3,7 +3,7 @@
 import type { Book } from "./book.ts";
 import { internals, same } from "./invariants.ts";
 import { openingHouseMoney } from "./queries/house-statement.ts";
-import { CAUSE } from "./base/codes.ts";
+import { CAUSE } from "./kernel/base/codes.ts";
 
 /**
  * Each account's archived rows follow each other and add up to the balance from which memory goes on. Each stake is that

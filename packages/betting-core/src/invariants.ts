@@ -1,27 +1,27 @@
 // The invariants of a book. The cheap checks may run after every command. The full check reads every row, and is for
 // tests, simulations and restores.
 
-import { checkObject, wrong } from "./base/arguments.ts";
-import { CAUSE, multipleCauseOf } from "./base/codes.ts";
-import { invariant } from "./base/errors.ts";
-import type { GameId } from "./base/units.ts";
+import { checkObject, wrong } from "./kernel/base/arguments.ts";
+import { CAUSE, multipleCauseOf } from "./kernel/base/codes.ts";
+import { invariant } from "./kernel/base/errors.ts";
+import type { GameId } from "./kernel/base/units.ts";
 import type { Book } from "./book.ts";
-import type { MarketRecord } from "./features/fixtures/markets-of.ts";
+import type { MarketRecord } from "./features/matches/markets-of.ts";
 import { checkMultiples } from "./features/multiples/check-multiples.ts";
 import { checkRisk } from "./features/risk/check-risk.ts";
 import { openingHouseMoney } from "./queries/house-statement.ts";
-import { partsHex, rehash } from "./snapshot/book-digest.ts";
-import type { BookState } from "./state/book-state.ts";
-import { type Due, dueOf } from "./state/due/due.ts";
-import { factsOf } from "./state/due/facts.ts";
-import { movesDue } from "./state/due/moves.ts";
-import { recordOfSingle } from "./state/due/read-single.ts";
-import { openCostOf } from "./state/due/unsold.ts";
-import { recomputedRun } from "./state/history/tree.ts";
-import { limitOf } from "./state/payouts/margin.ts";
-import { pricesOf, strategyOf } from "./state/payouts/market-prices.ts";
-import { liabilityOf, promiseOf } from "./state/payouts/payout-rule.ts";
-import { slackOn, worstCaseOf } from "./state/payouts/risk.ts";
+import { partsHex, rehash } from "./kernel/snapshot/book-digest.ts";
+import type { BookState } from "./all-features/book-state.ts";
+import { type Due, dueOf } from "./features/due/due.ts";
+import { factsOf } from "./features/due/facts.ts";
+import { movesDue } from "./features/due/moves.ts";
+import { recordOfSingle } from "./features/due/read-single.ts";
+import { openCostOf } from "./features/due/unsold.ts";
+import { recomputedRun } from "./features/history/tree.ts";
+import { limitOf } from "./kernel/games/margin.ts";
+import { pricesOf, strategyOf } from "./kernel/games/market-prices.ts";
+import { liabilityOf, promiseOf } from "./kernel/settlement/payout-rule.ts";
+import { slackOn, worstCaseOf } from "./kernel/games/risk.ts";
 import {
   cashOutGainOf,
   heldStakes,
@@ -29,17 +29,17 @@ import {
   postedCashOutsOf,
   standingStakeOf,
   stands,
-} from "./state/payouts/standing.ts";
-import { type ComingRow, comingRows } from "./state/settlements/coming-rows.ts";
-import { paidUnder } from "./state/settlements/game-settlement.ts";
-import { ownBetsOn } from "./state/settlements/own-bets.ts";
-import { accountNow } from "./state/settlements/unwritten-rows.ts";
-import { stateOf } from "./state/state-of.ts";
-import { isOver } from "./state/tables/fixtures-table.ts";
-import { copyGame, type GameRecord, STOP } from "./state/tables/game-record.ts";
-import { RUN_LEAVES } from "./state/tables/history-table.ts";
-import { isLoneLeg } from "./state/tables/tie-markets.ts";
-import { betViewUnder, fateOf } from "./state/views/bet-view.ts";
+} from "./kernel/games/standing.ts";
+import { type ComingRow, comingRows } from "./kernel/settlement/coming-rows.ts";
+import { paidUnder } from "./kernel/settlement/game-settlement.ts";
+import { ownBetsOn } from "./kernel/settlement/own-bets.ts";
+import { accountNow } from "./kernel/settlement/unwritten-rows.ts";
+import { stateOf } from "./all-features/state-of.ts";
+import { isOver } from "./features/fixtures/fixtures-table.ts";
+import { copyGame, type GameRecord, STOP } from "./kernel/games/game-record.ts";
+import { RUN_LEAVES } from "./kernel/snapshot/history-table.ts";
+import { isLoneLeg } from "./features/fixtures/tie-markets.ts";
+import { betViewUnder, fateOf } from "./kernel/bets/bet-view.ts";
 
 /**
  * All money is somewhere: balances + held + escrow + house = openingBankroll + deposits − chargebacks − withdrawals. O(1).
@@ -114,7 +114,7 @@ export function checkBook(book: Book): void {
       () => `cash-outs of game ${id} would cost ${-cashOutGainOf(game)} if its stakes went back`,
     );
     exposure += worstCaseOf(game);
-    unsettledGains += Math.max(0, 0 - cashOutGainOf(game)) + (game.desk?.multipleGains ?? 0);
+    unsettledGains += Math.max(0, 0 - cashOutGainOf(game)) + (game.trading?.multipleGains ?? 0);
     openGames++;
   }
   checkHistory(state);
@@ -240,8 +240,8 @@ function checkFixtures(state: BookState): void {
       `the ref ${fixture.ref} names ${newest}, not ${id}`,
     );
     for (const game of fixture.gameIds.filter((each) => !state.games.isArchived(each))) {
-      const { desk, text, status, result } = state.games.get(game) as MarketRecord;
-      same(desk.fixture, id, `fixture of game ${text.id}`);
+      const { trading, text, status, result } = state.games.get(game) as MarketRecord;
+      same(trading.fixture, id, `fixture of game ${text.id}`);
       if (result !== null) continue;
       const mayWait =
         fixture.voidsAt !== undefined || fixture.tieMarkets?.includes(game) === true || isLoneLeg(fixture);
@@ -250,11 +250,11 @@ function checkFixtures(state: BookState): void {
         `fixture ${id} is over, but game ${text.id} has no result`,
       );
       invariant(
-        (status === "open") === (desk.stop === STOP.none),
-        `game ${text.id} is ${status} with stop ${desk.stop}`,
+        (status === "open") === (trading.stop === STOP.none),
+        `game ${text.id} is ${status} with stop ${trading.stop}`,
       );
       invariant(
-        status !== "open" || desk.stale !== true,
+        status !== "open" || trading.stale !== true,
         `game ${text.id} is open with prices that are out of date`,
       );
     }

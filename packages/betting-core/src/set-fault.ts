@@ -1,5 +1,5 @@
 import type { Book } from "./book.ts";
-import type { Fault } from "./features/freezes/failed-work.ts";
+import type { Fault } from "./kernel/apply/failed-work.ts";
 import { internals } from "./invariants.ts";
 
 /** Gives a book a bug, for tests. A book that is restored from a snapshot needs it again. */

@@ -32,8 +32,8 @@ import {
   type UserId,
   userId,
 } from "../src/index.ts";
-import type { BookState } from "../src/state/book-state.ts";
-import { stateOf } from "../src/state/state-of.ts";
+import type { BookState } from "../src/all-features/book-state.ts";
+import { stateOf } from "../src/all-features/state-of.ts";
 
 export const START = 1_700_000_000_000;
 export const HOUR = 3_600_000;

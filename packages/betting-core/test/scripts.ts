@@ -28,8 +28,8 @@ import {
   userId,
   type Verdict,
 } from "../src/index.ts";
-import { fromHex, toHex } from "../src/base/hash/hex.ts";
-import { sha256 } from "../src/base/hash/sha256.ts";
+import { fromHex, toHex } from "../src/kernel/base/hash/hex.ts";
+import { sha256 } from "../src/kernel/base/hash/sha256.ts";
 import { ADMIN, DAY, HOUR, newestBook, paced, START } from "./fixtures.ts";
 
 /** Seeds for drawn games, by commitment. There are enough that two games seldom share one. */

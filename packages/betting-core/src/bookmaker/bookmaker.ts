@@ -1,8 +1,15 @@
-// The front door of the book. Each method checks its plain values, and makes one of the book's commands from them.
+// The book with plain values. Each method checks its plain values, and makes one of the book's commands from them.
 
-import { wrong } from "../base/arguments.ts";
-import { present } from "../base/present.ts";
-import { isRefusal } from "../base/rejected.ts";
+import type { CommandOf, CommandType } from "../all-features/commands.ts";
+import { decodeCommand, encodeCommand } from "../all-features/declared.ts";
+import type { AcceptedOutcome, Outcome } from "../all-features/outcomes.ts";
+import type { Book } from "../book.ts";
+import type { FixtureView } from "../features/matches/views.ts";
+import { checkCommand } from "../input/check-command.ts";
+import { wrong } from "../kernel/base/arguments.ts";
+import { present } from "../kernel/base/present.ts";
+import type { Facts } from "../kernel/base/refusal-details.ts";
+import { isRefusal, type RejectedOutcome } from "../kernel/base/rejected.ts";
 import {
   type GameId,
   type LogIndex,
@@ -10,15 +17,10 @@ import {
   SYSTEM,
   trusted,
   type UnixMillis,
-} from "../base/units.ts";
-import { BOOK_VERSION } from "../base/versions.ts";
-import type { Book } from "../book.ts";
-import type { CommandOf, CommandType } from "../commands.ts";
-import { checkCommand } from "../dispatch/check-command.ts";
-import { decodeCommand, encodeCommand } from "../dispatch/command-codec.ts";
-import type { Facts } from "../markets/facts.ts";
-import type { AcceptedOutcome, Outcome, RejectedOutcome } from "../outcomes.ts";
-import type { BetDetailView, FixtureView, GameView, Page } from "../views.ts";
+} from "../kernel/base/units.ts";
+import { BOOK_VERSION } from "../kernel/base/versions.ts";
+import type { BetDetailView, GameView } from "../kernel/views.ts";
+import type { Page } from "../features/lists/paging.ts";
 import type { Journal, JournalEntry } from "./journal.ts";
 import { finalFacts, namedWinner } from "./match-facts.ts";
 import { fixtureNamed, matchOf, offerCommand, outcomeNamed, startCommand } from "./matches.ts";
@@ -57,10 +59,11 @@ import {
   readAnswers,
   verdictOf,
 } from "./questions.ts";
-import * as read from "./readers.ts";
 import { Refusal, refusedAgain } from "./refusal.ts";
 import { partNamed, ticketNamed, ticketOf } from "./tickets.ts";
 import { NO_START } from "./times.ts";
+
+import * as read from "./readers.ts";
 
 const REASON_MAX = 500;
 const TICK = { type: "expire", actor: SYSTEM } as const;
@@ -82,7 +85,7 @@ export class Bookmaker {
     this.#journal = journal;
   }
 
-  /** The book behind the door, for the queries that have no method here. Its odds are in ten-thousandths. */
+  /** The book behind it, for the queries that have no method here. Its odds are in ten-thousandths. */
   get core(): Book {
     this.#journal?.check();
     return this.#core;

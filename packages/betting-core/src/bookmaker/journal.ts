@@ -1,4 +1,4 @@
-import type { Entry } from "../commands.ts";
+import type { Entry } from "../kernel/apply/apply.ts";
 
 /** An entry with the bytes of its command. */
 export interface JournalEntry extends Required<Pick<Entry, "index" | "at" | "version">> {

@@ -1,10 +1,10 @@
-// How a match ended, as the front door is told it.
+// How a match ended, as `Bookmaker` is told it.
 
-import { wrong } from "../base/arguments.ts";
-import { present } from "../base/present.ts";
-import type { Facts } from "../markets/facts.ts";
+import type { FixtureView } from "../features/matches/views.ts";
+import { wrong } from "../kernel/base/arguments.ts";
+import { present } from "../kernel/base/present.ts";
+import type { Facts } from "../kernel/base/refusal-details.ts";
 import { SPORT } from "../markets/sport.ts";
-import type { FixtureView } from "../views.ts";
 import { isSame, quoted } from "./matches.ts";
 import type { DetailedResult } from "./plain-values.ts";
 

@@ -1,21 +1,30 @@
-// Matches of the front door: a fixture of two sides, whose markets have quoted odds.
+// Matches of `Bookmaker`: a fixture of two sides, whose markets have quoted odds.
 
-import { didYouMean, wrong } from "../base/arguments.ts";
-import { sha256 } from "../base/hash/sha256.ts";
-import { present } from "../base/present.ts";
-import { type GameId, ODDS_SCALE, type OutcomeKey, SYSTEM, trusted, type UnixMillis } from "../base/units.ts";
 import type { Book } from "../book.ts";
-import type { MarketRequest, PutFixture } from "../features/fixtures/put-fixture.ts";
-import { isArbitrage } from "../markets/arbitrage.ts";
-import { kindFault, type MarketKind, PERIODS, placesOf } from "../markets/market-kind.ts";
+import type { MarketRequest, PutFixture } from "../features/matches/put-fixture.ts";
+import type { FixtureView } from "../features/matches/views.ts";
+import { didYouMean, wrong } from "../kernel/base/arguments.ts";
+import { sha256 } from "../kernel/base/hash/sha256.ts";
+import { present } from "../kernel/base/present.ts";
+import {
+  type GameId,
+  ODDS_SCALE,
+  type OutcomeKey,
+  SYSTEM,
+  trusted,
+  type UnixMillis,
+} from "../kernel/base/units.ts";
+import { MARKET_TYPES, type MarketKind, PERIODS } from "../kernel/games/market-kind.ts";
+import { isArbitrage } from "../kernel/pricing/arbitrage.ts";
+import type { GameView } from "../kernel/views.ts";
+import { kindFault, placesOf } from "../markets/market-kind.ts";
 import { outcomeNames } from "../markets/market-names.ts";
-import { MARKET_TYPES } from "../markets/market-types.ts";
 import { SPORT, SPORTS } from "../markets/sport.ts";
-import type { FixtureView, GameView } from "../views.ts";
 import type { Match, MatchOffer } from "./plain-values.ts";
-import * as read from "./readers.ts";
 import { Refusal } from "./refusal.ts";
 import { dateOf, moment, NO_START } from "./times.ts";
+
+import * as read from "./readers.ts";
 
 const MATCH_ID = /^[\w.~:/-]{1,64}$/;
 

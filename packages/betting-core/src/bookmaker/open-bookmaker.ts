@@ -1,11 +1,11 @@
-// The two ways to a book with a front door: a new one, or one that was saved.
+// The two ways to a book with plain values: a new one, or one that was saved.
 
-import { isRecord, wrong } from "../base/arguments.ts";
-import { CodecError } from "../base/errors.ts";
-import { present } from "../base/present.ts";
-import { BANKROLL_MAX } from "../base/money.ts";
-import { AMOUNT_MAX, type MinorUnits, SYSTEM, trusted } from "../base/units.ts";
-import { BOOK_VERSION } from "../base/versions.ts";
+import { isRecord, wrong } from "../kernel/base/arguments.ts";
+import { CodecError } from "../kernel/base/errors.ts";
+import { present } from "../kernel/base/present.ts";
+import { BANKROLL_MAX } from "../kernel/base/money.ts";
+import { AMOUNT_MAX, type MinorUnits, SYSTEM, trusted } from "../kernel/base/units.ts";
+import { BOOK_VERSION } from "../kernel/base/versions.ts";
 import { createBook, restoreBook } from "../create-book.ts";
 import { Bookmaker } from "./bookmaker.ts";
 import type { BookmakerOptions, LoadOptions } from "./plain-values.ts";

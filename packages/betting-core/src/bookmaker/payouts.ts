@@ -1,4 +1,4 @@
-import type { BetView } from "../views.ts";
+import type { BetView } from "../kernel/views.ts";
 import type { Payout } from "./plain-values.ts";
 
 /** Sums the decided bets of each customer. The largest profit comes first, and equal ones go by name. */

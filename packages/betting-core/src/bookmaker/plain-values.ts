@@ -1,10 +1,9 @@
-// What the front door takes and gives. Money is in whole cents, odds are decimal, and times are dates.
+// What `Bookmaker` takes and gives. Money is in whole cents, odds are decimal, and times are dates.
 
-import type { Score } from "../markets/facts.ts";
-import type { Period } from "../markets/market-kind.ts";
-import type { MarketType } from "../markets/market-types.ts";
+import type { Score } from "../kernel/base/refusal-details.ts";
+import type { MarketType, Period } from "../kernel/games/market-kind.ts";
+import type { BetStatus } from "../kernel/views.ts";
 import type { Sport } from "../markets/sport.ts";
-import type { BetStatus } from "../views.ts";
 
 /** The options of one process. `save` does not store them. */
 export interface LoadOptions {

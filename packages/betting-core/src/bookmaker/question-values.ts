@@ -1,4 +1,4 @@
-// What the front door takes and gives for questions and for the leaderboard.
+// What `Bookmaker` takes and gives for questions and for the leaderboard.
 
 import type { CustomerOrder, Payout } from "./plain-values.ts";
 

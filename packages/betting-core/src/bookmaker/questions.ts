@@ -1,7 +1,7 @@
-// Questions of the front door: games without a fixture. The client's `RemoteBookmaker` gives them the same terms.
+// Questions of `Bookmaker`: games without a fixture. The client's `RemoteBookmaker` gives them the same terms.
 
-import { isRecord, wrong } from "../base/arguments.ts";
-import { present } from "../base/present.ts";
+import { isRecord, wrong } from "../kernel/base/arguments.ts";
+import { present } from "../kernel/base/present.ts";
 import {
   type GameId,
   ODDS_SCALE,
@@ -11,12 +11,12 @@ import {
   SYSTEM,
   trusted,
   type UnixMillis,
-} from "../base/units.ts";
-import type { Pricing } from "../base/values.ts";
+} from "../kernel/base/units.ts";
+import type { Pricing } from "../kernel/base/values.ts";
 import type { Book } from "../book.ts";
-import type { CommandOf } from "../commands.ts";
-import { movingPricing } from "../pricing/moving-pricing.ts";
-import type { GameView } from "../views.ts";
+import type { CommandOf } from "../all-features/commands.ts";
+import { movingPricing } from "../markets/moving-pricing.ts";
+import type { GameView } from "../kernel/views.ts";
 import { checkOdds, isSame, quoted } from "./matches.ts";
 import type { AnswerOrder, Question, QuestionOffer } from "./question-values.ts";
 import * as read from "./readers.ts";

@@ -1,7 +1,8 @@
-// Reads the arguments of the front door. Each reader returns its value in the book's units, or names the mistake.
+// Reads the arguments of `Bookmaker`. Each reader returns its value in the book's units, or names the mistake.
 
-import { didYouMean, isRecord, mustBe, wrong } from "../base/arguments.ts";
-import { KEY_MAX } from "../base/bytes/layout.ts";
+import { didYouMean, isRecord, mustBe, wrong } from "../kernel/base/arguments.ts";
+import { KEY_MAX } from "../kernel/base/bytes/layout.ts";
+import type { Score } from "../kernel/base/refusal-details.ts";
 import {
   AMOUNT_MAX,
   type MinorUnits,
@@ -11,8 +12,7 @@ import {
   SYSTEM,
   trusted,
   type UserId,
-} from "../base/units.ts";
-import type { Score } from "../markets/facts.ts";
+} from "../kernel/base/units.ts";
 import { QUARTERS } from "../markets/market-kind.ts";
 
 export type Reader<Value> = (value: unknown, name: string) => Value;

@@ -1,7 +1,7 @@
 // The book's refusals as errors, with a sentence that says what to do.
 
-import type { Rejection, RejectionCode, RejectionOf } from "../base/rejections.ts";
-import { ODDS_SCALE } from "../base/units.ts";
+import type { Rejection, RejectionCode, RejectionOf } from "../kernel/base/rejections.ts";
+import { ODDS_SCALE } from "../kernel/base/units.ts";
 import { dateOf } from "./times.ts";
 
 /**

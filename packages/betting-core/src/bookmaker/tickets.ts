@@ -1,8 +1,8 @@
 // Singles and multiples in one form. The book counts them separately, so a ticket's id says which it is.
 
-import { wrong } from "../base/arguments.ts";
-import { present } from "../base/present.ts";
-import type { Rejection } from "../base/rejections.ts";
+import { wrong } from "../kernel/base/arguments.ts";
+import { present } from "../kernel/base/present.ts";
+import type { Rejection } from "../kernel/base/rejections.ts";
 import {
   type BetId,
   type GameId,
@@ -10,10 +10,10 @@ import {
   ODDS_SCALE,
   trusted,
   type UnixMillis,
-} from "../base/units.ts";
+} from "../kernel/base/units.ts";
 import type { Book } from "../book.ts";
 import type { MultipleView } from "../features/multiples/views.ts";
-import type { BetDetailView } from "../views.ts";
+import type { BetDetailView } from "../kernel/views.ts";
 import { marketName } from "./matches.ts";
 import type { Ticket } from "./plain-values.ts";
 import { questionIdOf } from "./questions.ts";

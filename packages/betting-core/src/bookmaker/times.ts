@@ -1,6 +1,6 @@
 // Dates and the clock. No other file of the book knows either.
 
-import { wrong } from "../base/arguments.ts";
+import { wrong } from "../kernel/base/arguments.ts";
 
 /** The start of a match that has none yet: the first day of the year 9999. */
 export const NO_START = 253_370_764_800_000;

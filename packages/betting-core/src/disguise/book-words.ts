@@ -1,21 +1,21 @@
 // The book's own words. They are the only free texts that a disguise keeps.
 
-import { REQUEST_RESULTS } from "../base/codes.ts";
-import type { Command } from "../commands.ts";
-import { COMMAND_TYPES } from "../dispatch/declared.ts";
-import { FEED_SILENT, OUT_OF_DATE } from "../features/games/stops.ts";
+import type { BookState } from "../all-features/book-state.ts";
+import type { Command } from "../all-features/commands.ts";
+import { type AuditView, COMMAND_TYPES } from "../all-features/declared.ts";
+import { AFTER_START, START_CORRECTED } from "../features/due/voided-spans.ts";
+import { FEED_SILENT, OUT_OF_DATE } from "../features/fixtures/holds.ts";
+import type { WaitingRecord } from "../features/in-play/waiting-table.ts";
 import { AFTER_RESTORE } from "../features/restores/restore-sweep.ts";
+import type { LimitsRecord } from "../kernel/accounts/accounts-table.ts";
+import type { ArchivedTable } from "../features/archived-rows/archived-table.ts";
+import { REQUEST_RESULTS } from "../kernel/base/codes.ts";
+import type { DepartureRecord } from "../kernel/bets/departures-table.ts";
+import type { RecordTable } from "../kernel/snapshot/record-table.ts";
+import type { SnapshotHeader } from "../kernel/snapshot/snapshot-header.ts";
+import type { StoredGame } from "../kernel/snapshot/snapshot-rows.ts";
+import type { AuditFacts } from "../kernel/views.ts";
 import { type Sport, SPORTS } from "../markets/sport.ts";
-import type { SnapshotHeader } from "../snapshot/snapshot-header.ts";
-import type { ArchivedTable } from "../state/archive/archived-table.ts";
-import type { StoredGame } from "../state/archive/snapshot-rows.ts";
-import type { BookState } from "../state/book-state.ts";
-import { AFTER_START, START_CORRECTED } from "../state/due/voided-spans.ts";
-import type { LimitsRecord } from "../state/tables/accounts-table.ts";
-import type { DepartureRecord } from "../state/tables/departures-table.ts";
-import type { RecordTable } from "../state/tables/record-table.ts";
-import type { WaitingRecord } from "../state/tables/waiting-table.ts";
-import type { AuditFacts, AuditView } from "../views.ts";
 
 const WORDS = `1x2 abandoned account accounts addition address any approve approved bankroll
 better book bothScore break cancelled cashier chargeback closed confirmed correctScore correction cpmm cup done

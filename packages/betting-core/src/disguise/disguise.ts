@@ -1,20 +1,21 @@
 // Makes a copy of a book and of its next command in which every text is an alias, for a bug report. It works on the rows
 // of a snapshot, so a new table or field is disguised without a line here. Binary pages have only numbers.
 
-import { fromHex, toHex } from "../base/hash/hex.ts";
-import { sha256 } from "../base/hash/sha256.ts";
-import type { Book, BookOptions, BookSnapshot } from "../book.ts";
-import type { Command } from "../commands.ts";
+import { BookState } from "../all-features/book-state.ts";
+import type { Command } from "../all-features/commands.ts";
+import type { Book } from "../book.ts";
 import type { RecallGame } from "../features/archive/recall-game.ts";
 import { textHashOf } from "../features/archive/store-segment.ts";
-import { type NumberedBet, plainBetOf } from "../features/bets/numbered-bet.ts";
 import { isOutdated, stampOf } from "../features/inbox/stamp.ts";
 import { RECOVERED, REFERENCES } from "../features/payments/references-table.ts";
 import { internals } from "../invariants.ts";
-import { readSnapshot } from "../snapshot/decode-snapshot.ts";
-import { takeSnapshot } from "../snapshot/encode-snapshot.ts";
-import { SECTION } from "../snapshot/snapshot-header.ts";
-import type { BookState } from "../state/book-state.ts";
+import { fromHex, toHex } from "../kernel/base/hash/hex.ts";
+import { sha256 } from "../kernel/base/hash/sha256.ts";
+import { type NumberedBet, plainBetOf } from "../kernel/bets/numbered-bet.ts";
+import { readSnapshot } from "../kernel/snapshot/decode-snapshot.ts";
+import { type BookSnapshot, takeSnapshot } from "../kernel/snapshot/encode-snapshot.ts";
+import { SECTION } from "../kernel/snapshot/snapshot-header.ts";
+import type { BookOptions } from "../kernel/state.ts";
 import { Aliases } from "./aliases.ts";
 import { hidePicks, withoutPick } from "./hide-picks.ts";
 
@@ -32,7 +33,11 @@ export async function disguise(
     aliases.set(commitmentOf(plain.seed), commitmentOf(aliases.of(plain.seed)));
   const recalled = plain.type === "recallGame" ? addRecall(aliases, original, plain) : undefined;
   const command = aliases.in(withoutPick(original, plain));
-  const copy = await readSnapshot(book.snapshot().encode(), options, rewriter(aliases, original));
+  const copy = await readSnapshot(
+    book.snapshot().encode(),
+    new BookState(options),
+    rewriter(aliases, original),
+  );
   renewStamps(original, copy);
   hidePicks(copy);
   if (recalled !== undefined) renewPlace(copy, recalled.gameId, recalled.text, aliases.of(recalled.text));

@@ -1,12 +1,12 @@
 // An alias does not hide who made a pick in a small club. So a bug report has no pick or joker that is still private.
 
-import { PAGE_ROWS } from "../base/columns/page.ts";
-import type { Command } from "../commands.ts";
+import { PAGE_ROWS } from "../kernel/base/columns/page.ts";
+import type { Command } from "../all-features/commands.ts";
 import { openContest } from "../features/points/choose.ts";
 import { fixtureOfCoupon } from "../features/points/what-counts.ts";
-import type { BookState } from "../state/book-state.ts";
-import { hasReallyBegun } from "../state/tables/pick-times.ts";
-import type { ChoicesTable } from "../state/tables/picks-tables.ts";
+import type { BookState } from "../all-features/book-state.ts";
+import { hasReallyBegun } from "../features/fixtures/pick-times.ts";
+import type { ChoicesTable } from "../features/points/picks-tables.ts";
 
 export function hidePicks(copy: BookState): void {
   const isShown = (coupon: number): boolean =>

@@ -1,15 +1,15 @@
 // The front door of a book that lives in a file.
 
 import { resolve } from "node:path";
-import { wrong } from "../base/arguments.ts";
-import { present } from "../base/present.ts";
+import { wrong } from "../kernel/base/arguments.ts";
+import { present } from "../kernel/base/present.ts";
 import type { Book } from "../book.ts";
 import { Bookmaker } from "../bookmaker/bookmaker.ts";
 import { loadBookmaker, openBookmaker as openInMemory, optionReaders } from "../bookmaker/open-bookmaker.ts";
 import type { BookmakerOptions } from "../bookmaker/plain-values.ts";
 import * as read from "../bookmaker/readers.ts";
 import { restoreBook } from "../create-book.ts";
-import { decodeCommand } from "../dispatch/command-codec.ts";
+import { decodeCommand } from "../all-features/declared.ts";
 import { BookFileError } from "./book-file-error.ts";
 import { BookFile, type Contents } from "./book-file.ts";
 import { FileJournal } from "./file-journal.ts";

@@ -1,7 +1,8 @@
 // The outcomes that a match in play has decided: they cannot lose any more, or cannot win.
 
-import type { Score } from "./facts.ts";
-import { lineOf, type MarketKind, QUARTERS } from "./market-kind.ts";
+import type { Score } from "../kernel/base/refusal-details.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import { lineOf, QUARTERS } from "./market-kind.ts";
 import { MARKETS } from "./market-types.ts";
 
 /** What is known of a match that is not over. */

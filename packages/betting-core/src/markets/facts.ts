@@ -1,36 +1,13 @@
 // What happened in a fixture, and whether that is enough to grade its markets.
 
-import { present } from "../base/present.ts";
-import type { UnixMillis } from "../base/units.ts";
-import { type FieldFault, isGradedByOrder, type MarketKind, type Period, placesOf } from "./market-kind.ts";
-import { SPORT, type Sport } from "./sport.ts";
+import { present } from "../kernel/base/present.ts";
+import { type Facts, FACTS_STATES, type Score } from "../kernel/base/refusal-details.ts";
+import type { FieldFault } from "../kernel/base/rejected.ts";
+import type { UnixMillis } from "../kernel/base/units.ts";
+import type { MarketKind, Period } from "../kernel/games/market-kind.ts";
+import { isGradedByOrder, placesOf } from "./market-kind.ts";
 import { MARKETS } from "./market-types.ts";
-
-/** Goals of the home side and of the away side. */
-export type Score = readonly [number, number];
-
-/** Commands store a state by its position: append, never reorder. */
-export const FACTS_STATES = ["halfTime", "final", "abandoned", "postponed"] as const;
-
-/** What happened in a fixture. */
-export interface Facts {
-  readonly state: (typeof FACTS_STATES)[number];
-  /** The score of regular time. In tennis it counts games. */
-  readonly score?: Score;
-  readonly halfTime?: Score;
-  /** The order of finish: participants by their number from 1 on, with those who tie in one group. */
-  readonly order?: readonly (readonly number[])[];
-  /** The score with extra time or overtime. Without it, `score` counts. */
-  readonly scoreAfterOvertime?: Score;
-  /** The sets of a tennis match. */
-  readonly sets?: Score;
-  /** The side that won in the end, 1 or 2, also by a shoot-out or a retirement. */
-  readonly winner?: number;
-  /** With `final`: a person confirms a score that the sport does not allow, such as 2-2 in volleyball. From version 6 on. */
-  readonly confirmed?: boolean;
-  /** With `final`: a cricket match had fewer overs than planned, so undecided markets on runs are void. From version 6 on. */
-  readonly shortened?: boolean;
-}
+import { type Sport, SPORT } from "./sport.ts";
 
 /** Facts that a correction replaced, and the time of that correction. */
 export interface ReplacedFacts {

@@ -1,9 +1,11 @@
 // The grader: from facts to one grade for each outcome of a market.
 
-import { checkObject } from "../base/arguments.ts";
-import { type Facts, lastScore, type Score } from "./facts.ts";
-import { type Grade, deadHeatGrade } from "./grade.ts";
-import { asksWhoWon, lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
+import { checkObject } from "../kernel/base/arguments.ts";
+import type { Facts, Score } from "../kernel/base/refusal-details.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import { deadHeatGrade, type Grade } from "../kernel/settlement/grade.ts";
+import { lastScore } from "./facts.ts";
+import { asksWhoWon, lineOf, placesOf, QUARTERS } from "./market-kind.ts";
 import { MARKETS } from "./market-types.ts";
 import { allGraded, oneWinner } from "./score-grades.ts";
 

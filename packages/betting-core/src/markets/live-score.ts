@@ -1,14 +1,9 @@
 // The state of a match in play, as a feed or a trader reports it.
 
-import type { UnixMillis } from "../base/units.ts";
-import { isAbove, type Score, scoreFault } from "./facts.ts";
-import type { FieldFault } from "./market-kind.ts";
-
-/** Commands store a phase by its position: append, never reorder. A sport without halves has `playing` and `break`. */
-export const PHASES = ["firstHalf", "halfTime", "secondHalf", "ended", "playing", "break"] as const;
-
-/** The part of a match that is under way. */
-export type Phase = (typeof PHASES)[number];
+import type { Phase, Score } from "../kernel/base/refusal-details.ts";
+import type { FieldFault } from "../kernel/base/rejected.ts";
+import type { UnixMillis } from "../kernel/base/units.ts";
+import { isAbove, scoreFault } from "./facts.ts";
 
 /** Where a match stands. */
 export interface LiveScore {

@@ -1,8 +1,8 @@
 // The questions that each type of market must answer. Lines count goals or places here, not quarters.
 
+import type { Score } from "../kernel/base/refusal-details.ts";
+import type { Grade } from "../kernel/settlement/grade.ts";
 import type { ScoreSoFar } from "./decided-outcomes.ts";
-import type { Score } from "./facts.ts";
-import type { Grade } from "./grade.ts";
 import type { Sport } from "./sport.ts";
 
 /** The lines that a type takes. */
@@ -26,8 +26,6 @@ type Card = 1 | 2;
 
 /** All that the book, the model and the page know of a type of market. No decision has a default. */
 export interface MarketDeclaration {
-  /** The first version of the book that knows the type. An older node could not read it from the log. */
-  readonly since: number;
   readonly lines: Lines | "none";
 
   /** The market's name in English, as the book stores it. */

@@ -1,29 +1,15 @@
 // The kind of a market: its type, line and period.
 
-import { wrong } from "../base/arguments.ts";
+import { wrong } from "../kernel/base/arguments.ts";
+import type { FieldFault } from "../kernel/base/rejected.ts";
+import {
+  type GameForm,
+  MARKET_TYPES,
+  type MarketKind,
+  type MarketType,
+} from "../kernel/games/market-kind.ts";
 import type { Lines } from "./market-declaration.ts";
-import { MARKET_TYPES, MARKETS, marketNamed, type MarketType } from "./market-types.ts";
-
-/** The scores that can grade a market in place of that of regular time. Commands store a period by its position. */
-export const PERIODS = ["firstHalf", "withOvertime", "sets"] as const;
-
-/** Which score grades a market. This is an open list: a release may add to it. */
-export type Period = (typeof PERIODS)[number];
-
-/** What tells the markets of one fixture apart. */
-export interface MarketKind {
-  readonly type: MarketType;
-  /** In quarters, for all types: -1 is a handicap of -0.25, and 12 is three places. */
-  readonly line?: number;
-  /** Absent for regular time. */
-  readonly period?: Period;
-}
-
-/** A field that cannot be accepted, and why. */
-export interface FieldFault {
-  readonly path: string;
-  readonly message: string;
-}
+import { marketNamed, MARKETS } from "./market-types.ts";
 
 /** Quarters in one goal or one place. */
 export const QUARTERS = 4;
@@ -111,4 +97,8 @@ function brokenLineRule(
   const value = (line ?? Number.NaN) / QUARTERS;
   if (value >= least && value <= most && value % step === 0) return undefined;
   return `needs a line from ${least} to ${most} in steps of ${step}${line === undefined ? "" : `, not ${value}`}`;
+}
+
+export function formOf(kind: MarketKind): GameForm {
+  return { kind, places: placesOf(kind), pushBp: defaultPushBp(kind), hasQuarterLine: hasQuarterLine(kind) };
 }

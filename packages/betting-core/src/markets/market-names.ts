@@ -1,8 +1,9 @@
 // The question and the outcomes of a market, in words.
 
-import { lineOf, type MarketKind, type Period, QUARTERS } from "./market-kind.ts";
-import type { Sport } from "./sport.ts";
+import type { MarketKind, Period } from "../kernel/games/market-kind.ts";
+import { lineOf, QUARTERS } from "./market-kind.ts";
 import { MARKETS } from "./market-types.ts";
+import type { Sport } from "./sport.ts";
 
 const PERIOD_NAMES: Record<Period, string> = {
   firstHalf: "first half",

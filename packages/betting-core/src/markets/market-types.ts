@@ -1,26 +1,9 @@
 // Every type of market, declared once.
 
+import type { MarketType } from "../kernel/games/market-kind.ts";
 import type { MarketDeclaration } from "./market-declaration.ts";
 import { allGraded, gradeLead, oneWinner, resultPosition } from "./score-grades.ts";
 import { SPORT } from "./sport.ts";
-
-/** All types of market. Commands store a type by its position: append, never reorder. */
-export const MARKET_TYPES = [
-  "1x2",
-  "doubleChance",
-  "drawNoBet",
-  "total",
-  "handicap",
-  "europeanHandicap",
-  "bothScore",
-  "correctScore",
-  "halfFull",
-  "outright",
-  "winner",
-] as const;
-
-/** What a market asks about its fixture. This is an open list: a release may add to it. */
-export type MarketType = (typeof MARKET_TYPES)[number];
 
 const one = (): number => 1;
 const notBeforeTheEnd = (): boolean => false;
@@ -29,7 +12,6 @@ const eachParticipant = (participants: readonly string[]): string[] => [...parti
 /** The page shows the types of one card in this order. */
 export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
   "1x2": {
-    since: 2,
     lines: "none",
     title: () => "Result",
     outcomes: results,
@@ -44,7 +26,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "main", card: 1 },
   },
   winner: {
-    since: 3,
     lines: "none",
     title: (_, sport) => SPORT[sport].winnerTitle,
     outcomes: eachParticipant,
@@ -59,7 +40,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "main", card: 1 },
   },
   outright: {
-    since: 2,
     lines: { counts: "places", least: 1, most: (participants) => participants - 1, step: 1, usual: 1 },
     title: (places) => (places === 1 ? "Winner" : `Top ${places}`),
     outcomes: eachParticipant,
@@ -74,7 +54,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "main", card: 1 },
   },
   doubleChance: {
-    since: 2,
     lines: "none",
     title: () => "Double chance",
     outcomes: ([home = "", away = ""]) => [`${home} or draw`, `${home} or ${away}`, `Draw or ${away}`],
@@ -89,7 +68,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "main", card: 2, inFirstHalf: 1 },
   },
   handicap: {
-    since: 2,
     lines: { counts: "headStart", least: -99.75, most: () => 99.75, step: 0.25 },
     title: (line) => `Handicap ${signed(line)}`,
     outcomes: ([home = "", away = ""], line) => [`${home} ${signed(line)}`, `${away} ${signed(-line)}`],
@@ -104,7 +82,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "handicap", card: 1, inFirstHalf: 2 },
   },
   europeanHandicap: {
-    since: 2,
     lines: { counts: "headStart", least: -99, most: () => 99, step: 1, atZero: "1x2" },
     title: (line) => `European handicap ${signed(line)}`,
     outcomes: ([home = "", away = ""], line) => [
@@ -123,7 +100,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "handicap", card: 2 },
   },
   drawNoBet: {
-    since: 2,
     lines: "none",
     title: () => "Draw no bet",
     outcomes: eachParticipant,
@@ -138,7 +114,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "handicap", card: 2, inFirstHalf: 1 },
   },
   total: {
-    since: 2,
     lines: { counts: "goals", least: 0.25, most: () => 999.75, step: 0.25 },
     title: (line) => `Total ${line}`,
     outcomes: (_, line) => [`Over ${line}`, `Under ${line}`],
@@ -153,7 +128,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "goals", card: 1, inMain: 1 },
   },
   bothScore: {
-    since: 2,
     lines: "none",
     title: () => "Both score",
     outcomes: () => ["Yes", "No"],
@@ -168,7 +142,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "goals", card: 2, inFirstHalf: 1 },
   },
   correctScore: {
-    since: 2,
     lines: { counts: "listedScores", least: 1, most: () => 4, step: 1, usual: 3 },
     title: () => "Correct score",
     outcomes(_, line) {
@@ -193,7 +166,6 @@ export const MARKETS: Readonly<Record<MarketType, MarketDeclaration>> = {
     shown: { tab: "scores", card: 1, inMain: 2, inFirstHalf: 2 },
   },
   halfFull: {
-    since: 2,
     lines: "none",
     title: () => "Half-time / full-time",
     outcomes: (participants) => pairs(results(participants), " / "),

@@ -1,6 +1,7 @@
 // What the name of a team or competition says. `apply` finds teams by these keys, so a released key never changes.
 // Even a new word for a women's side needs a new version of the book.
 
+import type { Sport } from "./sport.ts";
 import { foldAlike } from "./word-search.ts";
 
 /** A name without what differs between spellings. */
@@ -111,4 +112,8 @@ function remembered<Value>(read: (name: string) => Value): (name: string) => Val
     values.set(name, value);
     return value;
   };
+}
+
+export function fullKey(sport: Sport, { group, key }: NameKey): string {
+  return `${sport}/${group}/${key}`;
 }

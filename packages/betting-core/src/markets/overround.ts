@@ -1,7 +1,7 @@
 // Takes the overround out of a market's odds.
 
-import { exp, ln } from "../base/numbers/elementary.ts";
-import { CERTAIN, ODDS_SCALE } from "../base/units.ts";
+import { exp, ln } from "../kernel/base/numbers/elementary.ts";
+import { CERTAIN, ODDS_SCALE } from "../kernel/base/units.ts";
 
 /** Newton's method has found the power to the last bit by then, also for 32 outcomes at 1.01. */
 const ROUNDS = 24;

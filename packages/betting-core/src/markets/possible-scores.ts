@@ -1,11 +1,13 @@
 // What the final scores of a sport rule out. A line or a score outside them is usually in the wrong unit, such as the points
 // of a volleyball match where the book counts sets.
 
-import type { Facts, Score } from "./facts.ts";
-import { asksWhoWon, type FieldFault, lineOf, type MarketKind, QUARTERS } from "./market-kind.ts";
+import type { Facts, Score } from "../kernel/base/refusal-details.ts";
+import type { FieldFault } from "../kernel/base/rejected.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import { asksWhoWon, lineOf, QUARTERS } from "./market-kind.ts";
 import { marketNamed } from "./market-types.ts";
 import type { Finals } from "./sport-declaration.ts";
-import { SPORT, type Sport } from "./sport.ts";
+import { type Sport, SPORT } from "./sport.ts";
 
 /** Why the sport cannot have this market: one of its outcomes loses at no final score. */
 export function oneSidedFault(kind: MarketKind, sport: Sport): FieldFault | undefined {

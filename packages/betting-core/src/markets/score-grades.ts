@@ -1,6 +1,6 @@
 // The patterns of grades that a score can give.
 
-import type { Grade } from "./grade.ts";
+import type { Grade } from "../kernel/settlement/grade.ts";
 
 /** The grades of two opposite outcomes, of which the first is ahead by so many goals. */
 export function gradeLead(goals: number): Grade[] {

@@ -4,16 +4,18 @@
 // can sum to 1, they are chances under which no bet gains, so no set of bets wins at every ending. Otherwise such a set
 // exists, by the duality of linear programs.
 
-import { ODDS_SCALE } from "../base/units.ts";
-import { isArbitrage } from "./arbitrage.ts";
+import type { Facts, Score } from "../kernel/base/refusal-details.ts";
+import { ODDS_SCALE } from "../kernel/base/units.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import { isArbitrage } from "../kernel/pricing/arbitrage.ts";
+import { paidFor } from "../kernel/settlement/grade.ts";
 import type { ScoreSoFar } from "./decided-outcomes.ts";
-import { type Facts, isAbove, type Score } from "./facts.ts";
+import { isAbove } from "./facts.ts";
 import { gradeMarket } from "./grade-market.ts";
-import { paidFor } from "./grade.ts";
-import { asksWhoWon, lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
-import { SPORT, type Sport } from "./sport.ts";
 import type { Lines } from "./market-declaration.ts";
+import { asksWhoWon, lineOf, placesOf, QUARTERS } from "./market-kind.ts";
 import { MARKETS } from "./market-types.ts";
+import { type Sport, SPORT } from "./sport.ts";
 
 /** A market with its odds in ten-thousandths; 0 is not offered. */
 export interface Offer {

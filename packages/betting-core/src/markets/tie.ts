@@ -1,8 +1,11 @@
 // A tie is decided over several matches: two legs by their goals together, or a series by the games won.
 
-import { type Facts, lastScore } from "./facts.ts";
-import { asksWhoWon, type FieldFault, isGradedByOrder, type MarketKind } from "./market-kind.ts";
-import { SPORT, type Sport } from "./sport.ts";
+import type { Facts } from "../kernel/base/refusal-details.ts";
+import type { FieldFault } from "../kernel/base/rejected.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import { lastScore } from "./facts.ts";
+import { asksWhoWon, isGradedByOrder } from "./market-kind.ts";
+import { type Sport, SPORT } from "./sport.ts";
 
 /** The place of a fixture in its tie. */
 export interface Tie {

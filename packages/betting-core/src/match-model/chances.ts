@@ -1,10 +1,12 @@
 // The chances of a market's outcomes. `gradeMarket` grades each score, so prices and results follow one rule.
 
-import { checkList, checkObject } from "../base/arguments.ts";
+import { checkList, checkObject } from "../kernel/base/arguments.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import type { Grade } from "../kernel/settlement/grade.ts";
 import { gradeMarket } from "../markets/grade-market.ts";
-import type { Grade } from "../markets/grade.ts";
-import { asksWhoWon, type MarketKind, placesOf } from "../markets/market-kind.ts";
+import { asksWhoWon, placesOf } from "../markets/market-kind.ts";
 import { outcomeNames } from "../markets/market-names.ts";
+import { MARKETS } from "../markets/market-types.ts";
 import {
   bothScores,
   type Ending,
@@ -14,7 +16,6 @@ import {
   type MatchModel,
   type MatchMoment,
 } from "./scores.ts";
-import { MARKETS } from "../markets/market-types.ts";
 
 /** An outcome of a market. */
 export interface ModelPick {

@@ -1,7 +1,7 @@
 // Finds the model under which the given prices, without their margin, are fair.
 
 import { gradeMarket } from "../markets/grade-market.ts";
-import { exp, ln } from "../base/numbers/elementary.ts";
+import { exp, ln } from "../kernel/base/numbers/elementary.ts";
 import { decidedShare, wonShare } from "./chances.ts";
 import { type ModelSource, type PricedMarket, RATE_MAX, sourceFault } from "./model-source.ts";
 import { removeMargin } from "./remove-margin.ts";

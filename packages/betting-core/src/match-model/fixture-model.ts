@@ -1,13 +1,15 @@
 // The model of a fixture: what it is fitted to, its margins, and the markets that it opens by itself.
 
-import { checkObject } from "../base/arguments.ts";
-import type { Rules } from "../base/values.ts";
-import { present } from "../base/present.ts";
-import { type FieldFault, type MarketKind, QUARTERS } from "../markets/market-kind.ts";
+import type { Rules } from "../all-features/rules.ts";
+import { checkObject } from "../kernel/base/arguments.ts";
+import { present } from "../kernel/base/present.ts";
+import type { FieldFault } from "../kernel/base/rejected.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import { QUARTERS } from "../markets/market-kind.ts";
+import { MARKETS } from "../markets/market-types.ts";
 import { chancesAt } from "./chances.ts";
 import { type ModelSource, type PricedMarket, sourceFault } from "./model-source.ts";
 import { KICK_OFF, type MatchModel } from "./scores.ts";
-import { MARKETS } from "../markets/market-types.ts";
 
 /** The model that a trader asks for. It has either `from` or `expectedGoals`. */
 export interface ModelRequest {

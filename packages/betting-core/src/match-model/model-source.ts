@@ -1,8 +1,10 @@
 // What a match model is fitted to, and why a source or a moment is refused.
 
-import { checkList, checkObject } from "../base/arguments.ts";
-import { type FieldFault, kindFault, type MarketKind } from "../markets/market-kind.ts";
-import { ODDS_MAX, ODDS_SCALE } from "../base/units.ts";
+import { checkList, checkObject } from "../kernel/base/arguments.ts";
+import type { FieldFault } from "../kernel/base/rejected.ts";
+import { ODDS_MAX, ODDS_SCALE } from "../kernel/base/units.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
+import { kindFault } from "../markets/market-kind.ts";
 import type { MatchMoment } from "./scores.ts";
 
 /** A market with its odds from before the match, in ten-thousandths. */

@@ -1,10 +1,10 @@
 // Odds for the markets of a match, with a margin.
 
-import { checkList, checkObject } from "../base/arguments.ts";
-import type { MarketKind } from "../markets/market-kind.ts";
-import { exp, ln } from "../base/numbers/elementary.ts";
-import { BASIS_POINTS, CERTAIN, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../base/units.ts";
-import type { MarketChances } from "../base/values.ts";
+import { checkList, checkObject } from "../kernel/base/arguments.ts";
+import { exp, ln } from "../kernel/base/numbers/elementary.ts";
+import { BASIS_POINTS, CERTAIN, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../kernel/base/units.ts";
+import type { MarketChances } from "../kernel/base/values.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
 import { gradeChancesAt } from "./chances.ts";
 import { lastAbove, sumOf } from "./remove-margin.ts";
 import { KICK_OFF, type MatchModel, type MatchMoment } from "./scores.ts";

@@ -1,7 +1,7 @@
 // What a red card does to the rest of a match. docs/rules/match-model.md says how it was measured.
 
-import type { Score } from "../markets/facts.ts";
-import type { MarketKind } from "../markets/market-kind.ts";
+import type { Score } from "../kernel/base/refusal-details.ts";
+import type { MarketKind } from "../kernel/games/market-kind.ts";
 import { lowerQuote, type MarketQuote, type PriceOptions, quoteMarkets } from "./price-markets.ts";
 import type { MatchModel } from "./scores.ts";
 

@@ -1,7 +1,7 @@
 // Turns a bookmaker's odds into chances by Shin's method, which puts more of the margin on long odds.
 
-import { checkList } from "../base/arguments.ts";
-import { ODDS_SCALE } from "../base/units.ts";
+import { checkList } from "../kernel/base/arguments.ts";
+import { ODDS_SCALE } from "../kernel/base/units.ts";
 
 /** This many halvings narrow an interval of length 1 to the last bit of a double. */
 const HALVINGS = 52;

@@ -1,6 +1,6 @@
 // The chances of the scores of a football match: two Poisson counts, with a pull towards close results.
 
-import type { Score } from "../markets/facts.ts";
+import type { Score } from "../kernel/base/refusal-details.ts";
 import { sumOf } from "./remove-margin.ts";
 
 /** A final score h–a has the weight home^h ÷ h! × away^a ÷ a! × closeness^|h − a|. */

@@ -1,18 +1,18 @@
 // The archive of one book: a thin shell around its state.
 
-import { isPosted } from "../base/codes.ts";
-import { type GameId, SYSTEM, trusted, type UnixMillis } from "../base/units.ts";
-import { SINCE } from "../base/versions.ts";
-import { answerFromArchive } from "../dispatch/answer-from-archive.ts";
-import { archivedGamesOf } from "../dispatch/needs-archive.ts";
-import { transactionView } from "../features/accounts/account-queries.ts";
-import { DAY_MS } from "../features/accounts/limit-windows.ts";
+import type { BookState } from "../all-features/book-state.ts";
+import { answerFromArchive } from "../features/archive/answer-from-archive.ts";
+import type { Archive, ArchivePolicy, SegmentDraft } from "../features/archive/archive.ts";
 import { defaultAgeOf } from "../features/archive/early-archive.ts";
+import { archivedGamesOf } from "../features/archive/needs-archive.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "../features/archive/plan-segment.ts";
 import { recallCommands } from "../features/archive/recall-game.ts";
 import { segmentBlocks } from "../features/archive/segment-blocks.ts";
-import type { Archive, ArchivePolicy, SegmentDraft } from "../state/archive/archive.ts";
-import type { BookState } from "../state/book-state.ts";
+import { DAY_MS } from "../features/limits/limit-windows.ts";
+import { isPosted } from "../kernel/base/codes.ts";
+import { type GameId, SYSTEM, trusted, type UnixMillis } from "../kernel/base/units.ts";
+import { SINCE } from "../kernel/base/versions.ts";
+import { transactionView } from "../features/lists/transactions-page.ts";
 
 export function archiveOf(state: BookState): Archive {
   const { accounts, archive, files, games } = state;

@@ -1,11 +1,11 @@
 // How far a customer's lists of bets reach before they come to an early archive. From there on, each bet is read from files.
 
-import { CAUSE } from "../base/codes.ts";
-import type { UserId } from "../base/units.ts";
+import { CAUSE } from "../kernel/base/codes.ts";
+import type { UserId } from "../kernel/base/units.ts";
 import type { Book } from "../book.ts";
-import { WINDOW_MS } from "../features/accounts/limit-windows.ts";
-import { stateOf } from "../state/state-of.ts";
-import { PAGE_LIMIT_DEFAULT } from "../state/views/paging.ts";
+import { WINDOW_MS } from "../features/limits/limit-windows.ts";
+import { stateOf } from "../all-features/state-of.ts";
+import { PAGE_LIMIT_DEFAULT } from "../features/lists/paging.ts";
 
 /** A usual customer's page of singles and page of multiples lie within this many ledger rows. */
 const ROWS_MAX = 8 * PAGE_LIMIT_DEFAULT;

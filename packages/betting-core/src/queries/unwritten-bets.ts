@@ -1,7 +1,7 @@
 // How far the book is behind with writing its settlements.
 
 import type { Book } from "../book.ts";
-import { stateOf } from "../state/state-of.ts";
+import { stateOf } from "../all-features/state-of.ts";
 
 /** Counts the settled bets whose ledger rows are still to be written. Their owners have the money already. */
 export function unwrittenBets(book: Book): number {

@@ -14,7 +14,7 @@ import {
   unixMillis,
   userId,
 } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { answerOf, command, market, match, NO_LIMITS, RESULT, reason } from "../contract/desk.ts";
 import { ALICE, collect, DAY, START } from "../fixtures.ts";
 import { ArchivingDesk } from "./archiving-desk.ts";

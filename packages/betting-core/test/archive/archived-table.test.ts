@@ -2,11 +2,11 @@
 
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Book, restoreBook } from "../../src/index.ts";
-import { SECTION } from "../../src/snapshot/snapshot-header.ts";
-import { TAG } from "../../src/base/tags.ts";
-import { ArchivedTable } from "../../src/state/archive/archived-table.ts";
-import { BookState } from "../../src/state/book-state.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { SECTION } from "../../src/kernel/snapshot/snapshot-header.ts";
+import { TAG } from "../../src/kernel/base/tags.ts";
+import { ArchivedTable } from "../../src/features/archived-rows/archived-table.ts";
+import { BookState } from "../../src/all-features/book-state.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { DAY } from "../fixtures.ts";
 import { Random } from "../support/random.ts";
 import { ArchivingDesk } from "./archiving-desk.ts";

@@ -14,7 +14,7 @@ import {
   type Subject,
   unixMillis,
 } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { answerOf, Desk, GIFT, type Plain } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";
 import { MemoryFiles } from "./memory-files.ts";

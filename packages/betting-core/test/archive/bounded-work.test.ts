@@ -2,7 +2,7 @@
 
 import { describe, expect, it, onTestFinished } from "vitest";
 import { betId, checkBook, gameId, logIndex, restoreBook, unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { answerOf, command, Desk, match, prices, RESULT, reason } from "../contract/desk.ts";
 import { DAY, paced } from "../fixtures.ts";
 import { ArchivingDesk } from "./archiving-desk.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { restoreBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { reason } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR } from "../fixtures.ts";
 import { orderOf, payAll } from "../multiples/multiples-desk.ts";

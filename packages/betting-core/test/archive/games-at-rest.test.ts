@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { command, KICK_OFF, market, match, reason } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";
 import { game } from "../games/games-desk.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "./archiving-desk.ts";
 
 function archiveFirstGame(desk: ArchivingDesk): void {

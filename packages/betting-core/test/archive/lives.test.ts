@@ -16,7 +16,7 @@ import {
   unixMillis,
   userId,
 } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { answerOf, command, Desk } from "../contract/desk.ts";
 import { RandomLife, USERS } from "../contract/random-life.ts";
 import { DAY, paced, START, spelledOut, whole } from "../fixtures.ts";

@@ -1,9 +1,9 @@
 // What a customer has used of each limit, summed from their whole statement and their lists of bets.
 
 import { equal, ok } from "node:assert/strict";
-import { LimitUsage } from "../../src/features/accounts/limit-usage.ts";
+import { LimitUsage } from "../../src/features/limits/limit-usage.ts";
 import type { BetView, Book, Page, PageQuery, UserId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { DAY } from "../fixtures.ts";
 
 const WINDOWS = [

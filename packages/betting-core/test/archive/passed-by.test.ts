@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { match, reason, RESULT } from "../contract/desk.ts";
 import { firstHalf } from "../contract/live-desk.ts";
 import { DAY, HOUR, START } from "../fixtures.ts";

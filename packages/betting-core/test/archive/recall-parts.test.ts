@@ -3,8 +3,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { BOOK_VERSION, gameId, type RecallGame } from "../../src/index.ts";
 import { internals } from "../../src/invariants.ts";
-import { KEPT_WORDS, KeptBets } from "../../src/state/archive/kept-bets.ts";
-import { LargeGames } from "../../src/state/large-games/large-games.ts";
+import { KEPT_WORDS, KeptBets } from "../../src/kernel/archive/kept-bets.ts";
+import { LargeGames } from "../../src/kernel/large-games/large-games.ts";
 import { answerOf, match, RESULT } from "../contract/desk.ts";
 import { ArchivingDesk } from "./archiving-desk.ts";
 

@@ -1,10 +1,10 @@
 // The edges of the sums by day, and of the time at which a limit leaves more room.
 
 import { expect, test } from "vitest";
-import { DaySums } from "../../src/features/accounts/day-sums.ts";
-import { mayHoldMoneyOf } from "../../src/features/accounts/pending-holds.ts";
+import { DaySums } from "../../src/features/limits/day-sums.ts";
+import { mayHoldMoneyOf } from "../../src/features/purses/pending-holds.ts";
 import { restoreBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { deskWith, reason } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR } from "../fixtures.ts";
 import { Early, LARGE, timeOn } from "./early-desk.ts";

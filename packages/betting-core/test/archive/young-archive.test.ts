@@ -1,11 +1,11 @@
 // Limits whose window begins among archived rows.
 
 import { expect, test, vi } from "vitest";
-import { DEPOSITS_MAX } from "../../src/base/money.ts";
-import { stakeOfSingle } from "../../src/features/accounts/limit-rows.ts";
-import { depositLimitReached } from "../../src/features/accounts/limits.ts";
+import { DEPOSITS_MAX } from "../../src/kernel/base/money.ts";
+import { stakeOfSingle } from "../../src/features/limits/limit-rows.ts";
+import { depositLimitReached } from "../../src/features/limits/limits.ts";
 import { restoreBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { reason } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR } from "../fixtures.ts";
 import { Early, LARGE, timeOn } from "./early-desk.ts";

@@ -1,7 +1,7 @@
 // The allowance, overdue matches and the money of seasons, each at its boundary.
 
 import { describe, expect, test } from "vitest";
-import { WELCOME_DEBT_MAX } from "../../src/base/money.ts";
+import { WELCOME_DEBT_MAX } from "../../src/kernel/base/money.ts";
 import { unixMillis } from "../../src/index.ts";
 import { Desk, KICK_OFF, market, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { secondHalf } from "../contract/live-desk.ts";

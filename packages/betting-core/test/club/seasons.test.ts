@@ -1,10 +1,10 @@
 // A club's seasons: their start, their tables, and corrections that come after their end.
 
 import { describe, expect, test } from "vitest";
-import { WELCOME_DEBT_MAX } from "../../src/base/money.ts";
+import { WELCOME_DEBT_MAX } from "../../src/kernel/base/money.ts";
 import { ROWS_AT_ONCE } from "../../src/features/club/level.ts";
 import { checkBook, logIndex, SYSTEM, unixMillis, userId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { command, Desk, KICK_OFF, prices, race, reason, market } from "../contract/desk.ts";
 import { lead, MODEL } from "../contract/live-desk.ts";
 import { HOUR, START } from "../fixtures.ts";

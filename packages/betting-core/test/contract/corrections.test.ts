@@ -1,7 +1,7 @@
 // Late withdrawals, voids and corrected odds.
 
 import { describe, expect, it } from "vitest";
-import { rule4Deduction } from "../../src/markets/deduction.ts";
+import { rule4Deduction } from "../../src/kernel/settlement/deduction.ts";
 import { START } from "../fixtures.ts";
 import { type Desk, deskWith, market, match, prices, RESULT, race, reason, TOTAL } from "./desk.ts";
 

@@ -9,11 +9,13 @@ import {
   type Sport,
   unixMillis,
 } from "../../src/index.ts";
-import { gradeOfLeg } from "../../src/state/due/lines.ts";
-import type { Grade } from "../../src/markets/grade.ts";
-import { kindFault, PERIODS } from "../../src/markets/market-kind.ts";
+import { gradeOfLeg } from "../../src/features/due/lines.ts";
+import type { Grade } from "../../src/kernel/settlement/grade.ts";
+import { kindFault } from "../../src/markets/market-kind.ts";
+import { PERIODS } from "../../src/kernel/games/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";
-import { MARKET_TYPES, MARKETS } from "../../src/markets/market-types.ts";
+import { MARKET_TYPES } from "../../src/kernel/games/market-kind.ts";
+import { MARKETS } from "../../src/markets/market-types.ts";
 import { command, Desk, deskWith, FIRST_HALF, KICK_OFF, match, reason, RESULT, TOTAL } from "./desk.ts";
 
 const FIELDS = ["score", "halfTime", "scoreAfterOvertime", "sets", "winner", "order"] as const;

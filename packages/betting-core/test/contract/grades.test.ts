@@ -3,10 +3,10 @@
 import { gradedBets } from "@quorumbook/test-support/graded-bets";
 import { describe, expect, it } from "vitest";
 import { type Facts, gameId, type MarketKind, outcomePosition } from "../../src/index.ts";
-import { paidFor } from "../../src/markets/grade.ts";
+import { paidFor } from "../../src/kernel/settlement/grade.ts";
 import { gradeMarket } from "../../src/markets/grade-market.ts";
 import { kindFault, normalKind } from "../../src/markets/market-kind.ts";
-import { MARKET_TYPES } from "../../src/markets/market-types.ts";
+import { MARKET_TYPES } from "../../src/kernel/games/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";
 import { deskWith, FIRST_HALF, MARGIN, market, match, race, reason } from "./desk.ts";
 import { naiveGrades, naivePaid } from "./naive-grades.ts";

@@ -5,15 +5,11 @@ import { type Command, type Score, versionNeeded } from "../../src/index.ts";
 import { decidedOutcomes, type ScoreSoFar } from "../../src/markets/decided-outcomes.ts";
 import { isAbove } from "../../src/markets/facts.ts";
 import { gradeMarket } from "../../src/markets/grade-market.ts";
-import {
-  defaultPushBp,
-  hasQuarterLine,
-  kindFault,
-  type MarketKind,
-  placesOf,
-} from "../../src/markets/market-kind.ts";
+import { defaultPushBp, hasQuarterLine, kindFault, placesOf } from "../../src/markets/market-kind.ts";
+import type { MarketKind } from "../../src/kernel/games/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";
-import { MARKET_TYPES, MARKETS } from "../../src/markets/market-types.ts";
+import { MARKET_TYPES } from "../../src/kernel/games/market-kind.ts";
+import { MARKETS } from "../../src/markets/market-types.ts";
 
 const scoresOf = (goals: readonly number[]): Score[] =>
   goals.flatMap((home) => goals.map((away): Score => [home, away]));

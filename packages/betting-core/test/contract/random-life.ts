@@ -1,7 +1,7 @@
 // Random commands for a book with fixtures. They look at the book, so that most are accepted and many touch a limit.
 
 import { type Command, type GameView, type MarketKind, userId, type Verdict } from "../../src/index.ts";
-import { SINCE } from "../../src/base/versions.ts";
+import { SINCE } from "../../src/kernel/base/versions.ts";
 import { placesOf } from "../../src/markets/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";
 import { HOUR } from "../fixtures.ts";

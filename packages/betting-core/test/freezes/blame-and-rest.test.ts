@@ -1,14 +1,14 @@
 // Which subject a failure is blamed on, and which failures make the book leave a kind of work alone.
 
 import { describe, expect, test } from "vitest";
-import { workOn } from "../../src/features/freezes/failed-work.ts";
+import { workOn } from "../../src/kernel/apply/failed-work.ts";
 import {
   customerFailsOften,
   isResting,
   REST_MS,
   typeFailsOften,
 } from "../../src/features/freezes/failing-often.ts";
-import type { Freeze } from "../../src/features/freezes/freezes-table.ts";
+import type { Freeze } from "../../src/features/freezes/freeze.ts";
 import { subjectOfFailure, SYSTEM, unixMillis } from "../../src/index.ts";
 import { internals } from "../../src/invariants.ts";
 import { setFault } from "../../src/set-fault.ts";

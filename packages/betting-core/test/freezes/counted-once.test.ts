@@ -1,7 +1,7 @@
 // Money that is both frozen and held for another reason.
 
 import { expect, test } from "vitest";
-import { GAINS_MAX } from "../../src/features/accounts/older-gain-rules/unapproved-gains.ts";
+import { GAINS_MAX } from "../../src/features/purses/older-gain-rules/unapproved-gains.ts";
 import type { FailedWork } from "../../src/index.ts";
 import { command } from "../contract/desk.ts";
 import { place } from "../multiples/multiples-desk.ts";

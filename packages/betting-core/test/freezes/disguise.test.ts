@@ -1,8 +1,8 @@
 // A disguised book has no text of the real one, and decides the next command in the same way.
 
 import { expect, test } from "vitest";
-import { ByteReader } from "../../src/base/bytes/byte-reader.ts";
-import { COMMAND_TYPES, declarationOf } from "../../src/dispatch/declared.ts";
+import { ByteReader } from "../../src/kernel/base/bytes/byte-reader.ts";
+import { COMMAND_TYPES, COMMANDS } from "../../src/all-features/declared.ts";
 import {
   type Book,
   BOOK_VERSION,
@@ -37,7 +37,7 @@ test("a canary in every text of every command is gone from the disguised command
     // Its layout reads a verdict, in which a list of winners excludes a winner.
     const body = /^(?:placeBet|(?:re)?settleGame)$/.test(type)
       ? { outcome: CANARY, winner: CANARY, winners: [CANARY], previewHash: CANARY, reason: CANARY }
-      : declarationOf(type as "deposit").body.read(new Canaries(new Uint8Array(1)));
+      : COMMANDS.declarationOf(type as "deposit").body.read(new Canaries(new Uint8Array(1)));
     const sent = { type, actor: CANARY, key: CANARY, ...body } as Command;
     expect(JSON.stringify((await disguise(createBook(), sent)).command), type).not.toContain(CANARY);
   }
@@ -105,7 +105,7 @@ function withCanaries({ bytes, at }: Logged): Logged {
   from.byte();
   from.text(128);
   from.optionalText(64);
-  if (sent.type !== "placeBet") declarationOf(sent.type).body.read(from);
+  if (sent.type !== "placeBet") COMMANDS.declarationOf(sent.type).body.read(from);
   const plant = (value: unknown, field: string): unknown => {
     if (typeof value === "string")
       return texts.has(value) && field !== "type" ? planted(value, field) : value;

@@ -1,8 +1,8 @@
 // Makes each type of command, and each part of the tick, throw after it has changed the book.
 
 import { expect, test } from "vitest";
-import { COMMAND_TYPES } from "../../src/dispatch/declared.ts";
-import { isProtection } from "../../src/dispatch/protections.ts";
+import { COMMAND_TYPES } from "../../src/all-features/declared.ts";
+import { isProtection } from "../../src/features/set-aside/protections.ts";
 import {
   type Book,
   type BookSnapshot,
@@ -19,7 +19,7 @@ import { type Fault, setFault } from "../../src/internal/index.ts";
 import { answerOf, command, reason } from "../contract/desk.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { applyLogged, entryAfter, type Logged, playedLog } from "./played-log.ts";
-import { NumberedBet, plainBetOf } from "../../src/features/bets/numbered-bet.ts";
+import { NumberedBet, plainBetOf } from "../../src/kernel/bets/numbered-bet.ts";
 import { internals } from "../../src/invariants.ts";
 
 const LIVES_MAX = budget(40, 40, 1);

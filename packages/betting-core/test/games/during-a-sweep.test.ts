@@ -1,7 +1,7 @@
 // While a change is on its way through the markets, only those that it will stop refuse bets.
 
 import { expect, test } from "vitest";
-import { MARKETS_PER_SLICE } from "../../src/features/games/sweep.ts";
+import { MARKETS_PER_SLICE } from "../../src/features/sweeps/sweep.ts";
 import { CLUB } from "../club/club-desk.ts";
 import { Desk, match, reason, RESULT } from "../contract/desk.ts";
 import { MODEL } from "../contract/live-desk.ts";

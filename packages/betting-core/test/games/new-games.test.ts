@@ -1,9 +1,9 @@
 // What a new game may ask for, and which pricing it gets.
 
 import { expect, test } from "vitest";
-import { ROWS_MAX } from "../../src/base/units.ts";
+import { ROWS_MAX } from "../../src/kernel/base/units.ts";
 import { DEFAULT_PRICING } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { Desk, deskWith, type Fields, market, match, prices, RESULT } from "../contract/desk.ts";
 import { Bench, createGame, HOUR, START } from "../fixtures.ts";
 import { atVersion, refused, told } from "../rules/edges.ts";

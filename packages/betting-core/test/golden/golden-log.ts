@@ -1,9 +1,9 @@
 // The log of a random life at one version of the book, from 4 on, and what it must lead to.
 // `write-newest.ts` writes the file of a version that is not released yet.
 
-import { SNAPSHOT_FORMATS } from "../../src/base/versions.ts";
-import { COMMAND_LIST } from "../../src/dispatch/command-list.ts";
-import { versionUsedBy } from "../../src/dispatch/version-needed.ts";
+import { SNAPSHOT_FORMATS } from "../../src/kernel/base/versions.ts";
+import { COMMAND_LIST } from "../../src/all-features/command-list.ts";
+import { COMMANDS } from "../../src/all-features/declared.ts";
 import { type Book, type Command, createBook, decodeLogged, type Entry } from "../../src/index.ts";
 import { MemoryFiles } from "../archive/memory-files.ts";
 import { nextSegmentOf } from "../properties/replicas/replica-set.ts";
@@ -61,7 +61,7 @@ export function lackingIn(accepted: readonly Command[], version: number): string
     each !== "placeBet" && each.since === version ? [each.type] : [],
   );
   const used = new Set<string>(
-    accepted.filter((each) => versionUsedBy(each) === version).map(({ type }) => type),
+    accepted.filter((each) => COMMANDS.versionUsedBy(each) === version).map(({ type }) => type),
   );
   return [...brought, ...(GROWN[version] ?? [])].filter((type) => !used.has(type));
 }

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { checkArchive, checkBook, decodeCommand, encodeCommand, restoreBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ALICE, collect } from "../fixtures.ts";
 import { livedAtVersion3 } from "./version-3-life.ts";
 

@@ -1,7 +1,7 @@
 // Every guard between a customer and their stake. Each is set just at its edge, and just beyond it.
 
 import { type Command, gameId, unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { answerOf, command, type Desk, KICK_OFF, NO_LIMITS, reason } from "../contract/desk.ts";
 import { ALICE, DAY } from "../fixtures.ts";
 import { payAll } from "../multiples/multiples-desk.ts";

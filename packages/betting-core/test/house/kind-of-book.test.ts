@@ -1,7 +1,7 @@
 // What follows from the way in which money enters a book.
 
 import { expect, test } from "vitest";
-import { lackingRules } from "../../src/features/house/recommended-rules.ts";
+import { lackingRules } from "../../src/all-features/recommended-rules.ts";
 import { deskWith, reason } from "../contract/desk.ts";
 
 test.each([

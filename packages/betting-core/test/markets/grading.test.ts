@@ -2,11 +2,12 @@
 
 import { describe, expect, test } from "vitest";
 import { decidedOutcomes } from "../../src/markets/decided-outcomes.ts";
-import { isDeduction } from "../../src/markets/deduction.ts";
-import { type Facts, factsForMarket } from "../../src/markets/facts.ts";
+import { isDeduction } from "../../src/kernel/settlement/deduction.ts";
+import type { Facts } from "../../src/kernel/base/refusal-details.ts";
+import { factsForMarket } from "../../src/markets/facts.ts";
 import { gradeAtAnyHalfTime, gradeMarket } from "../../src/markets/grade-market.ts";
-import { readGrade } from "../../src/markets/grade.ts";
-import type { MarketKind } from "../../src/markets/market-kind.ts";
+import { readGrade } from "../../src/kernel/settlement/grade.ts";
+import type { MarketKind } from "../../src/kernel/games/market-kind.ts";
 
 const RESULT: MarketKind = { type: "1x2" };
 const FIRST_HALF: MarketKind = { type: "1x2", period: "firstHalf" };

@@ -1,9 +1,10 @@
 // Which markets and sports a fixture can have.
 
 import { expect, test } from "vitest";
-import { implausibleOdds } from "../../src/markets/implausible-odds.ts";
+import { implausibleOdds } from "../../src/kernel/pricing/implausible-odds.ts";
 import { kindFault, normalKind } from "../../src/markets/market-kind.ts";
-import { marketNamed, type MarketType } from "../../src/markets/market-types.ts";
+import { marketNamed } from "../../src/markets/market-types.ts";
+import type { MarketType } from "../../src/kernel/games/market-kind.ts";
 import { sportAtVersion } from "../../src/markets/sport.ts";
 
 test("only an outright can have more than two participants", () => {

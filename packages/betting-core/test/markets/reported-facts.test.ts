@@ -3,7 +3,6 @@
 import { describe, expect, test } from "vitest";
 import {
   completeFacts,
-  type Facts,
   factsFault,
   factsStep,
   factsText,
@@ -11,8 +10,9 @@ import {
   keepsAllOf,
   scoreFault,
 } from "../../src/markets/facts.ts";
+import type { Facts } from "../../src/kernel/base/refusal-details.ts";
 import { liveFault, type LiveScore } from "../../src/markets/live-score.ts";
-import type { MarketKind } from "../../src/markets/market-kind.ts";
+import type { MarketKind } from "../../src/kernel/games/market-kind.ts";
 
 const MATCH: GradedFixture = { participants: 2, sport: "football", markets: [], halfTime: undefined };
 const RACE: GradedFixture = { ...MATCH, participants: 8, sport: "racing" };

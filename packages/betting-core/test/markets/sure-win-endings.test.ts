@@ -1,8 +1,8 @@
 // A sure win must hold at every ending that can still happen. Odds of 0 are not offered.
 
 import { describe, expect, test } from "vitest";
-import type { Period } from "../../src/markets/market-kind.ts";
-import type { MarketType } from "../../src/markets/market-types.ts";
+import type { Period } from "../../src/kernel/games/market-kind.ts";
+import type { MarketType } from "../../src/kernel/games/market-kind.ts";
 import { allowsSureWin, type Offer } from "../../src/markets/sure-win-together.ts";
 
 function offer(type: MarketType, odds: readonly number[], line = 0): Offer {

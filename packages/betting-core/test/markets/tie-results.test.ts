@@ -1,7 +1,7 @@
 // Who goes through, as docs/rules/ties.md says.
 
 import { expect, test } from "vitest";
-import type { Facts } from "../../src/markets/facts.ts";
+import type { Facts } from "../../src/kernel/base/refusal-details.ts";
 import { namesQualifier, tieFault, type TiePart, tieResult, winnerOf } from "../../src/markets/tie.ts";
 
 const ref = "semi";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { AMOUNT_MAX } from "../../src/base/units.ts";
+import { AMOUNT_MAX } from "../../src/kernel/base/units.ts";
 import { gameId, type Slip } from "../../src/index.ts";
 import {
   Desk,

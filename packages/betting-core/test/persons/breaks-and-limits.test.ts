@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { loosensTerms, unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { type Desk, deskWith, market, NO_LIMITS, race, reason } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";
 import { fundedDesk, place } from "../multiples/multiples-desk.ts";

@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { ACCOUNTS_MAX } from "../../src/features/persons/link-accounts.ts";
 import { restoreBook, unixMillis, userId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import {
   type Desk,
   deskWith,

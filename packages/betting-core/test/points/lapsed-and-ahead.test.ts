@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { unixMillis, userId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { CLUB } from "../club/club-desk.ts";
 import { type Desk, deskWith, type Fields, market, race, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { MODEL } from "../contract/live-desk.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type CommandOf, type FactsPreviewView, gameId, unixMillis } from "../../src/index.ts";
 import { legsAfter } from "../../src/features/positions/positions.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { command, type Desk, deskWith, KICK_OFF, market, race, reason } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { betId, type CashOutQuote, checkBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { command, type Desk, deskWith, market, race, reason } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";
 import {

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { exp, expm1, ln, log1p } from "../../src/base/numbers/elementary.ts";
+import { exp, expm1, ln, log1p } from "../../src/kernel/base/numbers/elementary.ts";
 import { Random } from "../support/random.ts";
 
 const VECTORS = 10_000;

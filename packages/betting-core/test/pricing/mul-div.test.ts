@@ -1,7 +1,7 @@
 // Exact quotients of products against BigInt, over the full ranges.
 
 import { expect, test } from "vitest";
-import { mulDiv, mulDivCeil } from "../../src/base/numbers/mul-div.ts";
+import { mulDiv, mulDivCeil } from "../../src/kernel/base/numbers/mul-div.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { Random } from "../support/random.ts";
 

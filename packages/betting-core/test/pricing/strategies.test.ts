@@ -11,7 +11,7 @@ import {
   type Pricing,
   PaperMarket,
 } from "../../src/index.ts";
-import { POOL_MAX } from "../../src/pricing/parameters.ts";
+import { POOL_MAX } from "../../src/kernel/pricing/parameters.ts";
 import { type ModelMarket, modelCap, modelOdds, modelOffer } from "../reference-pricing.ts";
 import { STRATEGIES } from "../scripts.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";

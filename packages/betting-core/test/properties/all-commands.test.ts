@@ -2,7 +2,7 @@
 
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
-import { COMMAND_TYPES } from "../../src/dispatch/declared.ts";
+import { COMMAND_TYPES } from "../../src/all-features/declared.ts";
 import { type Book, checkBook, type Command, restoreBook, userId } from "../../src/index.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { command, FIRST_HALF, market, match, RESULT, TOTAL } from "../contract/desk.ts";

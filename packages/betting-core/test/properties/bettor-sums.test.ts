@@ -20,10 +20,10 @@ import {
   userId,
   type Verdict,
 } from "../../src/index.ts";
-import { ReadySums } from "../../src/state/settlements/ready-sums.ts";
-import type { BettorSumsLimits } from "../../src/state/large-games/bettor-sums.ts";
-import type { BookState } from "../../src/state/book-state.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { ReadySums } from "../../src/kernel/settlement/ready-sums.ts";
+import type { BettorSumsLimits } from "../../src/kernel/large-games/bettor-sums.ts";
+import type { BookState } from "../../src/all-features/book-state.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ADMIN, bet, createGame, newestBook, paced, START } from "../fixtures.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 

@@ -1,7 +1,7 @@
 // Which gains the rule `reviewGains` counts, and how it lists them.
 
 import { describe, expect, test } from "vitest";
-import { GAINS_MAX } from "../../src/features/accounts/older-gain-rules/unapproved-gains.ts";
+import { GAINS_MAX } from "../../src/features/purses/older-gain-rules/unapproved-gains.ts";
 import type { CommandType } from "../../src/index.ts";
 import { KICK_OFF, match, prices, reason, TOTAL } from "../contract/desk.ts";
 import { firstHalf, lead, MODEL } from "../contract/live-desk.ts";

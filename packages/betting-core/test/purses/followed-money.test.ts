@@ -1,9 +1,9 @@
 // How the purses follow money through several bets and cash-outs.
 
 import { describe, expect, test } from "vitest";
-import { PENDING_HOLDS_MAX, withCashOut, withoutPrice } from "../../src/features/accounts/pending-holds.ts";
-import type { Hold } from "../../src/features/accounts/pending-table.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { PENDING_HOLDS_MAX, withCashOut, withoutPrice } from "../../src/features/purses/pending-holds.ts";
+import type { Hold } from "../../src/features/purses/pending-table.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { deskWith, match, reason, TOTAL } from "../contract/desk.ts";
 import { firstHalf } from "../contract/live-desk.ts";

@@ -1,10 +1,10 @@
 // The welcome gift has a purse of its own.
 
 import { describe, expect, it, onTestFinished } from "vitest";
-import { ROWS_READ_MAX } from "../../src/features/accounts/earlier-sales.ts";
-import { OWN_STAKES_MAX } from "../../src/features/accounts/gift-purse.ts";
+import { ROWS_READ_MAX } from "../../src/features/purses/earlier-sales.ts";
+import { OWN_STAKES_MAX } from "../../src/features/purses/gift-purse.ts";
 import { checkBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { NO_LIMITS, reason } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";

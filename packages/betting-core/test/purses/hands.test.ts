@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { type CommandType, userId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
-import { peopleBehind } from "../../src/state/tables/hands-table.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
+import { peopleBehind } from "../../src/features/pricers/pricers-table.ts";
 import { deskWith, market, match, prices, TOTAL } from "../contract/desk.ts";
 import { ALICE } from "../fixtures.ts";
 import { PENDING, Purse } from "./purse-desk.ts";

@@ -1,8 +1,8 @@
 // The rule `holdSaleGains`.
 
 import { expect, it } from "vitest";
-import { HOLDS_MAX } from "../../src/features/accounts/older-gain-rules/held-gains.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { HOLDS_MAX } from "../../src/features/purses/older-gain-rules/held-gains.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { reason } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";
 import { multiple, place } from "../multiples/multiples-desk.ts";

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { BOOK_VERSION, restoreBook, unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { type Fields, market, NO_LIMITS, reason } from "../contract/desk.ts";
 import { ALICE, collect, DAY, HOUR } from "../fixtures.ts";
 import { numberedMatch, orderOf, payAll } from "../multiples/multiples-desk.ts";

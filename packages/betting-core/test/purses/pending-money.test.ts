@@ -1,7 +1,7 @@
 // The rule `pendingMoney`: what a cash-out has paid leaves the book only when it can hardly be taken back.
 
 import { describe, expect, test } from "vitest";
-import { PENDING_HOLDS_MAX, PENDING_STAKES_MAX } from "../../src/features/accounts/pending-holds.ts";
+import { PENDING_HOLDS_MAX, PENDING_STAKES_MAX } from "../../src/features/purses/pending-holds.ts";
 import { unixMillis } from "../../src/index.ts";
 import { deskWith, market, match, prices, reason, RESULT } from "../contract/desk.ts";
 import { firstHalf } from "../contract/live-desk.ts";

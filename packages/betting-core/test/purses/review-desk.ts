@@ -1,6 +1,6 @@
 // Alice's money under the rule `reviewGains`.
 
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { prices, reason } from "../contract/desk.ts";
 import { PENDING, Purse } from "./purse-desk.ts";
 

@@ -1,10 +1,10 @@
 // What the purses store: little, for few accounts, and the same with an archive.
 
 import { expect, it } from "vitest";
-import { OWN_STAKES_MAX } from "../../src/features/accounts/gift-purse.ts";
-import { HOLDS_MAX, withHold } from "../../src/features/accounts/older-gain-rules/held-gains.ts";
-import type { HeldGain } from "../../src/features/accounts/purses-table.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { OWN_STAKES_MAX } from "../../src/features/purses/gift-purse.ts";
+import { HOLDS_MAX, withHold } from "../../src/features/purses/older-gain-rules/held-gains.ts";
+import type { HeldGain } from "../../src/features/purses/purses-table.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { type Desk, match, reason, TOTAL } from "../contract/desk.ts";
 import { ALICE } from "../fixtures.ts";

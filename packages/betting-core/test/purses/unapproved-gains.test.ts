@@ -1,7 +1,7 @@
 // With two admins, the gains that one person could have caused stay within the default limit until another approves them.
 
 import { describe, expect, test } from "vitest";
-import { GAINS_MAX } from "../../src/features/accounts/older-gain-rules/unapproved-gains.ts";
+import { GAINS_MAX } from "../../src/features/purses/older-gain-rules/unapproved-gains.ts";
 import { type CommandType, userId } from "../../src/index.ts";
 import { market, prices, reason } from "../contract/desk.ts";
 import { firstHalf } from "../contract/live-desk.ts";

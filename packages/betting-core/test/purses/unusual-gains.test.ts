@@ -1,10 +1,10 @@
 // The rule `reviewGains`: an unusual gain waits for an admin, and an ordinary one for nobody.
 
 import { describe, expect, test } from "vitest";
-import { REVIEWED_AT_ONCE } from "../../src/features/accounts/older-gain-rules/review-wins.ts";
-import { GAINS_MAX } from "../../src/features/accounts/older-gain-rules/unapproved-gains.ts";
+import { REVIEWED_AT_ONCE } from "../../src/features/purses/older-gain-rules/review-wins.ts";
+import { GAINS_MAX } from "../../src/features/purses/older-gain-rules/unapproved-gains.ts";
 import { BOOK_VERSION, gameId, unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { command, KICK_OFF, market, prices, reason } from "../contract/desk.ts";
 import { ALICE, DAY } from "../fixtures.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { CHARGEBACKS_MAX } from "../../src/base/money.ts";
+import { CHARGEBACKS_MAX } from "../../src/kernel/base/money.ts";
 import { createBook, DEFAULT_PRICING, gameId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { command, Desk, deskWith, GIFT, match, NO_LIMITS, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";
 import { alice, pretend, refused, restored } from "../rules/edges.ts";

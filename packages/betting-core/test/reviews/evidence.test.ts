@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { atOnce } from "../../src/features/positions/steps.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { KICK_OFF, match, prices, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { CashierDesk } from "./cashier-desk.ts";
 

@@ -1,8 +1,8 @@
 // The bounds of the commands that review payments, and what they leave in the lists and the audit log.
 
 import { expect, test } from "vitest";
-import { loosensProfitLimits } from "../../src/features/house/profit-limits.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { loosensProfitLimits } from "../../src/features/reviews/rules.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { reason } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";
 import { CashierDesk, LIMITS } from "./cashier-desk.ts";

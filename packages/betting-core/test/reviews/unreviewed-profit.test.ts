@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { loosensProfitLimits } from "../../src/features/house/profit-limits.ts";
+import { loosensProfitLimits } from "../../src/features/reviews/rules.ts";
 import { restoreBook } from "../../src/index.ts";
 import { prices, reason } from "../contract/desk.ts";
 import { DAY, HOUR } from "../fixtures.ts";

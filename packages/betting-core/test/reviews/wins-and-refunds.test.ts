@@ -1,13 +1,13 @@
 // Which results a review calls early, and which payouts it shows as refunds.
 
 import { describe, expect, test } from "vitest";
-import { ArchiveError } from "../../src/base/errors.ts";
+import { ArchiveError } from "../../src/kernel/base/errors.ts";
 import { atOnce } from "../../src/features/positions/steps.ts";
 import { evidenceOf } from "../../src/features/reviews/evidence.ts";
 import { countBefore, Reading } from "../../src/features/reviews/reading.ts";
 import { refundsOn } from "../../src/features/reviews/refunds.ts";
 import { userId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import {
   type Desk,
   deskWith,

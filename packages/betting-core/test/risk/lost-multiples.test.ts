@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { MULTIPLES_PER_SLICE } from "../../src/features/risk/risk-sweeps.ts";
 import { checkBook, restoreBook } from "../../src/index.ts";
 import { internals } from "../../src/invariants.ts";
-import { SWEEP } from "../../src/state/tables/sweeps-table.ts";
+import { SWEEP } from "../../src/features/sweeps/sweeps-table.ts";
 import { type Desk, deskWith, KICK_OFF, market, reason } from "../contract/desk.ts";
 import { HOUR } from "../fixtures.ts";
 import { type Choice, finish, fundedDesk, numberedMatch, place } from "../multiples/multiples-desk.ts";

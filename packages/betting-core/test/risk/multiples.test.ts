@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { checkBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { type Desk, KICK_OFF, market, prices, reason } from "../contract/desk.ts";
 import { ALICE, DAY, HOUR } from "../fixtures.ts";

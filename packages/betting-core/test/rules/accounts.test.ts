@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { DEPOSITS_MAX, WELCOME_DEBT_MAX } from "../../src/base/money.ts";
+import { DEPOSITS_MAX, WELCOME_DEBT_MAX } from "../../src/kernel/base/money.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { Desk, deskWith, GIFT, match, NO_LIMITS, reason, RESULT } from "../contract/desk.ts";
 import { ALICE, BOB, DAY, START } from "../fixtures.ts";

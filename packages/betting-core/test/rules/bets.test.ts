@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { AMOUNT_MAX, ODDS_MAX } from "../../src/base/units.ts";
+import { AMOUNT_MAX, ODDS_MAX } from "../../src/kernel/base/units.ts";
 import { type CommandOf, decodeLogged, encodeCommand, gameId, unixMillis } from "../../src/index.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import {

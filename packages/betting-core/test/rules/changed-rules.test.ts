@@ -1,7 +1,7 @@
 // What a change of the rules touches.
 
 import { expect, test, vi } from "vitest";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { command, type Desk, deskWith, match, reason, RESULT } from "../contract/desk.ts";
 import { lead, MODEL } from "../contract/live-desk.ts";
 import { entryAfter } from "../freezes/played-log.ts";

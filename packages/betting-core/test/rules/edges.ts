@@ -3,8 +3,8 @@
 import { expect } from "vitest";
 import type { Book, CommandType } from "../../src/index.ts";
 import { restoreBook } from "../../src/index.ts";
-import type { BookState } from "../../src/state/book-state.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import type { BookState } from "../../src/all-features/book-state.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { command, type Desk, type Fields, GIFT } from "../contract/desk.ts";
 import { collect } from "../fixtures.ts";
 

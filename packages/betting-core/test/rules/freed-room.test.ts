@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { amount, gameId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { deskWith, KICK_OFF, market, prices, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { lead, MODEL } from "../contract/live-desk.ts";

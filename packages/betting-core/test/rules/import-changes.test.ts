@@ -1,8 +1,8 @@
 // What an import may say, and what it changes in a fixture that the book has.
 import { describe, expect, test } from "vitest";
-import { ROWS_MAX } from "../../src/base/units.ts";
+import { ROWS_MAX } from "../../src/kernel/base/units.ts";
 import type { CommandOf } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import {
   command,
   Desk,

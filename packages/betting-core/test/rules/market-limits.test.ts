@@ -1,7 +1,7 @@
 // The most that a market may lose, as a trader sets it for one market or for a whole match.
 
 import { expect, test } from "vitest";
-import { AMOUNT_MAX } from "../../src/base/units.ts";
+import { AMOUNT_MAX } from "../../src/kernel/base/units.ts";
 import { deskWith, type Fields, MARGIN, match, reason, RESULT, TOTAL } from "../contract/desk.ts";
 import { refused, told } from "./edges.ts";
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { checkBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { command, type Desk, deskWith, KICK_OFF, prices, reason } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";

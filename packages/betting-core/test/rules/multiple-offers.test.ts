@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Offer } from "../../src/features/multiples/offer.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import {
   type Desk,
   deskWith,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { CAUSE } from "../../src/base/codes.ts";
+import { CAUSE } from "../../src/kernel/base/codes.ts";
 import { changeMultiple } from "../../src/features/multiples/change-multiple.ts";
-import { type Leg, standingOf } from "../../src/state/due/lines.ts";
+import { type Leg, standingOf } from "../../src/features/due/lines.ts";
 import { checkBook, type Grade, unixMillis } from "../../src/index.ts";
-import type { BookState } from "../../src/state/book-state.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import type { BookState } from "../../src/all-features/book-state.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { Desk, KICK_OFF, market, prices, race, reason, RESULT } from "../contract/desk.ts";
 import { ALICE, DAY, START } from "../fixtures.ts";

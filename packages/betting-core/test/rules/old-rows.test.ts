@@ -1,7 +1,7 @@
 // Limits, gifts and statements read an account's ledger, whose rows may be in the archive or not written yet.
 
 import { describe, expect, test } from "vitest";
-import { DEPOSITS_MAX } from "../../src/base/money.ts";
+import { DEPOSITS_MAX } from "../../src/kernel/base/money.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { type Desk, deskWith, GIFT, match, NO_LIMITS, reason, RESULT } from "../contract/desk.ts";
 import { ALICE, BOB, DAY, paced, START } from "../fixtures.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { CHARGEBACKS_MAX, DEPOSITS_MAX } from "../../src/base/money.ts";
+import { CHARGEBACKS_MAX, DEPOSITS_MAX } from "../../src/kernel/base/money.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { Desk, deskWith, GIFT, NO_LIMITS, reason } from "../contract/desk.ts";
 import { ALICE, BOB, DAY, START } from "../fixtures.ts";

@@ -1,7 +1,7 @@
 // Single bets: rare caps, lists that pass over other games, and requests that wait or are repeated.
 
 import { describe, expect, test } from "vitest";
-import { plainBetOf } from "../../src/features/bets/numbered-bet.ts";
+import { plainBetOf } from "../../src/kernel/bets/numbered-bet.ts";
 import {
   type CommandOf,
   decodeLogged,
@@ -10,7 +10,7 @@ import {
   gameId,
   logIndex,
 } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import {
   command,

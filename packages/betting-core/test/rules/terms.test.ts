@@ -1,7 +1,7 @@
 // What staff decide about one customer: their terms, and the write-off of their debt.
 
 import { expect, test } from "vitest";
-import { AMOUNT_MAX } from "../../src/base/units.ts";
+import { AMOUNT_MAX } from "../../src/kernel/base/units.ts";
 import { type Desk, deskWith, type Fields, GIFT, match, reason, RESULT } from "../contract/desk.ts";
 import { paced } from "../fixtures.ts";
 import { alice, bob, refused, told } from "./edges.ts";

@@ -2,12 +2,12 @@
 
 import { describe, expect, it } from "vitest";
 import { lowerQuote, type MarketQuote } from "../../src/match-model/price-markets.ts";
-import { dueOf } from "../../src/state/due/due.ts";
-import { factsOf } from "../../src/state/due/facts.ts";
-import { standingStakeOf } from "../../src/state/payouts/standing.ts";
-import { stateOf } from "../../src/state/state-of.ts";
-import { withCorrections } from "../../src/state/views/corrections.ts";
-import { betViewUnder } from "../../src/state/views/bet-view.ts";
+import { dueOf } from "../../src/features/due/due.ts";
+import { factsOf } from "../../src/features/due/facts.ts";
+import { standingStakeOf } from "../../src/kernel/games/standing.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
+import { withCorrections } from "../../src/kernel/bets/corrections.ts";
+import { betViewUnder } from "../../src/kernel/bets/bet-view.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import {
   command,

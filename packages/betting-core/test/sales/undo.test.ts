@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { checkBook, restoreBook, userId } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import {
   command,

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { type StartPreview, unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { type Desk, deskWith, KICK_OFF, market, match, prices, reason, RESULT } from "../contract/desk.ts";
 import { START } from "../fixtures.ts";
 import { fundedDesk, payAll } from "../multiples/multiples-desk.ts";

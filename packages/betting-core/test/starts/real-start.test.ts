@@ -7,7 +7,7 @@ import {
   type StartQuery,
   userId,
 } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import {
   type Desk,

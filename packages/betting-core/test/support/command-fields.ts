@@ -3,12 +3,11 @@
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { ByteReader } from "../../src/base/bytes/byte-reader.ts";
-import { WORD_MAX } from "../../src/base/bytes/layout.ts";
-import type { Command } from "../../src/commands.ts";
-import type * as Declared from "../../src/dispatch/declared.ts";
-import type * as Needed from "../../src/dispatch/version-needed.ts";
-import type * as PlainBet from "../../src/features/bets/plain-bet-layout.ts";
+import type { ByteReader } from "../../src/kernel/base/bytes/byte-reader.ts";
+import { WORD_MAX } from "../../src/kernel/base/bytes/layout.ts";
+import type { Command } from "../../src/all-features/commands.ts";
+import type * as Declared from "../../src/all-features/declared.ts";
+import type * as PlainBet from "../../src/kernel/bets/plain-bet-layout.ts";
 
 /** Versions 1 and 2 share a format, and are listed together. */
 const FIRST_LISTED = 2;
@@ -19,16 +18,15 @@ const ANY = 1;
 export async function commandFields(checkout: string, newest: number): Promise<string[]> {
   const load = (path: string): Promise<unknown> =>
     import(pathToFileURL(join(checkout, "packages/betting-core/src", path)).href);
-  const { COMMAND_TYPES, declarationOf } = (await load("dispatch/declared.ts")) as typeof Declared;
-  const { versionUsedBy } = (await load("dispatch/version-needed.ts")) as typeof Needed;
-  const { readPlainBet } = (await load("features/bets/plain-bet-layout.ts")) as typeof PlainBet;
+  const { COMMAND_TYPES, COMMANDS } = (await load("all-features/declared.ts")) as typeof Declared;
+  const { readPlainBet } = (await load("kernel/bets/plain-bet-layout.ts")) as typeof PlainBet;
   const since = new Map<string, number>();
   for (const [byte, type] of COMMAND_TYPES.entries()) {
     const read = (from: ByteReader): object =>
-      type === "placeBet" ? readPlainBet(from, {} as never) : declarationOf(type).body.read(from);
+      type === "placeBet" ? readPlainBet(from, {} as never) : COMMANDS.declarationOf(type).body.read(from);
     for (let version = newest; version >= FIRST_LISTED; version--) {
       for (const body of readings(read, version === FIRST_LISTED ? 1 : version)) {
-        if (versionUsedBy({ ...body, type } as Command) > version) continue;
+        if (COMMANDS.versionUsedBy({ ...body, type } as Command) > version) continue;
         for (const field of [`${type} has the byte ${byte}`, ...fieldsIn(body, type)])
           since.set(field, version);
       }

@@ -1,8 +1,8 @@
 // Random commands of every type in the command list. Their fields come from each command's own layout, so a new command
 // is covered without a line here. Fields with familiar names mostly get values that make sense, so that many are accepted.
 
-import { ByteReader } from "../../src/base/bytes/byte-reader.ts";
-import { declarationOf } from "../../src/dispatch/declared.ts";
+import { ByteReader } from "../../src/kernel/base/bytes/byte-reader.ts";
+import { COMMANDS } from "../../src/all-features/declared.ts";
 import {
   type Book,
   BOOK_VERSION,
@@ -78,7 +78,7 @@ export function randomCommand(random: Random, book: Book, type: CommandType): Co
     const invented =
       type === "placeBet"
         ? { gameId: 1, outcome: "", stake: random.pick(EDGES), odds: random.pick(EDGES), accept: "exact" }
-        : declarationOf(type).body.read(new InventingReader(random));
+        : COMMANDS.declarationOf(type).body.read(new InventingReader(random));
     const key = random.below(2) === 0 ? { key: `key-${random.below(300)}` } : {};
     const command = {
       type,

@@ -1,7 +1,7 @@
 // Teams at their bounds, and in a book that has not entered all names yet.
 import { expect, test } from "vitest";
 import { logIndex, unixMillis } from "../../src/index.ts";
-import { teamIdsOf } from "../../src/state/tables/teams-of.ts";
+import { teamIdsOf } from "../../src/features/fixtures/teams-of.ts";
 import { internals } from "../../src/invariants.ts";
 import { answerOf, command, Desk, deskWith, KICK_OFF, match, reason } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";

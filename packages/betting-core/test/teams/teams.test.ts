@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkBook, logIndex, restoreBook, unixMillis } from "../../src/index.ts";
 import { internals } from "../../src/invariants.ts";
-import { teamIdsOf } from "../../src/state/tables/teams-of.ts";
+import { teamIdsOf } from "../../src/features/fixtures/teams-of.ts";
 import { command, Desk, deskWith, KICK_OFF, match, reason, RESULT } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";
 import { Random } from "../support/random.ts";

@@ -1,8 +1,9 @@
 // A new type of market, or a new stored word, must not compile until each decision is made. The compiler is the runner.
 
-import { oneOf } from "../../src/base/bytes/layout.ts";
+import { oneOf } from "../../src/kernel/base/bytes/layout.ts";
 import type { MarketDeclaration } from "../../src/markets/market-declaration.ts";
-import { MARKETS, type MarketType } from "../../src/markets/market-types.ts";
+import { MARKETS } from "../../src/markets/market-types.ts";
+import type { MarketType } from "../../src/kernel/games/market-kind.ts";
 import { oneWinner } from "../../src/markets/score-grades.ts";
 
 type WithTrial = Record<MarketType | "cleanSheet", MarketDeclaration>;

@@ -2,9 +2,9 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { HashIndex } from "../../src/base/columns/hash-index.ts";
-import { Marks } from "../../src/base/columns/marks.ts";
-import { Hasher } from "../../src/base/hash/hasher.ts";
+import { HashIndex } from "../../src/kernel/base/columns/hash-index.ts";
+import { Marks } from "../../src/kernel/base/columns/marks.ts";
+import { Hasher } from "../../src/kernel/base/hash/hasher.ts";
 import {
   amount,
   createBook,
@@ -15,8 +15,8 @@ import {
   minorUnits,
   unixMillis,
 } from "../../src/index.ts";
-import { ODDS_MAX, outcomeKey } from "../../src/base/units.ts";
-import { BetsTable } from "../../src/state/tables/bets-table.ts";
+import { ODDS_MAX, outcomeKey } from "../../src/kernel/base/units.ts";
+import { BetsTable } from "../../src/kernel/bets/bets-table.ts";
 import { ADMIN, ALICE, bet, createGame, START } from "../fixtures.ts";
 
 const upTo = (bits: number): fc.Arbitrary<number> =>

@@ -15,9 +15,9 @@ import {
   userId,
   type Verdict,
 } from "../../src/index.ts";
-import type { BettorSumsLimits } from "../../src/state/large-games/bettor-sums.ts";
-import type { BookState } from "../../src/state/book-state.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import type { BettorSumsLimits } from "../../src/kernel/large-games/bettor-sums.ts";
+import type { BookState } from "../../src/all-features/book-state.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ADMIN, Bench, bet, newestBook, paced } from "../fixtures.ts";
 
 const OUTCOMES = ["North", "East", "South"];

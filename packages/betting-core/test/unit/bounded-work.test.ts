@@ -2,8 +2,8 @@
 
 import { expect, test, vi } from "vitest";
 import { CodecError, restoreBook, unixMillis, userId, verifySnapshot } from "../../src/index.ts";
-import { encodeChunk, PAYLOAD_BYTES_MAX } from "../../src/snapshot/snapshot-chunk.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { encodeChunk, PAYLOAD_BYTES_MAX } from "../../src/kernel/snapshot/snapshot-chunk.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { type Desk, deskWith, KICK_OFF, market, match, prices, RESULT } from "../contract/desk.ts";
 import { collect, DAY, HOUR, paced } from "../fixtures.ts";
 

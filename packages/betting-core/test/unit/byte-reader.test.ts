@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { ByteReader } from "../../src/base/bytes/byte-reader.ts";
-import { ByteWriter } from "../../src/base/bytes/byte-writer.ts";
+import { ByteReader } from "../../src/kernel/base/bytes/byte-reader.ts";
+import { ByteWriter } from "../../src/kernel/base/bytes/byte-writer.ts";
 
 // The bytes of U+50C3 begin like a valid character of UTF-8.
 const piece = fc.constantFrom("a", "b".repeat(300), "é", "\u50c3", "\ufeff", "\ufffd", "\ud83d", "\0");

@@ -3,7 +3,7 @@
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { amount, betId, type Book, checkBook, minorUnits, restoreBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ADMIN, ALICE, Bench, bet, betsOn, newestBook, paced } from "../fixtures.ts";
 
 const LARGE = 65_536;

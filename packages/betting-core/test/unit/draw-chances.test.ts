@@ -2,8 +2,8 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { fromHex, toHex } from "../../src/base/hash/hex.ts";
-import { sha256 } from "../../src/base/hash/sha256.ts";
+import { fromHex, toHex } from "../../src/kernel/base/hash/hex.ts";
+import { sha256 } from "../../src/kernel/base/hash/sha256.ts";
 import { drawNumber, type DrawView, gameId, unixMillis, verifyDraw } from "../../src/index.ts";
 import { budget } from "../support/budget.ts";
 

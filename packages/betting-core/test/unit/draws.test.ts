@@ -12,8 +12,8 @@ import {
   verifyConsistency,
   verifyDraw,
 } from "../../src/index.ts";
-import { fromHex, toHex } from "../../src/base/hash/hex.ts";
-import { sha256 } from "../../src/base/hash/sha256.ts";
+import { fromHex, toHex } from "../../src/kernel/base/hash/hex.ts";
+import { sha256 } from "../../src/kernel/base/hash/sha256.ts";
 import { ADMIN, ALICE, BOB, Bench, bet, createGame, DAY, HOUR, START } from "../fixtures.ts";
 
 const SEEDS = ["11", "22", "33"].map((byte) => byte.repeat(32));

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { encodeBody, encodeCommand } from "../../src/dispatch/command-codec.ts";
+import { writeBody } from "../../src/kernel/apply/command-codec.ts";
+import { COMMANDS, encodeCommand } from "../../src/all-features/declared.ts";
 import { amount, type Command, userId } from "../../src/index.ts";
 
-test.each([encodeCommand, encodeBody])(
+test.each([encodeCommand, (command: Command) => writeBody(COMMANDS as never, command)])(
   "a command that cannot be encoded leaves no bytes behind",
   (encode) => {
     const deposit: Command = { type: "deposit", actor: userId("1"), amount: amount(5) };

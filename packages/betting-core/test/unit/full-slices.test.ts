@@ -1,7 +1,7 @@
 // Work that is done in slices, each with just enough rows to fill one.
 
 import { expect, test } from "vitest";
-import { PAGE_ROWS } from "../../src/base/columns/page.ts";
+import { PAGE_ROWS } from "../../src/kernel/base/columns/page.ts";
 import { ROWS_AT_ONCE } from "../../src/features/club/level.ts";
 import { balance, clubDesk, LEVEL } from "../club/club-desk.ts";
 import { Desk } from "../contract/desk.ts";

@@ -2,8 +2,8 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { HashIndex, type Match } from "../../src/base/columns/hash-index.ts";
-import { Scatter } from "../../src/base/columns/scatter.ts";
+import { HashIndex, type Match } from "../../src/kernel/base/columns/hash-index.ts";
+import { Scatter } from "../../src/kernel/base/columns/scatter.ts";
 
 test("finds exactly the values it holds, through collisions, removals, growth and bulk building", () => {
   // Few different hashes: all in one shard, many with the same home, some of them at its end.

@@ -2,9 +2,9 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { IntegerColumn } from "../../src/base/columns/integer-column.ts";
-import { PAGE_ROWS } from "../../src/base/columns/page.ts";
-import { CodecError } from "../../src/base/errors.ts";
+import { IntegerColumn } from "../../src/kernel/base/columns/integer-column.ts";
+import { PAGE_ROWS } from "../../src/kernel/base/columns/page.ts";
+import { CodecError } from "../../src/kernel/base/errors.ts";
 
 const LARGEST = Number.MAX_SAFE_INTEGER;
 const value = fc.oneof(

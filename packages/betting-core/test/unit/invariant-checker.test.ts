@@ -10,11 +10,11 @@ import {
   InvariantError,
   logIndex,
 } from "../../src/index.ts";
-import { pricesOf } from "../../src/state/payouts/market-prices.ts";
-import type { BookState } from "../../src/state/book-state.ts";
-import { CAUSE } from "../../src/base/codes.ts";
-import type { GameRecord } from "../../src/state/tables/game-record.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { pricesOf } from "../../src/kernel/games/market-prices.ts";
+import type { BookState } from "../../src/all-features/book-state.ts";
+import { CAUSE } from "../../src/kernel/base/codes.ts";
+import type { GameRecord } from "../../src/kernel/games/game-record.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { Bench, BOB, bet } from "../fixtures.ts";
 
 function sound(): { bench: Bench; state: BookState; game: GameRecord } {

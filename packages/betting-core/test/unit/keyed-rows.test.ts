@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { KeyedRows } from "../../src/base/columns/keyed-rows.ts";
+import { KeyedRows } from "../../src/kernel/base/columns/keyed-rows.ts";
 
 const value = fc.oneof(
   fc.integer({ min: -9, max: 9 }),

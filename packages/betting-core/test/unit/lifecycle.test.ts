@@ -11,10 +11,10 @@ import {
   restoreBook,
   unixMillis,
 } from "../../src/index.ts";
-import { REQUEST_ROWS } from "../../src/state/requests/request-rows.ts";
-import type { BookState } from "../../src/state/book-state.ts";
-import { stateOf } from "../../src/state/state-of.ts";
-import { ROWS_MAX } from "../../src/base/units.ts";
+import { REQUEST_ROWS } from "../../src/kernel/keys/request-rows.ts";
+import type { BookState } from "../../src/all-features/book-state.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
+import { ROWS_MAX } from "../../src/kernel/base/units.ts";
 import {
   ADMIN,
   ALICE,

@@ -2,11 +2,11 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { LimitUsage } from "../../src/features/accounts/limit-usage.ts";
-import { LIMIT_WINDOWS, WINDOW_MS } from "../../src/features/accounts/limit-windows.ts";
-import { BookState } from "../../src/state/book-state.ts";
-import { CAUSE } from "../../src/base/codes.ts";
-import { type UnixMillis, type UserId, trusted } from "../../src/base/units.ts";
+import { LimitUsage } from "../../src/features/limits/limit-usage.ts";
+import { LIMIT_WINDOWS, WINDOW_MS } from "../../src/features/limits/limit-windows.ts";
+import { BookState } from "../../src/all-features/book-state.ts";
+import { CAUSE } from "../../src/kernel/base/codes.ts";
+import { type UnixMillis, type UserId, trusted } from "../../src/kernel/base/units.ts";
 
 const HOUR = 3_600_000;
 const KINDS = ["deposit", "stake", "loss"] as const;

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { amount, checkBook, gameId, minorUnits, restoreBook, SYSTEM } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ADMIN, Bench, bet, collect, newestBook } from "../fixtures.ts";
 
 function largeBench(): Bench {

@@ -3,7 +3,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { AMOUNT_MAX, amount, capOf, ODDS_MAX, odds, payoutOf } from "../../src/index.ts";
-import { POOL_MAX } from "../../src/pricing/parameters.ts";
+import { POOL_MAX } from "../../src/kernel/pricing/parameters.ts";
 
 const RUNS = { numRuns: 20_000 };
 const stakes = fc.oneof(fc.integer({ min: 1, max: AMOUNT_MAX }), fc.integer({ min: 1, max: 100_000 }));

@@ -14,7 +14,7 @@ import {
   verifierKey,
   verifyReceipt,
 } from "../../src/index.ts";
-import { encodeNames, sealOf } from "../../src/state/history/leaf-names.ts";
+import { encodeNames, sealOf } from "../../src/features/history/leaf-names.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import {
   command,

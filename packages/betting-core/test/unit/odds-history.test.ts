@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from "vitest";
 import { amount, betId, logIndex, minorUnits, restoreBook } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ADMIN, ALICE, Bench, bet } from "../fixtures.ts";
 import { PATIENCE_MS } from "../support/budget.ts";
 

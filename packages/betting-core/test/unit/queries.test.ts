@@ -12,7 +12,7 @@ import {
   type PageQuery,
   userId,
 } from "../../src/index.ts";
-import { ROWS_PER_PAGE_MAX } from "../../src/state/views/paging.ts";
+import { ROWS_PER_PAGE_MAX } from "../../src/features/lists/paging.ts";
 import { ADMIN, ALICE, Bench, BOB, bet } from "../fixtures.ts";
 
 function walk<Item>(fetch: (query: PageQuery) => Page<Item>, limit: number): Item[] {

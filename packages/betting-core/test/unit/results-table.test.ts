@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { ResultsTable } from "../../src/state/results/results-table.ts";
+import { ResultsTable } from "../../src/features/results/results-table.ts";
 
 const signed = fc.integer({ min: -1_000, max: 1_000 });
 const step = fc.record({

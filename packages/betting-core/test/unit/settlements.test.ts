@@ -17,8 +17,8 @@ import {
   unixMillis,
   userId,
 } from "../../src/index.ts";
-import type { BookState } from "../../src/state/book-state.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import type { BookState } from "../../src/all-features/book-state.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ADMIN, ALICE, Bench, bet, betsOn, BOB, createGame, newestBook, paced } from "../fixtures.ts";
 
 const USERS = ["ann", "ben", "cyd", "dee", "eve", "fay", "gil"].map(userId);

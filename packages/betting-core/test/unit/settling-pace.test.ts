@@ -3,8 +3,8 @@
 import { expect, test, vi } from "vitest";
 import { amount, checkBook, type Command, gameId, minorUnits, restoreBook, SYSTEM } from "../../src/index.ts";
 import { SINCE, unwrittenBets } from "../../src/internal/index.ts";
-import { SweptSums } from "../../src/state/settlements/swept-sums.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { SweptSums } from "../../src/kernel/settlement/swept-sums.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { answerOf, command, deskWith, KICK_OFF, reason, RESULT } from "../contract/desk.ts";
 import { ADMIN, ALICE, Bench, bet, BOB, DAY, newestBook } from "../fixtures.ts";
 import { FUND, numberedMatch, orderOf } from "../multiples/multiples-desk.ts";

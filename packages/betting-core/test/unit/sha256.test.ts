@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { fromBase64, toBase64 } from "../../src/base/hash/base64.ts";
-import { fromHex, toHex } from "../../src/base/hash/hex.ts";
-import { bytesOf, hashBytes, hashPair, sha256, wordsOf } from "../../src/base/hash/sha256.ts";
+import { fromBase64, toBase64 } from "../../src/kernel/base/hash/base64.ts";
+import { fromHex, toHex } from "../../src/kernel/base/hash/hex.ts";
+import { bytesOf, hashBytes, hashPair, sha256, wordsOf } from "../../src/kernel/base/hash/sha256.ts";
 
 test("SHA-256 gives the examples of FIPS 180-4", () => {
   const ofText = (text: string): string => toHex(sha256(new TextEncoder().encode(text)));

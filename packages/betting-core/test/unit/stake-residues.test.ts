@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { StakeResidues } from "../../src/state/large-games/stake-residues.ts";
+import { StakeResidues } from "../../src/kernel/large-games/stake-residues.ts";
 
 test("the sum of the shares is what the stakes give one by one", () => {
   const stake = fc.oneof(fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 100_000_000 }));

@@ -1,10 +1,10 @@
 // No entry walks all markets. The tests count the markets that an entry reads, and time nothing.
 
 import { expect, test } from "vitest";
-import { COMMAND_TYPES } from "../../src/dispatch/declared.ts";
-import { MARKETS_PER_SLICE } from "../../src/features/games/sweep.ts";
+import { COMMAND_TYPES } from "../../src/all-features/declared.ts";
+import { MARKETS_PER_SLICE } from "../../src/features/sweeps/sweep.ts";
 import { type Command, restoreBook, unixMillis } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { CLUB } from "../club/club-desk.ts";
 import { command, type Desk, deskWith, match, reason } from "../contract/desk.ts";
 import { DAY, HOUR, START } from "../fixtures.ts";

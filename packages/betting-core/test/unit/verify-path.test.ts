@@ -2,8 +2,8 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { leafHashOf } from "../../src/state/history/tree.ts";
-import { leafIsAt, verifyConsistency } from "../../src/state/history/verify-path.ts";
+import { leafHashOf } from "../../src/features/history/tree.ts";
+import { leafIsAt, verifyConsistency } from "../../src/features/history/verify-path.ts";
 import { auditPath, consistencyProof, treeHash } from "../naive-tree.ts";
 
 const SIZE_MAX = 40;

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { atOnce } from "../../src/features/positions/steps.ts";
 import { survey } from "../../src/features/winners/survey.ts";
 import { restoreBook, userId, type WinnersOrder } from "../../src/index.ts";
-import { stateOf } from "../../src/state/state-of.ts";
+import { stateOf } from "../../src/all-features/state-of.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
 import { type Desk, KICK_OFF, prices, reason, RESULT } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";

@@ -1,14 +1,14 @@
 // A game on its way back from the archive. Each part of the recall does a slice of the work, so that the last part
 // has little left. This is derived from the parts: it is not in snapshots or the digest, and no outcome depends on it.
 
-import { fromBase64 } from "../../base/hash/base64.ts";
-import { DigestSum } from "../../base/hash/digest-sum.ts";
-import type { RecallPart } from "../../state/archive/archive-table.ts";
-import { KEPT_WORDS, numberIn } from "../../state/archive/kept-bets.ts";
-import { decodeArchivedGame, type ArchivedGame } from "../../state/archive/archived-game.ts";
-import { IN_MEMORY } from "../../state/archive/game-places.ts";
-import { BookState } from "../../state/book-state.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { RecallPart } from "../../kernel/archive/archive-table.ts";
+import { type ArchivedGame, decodeArchivedGame } from "../../kernel/archive/archived-game.ts";
+import { IN_MEMORY } from "../../kernel/archive/game-places.ts";
+import { KEPT_WORDS, numberIn } from "../../kernel/archive/kept-bets.ts";
+import { fromBase64 } from "../../kernel/base/hash/base64.ts";
+import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { textHashOf } from "./store-segment.ts";
 
 /** A large game is built in a book of its own, where no query sees it. Its tables then move over at once. */
@@ -94,7 +94,7 @@ export class ArrivingGame {
     if (this.#building !== undefined) return this.#building;
     const { archive, large, version } = this.#state;
     const archived = decodeArchivedGame(this.#text);
-    const book = new BookState();
+    const book = this.#state.emptyCopy();
     book.raise(version);
     book.large.from = large.from;
     book.archive.kept.betsAtOnce = archive.kept.betsAtOnce;
@@ -141,6 +141,6 @@ export function restoreArrivingGames(state: BookState): void {
   for (const [id, parts] of state.archive.recalling) {
     const game = new ArrivingGame(state, id);
     for (const part of parts) game.take(part);
-    state.archive.arriving.set(id, game);
+    state.arrivingGames.set(id, game);
   }
 }

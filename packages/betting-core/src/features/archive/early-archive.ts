@@ -1,16 +1,16 @@
 // The rule `archiveEarly`: in a large book, rows leave memory after two days instead of thirty. This file has all that
 // keeps the other rules true meanwhile.
 
-import { countWhile } from "../../base/numbers/count-while.ts";
-import type { Extent } from "../../state/archive/segment-layout.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { dayOf } from "../../state/results/count-result.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { countsForLimits, stakeBehind, useOfRow } from "../accounts/limit-rows.ts";
-import { DAY_MS, WINDOW_MS } from "../accounts/limit-windows.ts";
-import { reviewsWins } from "../accounts/older-gain-rules/review-wins.ts";
-import { countsAllCashOuts } from "../accounts/older-gain-rules/unapproved-gains.ts";
-import { mayHoldMoneyOf } from "../accounts/pending-holds.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import type { Extent } from "../../kernel/archive/segment-layout.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { dayOf } from "../results/count-result.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { countsForLimits, stakeBehind, useOfRow } from "../limits/limit-rows.ts";
+import { DAY_MS, WINDOW_MS } from "../limits/limit-windows.ts";
+import { reviewsWins } from "../purses/older-gain-rules/review-wins.ts";
+import { countsAllCashOuts } from "../purses/older-gain-rules/unapproved-gains.ts";
+import { mayHoldMoneyOf } from "../purses/pending-holds.ts";
 
 /** Daily limits, keys that last a day and the inbox all look back less far than this. */
 const EARLY_MS = 2 * DAY_MS;

@@ -1,16 +1,16 @@
 // Gives up the oldest segments for good. Their hashes stay, and so do all balances and the keys of payments.
 
-import { fieldsOf, reason, time } from "../../base/bytes/layout.ts";
-import { countWhile } from "../../base/numbers/count-while.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { RUN_LEAVES } from "../../state/tables/history-table.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { DAY_MS } from "../accounts/limit-windows.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, reason, time } from "../../kernel/base/bytes/layout.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { RUN_LEAVES } from "../../kernel/snapshot/history-table.ts";
+import { DAY_MS } from "../limits/limit-windows.ts";
 import { HEAD, isChangeable } from "../multiples/multiple-row.ts";
 
 /** A mistyped year must not delete recent records. */

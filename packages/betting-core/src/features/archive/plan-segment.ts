@@ -1,13 +1,13 @@
 // What the next segment holds. The book alone decides that, so all replicas write the same file.
 
-import { countWhile } from "../../base/numbers/count-while.ts";
-import { TAG } from "../../base/tags.ts";
-import type { ArchivedTable } from "../../state/archive/archived-table.ts";
-import type { Extent } from "../../state/archive/segment-layout.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { isOver } from "../../state/tables/fixtures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { gamesOfWaiting } from "../../state/tables/waiting-table.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import { TAG } from "../../kernel/base/tags.ts";
+import type { ArchivedTable } from "../archived-rows/archived-table.ts";
+import type { Extent } from "../../kernel/archive/segment-layout.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { isOver } from "../fixtures/fixtures-table.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { gamesOfWaiting } from "../in-play/waiting-table.ts";
 import { frozenGames } from "../freezes/frozen-money.ts";
 import { picksOf } from "../multiples/multiple-record.ts";
 import { beginsDaySums, isStillRead, planTimeOf } from "./early-archive.ts";
@@ -164,6 +164,6 @@ function isQuiet({ archive, departures, fixtures }: BookState, game: GameRecord,
   if (game.closedAt >= since || game.settledAt >= since) return false;
   if ((departures.ofGame(id).at(-1)?.at ?? 0) >= since || (archive.recalled.get(id)?.at ?? 0) >= since)
     return false;
-  const fixture = fixtures.get(game.desk?.fixture ?? 0);
+  const fixture = fixtures.get(game.trading?.fixture ?? 0);
   return fixture === undefined || (isOver(fixture) && fixture.voidsAt === undefined);
 }

@@ -2,17 +2,17 @@
 // first, then its bets, newest first. The book takes them only if they have the hash that it stored. A large game ends
 // with empty parts, in which the book builds its tables.
 
-import { fieldsOf, flag, gameId, number, optional, text } from "../../base/bytes/layout.ts";
-import { toBase64 } from "../../base/hash/base64.ts";
-import { invalid } from "../../base/rejected.ts";
-import { type GameId, SYSTEM } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { RecallPart } from "../../state/archive/archive-table.ts";
-import { KEPT_WORDS, writeKept } from "../../state/archive/kept-bets.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import type { RecallPart } from "../../kernel/archive/archive-table.ts";
+import { KEPT_WORDS, writeKept } from "../../kernel/archive/kept-bets.ts";
+import { fieldsOf, flag, gameId, number, optional, text } from "../../kernel/base/bytes/layout.ts";
+import { toBase64 } from "../../kernel/base/hash/base64.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { type GameId, SYSTEM } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { ArrivingGame } from "./arriving-game.ts";
 
 /** A part has this many bets or letters. Either makes an entry of about 100 KB. */
@@ -72,6 +72,7 @@ export const recallGame: Declaration<RecallGame, Changed, false> = {
   type: "recallGame",
   since: 2,
   actor: "any",
+  countsAs: "housekeeping",
   body: fieldsOf({
     gameId,
     part: number,
@@ -87,7 +88,8 @@ export const recallGame: Declaration<RecallGame, Changed, false> = {
 
   decide(state, command) {
     const { gameId, part, last, text = "", bets = "" } = command;
-    const { arriving, recalling } = state.archive;
+    const { recalling } = state.archive;
+    const arriving = state.arrivingGames;
     const earlier = recalling.get(gameId) ?? [];
     if (!state.games.isArchived(gameId) || part !== earlier.length) return 0;
     const game = arriving.get(gameId) ?? new ArrivingGame(state, gameId);

@@ -1,9 +1,9 @@
 // Makes the blocks of a segment from the rows in memory, one at a time.
 
-import { ByteWriter } from "../../base/bytes/byte-writer.ts";
-import { BET_WORDS } from "../../base/columns/bet-rows.ts";
-import { shortKeyOf } from "../../state/archive/old-keys.ts";
-import { encodeArchivedGame } from "../../state/archive/archived-game.ts";
+import { ByteWriter } from "../../kernel/base/bytes/byte-writer.ts";
+import { BET_WORDS } from "../../kernel/base/columns/bet-rows.ts";
+import { shortKeyOf } from "../../kernel/archive/old-keys.ts";
+import { encodeArchivedGame } from "../../kernel/archive/archived-game.ts";
 import {
   BLOCK_ROWS,
   type Extent,
@@ -18,12 +18,12 @@ import {
   rowsOf,
   writeKey,
   writePosting,
-} from "../../state/archive/segment-layout.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { hashHistory } from "../../state/history/tree.ts";
-import { oddsHistory } from "../../state/odds-history/odds-history.ts";
-import { paidUnder } from "../../state/settlements/game-settlement.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+} from "../../kernel/archive/segment-layout.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { hashHistory } from "../history/tree.ts";
+import { oddsHistory } from "../odds-history/odds-history.ts";
+import { paidUnder } from "../../kernel/settlement/game-settlement.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
 import type { SegmentPlan } from "./plan-segment.ts";
 
 /** Hashing this many leaves takes about two milliseconds. */

@@ -1,24 +1,24 @@
 // Counts a node's report of a durable file. With a majority for one hash, the segment's rows leave memory.
 
-import { fieldsOf, listOf, number, time, word } from "../../base/bytes/layout.ts";
-import { CAUSE } from "../../base/codes.ts";
-import { DigestSum } from "../../base/hash/digest-sum.ts";
-import { invalid } from "../../base/rejected.ts";
-import { TAG } from "../../base/tags.ts";
-import type { UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { Segment } from "../../state/archive/archive.ts";
-import { shortKeyOf } from "../../state/archive/old-keys.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { hashHistory } from "../../state/history/tree.ts";
-import { gameIn } from "../../state/tables/bets-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { lockedAtWelcome } from "../accounts/locked-gifts.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import type { Segment } from "../../kernel/archive/archive.ts";
+import { shortKeyOf } from "../../kernel/archive/old-keys.ts";
+import { fieldsOf, listOf, number, time, word } from "../../kernel/base/bytes/layout.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { TAG } from "../../kernel/base/tags.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { gameIn } from "../../kernel/bets/bets-table.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { hashHistory } from "../history/tree.ts";
+import { lockedAtWelcome } from "../purses/locked-gifts.ts";
 import { sumForLimits } from "./early-archive.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "./plan-segment.ts";
-import { keysOf, leavesToHash, archivedTextOf } from "./segment-blocks.ts";
+import { archivedTextOf, keysOf, leavesToHash } from "./segment-blocks.ts";
 
 /** A node reports that it has written the next segment of the archive. `SegmentDraft.stored` makes it. */
 export interface StoreSegment extends Envelope {
@@ -39,6 +39,7 @@ export const storeSegment: Declaration<StoreSegment, Changed, false> = {
   type: "storeSegment",
   since: 2,
   actor: "any",
+  countsAs: "housekeeping",
   body: fieldsOf({ before: time, rows: number, plan: word, hash: word, node: word, voters: listOf(word) }),
   keyLifetime: "day",
   isLeaf: false,
@@ -89,7 +90,7 @@ function dropRows(state: BookState, segment: Segment, games: readonly GameRecord
   // A node that died during a recall leaves parts behind, so all parts are dropped. A live node starts its recall
   // again.
   archive.recalling.clear();
-  archive.arriving.clear();
+  state.arrivingGames.clear();
 }
 
 export function textHashOf({ hasher }: BookState, text: string): DigestSum {

@@ -1,19 +1,19 @@
 // A club's allowance: from time to time the house lifts a member's play money to a fixed amount. It exists only where no
 // money can leave the book, or a member could withdraw it and ask again.
 
-import { fieldsOf } from "../../base/bytes/layout.ts";
-import { CAUSE } from "../../base/codes.ts";
-import { WELCOME_DEBT_MAX } from "../../base/money.ts";
-import { invalid } from "../../base/rejected.ts";
-import { type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { accountNow } from "../../state/settlements/unwritten-rows.ts";
-import { credit } from "../../state/settlements/write-rows.ts";
-import { booked, type Booked, type Changed } from "../../state/views/answers.ts";
-import { DAY_MS } from "../accounts/limit-windows.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Booked, booked, type Changed } from "../../kernel/apply/answers.ts";
+import { fieldsOf } from "../../kernel/base/bytes/layout.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import { WELCOME_DEBT_MAX } from "../../kernel/base/money.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { type MinorUnits, trusted, type UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { accountNow } from "../../kernel/settlement/unwritten-rows.ts";
+import { credit } from "../../kernel/settlement/write-rows.ts";
+import { DAY_MS } from "../limits/limit-windows.ts";
 import { overdueStakeOf } from "./overdue.ts";
 
 /** The house gives the actor what is missing from the rule's `amount`. Open stakes count as the actor's money, unless their result is overdue. */

@@ -1,8 +1,8 @@
 // Marks the moments from which a club's rules hold.
 
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { BetMark } from "../../state/results/seasons-table.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { BetMark } from "../results/seasons-table.ts";
 import { chooseGame } from "./season-game.ts";
 
 /** Whether no real money has ever been in the book, and none is on its way. */

@@ -1,10 +1,10 @@
 // Keeps the money of seasons apart. A new season sets every balance to one amount. When a correction later pays or takes
 // money for a bet of an earlier season, a second ledger row offsets that. Both are done in slices, after each command.
 
-import { CAUSE } from "../../base/codes.ts";
-import { SYSTEM } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { SeasonRecord } from "../../state/results/seasons-table.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import { SYSTEM } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { SeasonRecord } from "../results/seasons-table.ts";
 
 /** An entry writes at most this many ledger rows for seasons, which takes about 2 ms. */
 export const ROWS_AT_ONCE = 1_024;

@@ -1,11 +1,11 @@
 // Which matches should have a result by now, and how much of a member's money waits for them.
 
 import { sportOf } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { openCostOf } from "../../state/due/unsold.ts";
-import { standingStakeOf, stands } from "../../state/payouts/standing.ts";
-import { matchOf } from "../../state/results/count-result.ts";
-import { isOver } from "../../state/tables/fixtures-table.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { openCostOf } from "../due/unsold.ts";
+import { standingStakeOf, stands } from "../../kernel/games/standing.ts";
+import { matchOf } from "../results/count-result.ts";
+import { isOver } from "../fixtures/fixtures-table.ts";
 import { gamesWithOpenBets } from "./start-season.ts";
 
 const FOOTBALL_MS = 2 * 3_600_000;
@@ -22,7 +22,7 @@ export function isOverdue({ fixtures, games }: BookState, fixtureId: number, at:
   if (at < startsAt + (isLong ? LONG_MATCH_MS : FOOTBALL_MS)) return false;
   const waitsForScore = (id: number): boolean => {
     const game = games.isArchived(id) ? undefined : games.get(id);
-    return game?.result === null && game.desk?.kind?.type !== "outright";
+    return game?.result === null && game.trading?.kind?.type !== "outright";
   };
   return gameIds.length === 0 || gameIds.some(waitsForScore);
 }

@@ -1,9 +1,9 @@
 // Which game a season plays. The rule `points` chooses it, but never changes a game in which somebody has played.
 
-import type { BookState } from "../../state/book-state.ts";
-import type { SeasonRecord } from "../../state/results/seasons-table.ts";
-import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { isUnplayed } from "../../state/tables/pick-times.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { SeasonRecord } from "../results/seasons-table.ts";
+import { amended, type FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { isUnplayed } from "../fixtures/pick-times.ts";
 
 export function chooseGame(state: BookState): void {
   const { rules, seasons, coupons, picks, jokers, adjustments } = state;

@@ -1,12 +1,12 @@
 // Takes a disabled member out of the tables, or puts an enabled one back. Their bets and their money stay as they are.
 
-import { fieldsOf, flag, userId } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { Changed } from "../../state/views/answers.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import type { Changed } from "../../kernel/apply/answers.ts";
+import { fieldsOf, flag, userId } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 
 /** A disabled member has no rank from the present season on. Seasons that have ended keep their winners. */
 export interface SetMemberDisabled extends Envelope {

@@ -1,16 +1,16 @@
 // Ends a club's season and starts the next one. `level.ts` moves the money.
 
-import { fieldsOf, number } from "../../base/bytes/layout.ts";
-import { WELCOME_DEBT_MAX } from "../../base/money.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { isWithdrawn } from "../../state/payouts/standing.ts";
-import { SEASONS_MAX } from "../../state/results/seasons-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, number } from "../../kernel/base/bytes/layout.ts";
+import { WELCOME_DEBT_MAX } from "../../kernel/base/money.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { isWithdrawn } from "../../kernel/games/standing.ts";
+import { SEASONS_MAX } from "../results/seasons-table.ts";
 import { beginFirstSeason, isPlayMoney, newestBets } from "./follow-rules.ts";
 import { isLevellingDue } from "./level.ts";
 import { chooseGame, dropUnplayed } from "./season-game.ts";

@@ -1,11 +1,11 @@
 // Compare-and-set on one record of the cluster.
 
-import { fieldsOf, number, text, word } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, number, text, word } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { RECORD_LENGTH_MAX, RECORDS_MAX } from "./records-table.ts";
 
 /** Writes a record unless somebody else has changed it. It drops the records of any other cluster. */

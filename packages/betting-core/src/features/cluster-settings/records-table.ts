@@ -1,6 +1,6 @@
 // Texts that the machines of a cluster keep in the book, because it is what they agree on. No rule of betting reads them.
 
-import type { TableDeclaration } from "../../state/tables/record-table.ts";
+import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 /** One named text of a cluster's machines. */
 export interface ClusterRecord {

@@ -2,9 +2,9 @@
 
 import { sportOf } from "../../markets/sport.ts";
 import { type TiePart, tieResult, winnerOf } from "../../markets/tie.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { partsOfTie } from "../../state/tables/tie-markets.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { partsOfTie } from "../fixtures/tie-markets.ts";
 
 /** This holds for a single knock-out match, for a second leg, and for a fixture that stands for a whole tie. */
 export function decidesWhoGoesThrough({ stage, tie }: FixtureRecord): boolean {

@@ -1,14 +1,23 @@
 // Replaces a customer's terms.
 
-import { checkObject } from "../../base/arguments.ts";
-import { added, fieldsOf, flag, money, number, optional, reason, userId } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import { AMOUNT_MAX, BASIS_POINTS, type UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { isIntegerIn } from "../../pricing/parameters.ts";
-import type { AuditFacts } from "../../views.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { checkObject } from "../../kernel/base/arguments.ts";
+import {
+  added,
+  fieldsOf,
+  flag,
+  money,
+  number,
+  optional,
+  reason,
+  userId,
+} from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { AMOUNT_MAX, BASIS_POINTS, type UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { isIntegerIn } from "../../kernel/pricing/parameters.ts";
+import type { AuditFacts } from "../../kernel/views.ts";
 import type { CustomerTerms } from "./terms.ts";
 
 /**

@@ -1,9 +1,9 @@
 // What the house allows one customer: the largest stake, and the share of an outcome's cap.
 
-import type { BookState } from "../../state/book-state.ts";
-import type { TableDeclaration } from "../../state/tables/record-table.ts";
-import { present } from "../../base/present.ts";
-import { BASIS_POINTS, type MinorUnits, trusted } from "../../base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
+import { type MinorUnits, trusted } from "../../kernel/base/units.ts";
+import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 /** What the house allows one customer. */
 export interface CustomerTerms {
@@ -31,12 +31,4 @@ export function termsOfPerson(
     return values.length === 0 ? undefined : trusted(Math.min(...values));
   };
   return { ...present("stakeMax", lowest("stakeMax")), ...present("shareBp", lowest("shareBp")) };
-}
-
-/** How much of an outcome's cap one bet of this account may take. */
-export function capFor(state: BookState, account: number, cap: number): number {
-  const terms = termsOfPerson(state, account);
-  const shareBp = terms?.shareBp ?? state.rules?.shareBp ?? BASIS_POINTS;
-  const share = shareBp === BASIS_POINTS ? cap : Math.floor((cap * shareBp) / BASIS_POINTS);
-  return terms?.stakeMax === undefined ? share : Math.min(terms.stakeMax, share);
 }

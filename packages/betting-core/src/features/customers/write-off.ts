@@ -1,11 +1,11 @@
-import { added, fieldsOf, number, reason, userId } from "../../base/bytes/layout.ts";
-import { CAUSE } from "../../base/codes.ts";
-import { invalid } from "../../base/rejected.ts";
-import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { credit } from "../../state/settlements/write-rows.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { added, fieldsOf, number, reason, userId } from "../../kernel/base/bytes/layout.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { type MinorUnits, type Sequence, trusted, type UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { credit } from "../../kernel/settlement/write-rows.ts";
 
 /** The house pays a customer's whole debt. */
 export interface WriteOff extends Envelope {

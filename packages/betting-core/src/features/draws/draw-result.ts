@@ -4,9 +4,9 @@
 //   words   = SHA-256(key ‖ 0), SHA-256(key ‖ 1), …                                 each eight words of 32 bits
 //   number  = the first word below the largest multiple of the weights' sum, modulo that sum
 
-import { checkBytes, wrong } from "../../base/arguments.ts";
-import { asciiBytes, joined } from "../../base/bytes/byte-strings.ts";
-import { HASH_BYTES, HASH_WORDS, sha256, wordsOf } from "../../base/hash/sha256.ts";
+import { checkBytes, wrong } from "../../kernel/base/arguments.ts";
+import { asciiBytes, joined } from "../../kernel/base/bytes/byte-strings.ts";
+import { HASH_BYTES, HASH_WORDS, sha256, wordsOf } from "../../kernel/base/hash/sha256.ts";
 
 export interface DrawInputs {
   readonly gameId: number;

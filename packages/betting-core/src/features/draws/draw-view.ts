@@ -1,9 +1,9 @@
 // A draw as queries show it: all that `verifyDraw` needs, and the deadline.
 
-import { gameView } from "../../state/views/game-queries.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type GameId, trusted, type UnixMillis } from "../../base/units.ts";
-import type { DrawView } from "../../views.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { type GameId, type OutcomeKey, trusted, type UnixMillis } from "../../kernel/base/units.ts";
+import { gameView } from "../fixtures/game-view.ts";
+import type { DrawClaim } from "./verify-draw.ts";
 import { weightsOf } from "./weights.ts";
 
 export function drawView(state: BookState, gameId: GameId): DrawView | undefined {
@@ -21,4 +21,11 @@ export function drawView(state: BookState, gameId: GameId): DrawView | undefined
     closing,
     ...(winner === undefined ? {} : { winner }),
   };
+}
+
+/** A draw in its public values, as `verifyDraw` takes them. Binary ones are in hexadecimal digits. */
+export interface DrawView extends DrawClaim {
+  readonly revealBy: UnixMillis;
+  /** The winner is set once the result is drawn. */
+  readonly winner?: OutcomeKey;
 }

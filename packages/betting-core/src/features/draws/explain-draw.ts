@@ -1,8 +1,8 @@
 // A draw step by step, for people who want to see how its result comes about.
 
-import { checkObject } from "../../base/arguments.ts";
-import { fromHex, toHex } from "../../base/hash/hex.ts";
-import { HASH_BYTES, sha256 } from "../../base/hash/sha256.ts";
+import { checkObject } from "../../kernel/base/arguments.ts";
+import { fromHex, toHex } from "../../kernel/base/hash/hex.ts";
+import { HASH_BYTES, sha256 } from "../../kernel/base/hash/sha256.ts";
 import { drawSteps } from "./draw-result.ts";
 import { type DrawClaim, verifyDraw } from "./verify-draw.ts";
 

@@ -2,20 +2,20 @@
 // Any user may send a seed, because its commitment proves it. Parties keep their seeds until then: a seed stored on a
 // node would be known to the house, which runs the nodes.
 
-import { someGame } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, word } from "../../base/bytes/layout.ts";
-import { invariant } from "../../base/errors.ts";
-import { fromHex, toHex } from "../../base/hash/hex.ts";
-import { sha256 } from "../../base/hash/sha256.ts";
-import { isRefusal } from "../../base/rejected.ts";
-import { type GameId, outcomeKey, trusted, type UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { DrawRecord } from "../../state/tables/draws-table.ts";
-import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
-import { settle } from "../games/settle-game.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type GameChanged, gameChanged } from "../../kernel/apply/answers.ts";
+import { someGame } from "../../kernel/base/bytes/first-layouts.ts";
+import { fieldsOf, word } from "../../kernel/base/bytes/layout.ts";
+import { invariant } from "../../kernel/base/errors.ts";
+import { fromHex, toHex } from "../../kernel/base/hash/hex.ts";
+import { sha256 } from "../../kernel/base/hash/sha256.ts";
+import { isRefusal } from "../../kernel/base/rejected.ts";
+import { type GameId, outcomeKey, trusted, type UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { settle } from "../../kernel/settlement/settle-game.ts";
 import { drawResult } from "./draw-result.ts";
+import type { DrawRecord } from "./draws-table.ts";
 import { weightsOf } from "./weights.ts";
 
 /** Reveals a seed of a closed game's draw. Anyone who knows the seed may send it. The last seed settles the game. */

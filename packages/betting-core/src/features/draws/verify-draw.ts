@@ -1,9 +1,9 @@
 // Whether a drawn game's result is the one that its seeds give.
 
-import { checkObject } from "../../base/arguments.ts";
-import { fromHex, toHex } from "../../base/hash/hex.ts";
-import { HASH_BYTES, sha256 } from "../../base/hash/sha256.ts";
-import { type OutcomeKey, outcomeKey } from "../../base/units.ts";
+import { checkObject } from "../../kernel/base/arguments.ts";
+import { fromHex, toHex } from "../../kernel/base/hash/hex.ts";
+import { HASH_BYTES, sha256 } from "../../kernel/base/hash/sha256.ts";
+import { type OutcomeKey, outcomeKey } from "../../kernel/base/units.ts";
 import { drawResult } from "./draw-result.ts";
 
 /** The public values of a draw, binary ones in hexadecimal digits. */

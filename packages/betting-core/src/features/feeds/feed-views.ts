@@ -1,8 +1,8 @@
 // The feeds' reports as queries show them.
 
-import type { BookState } from "../../state/book-state.ts";
-import { isOver } from "../../state/tables/fixtures-table.ts";
-import { changesNothing } from "../fixtures/plan-facts.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { isOver } from "../fixtures/fixtures-table.ts";
+import { changesNothing } from "../matches/plan-facts.ts";
 import type { FeedProposal, FeedView } from "./feeds-table.ts";
 
 /** A feed may report only once an hour, so the book itself leaves out the proposals that somebody has dealt with. */

@@ -1,10 +1,10 @@
 // The last report of each feed. It is in the book, so that every node can show it, and a feed needs no store of its own.
 
-import type { UnixMillis } from "../../base/units.ts";
-import type { Facts } from "../../markets/facts.ts";
-import { Deadlines } from "../../state/tables/deadlines.ts";
-import { NONE } from "../../state/tables/game-record.ts";
-import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
+import type { Facts } from "../../kernel/base/refusal-details.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
+import { Deadlines } from "../../kernel/games/deadlines.ts";
+import { NONE } from "../../kernel/games/game-record.ts";
+import { RecordTable, type TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 /** What a feed says of itself. */
 export interface FeedReport {

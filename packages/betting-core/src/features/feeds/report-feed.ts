@@ -1,5 +1,6 @@
 // Replaces the report of a feed, or forgets the feed.
 
+import type { Declaration } from "../../all-features/declared.ts";
 import {
   added,
   fieldsOf,
@@ -10,14 +11,13 @@ import {
   optional,
   time,
   word,
-} from "../../base/bytes/layout.ts";
-import { canonicalJson } from "../../base/canonical-json.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { factsLayout } from "../fixtures/record-facts.ts";
+} from "../../kernel/base/bytes/layout.ts";
+import { canonicalJson } from "../../kernel/base/canonical-json.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { factsLayout } from "../matches/record-facts.ts";
 import { type FeedProposal, type FeedReport, FEEDS_MAX, type FeedsTable } from "./feeds-table.ts";
 
 const WAITING_MAX = 50;

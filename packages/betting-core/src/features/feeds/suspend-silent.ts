@@ -1,17 +1,21 @@
 // Suspends the matches of a feed whose last good report has run out. Its source may be silent, or its process dead.
 
-import type { BookState } from "../../state/book-state.ts";
-import { suspendIfSilent } from "../fixtures/change-fixture.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { TickWork } from "../../kernel/apply/expire.ts";
+import { nextDue, workOn, workOnNextDue } from "../../kernel/apply/failed-work.ts";
+import { suspendIfSilent } from "../matches/change-fixture.ts";
 import type { FeedRecord } from "./feeds-table.ts";
-import { workOn, workOnNextDue } from "../freezes/failed-work.ts";
 
 /** A match that began earlier is left as it is. It takes no bets either, because `statusAt` looks at its feed. */
 const BEGUN_MS = 86_400_000;
 
-/** It does one feed a tick. @param stopsMax after so many markets, the rest waits for the next tick */
-export function suspendSilent(state: BookState, stopsMax: number): void {
-  workOnNextDue(state, state.feeds.expiring, "feed", (place) => suspendMatchesOf(state, place, stopsMax));
-}
+/** It does one feed a tick. If the tick may stop no more markets, the rest waits for the next one. */
+export const SUSPEND_SILENT_FEEDS: TickWork<BookState> = {
+  isDue: (state, at) => nextDue(state, state.feeds.expiring, "feed", at) !== 0,
+  run(state, { stopsLeft }) {
+    workOnNextDue(state, state.feeds.expiring, "feed", (place) => suspendMatchesOf(state, place, stopsLeft));
+  },
+};
 
 function suspendMatchesOf(state: BookState, place: number, stopsMax: number): void {
   const { feeds, fixtures, freezes, at } = state;

@@ -1,11 +1,11 @@
 // Money that a frozen subject has paid may still have to be taken back, so it cannot be withdrawn.
 
-import type { BookState } from "../../state/book-state.ts";
-import { ownBetsOn } from "../../state/settlements/own-bets.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { betView } from "../../state/views/bet-view.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { ownBetsOn } from "../../kernel/settlement/own-bets.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { betView } from "../../kernel/bets/bet-view.ts";
 import { isResting } from "./failing-often.ts";
-import type { FrozenSubject } from "./freezes-table.ts";
+import type { FrozenSubject } from "../../kernel/apply/freezes-table.ts";
 
 /** The games of a subject that are in memory. */
 export function gamesOf({ fixtures, games }: BookState, subject: FrozenSubject): GameRecord[] {

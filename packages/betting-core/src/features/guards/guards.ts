@@ -1,6 +1,6 @@
 // What protects a book from its own staff. The book only keeps the guards; the servers enforce them.
 
-import type { TableDeclaration } from "../../state/tables/record-table.ts";
+import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 /** The kinds of action that can need two admins. `bankroll` includes `payments`. */
 export const GUARDED_ACTIONS = ["settle", "void", "bankroll", "payments"] as const;

@@ -1,15 +1,15 @@
 // Changes the guards. They are not among the rules, because those are public, and a change replaces a rule as a whole.
 
-import { fieldsOf, flag, listOf, number, oneOf, optional, reason } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import type { AuditFacts } from "../../views.ts";
-import { invalid } from "../../base/rejected.ts";
-import { isIntegerIn } from "../../pricing/parameters.ts";
-import { orNull } from "../house/rules-layout.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, flag, listOf, number, oneOf, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { orNull } from "../../kernel/house/rule-list.ts";
+import { isIntegerIn } from "../../kernel/pricing/parameters.ts";
+import type { AuditFacts } from "../../kernel/views.ts";
 import { changedGuards, GUARDED_ACTIONS, type Guards, NO_GUARDS, stricterGuards } from "./guards.ts";
 
 /** Changes the guards that it names. */

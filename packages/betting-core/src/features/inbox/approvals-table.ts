@@ -1,7 +1,7 @@
 // Requests that wait for a second admin. They are in the book, so that every node lists them and knows which have ended.
 
-import type { UnixMillis, UserId } from "../../base/units.ts";
-import type { TableDeclaration } from "../../state/tables/record-table.ts";
+import type { UnixMillis, UserId } from "../../kernel/base/units.ts";
+import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 export const MINUTES_15 = 15 * 60_000;
 export const DAY_MS = 86_400_000;

@@ -1,13 +1,13 @@
 // Files a request that needs a second admin.
 
-import { fieldsOf, flag, listOf, number, optional, text, word } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import { trusted } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { fieldsOf, flag, listOf, number, optional, text, word } from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { type ApprovalRecord, DAY_MS, MINUTES_15, type Watched } from "./approvals-table.ts";
 import { firstStartOf, isOutdated, stampOf } from "./stamp.ts";
 

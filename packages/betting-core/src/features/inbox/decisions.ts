@@ -1,8 +1,8 @@
 // The decisions that customers have waited for, as the audit log records them.
 
-import type { UnixMillis, UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { AuditView } from "../../views.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { AuditView } from "../../all-features/declared.ts";
+import type { UnixMillis, UserId } from "../../kernel/base/units.ts";
 
 const DECISIONS_MAX = 100;
 

@@ -1,10 +1,10 @@
 // What waits for staff, besides payments and the proposals of feeds.
 
-import { present } from "../../base/present.ts";
-import { trusted, type UnixMillis, type UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { marketsReachedBy, spansOfIncidents } from "../../state/tables/deciding-matches.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import { present } from "../../kernel/base/present.ts";
+import { trusted, type UnixMillis, type UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { marketsReachedBy, spansOfIncidents } from "../fixtures/deciding-matches.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { positionsOf, type Span } from "../positions/positions.ts";
 import { DAY_MS } from "./approvals-table.ts";
 import { decisionsOf, type DecisionView } from "./decisions.ts";

@@ -1,11 +1,11 @@
 // Lets the late bets of a match stand, so that they leave the inbox.
 
-import { fieldsOf, number, time } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { fieldsOf, number, time } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 
 /** Notes that an admin has seen the late bets of the goals that were reported before `until`. It changes no bet. */
 export interface PassLateBets extends Envelope {

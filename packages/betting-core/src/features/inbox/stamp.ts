@@ -1,10 +1,10 @@
 // Says whether the matches of a request have changed. Prices, bets and the minute change all the time, so they do not count.
 
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { isReported } from "../../state/tables/fixture-life.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { NONE } from "../../state/tables/game-record.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { isReported } from "../fixtures/fixture-life.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { NONE } from "../../kernel/games/game-record.ts";
 import { APPROVALS, type ApprovalRecord, type Watched } from "./approvals-table.ts";
 
 export function stampOf(state: BookState, { fixtureIds, gameIds }: Watched): string {

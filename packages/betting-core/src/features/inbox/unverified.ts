@@ -1,8 +1,8 @@
 // The customers who wait to be verified.
 
-import { trusted, type UnixMillis, type UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { welcomeOf } from "../accounts/open-account.ts";
+import { trusted, type UnixMillis, type UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { welcomeOf } from "../../kernel/accounts/open-account.ts";
 
 /** A customer whom nobody has verified or declined. */
 export interface UnverifiedView {

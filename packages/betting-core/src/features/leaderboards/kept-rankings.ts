@@ -1,7 +1,7 @@
 // A table is ranked once and kept until a result changes. A bet changes none, so most readers get a kept table.
 
-import type { UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import type { Standing } from "./results.ts";
 
 /** Members ask for the same few spans. The oldest table makes room for a further one. */

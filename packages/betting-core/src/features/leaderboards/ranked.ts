@@ -1,6 +1,6 @@
 // Sums by account, and their order in a table.
 
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import type { Standing, Tally } from "./results.ts";
 
 export type Sum = { -readonly [Field in keyof Tally]: number };

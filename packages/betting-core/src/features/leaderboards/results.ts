@@ -1,7 +1,7 @@
 // Results by customer, week and day. They are read from the sums by day, so no answer costs more as bets grow.
 
-import type { UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import {
   dayOf,
   decidedAtOf,
@@ -9,10 +9,10 @@ import {
   ALL_MULTIPLES,
   NO_MATCH,
   resultChangeOf,
-} from "../../state/results/count-result.ts";
-import type { ResultSums } from "../../state/results/results-table.ts";
-import { owedRows } from "../../state/settlements/settlement.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+} from "../results/count-result.ts";
+import type { ResultSums } from "../results/results-table.ts";
+import { owedRows } from "../../kernel/settlement/settlement.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { KeptRankings } from "./kept-rankings.ts";
 import { addTo, noTally, ranked, type Sum, sumOf } from "./ranked.ts";
 

@@ -1,9 +1,9 @@
 // The table of a club's season, or of some of its matches.
 
 import type { TableQuery } from "../../queries/club/club.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { groupOf, WHOLE_SEASON } from "../../state/results/count-in-season.ts";
-import type { ResultsTable } from "../../state/results/results-table.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { groupOf, WHOLE_SEASON } from "../results/count-in-season.ts";
+import type { ResultsTable } from "../results/results-table.ts";
 import { addTo, ranked, type Sum, sumOf } from "./ranked.ts";
 import type { Standing } from "./results.ts";
 

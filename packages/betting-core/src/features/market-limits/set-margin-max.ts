@@ -1,18 +1,18 @@
 // Moves the limit of one quoted game, or of all quoted markets of a fixture.
 
-import { fieldsOf, flag, gameId, money, number, optional, reason } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { AMOUNT_MAX, type GameId, type MinorUnits } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { limitOf, setPricing } from "../../state/payouts/margin.ts";
-import { fixtureStateOf, isOver } from "../../state/tables/fixtures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { oddsChanged } from "../games/odds-changed.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, flag, gameId, money, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { AMOUNT_MAX, type GameId, type MinorUnits } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { limitOf, setPricing } from "../../kernel/games/margin.ts";
+import { oddsChanged } from "../../kernel/games/odds-changed.ts";
+import { fixtureStateOf, isOver } from "../fixtures/fixtures-table.ts";
 
 /** Sets `marginMax`. A fixture keeps it, and gives it to later markets that name no margin. */
 export interface SetMarginMax extends Envelope {

@@ -1,11 +1,11 @@
 // Writes a multiple that has passed all tests: its row, its money and its leaf.
 
-import { CAUSE } from "../../base/codes.ts";
-import { present } from "../../base/present.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
-import { historySize, leafHashOf } from "../../state/history/tree.ts";
-import { concernsPurses, noteStake } from "../accounts/purses.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { multipleLeaf } from "../history/multiple-leaf.ts";
+import { historySize, leafHashOf } from "../history/tree.ts";
+import { concernsPurses, noteStake } from "../purses/purses.ts";
 import { countLoads } from "./loads.ts";
 import type { FundClaim, MultipleRecord } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";

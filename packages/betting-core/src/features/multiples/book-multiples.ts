@@ -1,11 +1,13 @@
 // Multiples as users of the library read them.
 
-import { ArchiveError } from "../../base/errors.ts";
-import { toBase64 } from "../../base/hash/base64.ts";
-import { bytesOf } from "../../base/hash/sha256.ts";
-import { countWhile } from "../../base/numbers/count-while.ts";
-import { present } from "../../base/present.ts";
-import type { Rejection } from "../../base/rejections.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { ArchiveError } from "../../kernel/base/errors.ts";
+import { toBase64 } from "../../kernel/base/hash/base64.ts";
+import { bytesOf } from "../../kernel/base/hash/sha256.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { SlipLeg } from "../../kernel/base/refusal-details.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
 import {
   AMOUNT_MAX,
   type GameId,
@@ -14,17 +16,15 @@ import {
   trusted,
   type UnixMillis,
   type UserId,
-} from "../../base/units.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { PageQuery } from "../../book.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type GradedPick, linesOf, openPick, potentialPayoutOf } from "../../state/due/lines.ts";
-import { multipleLeaf } from "../../state/history/multiple-leaf.ts";
-import { openedNames } from "../../state/history/named-leaf.ts";
-import { hashHistory, inclusionPath } from "../../state/history/tree.ts";
-import { partsSoldOf } from "../../state/views/bet-view.ts";
-import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
-import type { BetStatus, Page } from "../../views.ts";
+} from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { partsSoldOf } from "../../kernel/bets/bet-view.ts";
+import type { BetStatus } from "../../kernel/views.ts";
+import { NO_ITEMS, type Page, pageOf, type PageQuery } from "../lists/paging.ts";
+import { type GradedPick, linesOf, openPick, potentialPayoutOf } from "../due/lines.ts";
+import { multipleLeaf } from "../history/multiple-leaf.ts";
+import { openedNames } from "../history/named-leaf.ts";
+import { hashHistory, inclusionPath } from "../history/tree.ts";
 import type { Receipt } from "../receipts/verify-receipt.ts";
 import { BuilderPricer } from "./builder-price.ts";
 import { Risk } from "./cap.ts";
@@ -33,7 +33,7 @@ import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { type MultipleRow, recordOf } from "./multiple-row.ts";
 import { Offer } from "./offer.ts";
 import { saleOf } from "./sale-price.ts";
-import { type BuilderPrice, foldsOf, type Slip, slipFault, type SlipLeg } from "./slip.ts";
+import { type BuilderPrice, foldsOf, type Slip, slipFault } from "./slip.ts";
 import type {
   LegView,
   MultiplePreview,

@@ -2,19 +2,19 @@
 // The command carries the price with the versions of its sources. A table of scores in the log would make `apply` read
 // thousands of cells.
 
-import { BASIS_POINTS, type GameId, ODDS_SCALE, trusted } from "../../base/units.ts";
+import { BASIS_POINTS, type GameId, ODDS_SCALE, trusted } from "../../kernel/base/units.ts";
 import { fairChances, jointChance } from "../../match-model/chances.ts";
 import { fitMatch } from "../../match-model/fit-match.ts";
 import type { ModelSource } from "../../match-model/model-source.ts";
 import { offeredOdds } from "../../match-model/price-markets.ts";
 import type { MatchModel } from "../../match-model/scores.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { statusAt } from "../games/stops.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { pricesOf } from "../../kernel/games/market-prices.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { statusAt } from "../../kernel/games/stops.ts";
 import { kindOf, whyNotCombinable } from "./combinable.ts";
-import { multipleRulesOf } from "../house/multiple-rules.ts";
+import { multipleRulesOf } from "./rules.ts";
 import { gamesOf, positionIn } from "./offer.ts";
 import type { BuilderPrice, Slip } from "./slip.ts";
 
@@ -50,9 +50,9 @@ export class BuilderPricer {
   ): Omit<BuilderPrice, "leg"> {
     const state = this.#state;
     const { source, markets } = sourceOf(state, state.fixtures.of(games[0]!)!, at);
-    const versions = [...new Set([...games, ...markets])].map(({ text, desk }) => ({
+    const versions = [...new Set([...games, ...markets])].map(({ text, trading }) => ({
       gameId: trusted<GameId>(text.id),
-      priceVersion: desk!.priceVersion,
+      priceVersion: trading!.priceVersion,
     }));
     const model = source && this.#fit(source);
     const picks = games.map((game, pick) => ({ kind: kindOf(game), position: positions[pick]! }));
@@ -91,7 +91,9 @@ function sourceOf(
   if (fixture.model !== undefined) {
     return {
       source: fixture.model,
-      markets: games.filter(({ desk, result }) => desk!.byModel === true && result === null).slice(0, 1),
+      markets: games
+        .filter(({ trading, result }) => trading!.byModel === true && result === null)
+        .slice(0, 1),
     };
   }
   const usable = games

@@ -1,7 +1,7 @@
 // The largest stake of a multiple and its anchor. All tests are linear in the stake, so each is solved exactly.
 
-import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import {
   type Fraction,
   type GradedPick,
@@ -10,9 +10,9 @@ import {
   oddsFactor,
   paidOn,
   returnOf,
-} from "../../state/due/lines.ts";
+} from "../due/lines.ts";
 import { termsOfPerson } from "../customers/terms.ts";
-import { multipleRulesOf } from "../house/multiple-rules.ts";
+import { multipleRulesOf } from "./rules.ts";
 import { largestOnMatch, winLeftToday } from "../risk/largest-stake.ts";
 import { freshnessOf } from "../risk/price-age.ts";
 import { matchOf } from "../risk/risk-index.ts";

@@ -1,15 +1,15 @@
 // Sells an open multiple, or a part of it, back to the fund.
 
-import { added, fieldsOf, money, number } from "../../base/bytes/layout.ts";
-import { acceptPolicy, isAccepted } from "../../base/codes.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
-import type { AcceptPolicy, Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
-import { partNotOffered, partToSell } from "../bets/part-to-sell.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { added, fieldsOf, money, number } from "../../kernel/base/bytes/layout.ts";
+import { acceptPolicy, isAccepted } from "../../kernel/base/codes.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { type MinorUnits, type Sequence, trusted, type UserId } from "../../kernel/base/units.ts";
+import type { AcceptPolicy, Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { partNotOffered, partToSell } from "../cash-outs/part-to-sell.ts";
+import { unsoldOf } from "../due/unsold.ts";
 import { changeMultiple } from "./change-multiple.ts";
 import type { MultipleRecord } from "./multiple-record.ts";
 import { saleOf, type SaleOffer } from "./sale-price.ts";

@@ -1,18 +1,18 @@
 // Posts the difference between what a multiple has got and what it is due. Results, sales and voids all come through here.
 
-import { CAUSE } from "../../base/codes.ts";
-import type { BalanceCause } from "../../events.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { dueOf } from "../../state/due/due.ts";
-import type { Facts } from "../../state/due/facts.ts";
-import { openCostOf } from "../../state/due/unsold.ts";
-import { countInSeason } from "../../state/results/count-in-season.ts";
-import { ALL_MULTIPLES, countResult, NO_MATCH } from "../../state/results/count-result.ts";
-import type { ResultSums } from "../../state/results/results-table.ts";
-import { setDesk } from "../../state/tables/game-record.ts";
-import { noteSale } from "../accounts/purses.ts";
-import { reviewsWins, reviewWin } from "../accounts/older-gain-rules/review-wins.ts";
-import { movedLegsOf, withMovedLegs } from "../accounts/older-gain-rules/moved-legs.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import type { BalanceCause } from "../../kernel/events.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { dueOf } from "../due/due.ts";
+import type { Facts } from "../due/facts.ts";
+import { openCostOf } from "../due/unsold.ts";
+import { countInSeason } from "../results/count-in-season.ts";
+import { ALL_MULTIPLES, countResult, NO_MATCH } from "../results/count-result.ts";
+import type { ResultSums } from "../results/results-table.ts";
+import { setTrading } from "../../kernel/games/game-record.ts";
+import { noteSale } from "../purses/purses.ts";
+import { reviewsWins, reviewWin } from "../purses/older-gain-rules/review-wins.ts";
+import { movedLegsOf, withMovedLegs } from "../purses/older-gain-rules/moved-legs.ts";
 import { type MultipleCashOut, type MultipleRecord, picksOf, withDue } from "./multiple-record.ts";
 import { storeMultiple } from "./store-multiple.ts";
 
@@ -221,5 +221,7 @@ export function decidingMatch(
 /** Keeps a sale's gain with its last game, where the bound on all sales finds it. A result there ends that. */
 function countUnsettledGain({ games }: BookState, lastGame: number, gain: number): void {
   if (games.isArchived(lastGame)) return;
-  games.amend(lastGame, (game) => setDesk(game, { multipleGains: (game.desk!.multipleGains ?? 0) + gain }));
+  games.amend(lastGame, (game) =>
+    setTrading(game, { multipleGains: (game.trading!.multipleGains ?? 0) + gain }),
+  );
 }

@@ -1,12 +1,12 @@
 // Checks the invariants of multiples for `checkBook`. It makes all their sums again from the rows in memory.
 
-import { multipleCauseOf } from "../../base/codes.ts";
-import { invariant } from "../../base/errors.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { factsOf } from "../../state/due/facts.ts";
-import { type StakedLegs, standingOf } from "../../state/due/lines.ts";
-import { priceOf } from "../../state/due/read-multiple.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
+import { multipleCauseOf } from "../../kernel/base/codes.ts";
+import { invariant } from "../../kernel/base/errors.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { factsOf } from "../due/facts.ts";
+import { type StakedLegs, standingOf } from "../due/lines.ts";
+import { priceOf } from "../due/read-multiple.ts";
+import { unsoldOf } from "../due/unsold.ts";
 import { loadsOf } from "./loads.ts";
 import { asDue } from "./change-multiple.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";

@@ -1,13 +1,14 @@
 // Decides which legs may be combined. The odds of legs are multiplied, so their results must not depend on each other.
 
-import { isGradedByOrder, lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import type { MarketKind } from "../../kernel/games/market-kind.ts";
+import { isGradedByOrder, lineOf, placesOf, QUARTERS } from "../../markets/market-kind.ts";
+import { MARKETS } from "../../markets/market-types.ts";
 import { sportOf } from "../../markets/sport.ts";
 import { isModelled } from "../../match-model/chances.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { isReported } from "../../state/tables/fixture-life.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { MARKETS } from "../../markets/market-types.ts";
+import { isReported } from "../fixtures/fixture-life.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { whyDependent } from "./dependence.ts";
 
 export interface LegGames {
@@ -29,7 +30,7 @@ export function whyNotCombinable(
   if (plain !== undefined) return `Game ${plain.text.id} is not a market of a fixture with quoted odds.`;
   const first = leg.picks[0]!;
   const fixture = state.fixtures.of(first)!;
-  if (games.some(({ desk }) => desk!.fixture !== fixture.id))
+  if (games.some(({ trading }) => trading!.fixture !== fixture.id))
     return "The games of a leg must be of one fixture.";
   for (const other of earlier) {
     const reason = whyDependent(state, leg, other);
@@ -45,8 +46,8 @@ export function whyNotCombinable(
 }
 
 /** Every market of a fixture has a kind. */
-export function kindOf({ desk }: GameRecord): MarketKind {
-  return desk!.kind!;
+export function kindOf({ trading }: GameRecord): MarketKind {
+  return trading!.kind!;
 }
 
 /** Says whether exactly one outcome wins, and none can be withdrawn. Only such a market has anchors and cash-outs. */

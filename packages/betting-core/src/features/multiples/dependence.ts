@@ -1,12 +1,13 @@
 // Whether the results of two legs depend on each other, by the sides, the tie and the season of their fixtures.
 
-import { SINCE } from "../../base/versions.ts";
-import { asksWhoWon, isGradedByOrder, type MarketKind } from "../../markets/market-kind.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { MarketKind } from "../../kernel/games/market-kind.ts";
+import { asksWhoWon, isGradedByOrder } from "../../markets/market-kind.ts";
 import { namedSeasonOf } from "../../markets/name-keys.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { positionsIn, type Sides, sidesOf } from "../../state/tables/shared-sides.ts";
-import { competitionIdOf } from "../../state/tables/teams-of.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { positionsIn, type Sides, sidesOf } from "../fixtures/shared-sides.ts";
+import { competitionIdOf } from "../fixtures/teams-of.ts";
 import type { LegGames } from "./combinable.ts";
 
 /** Two fixtures with the same participants that start this close together are one match, imported twice. */
@@ -56,7 +57,7 @@ function subjectOf(state: BookState, leg: LegGames): Subject {
   if (subject === undefined) {
     const game = leg.picks[0]!;
     const fixture = state.fixtures.of(game)!;
-    subject = { fixture, kind: game.desk!.kind!, sides: sidesOf(state, fixture) };
+    subject = { fixture, kind: game.trading!.kind!, sides: sidesOf(state, fixture) };
     subjects.set(leg, subject);
   }
   return subject;

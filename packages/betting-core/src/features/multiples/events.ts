@@ -1,7 +1,7 @@
 // What happens to a customer's multiples.
 
-import type { Rejection } from "../../base/rejections.ts";
-import type { UnixMillis, UserId } from "../../base/units.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { UnixMillis, UserId } from "../../kernel/base/units.ts";
 import type { MultipleRow } from "./multiple-row.ts";
 
 /** A multiple was accepted, or its status or payout has changed. `book.multiples.viewOf` shows it as it was then. */

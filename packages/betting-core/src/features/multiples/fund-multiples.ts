@@ -1,13 +1,13 @@
 // Moves house money into the fund of multiples, or back.
 
-import { fieldsOf, reason, signed } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { AMOUNT_MAX, type MinorUnits, trusted } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { freeMoneyOf } from "../../state/payouts/margin.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { fieldsOf, reason, signed } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { AMOUNT_MAX, type MinorUnits, trusted } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { freeMoneyOf } from "../../kernel/games/margin.ts";
 
 /** Moves house money into the fund of multiples. A negative amount moves it back. */
 export interface FundMultiples extends Envelope {

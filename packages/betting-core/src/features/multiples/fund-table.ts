@@ -1,8 +1,8 @@
 // The fund of multiples: house money in escrow, which takes their costs and pays their payouts.
 
-import type { UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { RecordTable } from "../../state/tables/record-table.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { RecordTable } from "../../kernel/snapshot/record-table.ts";
 import { MULTIPLES_FUND } from "./multiples-tables.ts";
 
 interface FundSums {

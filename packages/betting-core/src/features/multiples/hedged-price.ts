@@ -1,8 +1,8 @@
 // The price of a multiple in a book of version 3: its payout, with each open leg counted at what its hedge leaves.
 
-import { mulDivCeil } from "../../base/numbers/mul-div.ts";
-import { BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { mulDivCeil } from "../../kernel/base/numbers/mul-div.ts";
+import { BASIS_POINTS, ODDS_SCALE } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import {
   factorOf,
   type Fraction,
@@ -11,8 +11,8 @@ import {
   paidOn,
   returnOf,
   type StakedLegs,
-} from "../../state/due/lines.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
+} from "../due/lines.ts";
+import { pricesOf } from "../../kernel/games/market-prices.ts";
 import { hasOneWinner } from "./combinable.ts";
 
 /** The price is 0 if an open leg has no hedge. */

@@ -1,13 +1,13 @@
 // The load of a pick bounds how much of one price the multiples can take.
 
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { paidOn, type StakedLegs } from "../../state/due/lines.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
-import { limitOf } from "../../state/payouts/margin.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { multipleRulesOf } from "../house/multiple-rules.ts";
-import { defaultLimitOf, rulesOf } from "../house/rules.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { paidOn, type StakedLegs } from "../due/lines.ts";
+import { unsoldOf } from "../due/unsold.ts";
+import { limitOf } from "../../kernel/games/margin.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { multipleRulesOf } from "./rules.ts";
+import { defaultLimitOf, rulesOf } from "../../kernel/house/rules.ts";
 import { loadPerStake } from "../risk/wagers.ts";
 import type { MultipleRecord } from "./multiple-record.ts";
 

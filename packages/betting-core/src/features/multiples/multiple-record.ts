@@ -1,9 +1,10 @@
 // A multiple as the book works with it. multiple-row.ts has its stored form.
 
-import type { CashOutMade, MultipleDue } from "../../state/due/due.ts";
-import type { GradedPick, StakedLegs } from "../../state/due/lines.ts";
-import type { BetStatus } from "../../views.ts";
-import type { MovedOdds } from "../accounts/older-gain-rules/moved-odds.ts";
+import type { CashOutMade } from "../../kernel/bets/bet-history.ts";
+import type { BetStatus } from "../../kernel/views.ts";
+import type { MultipleDue } from "../due/due.ts";
+import type { GradedPick, StakedLegs } from "../due/lines.ts";
+import type { MovedOdds } from "../purses/older-gain-rules/moved-odds.ts";
 
 /**
  * A multiple of one line is reserved in the game of one of its legs, the anchor. reserves.ts explains why that is

@@ -4,11 +4,11 @@
 //   the numbers of `HEAD`, the count of folds, each fold, the count of parts, the count of legs,
 //   and for each leg of each part: its odds, the count of its picks, and for each pick its game and its state
 
-import { BET, BET_STATUSES } from "../../base/codes.ts";
-import { SINCE } from "../../base/versions.ts";
-import { type Grade, partOf } from "../../markets/grade.ts";
-import type { Moment } from "../../state/due/facts.ts";
-import { type GradedPick, gradeOfLeg, type Leg } from "../../state/due/lines.ts";
+import { BET, BET_STATUSES } from "../../kernel/base/codes.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { Moment } from "../../kernel/bets/bet-history.ts";
+import { type Grade, partOf } from "../../kernel/settlement/grade.ts";
+import { type GradedPick, gradeOfLeg, type Leg } from "../due/lines.ts";
 import {
   FINAL_AFTER_MS,
   type MultipleCashOut,

@@ -1,13 +1,13 @@
 // Lists and sums that follow from the stored multiples. No snapshot holds them: a restore makes them again.
 
-import { BET } from "../../base/codes.ts";
-import { DigestSum } from "../../base/hash/digest-sum.ts";
-import { Hasher } from "../../base/hash/hasher.ts";
-import { countWhile } from "../../base/numbers/count-while.ts";
-import { TAG } from "../../base/tags.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { openCostOf, unsoldOf } from "../../state/due/unsold.ts";
+import { BET } from "../../kernel/base/codes.ts";
+import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
+import { Hasher } from "../../kernel/base/hash/hasher.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import { TAG } from "../../kernel/base/tags.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { openCostOf, unsoldOf } from "../due/unsold.ts";
 import { loadsFreedBy, storeFreedLoads } from "./loads.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { packedPick } from "./multiple-row.ts";

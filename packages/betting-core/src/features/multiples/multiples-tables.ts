@@ -1,11 +1,11 @@
 // The tables of multiples.
 
-import { canonicalJson } from "../../base/canonical-json.ts";
-import { BET } from "../../base/codes.ts";
-import { Hasher } from "../../base/hash/hasher.ts";
-import { ArchivedTable } from "../../state/archive/archived-table.ts";
-import type { SegmentReader } from "../../state/archive/segment-reader.ts";
-import type { TableDeclaration } from "../../state/tables/record-table.ts";
+import { canonicalJson } from "../../kernel/base/canonical-json.ts";
+import { BET } from "../../kernel/base/codes.ts";
+import { Hasher } from "../../kernel/base/hash/hasher.ts";
+import { ArchivedTable } from "../archived-rows/archived-table.ts";
+import type { SegmentReader } from "../../kernel/archive/segment-reader.ts";
+import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 import { FINAL_AFTER_MS, type MultipleRecord } from "./multiple-record.ts";
 import { HEAD, type MultipleRow, recordOf } from "./multiple-row.ts";
 

@@ -1,21 +1,29 @@
 // Tests whether the book offers a slip, and at which odds. Each test runs over all legs before the next. Nothing changes.
 
-import { isAccepted } from "../../base/codes.ts";
-import type { Rejection, RejectionCode } from "../../base/rejections.ts";
-import { type GameId, type Odds, ODDS_MAX, ODDS_SCALE, outcomePosition, trusted } from "../../base/units.ts";
-import type { AcceptPolicy } from "../../base/values.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type Leg, openPick } from "../../state/due/lines.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
-import { delayOf } from "../../state/tables/deciding-matches.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { hasStopped, type Waiting } from "../../state/tables/waiting-table.ts";
-import { excluded } from "../accounts/breaks.ts";
-import { notVerified } from "../accounts/not-verified.ts";
-import { atKeptOdds, keepsPrices } from "../games/kept-prices.ts";
-import { statusAt } from "../games/stops.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { isAccepted } from "../../kernel/base/codes.ts";
+import type { SlipLeg } from "../../kernel/base/refusal-details.ts";
+import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
+import {
+  type GameId,
+  type Odds,
+  ODDS_MAX,
+  ODDS_SCALE,
+  outcomePosition,
+  trusted,
+} from "../../kernel/base/units.ts";
+import type { AcceptPolicy } from "../../kernel/base/values.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { pricesOf } from "../../kernel/games/market-prices.ts";
+import { statusAt } from "../../kernel/games/stops.ts";
+import { notVerified } from "../customers/not-verified.ts";
+import { type Leg, openPick } from "../due/lines.ts";
+import { delayOf } from "../fixtures/deciding-matches.ts";
+import { atKeptOdds, keepsPrices } from "../fixtures/kept-prices.ts";
+import { hasStopped, type Waiting } from "../in-play/waiting-table.ts";
+import { excluded } from "../limits/breaks.ts";
 import { type LegGames, whyNotCombinable } from "./combinable.ts";
-import type { BuilderPrice, Slip, SlipLeg } from "./slip.ts";
+import type { BuilderPrice, Slip } from "./slip.ts";
 
 /** A slip with the prices that a node made for its builders. */
 export interface PricedSlip extends Slip {
@@ -235,7 +243,7 @@ export class Offer {
   #isStale(leg: number): boolean {
     if (this.#slip.legs[leg]!.picks.length === 1) return false;
     const holds = this.#builderPrice(leg)?.versions.every(
-      ({ gameId, priceVersion }) => heldGame(this.#state, gameId)?.desk?.priceVersion === priceVersion,
+      ({ gameId, priceVersion }) => heldGame(this.#state, gameId)?.trading?.priceVersion === priceVersion,
     );
     return holds !== true;
   }

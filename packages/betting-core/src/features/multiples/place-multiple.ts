@@ -1,21 +1,23 @@
 // Places a multiple. Its tests run in the order that the description of its route gives.
 
-import { fieldsOf, gameId, listOf, money, number, optional } from "../../base/bytes/layout.ts";
-import { acceptPolicy } from "../../base/codes.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { type MinorUnits, trusted } from "../../base/units.ts";
-import type { AcceptPolicy, Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { LEG } from "../../state/history/multiple-leaf.ts";
-import { betLimitReached, tightestBetLimit } from "../accounts/limits.ts";
-import { accountOf } from "../accounts/open-account.ts";
-import { spendableOf, tooLittleToStake, tooManyWaiting } from "../accounts/spendable.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { accountOf } from "../../kernel/accounts/open-account.ts";
+import { spendableOf, tooLittleToStake } from "../../kernel/accounts/spendable.ts";
+import { fieldsOf, gameId, listOf, money, number, optional } from "../../kernel/base/bytes/layout.ts";
+import { acceptPolicy } from "../../kernel/base/codes.ts";
+import type { SlipLeg } from "../../kernel/base/refusal-details.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { type MinorUnits, trusted } from "../../kernel/base/units.ts";
+import type { AcceptPolicy, Envelope } from "../../kernel/base/values.ts";
+import { LEG } from "../history/multiple-leaf.ts";
+import { tooManyWaiting } from "../in-play/waiting-requests.ts";
+import { betLimitReached, tightestBetLimit } from "../limits/limits.ts";
 import { acceptMultiple } from "./accept-multiple.ts";
 import { Risk } from "./cap.ts";
 import { bookedAt, type MultipleBooked } from "./cash-out-multiple.ts";
 import { Offer } from "./offer.ts";
-import { type BuilderPrice, foldsOf, linesOfSlip, slipFault, type SlipLeg } from "./slip.ts";
+import { type BuilderPrice, foldsOf, linesOfSlip, slipFault } from "./slip.ts";
 import { holdMultiple } from "./waiting-multiples.ts";
 
 /** Places an accumulator, a system, an each-way bet or a builder. */
@@ -41,6 +43,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
   type: "placeMultiple",
   since: 3,
   actor: "customer",
+  countsAs: "bet",
   body: fieldsOf({
     stake: money,
     folds: optional(listOf(number)),

@@ -12,8 +12,8 @@
 // A tighter bound is not worth its state. A tree of all legs needs a node for each leg. Moving anchors after each
 // result would add states and no safety. Holding reserves until multiples are final would tie up a month's money.
 
-import type { GradedPick } from "../../state/due/lines.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
+import type { GradedPick } from "../due/lines.ts";
+import { unsoldOf } from "../due/unsold.ts";
 import type { Anchor, FundClaim, MultipleRecord } from "./multiple-record.ts";
 
 /** The multiples that are anchored in one game pay at most these sums. */

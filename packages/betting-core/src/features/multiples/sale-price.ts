@@ -2,20 +2,20 @@
 // each open leg counted at its worth.
 // A hedge would pay the overround again on each leg, so a fresh treble would lose three margins more.
 
-import { present } from "../../base/present.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { CERTAIN, trusted } from "../../base/units.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { dueOf } from "../../state/due/due.ts";
-import { factsOf } from "../../state/due/facts.ts";
-import { factorOf, gradeOfLeg, type Leg } from "../../state/due/lines.ts";
-import { gradedParts } from "../../state/due/read-multiple.ts";
-import { delayOf } from "../../state/tables/deciding-matches.ts";
-import { partFault } from "../bets/part-to-sell.ts";
-import { worthOf } from "../bets/worth.ts";
-import { statusAt } from "../games/stops.ts";
-import { saleCutOf } from "../house/rules.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { CERTAIN, trusted } from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { statusAt } from "../../kernel/games/stops.ts";
+import { partFault } from "../cash-outs/part-to-sell.ts";
+import { saleCutOf } from "../cash-outs/rules.ts";
+import { worthOf } from "../cash-outs/worth.ts";
+import { dueOf } from "../due/due.ts";
+import { factsOf } from "../due/facts.ts";
+import { factorOf, gradeOfLeg, type Leg } from "../due/lines.ts";
+import { gradedParts } from "../due/read-multiple.ts";
+import { delayOf } from "../fixtures/deciding-matches.ts";
 import { asDue, decidingMatch, shortfallAfter } from "./change-multiple.ts";
 import { hedgedPriceOf } from "./hedged-price.ts";
 import { type MultipleCashOut, type MultipleRecord, picksOf } from "./multiple-record.ts";

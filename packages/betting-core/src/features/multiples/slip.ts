@@ -1,23 +1,10 @@
 // A slip is the multiple that a customer asks for. This file checks its shape.
 
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { AMOUNT_MAX, type GameId, type MinorUnits, type Odds } from "../../base/units.ts";
-import { linesOf } from "../../state/due/lines.ts";
-
-/** An outcome of a quoted market of a fixture. */
-export interface SlipPick {
-  readonly gameId: GameId;
-  readonly outcome: string;
-}
-
-/** A leg has one pick. A builder is a leg with 2 to 6 picks of one match. */
-export interface SlipLeg<Price = Odds> {
-  readonly picks: readonly SlipPick[];
-  readonly odds: Price;
-  /** An each-way bet also backs the same outcome in an `outright` of the same fixture that pays more places. */
-  readonly place?: { readonly gameId: GameId; readonly odds: Price };
-}
+import type { SlipPick } from "../../kernel/base/refusal-details.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { AMOUNT_MAX, type GameId, type MinorUnits } from "../../kernel/base/units.ts";
+import { linesOf } from "../due/lines.ts";
 
 /** The price of a builder. It holds while the games that it was made from keep these versions of their prices. */
 export interface BuilderPrice {

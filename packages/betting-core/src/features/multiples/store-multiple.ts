@@ -1,6 +1,6 @@
 // Every row of a multiple is written here, so that the index always agrees with the table.
 
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import type { MultipleRecord } from "./multiple-record.ts";
 import { type MultipleRow, rowOf } from "./multiple-row.ts";
 

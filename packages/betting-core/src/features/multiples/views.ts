@@ -1,10 +1,18 @@
 // Multiples as the book shows them.
 
-import type { GameId, LogIndex, MinorUnits, Odds, OutcomeKey, UnixMillis, UserId } from "../../base/units.ts";
-import type { Grade } from "../../markets/grade.ts";
-import type { BetStatus, PartsSold } from "../../views.ts";
+import type { SlipLeg } from "../../kernel/base/refusal-details.ts";
+import type {
+  GameId,
+  LogIndex,
+  MinorUnits,
+  Odds,
+  OutcomeKey,
+  UnixMillis,
+  UserId,
+} from "../../kernel/base/units.ts";
+import type { Grade } from "../../kernel/settlement/grade.ts";
+import type { BetStatus, PartsSold } from "../../kernel/views.ts";
 import type { MultipleCorrection } from "./multiple-record.ts";
-import type { SlipLeg } from "./slip.ts";
 
 /** What a pick or a place is about, and how it ended. */
 export interface PickFacts {

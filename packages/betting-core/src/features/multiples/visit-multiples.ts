@@ -1,19 +1,19 @@
 // Each tick brings the multiples of queued games up to date. A visit can be repeated, so a corrected result needs
 // no code of its own.
 
-import { BET } from "../../base/codes.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type Facts, factsOf } from "../../state/due/facts.ts";
-import { spanOverCashOut } from "../../state/due/read-multiple.ts";
-import { spanOverLeg, START_CORRECTED } from "../../state/due/voided-spans.ts";
-import { isWithdrawn } from "../../state/payouts/standing.ts";
+import { BET } from "../../kernel/base/codes.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { type Facts, factsOf } from "../due/facts.ts";
+import { spanOverCashOut } from "../due/read-multiple.ts";
+import { spanOverLeg, START_CORRECTED } from "../due/voided-spans.ts";
+import { isWithdrawn } from "../../kernel/games/standing.ts";
 import { asDue, changeMultiple, type Correction, repricedBy } from "./change-multiple.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { HEAD, isChangeable, type MultipleRow, recordOf } from "./multiple-row.ts";
 import { storeMultiple } from "./store-multiple.ts";
 import { isResting } from "../freezes/failing-often.ts";
-import { workOn } from "../freezes/failed-work.ts";
-import { withMovedLegs } from "../accounts/older-gain-rules/moved-legs.ts";
+import { workOn } from "../../kernel/apply/failed-work.ts";
+import { withMovedLegs } from "../purses/older-gain-rules/moved-legs.ts";
 
 /** A tick that reaches either limit takes about 10 ms. */
 const VISITS_PER_TICK = 1_024;

@@ -1,14 +1,14 @@
 // An admin voids the cash-outs of a multiple. The multiple then is what the grades of its legs make it.
 
-import { fieldsOf, flag, number, optional, publicReason, reason } from "../../base/bytes/layout.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { trusted } from "../../base/units.ts";
-import type { Envelope, Explained } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { withoutCashOuts } from "../../state/due/due.ts";
-import { factsOf } from "../../state/due/facts.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { fieldsOf, flag, number, optional, publicReason, reason } from "../../kernel/base/bytes/layout.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import type { Envelope, Explained } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { withoutCashOuts } from "../due/due.ts";
+import { factsOf } from "../due/facts.ts";
 import { asDue, changeMultiple, shortfallAfter } from "./change-multiple.ts";
 import { isFinal, type MultipleRecord } from "./multiple-record.ts";
 

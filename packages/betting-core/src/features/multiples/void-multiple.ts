@@ -1,13 +1,13 @@
 // An admin voids one multiple, also after its end, and from version 4 on after its sale.
 
-import { fieldsOf, flag, number, optional, reason } from "../../base/bytes/layout.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { trusted } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { factsOf } from "../../state/due/facts.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { fieldsOf, flag, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { factsOf } from "../due/facts.ts";
 import { asDue, changeMultiple, shortfallAfter } from "./change-multiple.ts";
 import { isFinal, type MultipleRecord } from "./multiple-record.ts";
 

@@ -1,15 +1,15 @@
 // A multiple with a leg in play waits, as a bet does. From its arrival it holds its cost, its reserve and its loads.
 // Otherwise its owner could cause its refusal by a second multiple, after seeing how the match goes on.
 
-import { present } from "../../base/present.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { trusted, type UnixMillis } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { DAY } from "../../state/requests/requests-table.ts";
-import type { Waiting } from "../../state/tables/waiting-table.ts";
-import { tooLittleToStake } from "../accounts/spendable.ts";
-import { noteRefused } from "../bets/refused-bets.ts";
-import { beginWait, recordDecision, waitingFrom } from "../bets/waiting-requests.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { trusted, type UnixMillis } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { DAY } from "../../kernel/keys/requests-table.ts";
+import type { Waiting } from "../in-play/waiting-table.ts";
+import { tooLittleToStake } from "../../kernel/accounts/spendable.ts";
+import { noteRefused } from "../in-play/refused-bets.ts";
+import { beginWait, recordDecision, waitingFrom } from "../in-play/waiting-requests.ts";
 import { acceptMultiple } from "./accept-multiple.ts";
 import { Risk } from "./cap.ts";
 import { countLoads } from "./loads.ts";

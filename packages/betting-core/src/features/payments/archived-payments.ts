@@ -1,8 +1,8 @@
 // Commands about payments that have left memory. `apply` reads no file, so the node answers them. They change nothing,
 // because such a payment is closed for good.
 
-import type { Rejection } from "../../base/rejections.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import { type ClaimPayment, type ReleasePayment, waitingWithdrawal } from "./claim-payment.ts";
 import { type CancelPayment, type FailPayment, paymentToClose } from "./close-payment.ts";
 import { confirmedOrRefused, type ConfirmPayment, type EnterPayment } from "./confirm-payment.ts";

@@ -2,17 +2,20 @@
 // A claim is no state: the withdrawal stays `requested` until it is confirmed or fails.
 // Released cashiers know only four states.
 
-import { fieldsOf, number, optional, reason } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Decided, Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { Changed } from "../../state/views/answers.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import type { Changed } from "../../kernel/apply/answers.ts";
+import type { Decided } from "../../kernel/apply/declaration.ts";
+import { fieldsOf, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { moneyOfPerson } from "../purses/person-money.ts";
 import { closedAgain } from "./close-payment.ts";
+import { isUnderReview } from "./open-reviews.ts";
 import { storePayment } from "./payment-steps.ts";
-import { paymentView, type PaymentView } from "./payment-view.ts";
+import { type PaymentView, paymentView } from "./payment-view.ts";
 import {
   type Claim,
   type Claimant,
@@ -21,11 +24,8 @@ import {
   lastStepOf,
   type PaymentRecord,
 } from "./payments-table.ts";
-import { moneyOfPerson } from "../accounts/person-money.ts";
 import { arePayoutsHeld } from "./payouts-held.ts";
 import { providerReference, referenceFault } from "./references-table.ts";
-import { isUnderReview } from "./open-reviews.ts";
-import { hasLostItsDeposit } from "./unreviewed-profit.ts";
 
 /**
  * Without a reference, it asks for leave to send a withdrawal now. With one, it says that the provider has it. That is a fact,
@@ -144,7 +144,9 @@ function sendingRefusal(state: BookState, payment: PaymentRecord, by: Claimant):
   if (claim !== undefined && (claim.reference !== undefined || !isClaimOf(claim, by))) return CLAIMED;
   const money = Math.min(state.balanceOf(account), moneyOfPerson(state, account));
   if (money < state.payments.reviews.failedOf(account)) return { code: "customer_in_debt" };
-  return hasLostItsDeposit(state, account) ? { code: "review_required" } : undefined;
+  return state.cashierHooks.needsReview.some((hook) => hook(state, account))
+    ? { code: "review_required" }
+    : undefined;
 }
 
 function referenceRefusal(

@@ -1,11 +1,15 @@
 // Ends a payment without money arriving or leaving: its owner takes it back, it fails, or its time runs out.
 
-import { added, fieldsOf, flag, label, number } from "../../base/bytes/layout.ts";
-import type { Rejection, RejectionCode } from "../../base/rejections.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import type { TickWork } from "../../kernel/apply/expire.ts";
+import { nextDue, workOnNextDue } from "../../kernel/apply/failed-work.ts";
+import { added, fieldsOf, flag, label, number } from "../../kernel/base/bytes/layout.ts";
+import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { isResting } from "../freezes/failing-often.ts";
+import { isUnderReview } from "./open-reviews.ts";
 import { notePayment, takeStep } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
 import {
@@ -16,8 +20,6 @@ import {
   lastStepOf,
   type PaymentRecord,
 } from "./payments-table.ts";
-import { workOnNextDue } from "../freezes/failed-work.ts";
-import { isUnderReview } from "./open-reviews.ts";
 
 const EXPIRED_PER_TICK_MAX = 256;
 
@@ -137,9 +139,16 @@ export function closedAgain(
     : undefined;
 }
 
-/** A tick calls this to fail the deposits that have waited for 24 hours. */
-export function expireDeposits(state: BookState): void {
-  const { payments } = state;
+/** Fails the deposits that have waited for 24 hours. */
+export const EXPIRE_DEPOSITS: TickWork<BookState> = {
+  isDue: (state, at) =>
+    !isResting(state.freezes, "payment", at) && nextDue(state, state.payments.expiring, "payment", at) !== 0,
+  run: expireDeposits,
+};
+
+function expireDeposits(state: BookState): void {
+  const { payments, freezes, at } = state;
+  if (isResting(freezes, "payment", at)) return;
   const fail = (id: number): void => {
     const payment = payments.inMemory(id) as PaymentRecord;
     takeStep(state, id, payment, {

@@ -1,26 +1,28 @@
 // A cashier says that money has arrived or left. Its reference moves money once: the same call again changes nothing, and
 // gets the first answer.
 
-import { someAmount } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, label, number, oneOf, optional, userId } from "../../base/bytes/layout.ts";
-import { CHARGEBACKS_MAX, DEPOSITS_MAX } from "../../base/money.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection, RejectionCode } from "../../base/rejections.ts";
-import type { MinorUnits, UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Decided, Declaration } from "../../dispatch/declaration.ts";
-import { isIntegerIn } from "../../pricing/parameters.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { depositRefusal, moneyRefusalAgain } from "../accounts/deposit.ts";
-import { withdrawalRefusal } from "../accounts/withdraw.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { depositRefusal } from "../../kernel/accounts/deposit.ts";
+import { withdrawalRefusal } from "../../kernel/accounts/withdraw.ts";
+import type { Decided } from "../../kernel/apply/declaration.ts";
+import { someAmount } from "../../kernel/base/bytes/first-layouts.ts";
+import { fieldsOf, label, number, oneOf, optional, userId } from "../../kernel/base/bytes/layout.ts";
+import { CHARGEBACKS_MAX, DEPOSITS_MAX } from "../../kernel/base/money.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
+import type { MinorUnits, UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { isIntegerIn } from "../../kernel/pricing/parameters.ts";
 import { closedAgain, isClosedForGood } from "./close-payment.ts";
+import { judgementOf } from "./hooks.ts";
+import { moneyRefusalAgain } from "./money-refusal-again.ts";
 import { notePayment, openPayment, takeStep } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
 import { lastStepOf, PAYMENT_KINDS, type PaymentKind, type PaymentRecord } from "./payments-table.ts";
 import { arePayoutsHeld } from "./payouts-held.ts";
 import { providerReference, referenceFault } from "./references-table.ts";
-import { judgePayment } from "./unreviewed-profit.ts";
 
 /** Confirms a withdrawal that waits, or a deposit that is not closed for good. Money that has arrived is never refused. */
 export interface ConfirmPayment extends Envelope {
@@ -130,7 +132,7 @@ const REFUSALS: Readonly<
   withdrawal(state, account, amount) {
     if (arePayoutsHeld(state)) return { code: "payouts_held" };
     // A cashier enters a withdrawal before paying it, and takes success as leave to pay. So it cannot wait for a review.
-    const needsReview = judgePayment(state, account, "withdrawal", amount).review !== undefined;
+    const needsReview = judgementOf(state, account, "withdrawal", amount).review !== undefined;
     return (
       withdrawalRefusal(state, account, amount) ?? (needsReview ? { code: "review_required" } : undefined)
     );

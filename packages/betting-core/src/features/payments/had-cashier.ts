@@ -1,8 +1,8 @@
 // A book that has had a cashier may hold real money, whatever its rules say today.
 
-import type { Rules } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Rules } from "../../all-features/rules.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 
 /** A book that left its cashier before version 6 is known only by its payments. */
 export function hadCashier({ rules, payments, formerCashier }: BookState): boolean {

@@ -2,7 +2,7 @@
 // that the book had when the payment was made, a dash, and its number.
 // It follows from the book's list of its ids, so it takes no room, and archived payments have one too.
 
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import type { PaymentRecord } from "./payments-table.ts";
 
 export const LASTING_ID: RegExp = /^[0-9a-f]{16}-[1-9]\d{0,14}$/;

@@ -7,18 +7,18 @@
 //
 // A payment that a cashier enters begins as confirmed.
 
-import { CAUSE } from "../../base/codes.ts";
-import { present } from "../../base/present.ts";
-import { trusted, type UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { accountNow } from "../../state/settlements/unwritten-rows.ts";
-import type { AuditAction } from "../../views.ts";
-import { DAY_MS } from "../accounts/limit-windows.ts";
-import { postPayment } from "../accounts/purses.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { AuditAction } from "../../all-features/declared.ts";
+import { postPayment } from "../../kernel/accounts/post-payment.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import { present } from "../../kernel/base/present.ts";
+import { trusted, type UserId } from "../../kernel/base/units.ts";
+import { accountNow } from "../../kernel/settlement/unwritten-rows.ts";
+import { DAY_MS } from "../limits/limit-windows.ts";
+import { judgementOf } from "./hooks.ts";
+import { isUnderReview } from "./open-reviews.ts";
 import { paymentView } from "./payment-view.ts";
 import { lastStepOf, type PaymentKind, type PaymentRecord, type PaymentStep } from "./payments-table.ts";
-import { isUnderReview } from "./open-reviews.ts";
-import { followProfit, judgePayment } from "./unreviewed-profit.ts";
 
 type Step = Omit<PaymentStep, "at" | "index" | "balance" | "seq">;
 
@@ -35,7 +35,7 @@ export function openPayment(
   const recent = recentRequestsOf(state, account);
   const previous = payers.get(account)?.newest ?? 0;
   payers.put(account, { newest: id, requestedAt: step.state === "requested" ? [...recent, at] : recent });
-  const judged = judgePayment(state, account, kind, step.amount);
+  const judged = judgementOf(state, account, kind, step.amount);
   takeStep(state, id, { account, kind, previous, steps: [], ...known, ...judged }, step);
   return id;
 }
@@ -49,7 +49,7 @@ export function takeStep(state: BookState, id: number, before: PaymentRecord, st
   const { account, kind } = before;
   const gain = moveMoney(state, before, step);
   if (gain !== 0) {
-    followProfit(state, before, gain);
+    for (const hook of state.cashierHooks.moving) hook(state, before, gain);
     postPayment(state, account, CAUSE[kind], id, gain);
     state.emitBalance(account, kind === "withdrawal" ? kind : "deposit");
   }

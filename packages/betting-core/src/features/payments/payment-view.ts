@@ -1,23 +1,21 @@
 // Payments as queries, answers and events show them.
 
-import { pageOf } from "../../state/views/paging.ts";
-import { present } from "../../base/present.ts";
-import type { MinorUnits, UnixMillis, UserId } from "../../base/units.ts";
-import type { PageQuery } from "../../book.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { Booked, Changed } from "../../state/views/answers.ts";
-import type { Page } from "../../views.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Booked, Changed } from "../../kernel/apply/answers.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { PaymentState } from "../../kernel/base/refusal-details.ts";
+import type { MinorUnits, UnixMillis, UserId } from "../../kernel/base/units.ts";
+import { type Page, pageOf, type PageQuery } from "../lists/paging.ts";
 import { lastingIdOf } from "./lasting-ids.ts";
+import { isSent, isUnderReview } from "./open-reviews.ts";
 import {
   type Breach,
   type Claim,
   lastStepOf,
   type PaymentKind,
   type PaymentRecord,
-  type PaymentState,
   type PaymentStep,
 } from "./payments-table.ts";
-import { isSent, isUnderReview } from "./open-reviews.ts";
 
 /** A deposit, withdrawal or chargeback that goes through a cashier. */
 export interface PaymentView {
@@ -130,4 +128,11 @@ export function paymentsPage(state: BookState, query: PaymentsQuery): Page<Payme
     return payment?.account === account ? payment.previous : 0;
   };
   return pageOf(files, query, payers.get(account)?.newest ?? 0, previous, view, previous);
+}
+
+/** A payment is new, or has another state. */
+export interface PaymentChanged {
+  readonly type: "paymentChanged";
+  readonly userId: UserId;
+  readonly payment: PaymentView;
 }

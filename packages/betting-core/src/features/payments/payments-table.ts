@@ -1,22 +1,21 @@
 // Payments: money that enters or leaves the book through a cashier. A payment is the list of its steps, so every earlier
 // answer can be given again. It leaves memory with the archive, 30 days after its last step.
 
-import { type Layout, oneOf } from "../../base/bytes/layout.ts";
-import type { Hasher } from "../../base/hash/hasher.ts";
-import type { MinorUnits, Sequence, UnixMillis } from "../../base/units.ts";
-import { ArchivedTable } from "../../state/archive/archived-table.ts";
-import type { SegmentReader } from "../../state/archive/segment-reader.ts";
-import { Deadlines } from "../../state/tables/deadlines.ts";
-import { NONE } from "../../state/tables/game-record.ts";
-import { DAY_MS } from "../accounts/limit-windows.ts";
-import type { TableDeclaration } from "../../state/tables/record-table.ts";
+import { ArchivedTable } from "../archived-rows/archived-table.ts";
+import type { SegmentReader } from "../../kernel/archive/segment-reader.ts";
+import { type Layout, oneOf } from "../../kernel/base/bytes/layout.ts";
+import type { Hasher } from "../../kernel/base/hash/hasher.ts";
+import type { PaymentState } from "../../kernel/base/refusal-details.ts";
+import type { MinorUnits, Sequence, UnixMillis } from "../../kernel/base/units.ts";
+import { Deadlines } from "../../kernel/games/deadlines.ts";
+import { NONE } from "../../kernel/games/game-record.ts";
+import type { TableDeclaration } from "../../kernel/snapshot/record-table.ts";
+import { DAY_MS } from "../limits/limit-windows.ts";
 import { isUnderReview, OpenReviews } from "./open-reviews.ts";
 
 export const PAYMENT_KINDS = ["deposit", "withdrawal", "chargeback"] as const;
 /** The kind says which way the money of a payment moves. */
 export type PaymentKind = (typeof PAYMENT_KINDS)[number];
-/** A payment is requested until it is confirmed, fails or is cancelled. */
-export type PaymentState = "requested" | "confirmed" | "failed" | "cancelled";
 
 /** The refusal that a deposit would have got, if money that has arrived could be refused. */
 export type Breach = "excluded" | "not_verified" | "limit_reached";

@@ -1,14 +1,14 @@
 // Enters the request of a payment that the provider has, and that a restore has lost.
 
-import { someAmount } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, oneOf, optional, userId, word } from "../../base/bytes/layout.ts";
-import { CHARGEBACKS_MAX } from "../../base/money.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { MinorUnits, UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { someAmount } from "../../kernel/base/bytes/first-layouts.ts";
+import { fieldsOf, oneOf, optional, userId, word } from "../../kernel/base/bytes/layout.ts";
+import { CHARGEBACKS_MAX } from "../../kernel/base/money.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { MinorUnits, UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
 import { findByLastingId, findByReference, LASTING_ID } from "./lasting-ids.ts";
 import { notePayment, openPayment } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";

@@ -1,14 +1,14 @@
 // The references of all confirmed payments, also of those in the archive. A provider may send an old message again after
 // years, and it must not move money twice. The table keeps 64 bits of each reference, and the id of its payment.
 
-import { type Layout, text, WORD_MAX } from "../../base/bytes/layout.ts";
-import { HashIndex } from "../../base/columns/hash-index.ts";
-import type { Hasher } from "../../base/hash/hasher.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { SINCE } from "../../base/versions.ts";
-import { isIntegerIn } from "../../pricing/parameters.ts";
-import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
+import { type Layout, text, WORD_MAX } from "../../kernel/base/bytes/layout.ts";
+import { HashIndex } from "../../kernel/base/columns/hash-index.ts";
+import type { Hasher } from "../../kernel/base/hash/hasher.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { isIntegerIn } from "../../kernel/pricing/parameters.ts";
+import { RecordTable, type TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 /** Each reference has three cells: the two words of its hash, and the id. */
 const CELLS = 3;

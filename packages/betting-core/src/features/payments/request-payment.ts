@@ -1,13 +1,14 @@
 // A customer asks to pay in or out, in a book whose money moves through a cashier.
 
-import { someAmount } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, oneOf } from "../../base/bytes/layout.ts";
-import type { MinorUnits } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { depositRefusal, moneyRefusalAgain } from "../accounts/deposit.ts";
-import { accountOf } from "../accounts/open-account.ts";
-import { withdrawalRefusal } from "../accounts/withdraw.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { depositRefusal } from "../../kernel/accounts/deposit.ts";
+import { accountOf } from "../../kernel/accounts/open-account.ts";
+import { withdrawalRefusal } from "../../kernel/accounts/withdraw.ts";
+import { someAmount } from "../../kernel/base/bytes/first-layouts.ts";
+import { fieldsOf, oneOf } from "../../kernel/base/bytes/layout.ts";
+import type { MinorUnits } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { moneyRefusalAgain } from "./money-refusal-again.ts";
 import { openPayment, recentRequestsOf } from "./payment-steps.ts";
 import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
 

@@ -1,16 +1,16 @@
 // What waits for the customer's own word.
 
-import { fieldsOf, oneOf } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { breaksOn, exclusionOf, replaceBreak } from "../accounts/breaks.ts";
-import { limitsAt } from "../accounts/limits.ts";
-import { noteReview, promptOf } from "../accounts/net-deposits.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, oneOf } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { breaksOn, exclusionOf, replaceBreak } from "../limits/breaks.ts";
+import { limitsAt } from "../limits/limits.ts";
+import { notePromptAnswered, promptOf } from "../limits/net-deposits.ts";
 
 /** It changes nothing if nothing of that kind waits. */
 export interface ConfirmChoice extends Envelope {
@@ -71,7 +71,7 @@ const CONFIRMATIONS: Readonly<
 
   review(state, account) {
     if (promptOf(state, account, state.at) === undefined) return 0;
-    noteReview(state, account);
+    notePromptAnswered(state, account);
     return 1;
   },
 };

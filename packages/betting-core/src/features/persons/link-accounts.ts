@@ -1,16 +1,16 @@
 // Makes two persons one, and parts them again.
 
-import { fieldsOf, listOf, oneOf, reason, userId } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import { trusted, type UnixMillis, type UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { lengthenBreak } from "../accounts/breaks.ts";
-import { DAY_MS } from "../accounts/limit-windows.ts";
-import { shareLimits } from "../accounts/set-limits.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, listOf, oneOf, reason, userId } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { trusted, type UnixMillis, type UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { lengthenBreak } from "../limits/breaks.ts";
+import { DAY_MS } from "../limits/limit-windows.ts";
+import { shareLimits } from "../limits/set-limits.ts";
 
 /** Each bet of a person reads all their accounts. */
 export const ACCOUNTS_MAX = 20;

@@ -1,6 +1,6 @@
 // Which accounts belong to one person. The book learns only that they do: what they share stays outside of the log.
 
-import { RecordTable, type TableDeclaration } from "../../state/tables/record-table.ts";
+import { RecordTable, type TableDeclaration } from "../../kernel/snapshot/record-table.ts";
 
 export const PERSONS: TableDeclaration = { tag: 110, section: 90, digestPart: "accounts" };
 

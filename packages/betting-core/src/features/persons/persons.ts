@@ -1,10 +1,10 @@
 // Persons and their breaks, as staff see them.
 
-import { present } from "../../base/present.ts";
-import type { UnixMillis, UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type BreakSource, breaksOn } from "../accounts/breaks.ts";
-import type { NetDeposits } from "../accounts/net-deposits.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { UnixMillis, UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { type BreakSource, breaksOn } from "../limits/breaks.ts";
+import type { NetDeposits } from "../limits/net-deposits.ts";
 
 /** A break that holds. */
 export interface BreakView {
@@ -50,7 +50,7 @@ export function personsOf(state: BookState): Persons {
       return {
         accounts: all.filter((each) => each !== account).map((each) => accounts.nameOf(each)),
         breaks: all.flatMap((each) => viewsOn(each, now)),
-        ...present("netDeposits", state.reviews.get(account)?.net ?? undefined),
+        ...present("netDeposits", state.netDeposits.get(account)?.net ?? undefined),
       };
     },
     *breaks(now = 0) {

@@ -1,13 +1,21 @@
 // Breaks that the house sets, and lifts if they were a mistake. No command shortens a customer's own break.
 
-import { fieldsOf, type Layout, oneOf, optional, reason, time, userId } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { UnixMillis, UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { type Break, breaksOn, lengthenBreak, mustWait, replaceBreak } from "../accounts/breaks.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import {
+  fieldsOf,
+  type Layout,
+  oneOf,
+  optional,
+  reason,
+  time,
+  userId,
+} from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { UnixMillis, UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { type Break, breaksOn, lengthenBreak, mustWait, replaceBreak } from "../limits/breaks.ts";
 
 /** Starts a break, or lengthens the one of that source. An earlier end than it has changes nothing. */
 export interface SetBreak extends Envelope {

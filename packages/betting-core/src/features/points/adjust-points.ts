@@ -1,16 +1,16 @@
 // The organiser gives or takes points, with a reason that all members see.
 
-import { fieldsOf, label, listOf, number, optional, signed, userId } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { UserId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { isIntegerIn } from "../../pricing/parameters.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, label, listOf, number, optional, signed, userId } from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { isIntegerIn } from "../../kernel/pricing/parameters.ts";
 import { TENTHS } from "./score-pick.ts";
 
 /** Changes the points of members in the present season: of all that it names, or of none. */

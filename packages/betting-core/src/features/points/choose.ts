@@ -1,14 +1,14 @@
 // What a pick and a joker have in common. Both are private, so they make no event, no audit row and no leaf.
 
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { pickPhaseOf } from "../../state/tables/pick-times.ts";
-import type { ChoicesTable } from "../../state/tables/picks-tables.ts";
-import { changedOrNot } from "../../state/views/answers.ts";
-import { openAccount } from "../accounts/open-account.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { pickPhaseOf } from "../fixtures/pick-times.ts";
+import type { ChoicesTable } from "./picks-tables.ts";
+import { changedOrNot } from "../../kernel/apply/answers.ts";
+import { openAccount } from "../../kernel/accounts/open-account.ts";
 import { type Contest, contestOf } from "./contest.ts";
 
 /** What a member's pick and joker both name. */

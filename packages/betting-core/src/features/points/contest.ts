@@ -1,10 +1,10 @@
 // A fixture that was opened for picks, with all that says what it asks.
 
-import type { PointsGame } from "../../base/values.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { Coupon, PickOffer } from "../../state/tables/picks-tables.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import { decidesWhoGoesThrough } from "../competitions/knock-out.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { Coupon, PickOffer } from "./picks-tables.ts";
+import type { PointsGame } from "./rules.ts";
 
 export interface Contest {
   readonly coupon: Coupon;

@@ -1,18 +1,18 @@
 // Opens matches for picks, and so fixes their points. Rounds need a calendar, so the leader says when and which.
 
-import { added, fieldsOf, flag, listOf, number, oneOf, optional } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { added, fieldsOf, flag, listOf, number, oneOf, optional } from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { isPlaceholder } from "../../markets/placeholders.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { pickPhaseOf } from "../../state/tables/pick-times.ts";
-import type { Coupon, PickOffer } from "../../state/tables/picks-tables.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { amended, type FixtureRecord } from "../fixtures/fixtures-table.ts";
 import { contestOf, winnersOffered } from "./contest.ts";
+import { pickPhaseOf } from "../fixtures/pick-times.ts";
+import type { Coupon, PickOffer } from "./picks-tables.ts";
 
 /** Adds matches to a round of the present season. It passes over those that are open, have begun, or lack a side. */
 export interface OpenRound extends Envelope {

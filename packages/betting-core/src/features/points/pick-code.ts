@@ -1,6 +1,6 @@
 // A pick as one number, which is how the book stores it. An empty pick is 0.
 
-import { present } from "../../base/present.ts";
+import { present } from "../../kernel/base/present.ts";
 import type { Contest } from "./contest.ts";
 import type { MatchPick } from "./points.ts";
 

@@ -1,19 +1,19 @@
 // The terms on which a fixture would open for picks now. They travel in `openRound`, so `apply` reads no market.
 
-import { present } from "../../base/present.ts";
+import { present } from "../../kernel/base/present.ts";
 import { SPORT, sportOf } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
-import { isWithdrawn } from "../../state/payouts/standing.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { PickOffer } from "../../state/tables/picks-tables.ts";
-import type { MarketRecord } from "../fixtures/markets-of.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { pricesOf } from "../../kernel/games/market-prices.ts";
+import { isWithdrawn } from "../../kernel/games/standing.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { PickOffer } from "./picks-tables.ts";
+import type { MarketRecord } from "../matches/markets-of.ts";
 
 export function pickOffer({ games }: BookState, fixture: FixtureRecord): PickOffer {
   const markets = fixture.gameIds
     .flatMap((id) => (games.isArchived(id) ? [] : (games.get(id) as MarketRecord)))
-    .filter(({ desk, result }) => desk.kind.period === undefined && result === null);
-  const ofType = (type: PickOffer["market"]) => markets.find(({ desk }) => desk.kind.type === type);
+    .filter(({ trading, result }) => trading.kind.period === undefined && result === null);
+  const ofType = (type: PickOffer["market"]) => markets.find(({ trading }) => trading.kind.type === type);
   const market = marketOf(fixture, (type) => ofType(type) !== undefined);
   const priced = ofType(market) ?? (market === "outright" ? ofType("winner") : undefined);
   return { fixtureId: fixture.id, market, ...present("odds", priced && oddsOf(priced)) };

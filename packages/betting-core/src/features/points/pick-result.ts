@@ -1,15 +1,17 @@
 // What picks are compared with. The bets' grader decides it from the fixture's facts, which never leave memory.
 
-import { present } from "../../base/present.ts";
-import { type Facts, factsForMarket, fieldLacked, lastScore, type Score } from "../../markets/facts.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Facts, Score } from "../../kernel/base/refusal-details.ts";
+import type { MarketKind } from "../../kernel/games/market-kind.ts";
+import { factsForMarket, fieldLacked, lastScore } from "../../markets/facts.ts";
 import { gradeMarket } from "../../markets/grade-market.ts";
-import { type MarketKind, normalKind } from "../../markets/market-kind.ts";
+import { normalKind } from "../../markets/market-kind.ts";
 import { SPORT, sportOf } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { standingOf } from "../../state/tables/fixture-life.ts";
-import { pickPhaseOf } from "../../state/tables/pick-times.ts";
 import { whoWentThrough } from "../competitions/knock-out.ts";
+import { standingOf } from "../fixtures/fixture-life.ts";
 import { type Contest, winnersOffered } from "./contest.ts";
+import { pickPhaseOf } from "../fixtures/pick-times.ts";
 import type { PickResult } from "./points.ts";
 
 export function finalResult(state: BookState, contest: Contest): PickResult | undefined {

@@ -1,11 +1,11 @@
 // Answers the queries of `points.ts`. `shownOf` alone gives a pick to somebody else.
 
-import { present } from "../../base/present.ts";
-import type { UserId } from "../../base/units.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { hasReallyBegun, isUnplayed, pickPhaseOf } from "../../state/tables/pick-times.ts";
-import { NO_ROUND } from "../../state/tables/picks-tables.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { hasReallyBegun, isUnplayed, pickPhaseOf } from "../fixtures/pick-times.ts";
+import { NO_ROUND } from "./picks-tables.ts";
 import { openContest } from "./choose.ts";
 import { type Contest, contestOf, contestOn, winnersLeft } from "./contest.ts";
 import { canOpen } from "./open-round.ts";

@@ -1,6 +1,6 @@
 // The table of points of a season, or of some of its matches. It is counted afresh from picks, results and adjustments.
 
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import { competes } from "../leaderboards/ranked.ts";
 import { contestOf } from "./contest.ts";
 import { pickOf } from "./pick-code.ts";

@@ -1,10 +1,10 @@
 // What a club reads of its game for points. Points have at most one decimal.
 
-import type { UserId } from "../../base/units.ts";
-import type { PointsGame } from "../../base/values.ts";
-import type { Score } from "../../markets/facts.ts";
-import type { PickPhase } from "../../state/tables/pick-times.ts";
-import type { PickOffer } from "../../state/tables/picks-tables.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import type { PickPhase } from "../fixtures/pick-times.ts";
+import type { PickOffer } from "./picks-tables.ts";
+import type { PointsGame } from "./rules.ts";
 
 /** What a member expects of a match or a season question. */
 export interface MatchPick {

@@ -1,8 +1,8 @@
 // What a pick gives. Sums are made in tenths of a point, so that they are exact.
 
-import type { Score } from "../../markets/facts.ts";
-import { NO_ROUND } from "../../state/tables/picks-tables.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
 import { type Contest, winnersOffered } from "./contest.ts";
+import { NO_ROUND } from "./picks-tables.ts";
 import type { MatchPick, PickResult } from "./points.ts";
 
 export const TENTHS = 10;

@@ -1,15 +1,15 @@
 // A member's joker doubles the points of one match in each round.
 
-import { fieldsOf, flag, number, optional } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { isUnplayed } from "../../state/tables/pick-times.ts";
-import { NO_ROUND } from "../../state/tables/picks-tables.ts";
-import type { Changed } from "../../state/views/answers.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import type { Changed } from "../../kernel/apply/answers.ts";
+import { fieldsOf, flag, number, optional } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
 import { choose, type MemberChoice, openContest, PRIVATE_CHOICE } from "./choose.ts";
 import type { Contest } from "./contest.ts";
+import { isUnplayed } from "../fixtures/pick-times.ts";
+import { NO_ROUND } from "./picks-tables.ts";
 import { fixtureOfCoupon, jokerOf } from "./what-counts.ts";
 
 /** Moves the actor's joker of the round to this match, or takes it off this match. */

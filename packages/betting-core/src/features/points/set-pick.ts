@@ -1,12 +1,12 @@
 // A member picks a match, or answers a season question.
 
-import { fieldsOf, number, optional } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import type { Changed } from "../../kernel/apply/answers.ts";
+import { fieldsOf, number, optional } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
 import { scoreFault } from "../../markets/facts.ts";
-import type { Changed } from "../../state/views/answers.ts";
-import { scoreLayout } from "../fixtures/fixture-layouts.ts";
+import { scoreLayout } from "../matches/fixture-layouts.ts";
 import { choose, type MemberChoice, openContest, PRIVATE_CHOICE } from "./choose.ts";
 import { type Contest, winnersLeft } from "./contest.ts";
 import { codeOf } from "./pick-code.ts";

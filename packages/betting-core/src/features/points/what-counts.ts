@@ -1,9 +1,9 @@
 // Which of a member's changes count. That follows from the present starts, so a corrected start needs no undoing.
 
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { lateFrom } from "../../state/tables/pick-times.ts";
-import type { Coupon } from "../../state/tables/picks-tables.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { lateFrom } from "../fixtures/pick-times.ts";
+import type { Coupon } from "./picks-tables.ts";
 
 /** The code of the last pick before the match began. */
 export function countedPick(fixture: FixtureRecord, changes: readonly number[]): number {

@@ -1,23 +1,19 @@
 // The reads that look at each leg of a game, as users of the library run them in steps.
 
-import { present } from "../../base/present.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { GameId, MinorUnits, UnixMillis } from "../../base/units.ts";
-import type { Verdict } from "../../base/values.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { GameId, MinorUnits, UnixMillis } from "../../kernel/base/units.ts";
+import type { Verdict } from "../../kernel/base/values.ts";
 import type { ReportedFacts } from "../../markets/facts.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { previewResult } from "../../state/views/game-queries.ts";
-import type {
-  FactsPreviewView,
-  MarketGradingView,
-  MultiplesEffectView,
-  SettlePreviewView,
-} from "../../views.ts";
-import { planFacts, previewFacts, resultsIn } from "../fixtures/plan-facts.ts";
+import { planFacts, previewFacts, resultsIn } from "../matches/plan-facts.ts";
+import type { FactsPreviewView, MarketGradingView } from "../matches/views.ts";
 import { effectOnLegs } from "./effect-on-legs.ts";
 import { multiplesIfScoresStay } from "./if-scores-stay.ts";
 import { refreshLegSums } from "./leg-sums.ts";
+import { previewResult } from "./preview-result.ts";
 import type { Steps } from "./steps.ts";
+import type { MultiplesEffectView, SettlePreviewView } from "./views.ts";
 
 /**
  * Reads that take long in a book with many multiples. The book may apply entries between two steps. A preview takes its

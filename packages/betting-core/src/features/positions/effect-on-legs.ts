@@ -1,17 +1,17 @@
 // What results would do to the multiples that have picked their games. Previews show it, and their hash covers it.
 
-import type { Hasher } from "../../base/hash/hasher.ts";
-import { type MinorUnits, trusted } from "../../base/units.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Grade } from "../../markets/grade.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type Due, dueOf } from "../../state/due/due.ts";
-import { factsOf } from "../../state/due/facts.ts";
-import type { MultiplesEffectView } from "../../views.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Hasher } from "../../kernel/base/hash/hasher.ts";
+import { type MinorUnits, trusted } from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { Grade } from "../../kernel/settlement/grade.ts";
+import { type Due, dueOf } from "../due/due.ts";
+import { factsOf } from "../due/facts.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
 import { followsResults } from "../multiples/visit-multiples.ts";
 import { legsOf } from "./positions.ts";
 import { LEGS_PER_STEP, type Steps } from "./steps.ts";
+import type { MultiplesEffectView } from "./views.ts";
 
 /** Some games, each with the grades that it would get. */
 export type Results = ReadonlyMap<number, readonly Grade[]>;

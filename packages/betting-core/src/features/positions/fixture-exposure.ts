@@ -1,29 +1,29 @@
 // What the house stands to win or lose on a whole fixture, with singles and legs. One score decides many markets, so
 // their worst cases do not add up.
 
-import { present } from "../../base/present.ts";
-import { trusted } from "../../base/units.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Score } from "../../markets/facts.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import type { Decision } from "../../kernel/games/game-result.ts";
+import { exposureView } from "../../kernel/games/game-view.ts";
+import { isWithdrawn } from "../../kernel/games/standing.ts";
+import { decisionFor } from "../../kernel/settlement/decision.ts";
+import { settlementOf } from "../../kernel/settlement/game-settlement.ts";
+import type { Grade } from "../../kernel/settlement/grade.ts";
 import { gradeMarket } from "../../markets/grade-market.ts";
-import type { Grade } from "../../markets/grade.ts";
 import { asksWhoWon } from "../../markets/market-kind.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { decisionFor } from "../../state/payouts/decision.ts";
-import { isWithdrawn } from "../../state/payouts/standing.ts";
-import { settlementOf } from "../../state/settlements/game-settlement.ts";
-import { standingOf } from "../../state/tables/fixture-life.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import type { Decision } from "../../state/tables/game-result.ts";
-import { exposureView } from "../../state/views/game-queries.ts";
-import type { FixtureExposureView } from "../../views.ts";
-import { hasSureWin } from "../fixtures/fixture-warnings.ts";
-import { type MarketRecord, marketsOf } from "../fixtures/markets-of.ts";
+import { standingOf } from "../fixtures/fixture-life.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { hasSureWin } from "../matches/fixture-warnings.ts";
+import { type MarketRecord, marketsOf } from "../matches/markets-of.ts";
 import { loadMaxOf, loadsIn } from "../multiples/loads.ts";
 import { gameExposure, legsIfWins } from "./game-exposure.ts";
 import { gradesIfScoreStays } from "./if-scores-stay.ts";
 import { atWorst, type LegGroup, legGroupsOf, onEnded } from "./leg-sums.ts";
+import type { FixtureExposureView } from "./views.ts";
 
 const GOALS_MAX = 9;
 /** 0–0, 0–1, … 9–9. */
@@ -126,7 +126,7 @@ function worstOf(
 
 function isDecidedByScore(game: MarketRecord): boolean {
   // Overtime can turn a draw either way, so the score of regular time does not decide these.
-  const { kind } = game.desk;
+  const { kind } = game.trading;
   return (
     game.result === null &&
     !asksWhoWon(kind) &&
@@ -135,8 +135,8 @@ function isDecidedByScore(game: MarketRecord): boolean {
   );
 }
 
-function gradesAt({ desk, staked }: MarketRecord, score: Score): Grade[] | undefined {
-  return gradeMarket(desk.kind, { state: "final", score }, staked.length);
+function gradesAt({ trading, staked }: MarketRecord, score: Score): Grade[] | undefined {
+  return gradeMarket(trading.kind, { state: "final", score }, staked.length);
 }
 
 /** The results that scores can give to a type and line, and which of them each score gives. */
@@ -150,7 +150,7 @@ interface Grading {
 const gradings = new Map<string, Grading>();
 
 function gradingOf(game: MarketRecord): Grading {
-  const name = JSON.stringify(game.desk.kind);
+  const name = JSON.stringify(game.trading.kind);
   let grading = gradings.get(name);
   if (grading === undefined) {
     const texts = SCORES.map((score) => String(gradesAt(game, score)));

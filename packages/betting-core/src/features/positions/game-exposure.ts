@@ -1,10 +1,10 @@
 // What the house stands to win or lose on one game, with the legs of multiples next to its singles.
 
-import { trusted } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type GameRecord, placesIn } from "../../state/tables/game-record.ts";
-import { exposureView } from "../../state/views/game-queries.ts";
-import type { ExposureView } from "../../views.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { type GameRecord, placesIn } from "../../kernel/games/game-record.ts";
+import { exposureView } from "../../kernel/games/game-view.ts";
+import type { ExposureView } from "../../kernel/views.ts";
 import { atWorst, type LegGroup, legGroupsOf } from "./leg-sums.ts";
 
 export function gameExposure(state: BookState, game: GameRecord): ExposureView {

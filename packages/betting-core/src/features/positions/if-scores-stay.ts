@@ -1,13 +1,13 @@
 // What the house would win on multiples if all matches in play ended now. A multiple can have a leg in several of them,
 // so the figures of single fixtures do not add up to this.
 
-import { type MinorUnits, trusted } from "../../base/units.ts";
+import { type MinorUnits, trusted } from "../../kernel/base/units.ts";
 import { gradeMarket } from "../../markets/grade-market.ts";
-import type { Grade } from "../../markets/grade.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { standingOf } from "../../state/tables/fixture-life.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { followsTie } from "../../state/tables/tie-markets.ts";
+import type { Grade } from "../../kernel/settlement/grade.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { standingOf } from "../fixtures/fixture-life.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { followsTie } from "../fixtures/tie-markets.ts";
 import { effectOnLegs } from "./effect-on-legs.ts";
 import type { Steps } from "./steps.ts";
 
@@ -38,5 +38,5 @@ export function gradesIfScoreStays({ fixtures }: BookState, game: GameRecord): G
   // One match of a tie does not say who goes through.
   if (fixture === undefined || standing === undefined || followsTie(fixture, game)) return undefined;
   const { score, halfTime = score } = standing;
-  return gradeMarket(game.desk!.kind!, { state: "final", score, halfTime }, game.staked.length);
+  return gradeMarket(game.trading!.kind!, { state: "final", score, halfTime }, game.staked.length);
 }

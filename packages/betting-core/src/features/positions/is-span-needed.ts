@@ -1,10 +1,10 @@
 // A span reaches nothing that is accepted later. So the book keeps it only if it covers something that counts, or that a
 // corrected start could bring back.
 
-import type { BookState } from "../../state/book-state.ts";
-import { lastingSpans, spanOver, spanOverLeg } from "../../state/due/voided-spans.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { whatCanCount } from "../bets/what-can-count.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { lastingSpans, spanOver, spanOverLeg } from "../due/voided-spans.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { whatCanCount } from "../corrections/what-can-count.ts";
 import { isChangeable, placingOf } from "../multiples/multiple-row.ts";
 import {
   betsMadeIn,

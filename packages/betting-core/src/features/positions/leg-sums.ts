@@ -1,11 +1,11 @@
 // What the open multiples on a game would bring the house, summed by what they have picked there. Only reads use these
 // sums. Each read brings them up to date with the rows that have changed, so `apply` pays nothing for them.
 
-import { BET } from "../../base/codes.ts";
-import type { Grade } from "../../markets/grade.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type GradedPick, type Leg, standingOf } from "../../state/due/lines.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
+import { BET } from "../../kernel/base/codes.ts";
+import type { Grade } from "../../kernel/settlement/grade.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { type GradedPick, type Leg, standingOf } from "../due/lines.ts";
+import { unsoldOf } from "../due/unsold.ts";
 import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";
 import type { GameLegs } from "../multiples/multiples-index.ts";
 import { atOnce, LEGS_PER_STEP, type Steps } from "./steps.ts";

@@ -1,19 +1,19 @@
 // What voiding the positions of some games in a span of time would do. It changes nothing, so the commands and their
 // preview share it.
 
-import { BET } from "../../base/codes.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { withoutCashOuts } from "../../state/due/due.ts";
-import { type Facts, factsOf } from "../../state/due/facts.ts";
-import { movesDue } from "../../state/due/moves.ts";
-import { plannedSpan, type VoidedSpan } from "../../state/due/voided-spans.ts";
-import { isVoid, type Move } from "../../state/tables/bet-history.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
-import { cashOutsUndoneBy, type Voiding } from "../bets/voiding.ts";
+import { BET } from "../../kernel/base/codes.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { withoutCashOuts } from "../due/due.ts";
+import { type Facts, factsOf } from "../due/facts.ts";
+import { movesDue } from "../due/moves.ts";
+import { plannedSpan, type VoidedSpan } from "../due/voided-spans.ts";
+import { isVoid, type Move } from "../../kernel/bets/bet-history.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import type { WaitingRecord } from "../in-play/waiting-table.ts";
+import { cashOutsUndoneBy, type Voiding } from "../corrections/voiding.ts";
 import { asDue, repricedBy } from "../multiples/change-multiple.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
 import { HEAD, type MultipleRow, recordOf } from "../multiples/multiple-row.ts";

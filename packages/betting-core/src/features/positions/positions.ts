@@ -1,16 +1,16 @@
 // One list of everything that is at stake on a game: singles, legs of multiples, waiting requests and sales.
 // Whatever protects the house or a customer reads this list, so that it cannot forget a way to stake.
 
-import { countWhile } from "../../base/numbers/count-while.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { gamesOpenAt } from "../../state/due/read-multiple.ts";
-import { spanOverLeg } from "../../state/due/voided-spans.ts";
-import { postedCashOutsOf, stands } from "../../state/payouts/standing.ts";
-import { decidedAtOf } from "../../state/results/count-result.ts";
-import { cashOutsIn, type SingleCashOut } from "../../state/tables/bet-history.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { gamesOfWaiting, type WaitingRecord } from "../../state/tables/waiting-table.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { gamesOpenAt } from "../due/read-multiple.ts";
+import { spanOverLeg } from "../due/voided-spans.ts";
+import { postedCashOutsOf, stands } from "../../kernel/games/standing.ts";
+import { decidedAtOf } from "../results/count-result.ts";
+import { cashOutsIn, type SingleCashOut } from "../../kernel/bets/bet-history.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { gamesOfWaiting, type WaitingRecord } from "../in-play/waiting-table.ts";
 import type { MultipleCashOut } from "../multiples/multiple-record.ts";
 import {
   cashOutTimesOf,

@@ -1,6 +1,6 @@
 // What voiding a span of time would do, and the positions that it would reach, as people read them.
 
-import type { Rejection } from "../../base/rejections.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
 import {
   type BetId,
   type GameId,
@@ -11,10 +11,10 @@ import {
   trusted,
   type UnixMillis,
   type UserId,
-} from "../../base/units.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { betViewAsPlaced } from "../../state/views/bet-view.ts";
+} from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { betViewAsPlaced } from "../../kernel/bets/bet-view.ts";
 import type { FundClaim } from "../multiples/multiple-record.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
 import type { Position } from "./positions.ts";

@@ -1,5 +1,7 @@
 // The commands that void what a game, or all markets of a fixture, took in a span of time.
 
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
 import {
   added,
   fieldsOf,
@@ -11,17 +13,15 @@ import {
   reason,
   time,
   word,
-} from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import type { Rejection, RejectionCode } from "../../base/rejections.ts";
-import { type GameId, type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
-import type { Envelope, Explained } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { marketsDecidedBy, marketsReachedBy } from "../../state/tables/deciding-matches.ts";
-import { stalePreview } from "../../state/settlements/game-settlement.ts";
-import { beingDrawn, closedToVoids, stakesOf, takesSpans } from "../bets/voiding.ts";
+} from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Rejection, RejectionCode } from "../../kernel/base/rejections.ts";
+import { type GameId, type MinorUnits, trusted, type UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope, Explained } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { stalePreview } from "../../kernel/settlement/game-settlement.ts";
+import { beingDrawn, closedToVoids, stakesOf, takesSpans } from "../corrections/voiding.ts";
+import { marketsDecidedBy, marketsReachedBy } from "../fixtures/deciding-matches.ts";
 import { planSpan, type VoidsPlan } from "./plan-voids.ts";
 import { voidPositions } from "./void-positions.ts";
 import { excessOfPlan, hashOfPlan } from "./weigh-voids.ts";

@@ -1,14 +1,14 @@
 // Voids all positions of some games in a span of time, such as those after a goal.
 
-import { invariant } from "../../base/errors.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { trusted } from "../../base/units.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { hasOldSpans, plannedSpan } from "../../state/due/voided-spans.ts";
-import { numberOf } from "../../state/views/house-movement.ts";
-import type { AuditFacts } from "../../views.ts";
-import { voidAll, type Voiding } from "../bets/voiding.ts";
+import { invariant } from "../../kernel/base/errors.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { hasOldSpans, plannedSpan } from "../due/voided-spans.ts";
+import { numberOf } from "../../kernel/ledger/house-movement.ts";
+import type { AuditFacts } from "../../kernel/views.ts";
+import { voidAll, type Voiding } from "../corrections/voiding.ts";
 import { visitMultiple } from "../multiples/visit-multiples.ts";
 import { undoMultipleSale } from "../multiples/void-multiple-sale.ts";
 import { type GameVoids, hasMoreThanSingles, singlesInTurn, type VoidsPlan } from "./plan-voids.ts";

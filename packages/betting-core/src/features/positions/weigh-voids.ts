@@ -1,9 +1,9 @@
 // What a plan of voids would cost beyond the bounds of its games and of the fund, and the hash of its preview.
 
-import { TAG } from "../../base/tags.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { resultNumber } from "../../state/tables/game-result.ts";
-import { excessOfVoiding, spentOnVoiding } from "../bets/voiding.ts";
+import { TAG } from "../../kernel/base/tags.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { resultNumber } from "../../kernel/games/game-result.ts";
+import { excessOfVoiding, spentOnVoiding } from "../corrections/voiding.ts";
 import { singlesInTurn, type VoidsPlan } from "./plan-voids.ts";
 
 /** Returns by how much the games and the fund could then lose more than they may. */

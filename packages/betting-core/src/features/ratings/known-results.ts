@@ -1,15 +1,15 @@
 // All that the book knows of the strengths of a sport's teams: the ratings that were given, and the results.
 
-import { present } from "../../base/present.ts";
-import type { UnixMillis } from "../../base/units.ts";
-import type { Score } from "../../markets/facts.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
 import { type Sport, sportOf } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { NameRecord } from "../../state/tables/names-table.ts";
-import { teamIdsOf } from "../../state/tables/teams-of.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { teamIdsOf } from "../fixtures/teams-of.ts";
 import { namesOf } from "../teams/join-names.ts";
 import { outcomeOf } from "../teams/match-outcome.ts";
+import type { NameRecord } from "../teams/names-table.ts";
 import { type CompetitionView, namesView } from "../teams/team-queries.ts";
 
 /** A team with the rating that it was given. That counts its matches up to `at`. */

@@ -1,21 +1,21 @@
 // Gives teams ratings, from which importers and feeds guess prices. It moves no price by itself.
 
-import { fieldsOf, label, listOf, number, optional, time } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { teamKeyOf } from "../../markets/name-keys.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, label, listOf, number, optional, time } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { fullKey, teamKeyOf } from "../../markets/name-keys.ts";
 import { isOnlyPlaceholder } from "../../markets/placeholders.ts";
 import { sportLayout } from "../../markets/sport-layout.ts";
 import type { Sport } from "../../markets/sport.ts";
-import { amended } from "../../state/tables/fixtures-table.ts";
-import { fullKey, type NameRecord } from "../../state/tables/names-table.ts";
-import { teamIdsOf } from "../../state/tables/teams-of.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { amended } from "../fixtures/fixtures-table.ts";
+import { teamIdsOf } from "../fixtures/teams-of.ts";
 import { TABLE_FULL } from "../teams/join-names.ts";
+import type { NameRecord } from "../teams/names-table.ts";
 
 export const RATINGS_MAX = 50;
 export const RATING_POINTS_MAX = 4_000;

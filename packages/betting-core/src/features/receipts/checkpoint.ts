@@ -3,12 +3,12 @@
 //
 //   <origin>\n<size>\n<base64 of the root>\n\n— <name> <base64 of key id and signature>\n
 
-import { checkBytes, checkObject, checkText } from "../../base/arguments.ts";
-import { asciiBytes } from "../../base/bytes/byte-strings.ts";
-import { fromBase64, toBase64 } from "../../base/hash/base64.ts";
-import { HASH_BYTES, sha256 } from "../../base/hash/sha256.ts";
-import { fromHex, toHex } from "../../base/hash/hex.ts";
-import type { TreeHead } from "../../state/history/verify-path.ts";
+import { checkBytes, checkObject, checkText } from "../../kernel/base/arguments.ts";
+import { asciiBytes } from "../../kernel/base/bytes/byte-strings.ts";
+import { fromBase64, toBase64 } from "../../kernel/base/hash/base64.ts";
+import { HASH_BYTES, sha256 } from "../../kernel/base/hash/sha256.ts";
+import { fromHex, toHex } from "../../kernel/base/hash/hex.ts";
+import type { TreeHead } from "../history/verify-path.ts";
 import { ed25519Verifies } from "./ed25519.ts";
 
 export interface Checkpoint extends TreeHead {

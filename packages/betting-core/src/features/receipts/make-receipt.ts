@@ -1,9 +1,9 @@
 // Makes a bet's receipt from a book and a checkpoint of its history.
 
-import { checkObject } from "../../base/arguments.ts";
+import { checkObject } from "../../kernel/base/arguments.ts";
 import type { Book } from "../../book.ts";
-import { toBase64 } from "../../base/hash/base64.ts";
-import type { BetId } from "../../base/units.ts";
+import { toBase64 } from "../../kernel/base/hash/base64.ts";
+import type { BetId } from "../../kernel/base/units.ts";
 import type { Receipt } from "./verify-receipt.ts";
 
 /**

@@ -1,15 +1,14 @@
 // Checks the names of a receipt against its leaf, and says in words what was picked.
 
-import { CodecError } from "../../base/errors.ts";
-import { sha256 } from "../../base/hash/sha256.ts";
-import { present } from "../../base/present.ts";
-import { type GameId, outcomePosition } from "../../base/units.ts";
-import { type MarketKind, PERIODS } from "../../markets/market-kind.ts";
+import { CodecError } from "../../kernel/base/errors.ts";
+import { sha256 } from "../../kernel/base/hash/sha256.ts";
+import { present } from "../../kernel/base/present.ts";
+import { type GameId, outcomePosition } from "../../kernel/base/units.ts";
+import { MARKET_TYPES, type MarketKind, PERIODS } from "../../kernel/games/market-kind.ts";
 import { outcomeNames, questionOf } from "../../markets/market-names.ts";
-import { MARKET_TYPES } from "../../markets/market-types.ts";
 import { SPORTS } from "../../markets/sport.ts";
-import { decodeNames, type MarketNames, sealOf } from "../../state/history/leaf-names.ts";
-import { SALT_BYTES } from "../../state/history/leaf.ts";
+import { decodeNames, type MarketNames, sealOf } from "../history/leaf-names.ts";
+import { SALT_BYTES } from "../history/leaf.ts";
 
 interface Picked {
   readonly gameId: GameId;

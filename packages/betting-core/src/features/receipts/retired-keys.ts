@@ -1,8 +1,8 @@
 // A house can replace the key that signs its checkpoints. Each key signs its successor.
 
-import { checkObject, checkText } from "../../base/arguments.ts";
-import { asciiBytes } from "../../base/bytes/byte-strings.ts";
-import { fromBase64 } from "../../base/hash/base64.ts";
+import { checkObject, checkText } from "../../kernel/base/arguments.ts";
+import { asciiBytes } from "../../kernel/base/bytes/byte-strings.ts";
+import { fromBase64 } from "../../kernel/base/hash/base64.ts";
 import { parsedKey } from "./checkpoint.ts";
 import { ed25519Verifies } from "./ed25519.ts";
 

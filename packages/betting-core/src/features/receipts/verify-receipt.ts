@@ -1,12 +1,12 @@
 // Checks that a receipt proves its bet, by hashes and one signature and without asking the house.
 
-import { checkText } from "../../base/arguments.ts";
-import { CodecError } from "../../base/errors.ts";
-import { fromBase64 } from "../../base/hash/base64.ts";
-import { type BetStatement, decodeBetLeaf, KIND, SALT_BYTES } from "../../state/history/leaf.ts";
-import { decodeMultipleLeaf, type MultipleStatement, picksIn } from "../../state/history/multiple-leaf.ts";
-import { leafHashOf } from "../../state/history/tree.ts";
-import { leafIsAt } from "../../state/history/verify-path.ts";
+import { checkText } from "../../kernel/base/arguments.ts";
+import { CodecError } from "../../kernel/base/errors.ts";
+import { fromBase64 } from "../../kernel/base/hash/base64.ts";
+import { type BetStatement, decodeBetLeaf, KIND, SALT_BYTES } from "../history/leaf.ts";
+import { decodeMultipleLeaf, type MultipleStatement, picksIn } from "../history/multiple-leaf.ts";
+import { leafHashOf } from "../history/tree.ts";
+import { leafIsAt } from "../history/verify-path.ts";
 import { type Checkpoint, type CheckpointFault, openCheckpoint } from "./checkpoint.ts";
 import { bindsNames, type NamedPick, namedPicks } from "./named-picks.ts";
 import { type RetiredKey, verifyHandovers } from "./retired-keys.ts";

@@ -1,10 +1,10 @@
 // Ends the wait of withdrawals after a restore.
 
-import { fieldsOf, number, reason } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, number, reason } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
 
 /** The book has been compared with the provider. Withdrawals that are in doubt stay claimed. */
 export interface CloseRestore extends Envelope {

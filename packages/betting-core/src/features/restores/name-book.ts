@@ -1,17 +1,19 @@
 // Tells the book its `Book-Id`. Every restore and every recovery changes that id, so a second name means that the book has
 // forgotten something. The leader logs this before it takes any request.
 
-import { fieldsOf, label, listOf, number, oneOf, time, word } from "../../base/bytes/layout.ts";
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import { trusted, type UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { BOOK_ID, type Dropped } from "../../state/tables/book-names-table.ts";
-import { SWEEP } from "../../state/tables/sweeps-table.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { beginSweep } from "../games/sweep.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, label, listOf, number, oneOf, time, word } from "../../kernel/base/bytes/layout.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import { trusted, type UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { BOOK_ID, type Opening } from "../../kernel/house/open-book.ts";
 import { doubtWithdrawals } from "../payments/claim-payment.ts";
+import { beginSweep } from "../sweeps/sweep.ts";
+import { SWEEP } from "../sweeps/sweeps-table.ts";
+import type { Dropped } from "./book-names-table.ts";
 import { AFTER_A_RESTORE } from "./restore-sweep.ts";
 
 /** If the book lacks more than this, customers may know results that it does not. */
@@ -89,3 +91,7 @@ export const nameBook: Declaration<NameBook, Changed> = {
 
   answer: changedOrNot,
 };
+
+export function nameFirstBook({ bookNames, index }: BookState, { bookId }: Opening<unknown>): void {
+  if (bookId !== undefined && bookNames.count === 0) bookNames.begin(bookId, index);
+}

@@ -1,15 +1,15 @@
 // After a restore, customers may know results that the book does not. So it suspends every market.
 
-import { SYSTEM, trusted } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { BookName } from "../../state/tables/book-names-table.ts";
-import { type GameRecord, STOP } from "../../state/tables/game-record.ts";
-import { SWEEP } from "../../state/tables/sweeps-table.ts";
-import { changeFixture } from "../fixtures/change-fixture.ts";
-import { workOn } from "../freezes/failed-work.ts";
-import { subjectOfGame } from "../freezes/freezes-table.ts";
-import { changeStatus } from "../games/change-status.ts";
-import type { Sweep } from "../games/sweep.ts";
+import { SYSTEM, trusted } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { BookName } from "./book-names-table.ts";
+import { type GameRecord, STOP } from "../../kernel/games/game-record.ts";
+import { SWEEP } from "../sweeps/sweeps-table.ts";
+import { changeFixture } from "../matches/change-fixture.ts";
+import { workOn } from "../../kernel/apply/failed-work.ts";
+import { subjectOfGame } from "../../kernel/apply/freezes-table.ts";
+import { changeStatus } from "../../kernel/games/change-status.ts";
+import type { Sweep } from "../sweeps/sweep.ts";
 
 /** Customers see this reason while a restore keeps a market suspended. */
 export const AFTER_RESTORE = "Paused after an outage";

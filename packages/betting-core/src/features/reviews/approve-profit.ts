@@ -1,13 +1,13 @@
 // Staff have reviewed withdrawals, and let them go to the cashier. To decline one, they fail it.
 
-import { fieldsOf, listOf, number } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, listOf, number } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { storePayment, withEndedReview } from "../payments/payment-steps.ts";
-import { clearUnreviewed, unreviewedOfPerson } from "../payments/unreviewed-profit.ts";
+import { clearUnreviewed, unreviewedOfPerson } from "./unreviewed-profit.ts";
 
 export const REVIEWS_MAX = 50;
 

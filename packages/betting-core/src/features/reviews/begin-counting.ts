@@ -1,9 +1,9 @@
 // When a book first gets the rule `reviewProfit`, the balances and open stakes of its customers count as paid in.
 
-import type { BookState } from "../../state/book-state.ts";
-import { SWEEP } from "../../state/tables/sweeps-table.ts";
-import { countsProfit, profitRowOf } from "../accounts/paid-in.ts";
-import { continueSweep, type Sweep } from "../games/sweep.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { SWEEP } from "../sweeps/sweeps-table.ts";
+import { countsProfit, profitRowOf } from "./paid-in.ts";
+import { continueSweep, type Sweep } from "../sweeps/sweep.ts";
 
 export const FIRST_PAID_IN: Sweep = {
   row: SWEEP.paidIn,

@@ -1,11 +1,11 @@
 // The queries about payments under review.
 
-import type { UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import { isSent } from "../payments/open-reviews.ts";
 import { type PaymentView, paymentView } from "../payments/payment-view.ts";
 import type { PaymentKind, PaymentRecord } from "../payments/payments-table.ts";
-import { hasLostItsDeposit, unreviewedOfPerson, unreviewedOfWeek } from "../payments/unreviewed-profit.ts";
+import { hasLostItsDeposit, unreviewedOfPerson, unreviewedOfWeek } from "./unreviewed-profit.ts";
 import type { Steps } from "../positions/steps.ts";
 import { REVIEWS_MAX } from "./approve-profit.ts";
 import { evidenceOf } from "./evidence.ts";

@@ -1,12 +1,12 @@
 // What staff need to judge a person's profit, match by match. No command reads it, so it may change without a new version.
 
-import { present } from "../../base/present.ts";
-import { SYSTEM, trusted } from "../../base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { AuditView } from "../../all-features/declared.ts";
+import { present } from "../../kernel/base/present.ts";
+import { SYSTEM, trusted } from "../../kernel/base/units.ts";
+import { type GameRecord, NONE } from "../../kernel/games/game-record.ts";
 import { SPORT, sportOf } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type GameRecord, NONE } from "../../state/tables/game-record.ts";
-import { pricersOf } from "../../state/tables/hands-table.ts";
-import type { AuditView } from "../../views.ts";
+import { pricersOf } from "../pricers/pricers-table.ts";
 import type { Steps } from "../positions/steps.ts";
 import { countBefore, Reading } from "./reading.ts";
 import { refundsOn } from "./refunds.ts";
@@ -126,7 +126,7 @@ function earlyResultOf(
   const isOfHalf =
     action === "recordFacts"
       ? typeof facts === "string" && facts.startsWith("halfTime")
-      : game.desk?.kind?.period === "firstHalf";
+      : game.trading?.kind?.period === "firstHalf";
   const earliestEnd = start + Math.floor(minutes * (isOfHalf ? FIRST_HALF_SHARE : 1)) * MINUTE_MS;
   return at < earliestEnd ? { at, earliestEnd: trusted(earliestEnd) } : undefined;
 }

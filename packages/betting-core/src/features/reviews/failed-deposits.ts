@@ -1,15 +1,15 @@
 // The provider says that a deposit has failed, although the book has credited it. Reports can come out of order, so a person
 // decides whether the money is taken back.
 
-import { fieldsOf, number, optional, reason } from "../../base/bytes/layout.ts";
-import { invalid, isRefusal } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { storePayment, withEndedReview } from "../payments/payment-steps.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { invalid, isRefusal } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { isClosedForGood } from "../payments/close-payment.ts";
 import { enterPayment } from "../payments/confirm-payment.ts";
+import { storePayment, withEndedReview } from "../payments/payment-steps.ts";
 import { lastStepOf } from "../payments/payments-table.ts";
 import { providerReference, referenceFault } from "../payments/references-table.ts";
 

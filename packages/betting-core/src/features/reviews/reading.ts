@@ -1,8 +1,8 @@
 // Bounds the work behind one review, and remembers whether anything was left out.
 
-import { ArchiveError } from "../../base/errors.ts";
+import { ArchiveError } from "../../kernel/base/errors.ts";
 import type { Steps } from "../positions/steps.ts";
-import { countWhile } from "../../base/numbers/count-while.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
 
 /** Each of the three walks reads at most so many rows: along the ledger, the refunded singles, and the multiples. */
 const ROWS_MAX = 20_000;

@@ -1,16 +1,16 @@
-// What anybody got back on some matches by a void, or by a cash-out at prices that a person had a hand in. One friend may
+// What anybody got back on some matches by a void, or by a cash-out at prices that a person has touched. One friend may
 // win while another's loss is refunded, and the second one makes no profit that a review would meet.
 
-import type { BookState } from "../../state/book-state.ts";
-import { gamesOpenAt } from "../../state/due/read-multiple.ts";
-import { decidedAtOf } from "../../state/results/count-result.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { pricersOf } from "../../state/tables/hands-table.ts";
-import { betView } from "../../state/views/bet-view.ts";
-import { gameView } from "../../state/views/game-queries.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { betView } from "../../kernel/bets/bet-view.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { gamesOpenAt } from "../due/read-multiple.ts";
+import { gameView } from "../fixtures/game-view.ts";
+import { pricersOf } from "../pricers/pricers-table.ts";
 import { type MultipleRecord, picksOf } from "../multiples/multiple-record.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
 import type { Steps } from "../positions/steps.ts";
+import { decidedAtOf } from "../results/count-result.ts";
 import { countBefore, type Reading } from "./reading.ts";
 import type { RefundEvidence } from "./views.ts";
 
@@ -49,7 +49,7 @@ export function* refundsOn(
 
 function marketOf(state: BookState, game: GameRecord, refunds: Market["refunds"]): Market {
   const { grades = [], status } = gameView(state, game);
-  const isByScore = game.desk?.byFacts === true && state.fixtures.of(game)?.facts?.state === "final";
+  const isByScore = game.trading?.byFacts === true && state.fixtures.of(game)?.facts?.state === "final";
   const isVoided =
     status === "voided" || game.withdrawn.length > 0 || (grades.includes("void") && !isByScore);
   return { game, isHandPriced: pricersOf(state, game.text.id)?.length !== 0, grades, isVoided, refunds };

@@ -1,6 +1,6 @@
 // Reviews as staff see them. Amounts are in minor units, and odds in ten-thousandths.
 
-import type { Odds, UnixMillis, UserId } from "../../base/units.ts";
+import type { Odds, UnixMillis, UserId } from "../../kernel/base/units.ts";
 import type { PaymentView } from "../payments/payment-view.ts";
 
 /** A withdrawal under review. */
@@ -36,7 +36,7 @@ export interface MatchEvidence {
   readonly fixtureId?: number;
   readonly name: string;
   readonly wins: WinEvidence[];
-  /** Who had a hand in the prices of any of its markets, apart from the server's feeds. Null if the book does not know. */
+  /** Who has touched the prices of any of its markets, apart from the server's feeds. Null if the book does not know. */
   readonly pricedBy: UserId[] | null;
   /** Who settled the markets of these wins. A feed has the id of its key's account. */
   readonly settledBy: UserId[];

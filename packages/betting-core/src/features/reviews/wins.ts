@@ -1,10 +1,10 @@
 // A person's winning bets. They are found in the ledger, so no way of being paid can be missed.
 
-import { type Odds, trusted, type UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { betView } from "../../state/views/bet-view.ts";
-import type { TransactionView } from "../../views.ts";
-import { transactionsPage } from "../accounts/account-queries.ts";
+import { type Odds, trusted, type UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { betView } from "../../kernel/bets/bet-view.ts";
+import type { TransactionView } from "../../kernel/views.ts";
+import { transactionsPage } from "../lists/transactions-page.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
 import type { Steps } from "../positions/steps.ts";
 import { MarketCourse, type TakenPrice } from "../winners/market-course.ts";

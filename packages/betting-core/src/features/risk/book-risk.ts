@@ -1,12 +1,18 @@
 // The questions about the rule `risk` that a slip and the desk ask.
 
-import type { Rejection } from "../../base/rejections.ts";
-import { type GameId, type MinorUnits, outcomePosition, trusted, type UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { pricesNow } from "../../state/payouts/market-prices.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { capFor } from "../customers/terms.ts";
-import { statusAt } from "../games/stops.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import {
+  type GameId,
+  type MinorUnits,
+  outcomePosition,
+  trusted,
+  type UserId,
+} from "../../kernel/base/units.ts";
+import { capFor } from "../../kernel/bets/decide-bet.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { pricesNow } from "../../kernel/games/market-prices.ts";
+import { statusAt } from "../../kernel/games/stops.ts";
 import { type FullOutcome, fullOutcomes } from "./full-outcomes.ts";
 import { largestSingle, limitAt, sizeOf } from "./largest-stake.ts";
 import { EVERYBODY } from "./match-wagers.ts";

@@ -1,8 +1,8 @@
 // A stake on one side of a match makes room on the other. Without this test, a few accounts could back both sides and then
 // cash one of them out, which would leave the house far beyond the match's limit.
 
-import type { BookState } from "../../state/book-state.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { limitAt, sizeOf, wagersOfPerson } from "./largest-stake.ts";
 import { EVERYBODY } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";

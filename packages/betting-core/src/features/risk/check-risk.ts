@@ -1,7 +1,7 @@
 // Checks the wagers of the rule `risk` for `checkBook`. It sums each match again from the rows in memory.
 
-import { invariant } from "../../base/errors.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { invariant } from "../../kernel/base/errors.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import { EVERYBODY, MatchWagers } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";
 import { gameAtRisk } from "./risk-index.ts";

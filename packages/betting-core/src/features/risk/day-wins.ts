@@ -1,11 +1,11 @@
 // What each account can win with the bets that it has placed on its latest day. The sum is stored, because those bets may
 // have been settled or sold since.
 
-import { FixedColumn } from "../../base/columns/fixed-column.ts";
-import { PAGE_MASK, pageOf } from "../../base/columns/page.ts";
-import { DigestSum } from "../../base/hash/digest-sum.ts";
-import type { FrozenRows, StoredTable, TableDeclaration } from "../../state/tables/record-table.ts";
-import { DAY_MS } from "../accounts/limit-windows.ts";
+import { FixedColumn } from "../../kernel/base/columns/fixed-column.ts";
+import { PAGE_MASK, pageOf } from "../../kernel/base/columns/page.ts";
+import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
+import type { FrozenRows, StoredTable, TableDeclaration } from "../../kernel/snapshot/record-table.ts";
+import { DAY_MS } from "../limits/limit-windows.ts";
 
 type Row = readonly [day: number, wins: number];
 

@@ -1,10 +1,11 @@
 // The ways in which a match can end, as far as its risk needs them. One score decides many markets, so they share a list
 // of endings. Every other market is a part of its own, and the worst results of the parts add up.
 
-import type { Score } from "../../markets/facts.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
+import type { MarketKind } from "../../kernel/games/market-kind.ts";
+import type { Grade } from "../../kernel/settlement/grade.ts";
 import { gradeMarket } from "../../markets/grade-market.ts";
-import type { Grade } from "../../markets/grade.ts";
-import { lineOf, type MarketKind, QUARTERS } from "../../markets/market-kind.ts";
+import { lineOf, QUARTERS } from "../../markets/market-kind.ts";
 import { MARKETS } from "../../markets/market-types.ts";
 
 /** 0–0, 0–1, … 9–9. */

@@ -1,6 +1,6 @@
 // The outcomes on which a match has reached `matchMax`. A market's own `cap` knows nothing of that.
 
-import { capOf, payoutOf } from "../../base/money.ts";
+import { capOf, payoutOf } from "../../kernel/base/money.ts";
 import {
   type GameId,
   type MinorUnits,
@@ -9,10 +9,10 @@ import {
   outcomeKey,
   type OutcomeKey,
   trusted,
-} from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+} from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { pricesOf } from "../../kernel/games/market-prices.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { limitAt, outlookAsPlaced, sizeOf } from "./largest-stake.ts";
 import { EVERYBODY } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";

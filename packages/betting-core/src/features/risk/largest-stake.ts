@@ -1,18 +1,18 @@
 // The rule `risk`: the largest stake that keeps a match, a person and their day within their limits. A bet is tested only
 // where it wins, so one that lowers the risk is taken even if a limit is passed elsewhere.
 
-import { capOf } from "../../base/money.ts";
-import { AMOUNT_MAX, BASIS_POINTS, trusted } from "../../base/units.ts";
-import type { RiskRules } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { capOf } from "../../kernel/base/money.ts";
+import { AMOUNT_MAX, BASIS_POINTS, trusted } from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { defaultLimitOf, rulesOf } from "../../kernel/house/rules.ts";
 import { termsOfPerson } from "../customers/terms.ts";
-import { defaultLimitOf, rulesOf } from "../house/rules.ts";
 import { EVERYBODY, type MatchWagers } from "./match-wagers.ts";
 import { Outlook } from "./outlook.ts";
 import { freshnessOf } from "./price-age.ts";
 import { matchOf } from "./risk-index.ts";
+import type { RiskRules } from "./rules.ts";
 import { type Wager, winOf } from "./wagers.ts";
 
 /** What a slip asks of one match. */

@@ -1,6 +1,6 @@
 // The wagers on one match, summed by outcome: for each account, and for all of them together.
 
-import { OUTCOMES_MAX } from "../../base/units.ts";
+import { OUTCOMES_MAX } from "../../kernel/base/units.ts";
 import { MatchOwners } from "./match-owners.ts";
 import type { Wager } from "./wagers.ts";
 

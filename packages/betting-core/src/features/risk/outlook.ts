@@ -1,10 +1,10 @@
 // What some wagers on one match can gain together. It never counts less than they can really gain: parts add up at their
 // worst, deductions are left out, and so are the losses of cash-outs.
 
-import type { BookState } from "../../state/book-state.ts";
-import { isWithdrawn } from "../../state/payouts/standing.ts";
-import { type GameRecord, placesIn } from "../../state/tables/game-record.ts";
-import { followsTie } from "../../state/tables/tie-markets.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { isWithdrawn } from "../../kernel/games/standing.ts";
+import { type GameRecord, placesIn } from "../../kernel/games/game-record.ts";
+import { followsTie } from "../fixtures/tie-markets.ts";
 import { GOALS_KNOWN_MAX, GRADES, type ScoreGrades, SCORES, scoreGradesOf } from "./endings.ts";
 import { gameAtRisk } from "./risk-index.ts";
 import type { Wager } from "./wagers.ts";
@@ -86,7 +86,7 @@ export class Outlook {
   }
 
   #gradesOf(game: GameRecord): ScoreGrades | undefined {
-    const kind = game.desk?.kind;
+    const kind = game.trading?.kind;
     if (!kind || followsTie(this.#state.fixtures.of(game), game)) return undefined;
     return scoreGradesOf(kind, game.staked.length);
   }
@@ -102,8 +102,8 @@ export class Outlook {
   }
 }
 
-function periodOf({ desk }: GameRecord): string {
-  return desk?.kind?.period ?? REGULAR_TIME;
+function periodOf({ trading }: GameRecord): string {
+  return trading?.kind?.period ?? REGULAR_TIME;
 }
 
 /** With several places, the other winners are those that pay most. Ties, pushes and halves lie between these and 0. */

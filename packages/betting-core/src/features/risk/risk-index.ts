@@ -1,18 +1,18 @@
 // The wagers on each match that is open. They follow from the bets, the multiples and the waiting requests, so no snapshot
 // or digest has them. They are kept only under the rule `risk`, and summed again after a restore.
 
-import type { BookState } from "../../state/book-state.ts";
-import { strategyOf } from "../../state/payouts/market-prices.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { SWEEP, type SweepRow } from "../../state/tables/sweeps-table.ts";
-import { gamesOfWaiting, type WaitingRecord } from "../../state/tables/waiting-table.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { strategyOf } from "../../kernel/games/market-prices.ts";
+import type { WaitingRecord } from "../in-play/waiting-table.ts";
 import type { MultipleRecord } from "../multiples/multiple-record.ts";
+import { SWEEP, type SweepRow } from "../sweeps/sweeps-table.ts";
 import { MatchWagers } from "./match-wagers.ts";
 import { type Wager, wagerOfBet, wagersOfMultiple, wagersOfWaiting } from "./wagers.ts";
 
 /** A match is known by the id of its fixture. A game without one is a match of its own, with the negative of its id. */
-export function matchOf({ desk, text }: GameRecord): number {
-  return desk === null || desk.fixture === 0 ? 0 - text.id : desk.fixture;
+export function matchOf({ trading, text }: GameRecord): number {
+  return trading === null || trading.fixture === 0 ? 0 - text.id : trading.fixture;
 }
 
 /** Returns the game if the house can still lose on it. In a pool it never can. */
@@ -51,11 +51,7 @@ export class RiskIndex {
   matchesWithBets(): Set<number> {
     if (!this.#isOn) return new Set();
     const { games, multiplesIndex, waiting } = this.#state;
-    const ids = [
-      ...games.withBets,
-      ...multiplesIndex.byGame.keys(),
-      ...[...waiting.all()].flatMap(gamesOfWaiting),
-    ];
+    const ids = [...games.withBets, ...multiplesIndex.byGame.keys(), ...waiting.games()];
     return new Set(ids.flatMap((id) => gameAtRisk(this.#state, id) ?? []).map(matchOf));
   }
 

@@ -1,10 +1,11 @@
 // When the rule `risk` is turned on, it has to count the bets that stand already. One match can have too many for one entry,
 // so two sweeps count them, newest first. Until they end, the limits allow for the bets that have been counted so far.
 
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { SWEEP } from "../../state/tables/sweeps-table.ts";
-import { beginSweep, MARKETS_PER_SLICE, type Sweep } from "../games/sweep.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Rules } from "../../all-features/rules.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import { beginSweep, MARKETS_PER_SLICE, type Sweep } from "../sweeps/sweep.ts";
+import { SWEEP } from "../sweeps/sweeps-table.ts";
 import { gameAtRisk } from "./risk-index.ts";
 import { wagerOfBet, wagersOfMultiple } from "./wagers.ts";
 
@@ -39,7 +40,8 @@ export const MULTIPLES_AT_RISK: Sweep = {
 };
 
 /** Starts or stops counting, after the rule was turned on or off. */
-export function switchRisk(state: BookState): void {
+export function followRiskRule(state: BookState, before: Rules, after: Rules): void {
+  if ((after.risk === undefined) === (before.risk === undefined)) return;
   state.risk.matches.clear();
   for (const { row } of [SINGLES_AT_RISK, MULTIPLES_AT_RISK]) state.sweeps.remove(row);
   if (state.rules?.risk === undefined) return;

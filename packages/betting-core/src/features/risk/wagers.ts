@@ -1,8 +1,8 @@
 // What a single, a leg or a waiting request counts for on its match.
 
-import { payoutOf } from "../../base/money.ts";
-import { CERTAIN, ODDS_SCALE, trusted } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { payoutOf } from "../../kernel/base/money.ts";
+import { CERTAIN, ODDS_SCALE, trusted } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import {
   factorOf,
   type Fraction,
@@ -14,10 +14,10 @@ import {
   priceAfterCut,
   returnOf,
   type StakedLegs,
-} from "../../state/due/lines.ts";
-import { unsoldOf } from "../../state/due/unsold.ts";
-import { postedCashOutsOf, standingStakeOf } from "../../state/payouts/standing.ts";
-import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
+} from "../due/lines.ts";
+import { unsoldOf } from "../due/unsold.ts";
+import { postedCashOutsOf, standingStakeOf } from "../../kernel/games/standing.ts";
+import type { WaitingRecord } from "../in-play/waiting-table.ts";
 import type { MultipleCashOut, MultipleRecord } from "../multiples/multiple-record.ts";
 
 /** Money on one outcome, as its owner sees it. */

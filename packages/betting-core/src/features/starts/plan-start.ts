@@ -1,20 +1,20 @@
 // What the real start of a match would void and restore. It changes nothing, so the command and its preview share it.
 
-import { present } from "../../base/present.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { TAG } from "../../base/tags.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { Facts } from "../../state/due/facts.ts";
-import type { VoidedSpan } from "../../state/due/voided-spans.ts";
-import { lateSpanOf, marketsDecidedBy, momentsOf } from "../../state/tables/deciding-matches.ts";
-import { isReported } from "../../state/tables/fixture-life.ts";
-import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { takesSpans } from "../bets/voiding.ts";
-import { withTimes } from "../fixtures/fixture-details.ts";
-import { takenOver } from "../games/follow-fixture.ts";
+import { present } from "../../kernel/base/present.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { TAG } from "../../kernel/base/tags.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Facts } from "../due/facts.ts";
+import type { VoidedSpan } from "../due/voided-spans.ts";
+import { lateSpanOf, marketsDecidedBy, momentsOf } from "../fixtures/deciding-matches.ts";
+import { isReported } from "../fixtures/fixture-life.ts";
+import { amended, type FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { takesSpans } from "../corrections/voiding.ts";
+import { withTimes } from "../matches/fixture-details.ts";
+import { takenOver } from "../fixtures/follow-fixture.ts";
 import { asDue, repricedBy } from "../multiples/change-multiple.ts";
 import { isChangeable, recordOf } from "../multiples/multiple-row.ts";
 import { membersBetweenStarts } from "../points/what-counts.ts";

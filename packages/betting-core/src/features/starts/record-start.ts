@@ -1,20 +1,20 @@
 // Records when a match really began. What was staked from then on is void, and a later start restores it.
 
-import { fieldsOf, flag, number, optional, reason, time, word } from "../../base/bytes/layout.ts";
-import { invariant } from "../../base/errors.ts";
-import { present } from "../../base/present.ts";
-import type { UnixMillis } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { AFTER_START, hasOldSpans } from "../../state/due/voided-spans.ts";
-import { stalePreview } from "../../state/settlements/game-settlement.ts";
-import { marketsDecidedBy } from "../../state/tables/deciding-matches.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { numberOf } from "../../state/views/house-movement.ts";
-import { applyPlan } from "../fixtures/apply-plan.ts";
-import { suspendIfSilent } from "../fixtures/change-fixture.ts";
-import type { FromFeed } from "../games/follow-fixture.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { fieldsOf, flag, number, optional, reason, time, word } from "../../kernel/base/bytes/layout.ts";
+import { invariant } from "../../kernel/base/errors.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { FromFeed } from "../../kernel/games/change-status.ts";
+import { numberOf } from "../../kernel/ledger/house-movement.ts";
+import { stalePreview } from "../../kernel/settlement/game-settlement.ts";
+import { AFTER_START, hasOldSpans } from "../due/voided-spans.ts";
+import { marketsDecidedBy } from "../fixtures/deciding-matches.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { applyPlan } from "../matches/apply-plan.ts";
+import { suspendIfSilent } from "../matches/change-fixture.ts";
 import { voidPositions } from "../positions/void-positions.ts";
 import { changesBook, hashOfStart, planStart, type StartEffect } from "./plan-start.ts";
 import { restoreBets } from "./restore-bets.ts";

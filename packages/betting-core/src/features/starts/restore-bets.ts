@@ -1,17 +1,17 @@
 // Brings back the singles and cash-outs that did not come after the real start after all. Each keeps its id, odds and receipt.
 
-import type { BookState } from "../../state/book-state.ts";
-import type { Facts } from "../../state/due/facts.ts";
-import { movesDue } from "../../state/due/moves.ts";
-import { START_CORRECTED } from "../../state/due/voided-spans.ts";
-import { gameAfterMoves } from "../../state/payouts/change-sums.ts";
-import { growMargin, reachOf } from "../../state/payouts/margin.ts";
-import { lossToCover } from "../../state/payouts/risk.ts";
-import type { Move } from "../../state/tables/bet-history.ts";
-import type { DepartureRecord } from "../../state/tables/departures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { postMoves } from "../bets/post-moves.ts";
-import { oddsChanged } from "../games/odds-changed.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Facts } from "../due/facts.ts";
+import { movesDue } from "../due/moves.ts";
+import { START_CORRECTED } from "../due/voided-spans.ts";
+import { gameAfterMoves } from "../../kernel/settlement/change-sums.ts";
+import { growMargin, reachOf } from "../../kernel/games/margin.ts";
+import { lossToCover } from "../../kernel/games/risk.ts";
+import type { Move } from "../../kernel/bets/bet-history.ts";
+import type { DepartureRecord } from "../../kernel/bets/departures-table.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { postMoves } from "../corrections/post-moves.ts";
+import { oddsChanged } from "../../kernel/games/odds-changed.ts";
 import { VOIDED_MAX, type VoidsPlan } from "../positions/plan-voids.ts";
 import { isIn } from "../positions/positions.ts";
 import { NEVER, type StartSpans } from "./start-spans.ts";

@@ -1,10 +1,10 @@
 // The span that a real start has in each market that its match decides. A correction of the start puts another in its place.
 
-import type { BookState } from "../../state/book-state.ts";
-import { type Facts, factsOf } from "../../state/due/facts.ts";
-import { AFTER_START, followsStartOf, plannedSpan, type VoidedSpan } from "../../state/due/voided-spans.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { type Facts, factsOf } from "../due/facts.ts";
+import { AFTER_START, followsStartOf, plannedSpan, type VoidedSpan } from "../due/voided-spans.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { isSpanNeeded } from "../positions/is-span-needed.ts";
 import type { Span } from "../positions/positions.ts";
 

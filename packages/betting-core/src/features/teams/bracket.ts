@@ -1,15 +1,15 @@
 // The knock-out rounds of a season, as far as the book has their matches.
 
-import { append } from "../../base/append.ts";
-import { present } from "../../base/present.ts";
-import type { UnixMillis } from "../../base/units.ts";
-import type { Score } from "../../markets/facts.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { NameRecord } from "../../state/tables/names-table.ts";
-import { teamIdsOf } from "../../state/tables/teams-of.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { append } from "../../kernel/base/append.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
 import { whoWentThrough } from "../competitions/knock-out.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { teamIdsOf } from "../fixtures/teams-of.ts";
 import { outcomeOf } from "./match-outcome.ts";
+import type { NameRecord } from "./names-table.ts";
 import { type TeamView, teamView } from "./team-queries.ts";
 
 /** Two teams of which one goes through. */

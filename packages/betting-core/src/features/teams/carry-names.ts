@@ -2,10 +2,10 @@
 // club of that name may really play the old sport.
 
 import type { Sport } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { NamesTable } from "../../state/tables/names-table.ts";
-import { competitionIdOf, teamIdsOf } from "../../state/tables/teams-of.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { amended, type FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { NamesTable } from "./names-table.ts";
+import { competitionIdOf, teamIdsOf } from "../fixtures/teams-of.ts";
 
 export function carryNames(state: BookState, old: FixtureRecord, sport: Sport): void {
   if (old.participants.length !== 2) return;

@@ -1,15 +1,15 @@
 // Sets how the page shows a team. No bet or result depends on it.
 
-import { fieldsOf, label, listOf, number, optional, word } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { amended } from "../../state/tables/fixtures-table.ts";
-import type { NameRecord } from "../../state/tables/names-table.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import type { AuditFacts } from "../../views.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, label, listOf, number, optional, word } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
+import type { AuditFacts } from "../../kernel/views.ts";
+import { amended } from "../fixtures/fixtures-table.ts";
 import { isKit, isShortName, SHORT_NAME_RULE } from "./looks.ts";
+import type { NameRecord } from "./names-table.ts";
 
 /** What is left out stays. */
 export interface DescribeTeam extends Envelope {

@@ -1,13 +1,15 @@
 // Teams and competitions come into being from the names that fixtures bring.
 
-import { SINCE } from "../../base/versions.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { TickWork } from "../../kernel/apply/expire.ts";
+import { doTask } from "../../kernel/apply/failed-work.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { competitionKeyOf, type NameKey, teamKeyOf } from "../../markets/name-keys.ts";
 import { isOnlyPlaceholder, isPlaceholder } from "../../markets/placeholders.ts";
 import { type Sport, sportOf } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { amended, type FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { ALIASES_MAX, type NamesTable } from "../../state/tables/names-table.ts";
-import { hasSport, teamIdsOf } from "../../state/tables/teams-of.ts";
+import { amended, type FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { hasSport, teamIdsOf } from "../fixtures/teams-of.ts";
+import { ALIASES_MAX, type NamesTable } from "./names-table.ts";
 
 /** What an import knows of one side. */
 export interface TeamHint {
@@ -95,3 +97,10 @@ function addAlias(table: NamesTable, id: number | undefined, sport: Sport, name:
 function addIfNew(table: NamesTable, sport: Sport, name: string, key: NameKey): void {
   if (table.find(sport, key) === undefined) table.add({ sport, name, ...key });
 }
+
+export const ENTER_OLD_NAMES: TickWork<BookState> = {
+  isDue: (state) => hasOldNames(state) && !state.freezes.hasTask("teams"),
+  run(state) {
+    if (hasOldNames(state)) doTask(state, "teams", () => enterOldNames(state));
+  },
+};

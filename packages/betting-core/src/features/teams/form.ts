@@ -1,14 +1,14 @@
 // The last results of a match's sides, and the tables and the bracket of its season. All come from the book's own results.
 
-import { append } from "../../base/append.ts";
-import { present } from "../../base/present.ts";
-import type { UnixMillis } from "../../base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { append } from "../../kernel/base/append.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
+import type { UnixMillis } from "../../kernel/base/units.ts";
 import { seasonsOfStarts } from "../../markets/calendar.ts";
-import type { Score } from "../../markets/facts.ts";
 import { namedSeasonOf, seasonOf } from "../../markets/name-keys.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import { competitionIdOf, teamIdsOf } from "../../state/tables/teams-of.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { competitionIdOf, teamIdsOf } from "../fixtures/teams-of.ts";
 import { bracketOf, type BracketRound } from "./bracket.ts";
 import { namesOf } from "./join-names.ts";
 import { outcomeOf } from "./match-outcome.ts";

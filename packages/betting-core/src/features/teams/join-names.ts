@@ -1,9 +1,9 @@
 // What joining is for teams and for competitions alike.
 
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { amended } from "../../state/tables/fixtures-table.ts";
-import { ALIASES_MAX, type NameRecord, type NamesTable } from "../../state/tables/names-table.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import { amended } from "../fixtures/fixtures-table.ts";
+import { ALIASES_MAX, type NameRecord, type NamesTable } from "./names-table.ts";
 
 export const TABLE_FULL: Rejection = invalid("name", "is new, and the book has no room for more names");
 

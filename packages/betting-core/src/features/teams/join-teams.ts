@@ -1,17 +1,17 @@
 // Makes two teams one, or gives a team another name.
 
-import { fieldsOf, label, number, optional, reason } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, label, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { teamKeyOf } from "../../markets/name-keys.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { NameRecord } from "../../state/tables/names-table.ts";
-import { teamIdsOf } from "../../state/tables/teams-of.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { teamIdsOf } from "../fixtures/teams-of.ts";
 import { joinNames, namesOf, roomFault, TABLE_FULL } from "./join-names.ts";
+import type { NameRecord } from "./names-table.ts";
 
 /** The other team becomes an alias of `teamId`. Give its id or its name. */
 export interface JoinTeams extends Envelope {

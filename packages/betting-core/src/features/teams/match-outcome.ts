@@ -1,9 +1,10 @@
 // How a match ended for one of its sides.
 
-import { present } from "../../base/present.ts";
-import { lastScore, type Score } from "../../markets/facts.ts";
+import { present } from "../../kernel/base/present.ts";
+import type { Score } from "../../kernel/base/refusal-details.ts";
+import { lastScore } from "../../markets/facts.ts";
 import { SPORT, sportOf } from "../../markets/sport.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
 import type { LastResult } from "./form.ts";
 
 /** Where draws are usual, a match that a shoot-out decides is one. In other sports the winner has won. */

@@ -1,16 +1,16 @@
 // Makes two teams of one.
 
-import { fieldsOf, label, number, optional, reason } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { fieldsOf, label, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { teamKeyOf } from "../../markets/name-keys.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { amended } from "../../state/tables/fixtures-table.ts";
-import { ALIASES_MAX, type NameRecord } from "../../state/tables/names-table.ts";
+import { amended } from "../fixtures/fixtures-table.ts";
 import { namesOf, TABLE_FULL } from "./join-names.ts";
+import { ALIASES_MAX, type NameRecord } from "./names-table.ts";
 
 /** Give the alias that is another team, or the competition in which the team's names mean another. */
 export interface PartTeam extends Envelope {

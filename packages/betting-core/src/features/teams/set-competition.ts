@@ -1,17 +1,17 @@
 // Says whether a name is a competition of its own, or another name of one.
 
-import { fieldsOf, label, number, optional, reason } from "../../base/bytes/layout.ts";
-import { invalid } from "../../base/rejected.ts";
-import type { Envelope } from "../../base/values.ts";
-import { SINCE } from "../../base/versions.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
+import type { Declaration } from "../../all-features/declared.ts";
+import { type Changed, changedOrNot } from "../../kernel/apply/answers.ts";
+import { fieldsOf, label, number, optional, reason } from "../../kernel/base/bytes/layout.ts";
+import { invalid } from "../../kernel/base/rejected.ts";
+import type { Envelope } from "../../kernel/base/values.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import { competitionKeyOf } from "../../markets/name-keys.ts";
 import { sportLayout } from "../../markets/sport-layout.ts";
 import type { Sport } from "../../markets/sport.ts";
-import { amended } from "../../state/tables/fixtures-table.ts";
-import type { NameRecord } from "../../state/tables/names-table.ts";
-import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { amended } from "../fixtures/fixtures-table.ts";
 import { joinNames, namesOf, roomFault, TABLE_FULL } from "./join-names.ts";
+import type { NameRecord } from "./names-table.ts";
 
 /** The book need not know the name yet. */
 export interface SetCompetition extends Envelope {

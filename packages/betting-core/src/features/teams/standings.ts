@@ -1,10 +1,10 @@
 // The table of a league or of a group.
 
 import { SPORT } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { NameRecord } from "../../state/tables/names-table.ts";
-import { teamIdsOf } from "../../state/tables/teams-of.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import type { NameRecord } from "./names-table.ts";
+import { teamIdsOf } from "../fixtures/teams-of.ts";
 import { outcomeOf } from "./match-outcome.ts";
 import { type TeamView, teamView } from "./team-queries.ts";
 

@@ -1,17 +1,16 @@
 // Teams and competitions as queries show them.
 
-import { present } from "../../base/present.ts";
-import type { PageQuery } from "../../book.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { present } from "../../kernel/base/present.ts";
 import { seasonOf } from "../../markets/name-keys.ts";
 import type { Sport } from "../../markets/sport.ts";
 import { wordSearch } from "../../markets/word-search.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
-import type { NameRecord, NamesTable } from "../../state/tables/names-table.ts";
-import { competitionIdOf, teamIdsOf } from "../../state/tables/teams-of.ts";
-import { pageOf } from "../../state/views/paging.ts";
-import type { FixtureView, Page } from "../../views.ts";
+import { type Page, pageOf, type PageQuery } from "../lists/paging.ts";
+import type { FixtureRecord } from "../fixtures/fixtures-table.ts";
+import { competitionIdOf, teamIdsOf } from "../fixtures/teams-of.ts";
+import type { FixtureView } from "../matches/views.ts";
 import { shortNameOf } from "./looks.ts";
+import type { NameRecord, NamesTable } from "./names-table.ts";
 
 /** A competition, under the first name that the book got for it. */
 export interface CompetitionView {

@@ -1,9 +1,9 @@
 // The desk's questions about who wins, and why: see docs/guides/winners.md.
 
-import { countWhile } from "../../base/numbers/count-while.ts";
-import { present } from "../../base/present.ts";
-import { type Odds, trusted, type UserId } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import { present } from "../../kernel/base/present.ts";
+import { type Odds, trusted, type UserId } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import { termsOfPerson } from "../customers/terms.ts";
 import type { Steps } from "../positions/steps.ts";
 import { MarketCourse } from "./market-course.ts";

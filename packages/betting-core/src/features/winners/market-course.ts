@@ -1,10 +1,10 @@
 // What happened in a market after a pick: where its price closed, whether it fell at once, and whether a goal followed.
 
-import { countWhile } from "../../base/numbers/count-while.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { pointsUpToNow } from "../../state/odds-history/quote.ts";
-import { allIncidentSpans } from "../../state/tables/deciding-matches.ts";
-import { type GameRecord, NONE } from "../../state/tables/game-record.ts";
+import { countWhile } from "../../kernel/base/numbers/count-while.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { pointsUpToNow } from "../../kernel/games/quote.ts";
+import { allIncidentSpans } from "../fixtures/deciding-matches.ts";
+import { type GameRecord, NONE } from "../../kernel/games/game-record.ts";
 
 /** A pick came just before a move if its odds were this much above those of ten minutes later. */
 const MOVE_PERCENT = 5;

@@ -1,6 +1,6 @@
 // The picks of a period, newest first. They are held in columns, because a million objects would stall the collector.
 
-import { IntegerColumn } from "../../base/columns/integer-column.ts";
+import { IntegerColumn } from "../../kernel/base/columns/integer-column.ts";
 import type { TakenPrice } from "./market-course.ts";
 import type { RecentBet } from "./recent-bets.ts";
 

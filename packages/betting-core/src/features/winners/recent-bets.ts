@@ -1,11 +1,11 @@
 // Singles and multiples in one shape and one order.
 
-import { BET } from "../../base/codes.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { gradeOfLeg } from "../../state/due/lines.ts";
-import { payoutUnder } from "../../state/payouts/payout-rule.ts";
-import { postedCashOutsOf } from "../../state/payouts/standing.ts";
-import { betStatusOf, fateOf, gameOfBet } from "../../state/views/bet-view.ts";
+import { BET } from "../../kernel/base/codes.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { gradeOfLeg } from "../due/lines.ts";
+import { payoutUnder } from "../../kernel/settlement/payout-rule.ts";
+import { postedCashOutsOf } from "../../kernel/games/standing.ts";
+import { betStatusOf, fateOf, gameOfBet } from "../../kernel/bets/bet-view.ts";
 import type { TakenPrice } from "./market-course.ts";
 
 export interface RecentBet {

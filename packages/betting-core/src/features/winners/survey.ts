@@ -1,8 +1,8 @@
 // Reads the bets of a period and sums them by person. The book keeps no such sums, so they cost a bet nothing, and they
 // follow every void, correction and link.
 
-import { trusted } from "../../base/units.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { trusted } from "../../kernel/base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import type { Steps } from "../positions/steps.ts";
 import { matchOf } from "../risk/risk-index.ts";
 import { MarketCourse } from "./market-course.ts";

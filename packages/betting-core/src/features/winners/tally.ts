@@ -1,6 +1,6 @@
 // The sums of one person's picks. All picks on a match are one opinion, so repeating a bet proves nothing more.
 
-import { BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
+import { BASIS_POINTS, ODDS_SCALE } from "../../kernel/base/units.ts";
 import type { Judgement } from "./market-course.ts";
 
 /** Odds of 2.00 usually move by about this part before they close. Other odds move by √(odds − 1) times as much. */

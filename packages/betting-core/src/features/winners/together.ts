@@ -1,6 +1,6 @@
 // Finds the people who take the same price as a customer, at the same time, again and again.
 
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import type { Steps } from "../positions/steps.ts";
 import { matchOf } from "../risk/risk-index.ts";
 import type { PickList } from "./pick-list.ts";

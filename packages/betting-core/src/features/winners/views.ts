@@ -1,6 +1,6 @@
 // What the desk sees of its winners. None of it is personal data.
 
-import type { GameId, MinorUnits, Odds, UnixMillis, UserId } from "../../base/units.ts";
+import type { GameId, MinorUnits, Odds, UnixMillis, UserId } from "../../kernel/base/units.ts";
 import type { CustomerTerms } from "../customers/terms.ts";
 
 /** What a ranking goes by: the closing price, bets just before a price move or a goal, or profit. */

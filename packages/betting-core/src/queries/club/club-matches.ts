@@ -1,13 +1,13 @@
 // The matches of a book, as rounds need them.
 
-import { append } from "../../base/append.ts";
+import { append } from "../../kernel/base/append.ts";
 import { seasonsOfStarts } from "../../markets/calendar.ts";
 import { competitionKeyOf, namedSeasonOf } from "../../markets/name-keys.ts";
 import { sportOf } from "../../markets/sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { isReported } from "../../state/tables/fixture-life.ts";
-import { type FixtureRecord, isOver } from "../../state/tables/fixtures-table.ts";
-import { competitionIdOf } from "../../state/tables/teams-of.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { isReported } from "../../features/fixtures/fixture-life.ts";
+import { type FixtureRecord, isOver } from "../../features/fixtures/fixtures-table.ts";
+import { competitionIdOf } from "../../features/fixtures/teams-of.ts";
 import type { ClubMatch } from "./club.ts";
 
 /** A fixture's record is replaced whenever it changes, so only new records are read again. */

@@ -1,20 +1,20 @@
 // Answers the queries of `club.ts`.
 
-import { present } from "../../base/present.ts";
-import { type BetId, trusted, type UnixMillis, type UserId } from "../../base/units.ts";
-import { betsPage } from "../../features/bets/bets-page.ts";
+import { present } from "../../kernel/base/present.ts";
+import { type BetId, trusted, type UnixMillis, type UserId } from "../../kernel/base/units.ts";
+import { betsPage } from "../../features/lists/bets-page.ts";
 import { isPlayMoney } from "../../features/club/follow-rules.ts";
 import { isPointsOnly } from "../../features/club/season-game.ts";
 import { gamesWithOpenBets, levelOf, seasonRefusal } from "../../features/club/start-season.ts";
 import { picksOf } from "../../features/multiples/multiple-record.ts";
 import { pointsOf } from "../../features/points/points-of.ts";
 import { seasonTable } from "../../features/leaderboards/season-table.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { stands } from "../../state/payouts/standing.ts";
-import { groupOf } from "../../state/results/count-in-season.ts";
-import { matchOf } from "../../state/results/count-result.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { PAGE_LIMIT_MAX } from "../../state/views/paging.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { stands } from "../../kernel/games/standing.ts";
+import { groupOf } from "../../features/results/count-in-season.ts";
+import { matchOf } from "../../features/results/count-result.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { PAGE_LIMIT_MAX } from "../../features/lists/paging.ts";
 import { ClubMatches } from "./club-matches.ts";
 import type { Club } from "./club.ts";
 import { lastResultAt } from "./last-result-at.ts";

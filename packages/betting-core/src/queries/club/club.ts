@@ -1,11 +1,11 @@
 // What a club reads of its book: seasons, tables, and the picks that members may see.
 
-import type { BetId, GameId, UnixMillis, UserId } from "../../base/units.ts";
-import type { Rejection } from "../../base/rejections.ts";
+import type { BetId, GameId, UnixMillis, UserId } from "../../kernel/base/units.ts";
+import type { Rejection } from "../../kernel/base/rejections.ts";
 import type { Points } from "../../features/points/points.ts";
 import type { Standing } from "../../features/leaderboards/results.ts";
-import type { BetStatus } from "../../views.ts";
-import type { Grade } from "../../markets/grade.ts";
+import type { BetStatus } from "../../kernel/views.ts";
+import type { Grade } from "../../kernel/settlement/grade.ts";
 import type { OverdueResult } from "./overdue-results.ts";
 
 /** A season of a club. The present one has no end. */

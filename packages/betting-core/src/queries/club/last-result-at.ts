@@ -1,6 +1,6 @@
-import { mainMarketOf } from "../../features/fixtures/changed-sport.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { NONE } from "../../state/tables/game-record.ts";
+import { mainMarketOf } from "../../features/matches/changed-sport.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { NONE } from "../../kernel/games/game-record.ts";
 
 export function lastResultAt(state: BookState, fixtureIds: readonly number[], startedBy: number): number {
   const times = fixtureIds.map((id) => {

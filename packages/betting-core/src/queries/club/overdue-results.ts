@@ -1,10 +1,11 @@
 // The matches that lack their result, with what members have proposed.
 
-import type { UserId } from "../../base/units.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import { isOverdue } from "../../features/club/overdue.ts";
-import { proposalsFor } from "../../features/fixtures/propose-result.ts";
-import { type Facts, factsText } from "../../markets/facts.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { proposalsFor } from "../../features/matches/propose-result.ts";
+import type { Facts } from "../../kernel/base/refusal-details.ts";
+import type { UserId } from "../../kernel/base/units.ts";
+import { factsText } from "../../markets/facts.ts";
 import type { ClubMatch } from "./club.ts";
 
 /** A match that should have ended, and has no result. */

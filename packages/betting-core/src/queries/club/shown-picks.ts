@@ -1,18 +1,18 @@
 // The picks that members may see of each other. This file alone decides that: `isShown` for a market, and `shownAfter`
 // for a bet.
 
-import { present } from "../../base/present.ts";
-import { trusted, type UserId } from "../../base/units.ts";
-import { betsPage } from "../../features/bets/bets-page.ts";
+import { present } from "../../kernel/base/present.ts";
+import { trusted, type UserId } from "../../kernel/base/units.ts";
+import { betsPage } from "../../features/lists/bets-page.ts";
 import { isPlayMoney } from "../../features/club/follow-rules.ts";
-import { statusAt } from "../../features/games/stops.ts";
+import { statusAt } from "../../kernel/games/stops.ts";
 import type { MultipleRecord } from "../../features/multiples/multiple-record.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { BetMark } from "../../state/results/seasons-table.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
-import { hasReallyBegun } from "../../state/tables/pick-times.ts";
-import { PAGE_LIMIT_MAX } from "../../state/views/paging.ts";
-import type { BetDetailView } from "../../views.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { BetMark } from "../../features/results/seasons-table.ts";
+import type { GameRecord } from "../../kernel/games/game-record.ts";
+import { hasReallyBegun } from "../../features/fixtures/pick-times.ts";
+import { PAGE_LIMIT_MAX } from "../../features/lists/paging.ts";
+import type { BetDetailView } from "../../kernel/views.ts";
 import type { ShownPick } from "./club.ts";
 
 /** A match shows this many singles and this many multiples. A member's page looks at as many of that member's. */
@@ -98,7 +98,7 @@ function legsOf(
 }
 
 function pickOf({ games }: BookState, userId: UserId, gameId: number, position: number): ShownPick {
-  const { text, desk } = games.get(gameId) as GameRecord;
+  const { text, trading } = games.get(gameId) as GameRecord;
   const label = text.labels[position] as string;
-  return { userId, fixtureId: desk!.fixture, gameId: trusted(gameId), position, label };
+  return { userId, fixtureId: trading!.fixture, gameId: trusted(gameId), position, label };
 }

@@ -1,7 +1,7 @@
 // Names all that a table of money, or of final points, is counted from.
 
-import type { BookState } from "../../state/book-state.ts";
-import { groupOf } from "../../state/results/count-in-season.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { groupOf } from "../../features/results/count-in-season.ts";
 import type { TableQuery } from "./club.ts";
 
 export function tableStamp(state: BookState, season: number, { only, without = [] }: TableQuery): string {

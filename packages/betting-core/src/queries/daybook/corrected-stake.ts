@@ -1,9 +1,9 @@
 // A stake counts as settled unless it was simply returned, and a correction can turn the one into the other.
 
-import { CAUSE } from "../../base/codes.ts";
-import type { Posting } from "../../state/archive/segment-layout.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { isVoid, moveIn, stakeOfMove, standingIn } from "../../state/tables/bet-history.ts";
+import { CAUSE } from "../../kernel/base/codes.ts";
+import type { Posting } from "../../kernel/archive/segment-layout.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { isVoid, moveIn, stakeOfMove, standingIn } from "../../kernel/bets/bet-history.ts";
 
 /** What a row about a stake that had already ended adds to the settled stakes. */
 export function correctedStakeOf(state: BookState, posting: Posting): number {

@@ -1,11 +1,11 @@
 // All customers, with their state and their figures since the account was opened.
 
-import { BASIS_POINTS, type UserId } from "../../base/units.ts";
-import { exclusionOf } from "../../features/accounts/breaks.ts";
-import { notVerified } from "../../features/accounts/not-verified.ts";
-import { welcomeOf } from "../../features/accounts/open-account.ts";
+import { BASIS_POINTS, type UserId } from "../../kernel/base/units.ts";
+import { exclusionOf } from "../../features/limits/breaks.ts";
+import { notVerified } from "../../features/customers/not-verified.ts";
+import { welcomeOf } from "../../kernel/accounts/open-account.ts";
 import { termsOfPerson } from "../../features/customers/terms.ts";
-import type { BookState } from "../../state/book-state.ts";
+import type { BookState } from "../../all-features/book-state.ts";
 import type { Counting, Daybook } from "./daybook.ts";
 import { netDepositsOf } from "./figures.ts";
 import { type PageWanted, type SortedPage, sortedPage } from "./sorted-page.ts";

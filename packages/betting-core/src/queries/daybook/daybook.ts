@@ -1,11 +1,11 @@
 // The ledger's sums by day and by customer. All reports read them.
 
-import { ArchiveError } from "../../base/errors.ts";
+import { ArchiveError } from "../../kernel/base/errors.ts";
 import type { Book } from "../../book.ts";
-import type { Posting } from "../../state/archive/segment-layout.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { firstRowOf } from "../../state/settlements/settlement.ts";
-import { stateOf } from "../../state/state-of.ts";
+import type { Posting } from "../../kernel/archive/segment-layout.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { firstRowOf } from "../../kernel/settlement/settlement.ts";
+import { stateOf } from "../../all-features/state-of.ts";
 import { AccountSums } from "./account-sums.ts";
 import { type Day, resumedDay, savedDay } from "./day.ts";
 import { addFigures, addUnder, type Figures, figuresOf, noFigures } from "./figures.ts";

@@ -1,9 +1,9 @@
 // The figures of the business, and what one ledger row adds to them. docs/guides/reports.md explains how they count.
 
-import { CAUSE, multipleCauseOf, refersToPayment } from "../../base/codes.ts";
-import type { Posting } from "../../state/archive/segment-layout.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { openStakeChangeOf } from "../../state/views/open-stake-change.ts";
+import { CAUSE, multipleCauseOf, refersToPayment } from "../../kernel/base/codes.ts";
+import type { Posting } from "../../kernel/archive/segment-layout.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import { openStakeChangeOf } from "../open-stake-change.ts";
 import { correctedStakeOf } from "./corrected-stake.ts";
 
 /** Money is in minor units, and seen from the house's side. */

@@ -1,13 +1,13 @@
 // What reports group bets by. Sums are kept for each source, and grouped only when somebody asks, so a report follows
 // competitions that were renamed or joined.
 
-import { multipleCauseOf } from "../../base/codes.ts";
+import { multipleCauseOf } from "../../kernel/base/codes.ts";
 import { sportOf } from "../../markets/sport.ts";
-import type { Posting } from "../../state/archive/segment-layout.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { StakedLegs } from "../../state/due/lines.ts";
-import { matchOf, NO_MATCH } from "../../state/results/count-result.ts";
-import { competitionIdOf } from "../../state/tables/teams-of.ts";
+import type { Posting } from "../../kernel/archive/segment-layout.ts";
+import type { BookState } from "../../all-features/book-state.ts";
+import type { StakedLegs } from "../../features/due/lines.ts";
+import { matchOf, NO_MATCH } from "../../features/results/count-result.ts";
+import { competitionIdOf } from "../../features/fixtures/teams-of.ts";
 
 const MULTIPLE_TYPES = ["accumulator", "system", "builder", "eachWay"] as const;
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { COMMAND_LIST } from "../../../src/dispatch/command-list.ts";
+import { COMMAND_LIST } from "../../../src/all-features/command-list.ts";
 import { BOOK_VERSION } from "../../../src/index.ts";
 import { budget } from "../../support/budget.ts";
 import { liveDensely } from "./dense-life.ts";

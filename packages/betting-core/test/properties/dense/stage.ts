@@ -1,7 +1,7 @@
 // What a dense life plays on: one book with five fixtures and two customers, so that every move meets earlier ones.
 
 import { equal } from "node:assert/strict";
-import { versionUsedBy } from "../../../src/dispatch/version-needed.ts";
+import { COMMANDS } from "../../../src/all-features/declared.ts";
 import {
   type Applied,
   type BetView,
@@ -21,7 +21,7 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../../src/index.ts";
-import { stateOf } from "../../../src/state/state-of.ts";
+import { stateOf } from "../../../src/all-features/state-of.ts";
 import { MemoryFiles } from "../../archive/memory-files.ts";
 import { answerOf, command, type Fields } from "../../contract/desk.ts";
 import { HOUR, START } from "../../fixtures.ts";
@@ -92,7 +92,7 @@ export class Stage {
   /** Logs a command, unless the book's version lacks it or one of its fields. @returns whether it was accepted */
   send<Type extends CommandType>(type: Type, fields: Fields<Type>): boolean {
     const written = command(type, fields);
-    if (versionUsedBy(written) > this.version) return false;
+    if (COMMANDS.versionUsedBy(written) > this.version) return false;
     let applied = this.#log(written);
     // A node answers from the archive, or recalls the games and logs the command again.
     if (answerOf(applied) === "archived" && this.book.archive.answer(written) === undefined) {

@@ -1,7 +1,7 @@
 // One random life of a replicated book: all commands, repeats, ticks, the model's prices, the archive and restores.
 
 import { deepStrictEqual, equal, ok } from "node:assert/strict";
-import { COMMAND_TYPES } from "../../../src/dispatch/declared.ts";
+import { COMMAND_TYPES } from "../../../src/all-features/declared.ts";
 import { type Book, BOOK_VERSION, type Command, type CommandType, unixMillis } from "../../../src/index.ts";
 import { answerOf, command, reason } from "../../contract/desk.ts";
 import { DAY, HOUR } from "../../fixtures.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { COMMAND_TYPES } from "../../../src/dispatch/declared.ts";
+import { COMMAND_TYPES } from "../../../src/all-features/declared.ts";
 import { budget, PATIENCE_MS } from "../../support/budget.ts";
 import { Life } from "./life.ts";
 

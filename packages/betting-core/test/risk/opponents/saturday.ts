@@ -1,6 +1,6 @@
 // A real book that prices some matches days before their Saturday. Its customers have all the money that they need.
 
-import { CERTAIN, ODDS_SCALE } from "../../../src/base/units.ts";
+import { CERTAIN, ODDS_SCALE } from "../../../src/kernel/base/units.ts";
 import {
   BOOK_VERSION,
   type Book,

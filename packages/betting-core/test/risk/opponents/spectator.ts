@@ -1,6 +1,6 @@
 // A customer at the ground, who sees each goal and red card before the feed does and knows what it is worth.
 
-import { ODDS_SCALE } from "../../../src/base/units.ts";
+import { ODDS_SCALE } from "../../../src/kernel/base/units.ts";
 import { type MatchModel, type MatchMoment, userId } from "../../../src/index.ts";
 import { gradeChancesAt } from "../../../src/match-model/chances.ts";
 import type { Dice } from "../../properties/replicas/dice.ts";

@@ -13,7 +13,7 @@ import { runProgram } from "../../operator/support/run-program.ts";
 
 /** A deposit of 13 throws after it has changed the book. */
 const BUG = {
-  file: "packages/betting-core/src/dispatch/apply.ts",
+  file: "packages/betting-core/src/kernel/apply/apply.ts",
   pattern: /state\.fault\?\.\(\{ kind: "request" \}, command\);/.source,
   replacement: 'if (command.type === "deposit" && command.amount === 13) throw new Error("a bug");',
 };

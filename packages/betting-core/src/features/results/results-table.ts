@@ -1,0 +1,250 @@
+// The sums of decided bets by UTC day, for each account and for each match. They outlive the bets in memory, so no
+// question about results reads a bet. A settlement changes them once for every bet, which is why rows are changed in
+// place and the digest is a weighted sum.
+
+import { KEY, KeyedRows } from "../../kernel/base/columns/keyed-rows.ts";
+import { ObjectColumn } from "../../kernel/base/columns/object-column.ts";
+import { pageOf } from "../../kernel/base/columns/page.ts";
+import { DigestSum } from "../../kernel/base/hash/digest-sum.ts";
+import type { FrozenRows, StoredTable, TableDeclaration } from "../../kernel/snapshot/record-table.ts";
+
+/** These are the sums of decided bets, from the customers' side. A void bet counts nowhere. */
+export interface ResultSums {
+  /** The result is the payouts less the stakes. */
+  readonly result: number;
+  readonly staked: number;
+  readonly bets: number;
+  /** This part of `staked` belongs to sold bets. */
+  readonly sold: number;
+}
+
+type Total = Record<keyof ResultSums, number>;
+
+/** Sums belong to an account or to a match. */
+type Holder = "accounts" | "matches";
+
+/** The sums of one day, for accounts or for matches. */
+interface List {
+  readonly day: number;
+  readonly of: Holder;
+  readonly rows: KeyedRows;
+  /** The numbers of its sheets. */
+  readonly sheets: number[];
+}
+
+/** A snapshot has the lists in sheets, which are numbered in the order in which they were begun. */
+interface Sheet {
+  readonly list: List;
+  /** The place of its first row. */
+  readonly first: number;
+}
+
+const [RESULT, STAKED, BETS, SOLD] = [1, 2, 3, 4];
+const FIELDS = 5;
+const SHEET_ROWS = 128;
+/**
+ * This many recent days have their own sums. A request may span 13 weeks, and its first week may begin six days
+ * earlier.
+ */
+const SEPARATE_DAYS = 14 * 7;
+/** The sums of all older days are merged into this day. */
+const EARLIER = 0;
+/** A new day merges this many old ones at most, so that no entry takes long. */
+const MERGED_AT_ONCE = 2;
+
+export class ResultsTable implements StoredTable {
+  readonly declaration: TableDeclaration;
+  readonly digest = new DigestSum();
+  /** Grows whenever a sum changes. */
+  revision = 0;
+  readonly #groupRevisions = new Map<number, number>();
+  readonly #days = new Map<number, Partial<Record<Holder, List>>>();
+  #newestDay = EARLIER;
+  readonly #sheets = new ObjectColumn<Sheet>();
+  #newestSheet = 0;
+  /** The answers of `totalOf`, which `add` keeps current. They are in no snapshot or digest. */
+  readonly #totals = new ObjectColumn<Total>();
+
+  constructor(declaration: TableDeclaration) {
+    this.declaration = declaration;
+  }
+
+  /**
+   * Adds signed differences.
+   *
+   * @param keepsDays whether old days stay apart
+   */
+  add(asked: number, account: number, match: number, change: ResultSums, keepsDays: boolean): void {
+    const isKnown = this.#days.has(asked);
+    if (!isKnown && !keepsDays) this.#mergeUpTo(Math.max(asked, this.#newestDay) - SEPARATE_DAYS);
+    const day = isKnown || asked > this.#newestDay - SEPARATE_DAYS ? asked : EARLIER;
+    this.#add(day, "accounts", account, change);
+    if (day !== EARLIER) this.#add(day, "matches", match, change);
+    const total = this.#totals.get(account);
+    if (total !== undefined) addSums(total, change);
+  }
+
+  /** A table whose "days" are other groups of bets adds with this. It merges none of them. */
+  addToGroup(group: number, account: number, change: ResultSums): void {
+    this.#add(group, "accounts", account, change);
+    this.#groupRevisions.set(group, this.revision);
+  }
+
+  /** Grows whenever a sum of that group changes. */
+  revisionOf(group: number): number {
+    return this.#groupRevisions.get(group) ?? 0;
+  }
+
+  has(day: number): boolean {
+    return this.#days.has(day);
+  }
+
+  /** Returns the days that have sums, in no order. */
+  days(): Iterable<number> {
+    return this.#days.keys();
+  }
+
+  ofAccount(day: number, account: number): ResultSums | undefined {
+    const rows = this.#days.get(day)?.accounts?.rows;
+    const place = rows?.find(account) ?? -1;
+    return rows === undefined || place < 0 ? undefined : sumsIn(rows, place);
+  }
+
+  /** Returns the account's sums of all days. Every payment asks for them, so only the first question walks the days. */
+  totalOf(account: number): ResultSums {
+    const known = this.#totals.get(account);
+    if (known !== undefined) return known;
+    const total = { result: 0, staked: 0, bets: 0, sold: 0 };
+    for (const day of this.days()) {
+      const sums = this.ofAccount(day, account);
+      if (sums !== undefined) addSums(total, sums);
+    }
+    this.#totals.set(account, total);
+    return total;
+  }
+
+  /** Returns the stakes of the account's sold bets on that day, or on all merged days if it is one of them. */
+  soldAround(day: number, account: number): number {
+    return this.ofAccount(this.#days.has(day) ? day : EARLIER, account)?.sold ?? 0;
+  }
+
+  each(day: number, of: Holder, visit: (key: number, sums: ResultSums) => void): void {
+    const rows = this.#days.get(day)?.[of]?.rows;
+    if (rows === undefined) return;
+    for (let place = 0; place < rows.size; place++) visit(rows.get(place, KEY), sumsIn(rows, place));
+  }
+
+  freeze(): FrozenRows {
+    const sheets = this.#sheets.freeze();
+    const lists = [...this.days()].flatMap((day) => this.#listsOf(day));
+    const frozen = new Map(lists.map((list) => [list, list.rows.freeze()]));
+    return {
+      count: this.#newestSheet,
+      row(number) {
+        const sheet = sheets(number);
+        if (sheet === undefined) return undefined;
+        const { day, of } = sheet.list;
+        return JSON.stringify([
+          number,
+          { day, of, cells: frozen.get(sheet.list)!.cells(sheet.first, SHEET_ROWS) },
+        ]);
+      },
+    };
+  }
+
+  restore(number: number, sheet: object): void {
+    const { day, of, cells } = sheet as Pick<List, "day" | "of"> & { readonly cells: number[] };
+    const list = this.#listOf(day, of);
+    this.#beginSheet(number, list);
+    list.rows.restore(cells);
+  }
+
+  rehash(): void {
+    this.digest.reset();
+    for (const list of [...this.days()].flatMap((day) => this.#listsOf(day))) {
+      list.rows.index();
+      this.#weighAll(list, 1);
+    }
+  }
+
+  #add(day: number, of: Holder, key: number, { result, staked, bets, sold }: ResultSums): void {
+    this.revision++;
+    const list = this.#listOf(day, of);
+    const { rows } = list;
+    let place = rows.find(key);
+    if (place >= 0) this.#weigh(list, place, -1);
+    else {
+      if (rows.size % SHEET_ROWS === 0) this.#beginSheet(this.#newestSheet + 1, list);
+      place = rows.append(key);
+    }
+    rows.add(place, RESULT, result);
+    rows.add(place, STAKED, staked);
+    rows.add(place, BETS, bets);
+    rows.add(place, SOLD, sold);
+    this.#weigh(list, place, 1);
+  }
+
+  #listOf(day: number, of: Holder): List {
+    let both = this.#days.get(day);
+    if (both === undefined) {
+      this.#days.set(day, (both = {}));
+      this.#newestDay = Math.max(this.#newestDay, day);
+    }
+    return (both[of] ??= { day, of, rows: new KeyedRows(FIELDS), sheets: [] });
+  }
+
+  #listsOf(day: number): List[] {
+    return Object.values(this.#days.get(day)!);
+  }
+
+  #beginSheet(number: number, list: List): void {
+    this.#sheets.set(number, { list, first: list.rows.size });
+    list.sheets.push(number);
+    this.#newestSheet = number;
+  }
+
+  /** Moves the accounts' sums of the oldest days to `EARLIER`, and forgets those of their matches. */
+  #mergeUpTo(last: number): void {
+    const old = [...this.days()].filter((day) => day !== EARLIER && day <= last);
+    for (const day of old.sort((one, other) => one - other).slice(0, MERGED_AT_ONCE)) {
+      this.each(day, "accounts", (account, sums) => this.#add(EARLIER, "accounts", account, sums));
+      for (const list of this.#listsOf(day)) {
+        this.#weighAll(list, -1);
+        for (const number of list.sheets) this.#sheets.set(number, undefined);
+        for (const page of new Set(list.sheets.map(pageOf))) this.#sheets.dropPageIfEmpty(page);
+      }
+      this.#days.delete(day);
+    }
+  }
+
+  #weighAll(list: List, sign: 1 | -1): void {
+    for (let place = 0; place < list.rows.size; place++) this.#weigh(list, place, sign);
+  }
+
+  /** Adds one holder's sums to the digest, or takes them out. Their place in the list does not count. */
+  #weigh({ day, of, rows }: List, place: number, sign: 1 | -1): void {
+    const { digest } = this;
+    const { result, staked, bets, sold } = sumsIn(rows, place);
+    const holder = Math.imul(2 * day + (of === "accounts" ? 0 : 1), 0x85ebca6b) ^ rows.get(place, KEY);
+    const first = Math.imul(sign, Math.imul(holder, 0x9e3779b1) | 1);
+    const second = Math.imul(first, 0xc2b2ae35);
+    digest.low = (digest.low + Math.imul(first, result) + Math.imul(second, bets)) | 0;
+    digest.high = (digest.high + Math.imul(first, staked) + Math.imul(second, sold)) | 0;
+  }
+}
+
+function addSums(total: Total, { result, staked, bets, sold }: ResultSums): void {
+  total.result += result;
+  total.staked += staked;
+  total.bets += bets;
+  total.sold += sold;
+}
+
+function sumsIn(rows: KeyedRows, place: number): ResultSums {
+  return {
+    result: rows.get(place, RESULT),
+    staked: rows.get(place, STAKED),
+    bets: rows.get(place, BETS),
+    sold: rows.get(place, SOLD),
+  };
+}

@@ -1,0 +1,19 @@
+// Hashes the request of any command.
+
+import { writeBody } from "../apply/command-codec.ts";
+import type { AnyCommand } from "../apply/declaration.ts";
+import { TAG } from "../base/tags.ts";
+import { isBet } from "../bets/numbered-bet.ts";
+import type { KernelState } from "../state.ts";
+import { hashBet, hashRequest, type RequestHash } from "./hash-request.ts";
+
+export function hashCommand(
+  { hasher, features: { commands } }: KernelState,
+  command: AnyCommand,
+  key: string,
+): RequestHash {
+  if (isBet(command)) return hashBet(hasher, command, key);
+  const asked = commands.declarationOf(command.type).request?.(command) ?? command;
+  const body = hasher.start(TAG.fingerprint).bytes(writeBody(commands, asked)).finish().low;
+  return hashRequest(hasher, command.actor, key, body);
+}

@@ -1,0 +1,100 @@
+// Rows that change seldom, hashed and stored as JSON. Their fields must be made in a fixed order.
+
+import { ObjectColumn } from "../base/columns/object-column.ts";
+import { DigestSum } from "../base/hash/digest-sum.ts";
+import type { Hasher } from "../base/hash/hasher.ts";
+import type { DigestParts } from "./book-digest.ts";
+
+/** Where a table is stored. Its numbers never change after a release. An empty table adds no byte to a snapshot or digest. */
+export interface TableDeclaration {
+  /** Keeps its hashes apart from those of other tables: a number that `TAG` does not have. */
+  readonly tag: number;
+  /** The kind of its chunks in a snapshot: a number that `SECTION` does not have. */
+  readonly section: number;
+  readonly digestPart: keyof DigestParts;
+}
+
+/** The rows of a table at one moment, as JSON of `[id, row]`. Places count from 1, and one without a row gives undefined. */
+export interface FrozenRows {
+  readonly count: number;
+  readonly row: (place: number) => string | undefined;
+}
+
+/** A table whose rows have ids. `tableList` stores it. */
+export interface StoredTable {
+  readonly declaration: TableDeclaration;
+  readonly digest: DigestSum;
+  freeze(): FrozenRows;
+  /** Puts a row of a snapshot back, without touching the digest. */
+  restore(id: number, row: object): void;
+  rehash(): void;
+}
+
+/** This table stays in memory for ever, so it suits a row for each account. `ArchivedTable` is for rows that grow with time. */
+export class RecordTable<Row extends object> implements StoredTable {
+  readonly declaration: TableDeclaration;
+  readonly records = new ObjectColumn<Row>();
+  readonly digest = new DigestSum();
+  /** The highest row that was put. */
+  count = 0;
+
+  readonly #hasher: Hasher;
+
+  constructor(hasher: Hasher, declaration: TableDeclaration) {
+    this.#hasher = hasher;
+    this.declaration = declaration;
+  }
+
+  get(row: number): Row | undefined {
+    return row <= this.count ? this.records.get(row) : undefined;
+  }
+
+  put(row: number, record: Row): void {
+    if (this.get(row) !== undefined) this.digest.remove(this.#hash(row));
+    this.restore(row, record);
+    this.digest.add(this.#hash(row));
+  }
+
+  remove(row: number): void {
+    if (this.get(row) === undefined) return;
+    this.digest.remove(this.#hash(row));
+    this.records.set(row, undefined);
+  }
+
+  /** All rows, in ascending order. */
+  *entries(): Generator<readonly [number, Row]> {
+    for (let row = 1; row <= this.count; row++) {
+      const record = this.records.get(row);
+      if (record !== undefined) yield [row, record];
+    }
+  }
+
+  freeze(): FrozenRows {
+    const rows = this.records.freeze();
+    return {
+      count: this.count,
+      row: (id) => (rows(id) === undefined ? undefined : JSON.stringify([id, rows(id)])),
+    };
+  }
+
+  /** Puts a row without touching the digest. */
+  restore(row: number, record: Row): void {
+    this.records.set(row, record);
+    this.count = Math.max(this.count, row);
+  }
+
+  rehash(): void {
+    this.digest.reset();
+    for (let row = 1; row <= this.count; row++) {
+      if (this.get(row) !== undefined) this.digest.add(this.#hash(row));
+    }
+  }
+
+  #hash(row: number): Hasher {
+    return this.#hasher
+      .start(this.declaration.tag)
+      .word(row)
+      .text(JSON.stringify(this.get(row)))
+      .finish();
+  }
+}

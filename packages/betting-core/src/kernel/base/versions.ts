@@ -1,7 +1,7 @@
 // The versions of the book. A version fixes the rules of `apply`, the digest and the format of snapshots.
 
 /** The newest version of the book that this program can run. A new book of a game node opens at it. */
-export const BOOK_VERSION = 6;
+export const BOOK_VERSION = 7;
 
 /**
  * The version that brought each rule. An older book must decide as it always did, so code asks

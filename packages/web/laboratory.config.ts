@@ -19,7 +19,6 @@ export default defineConfig({
     // Otherwise the script would write the styles into the page, which a book's content policy forbids.
     cssCodeSplit: false,
     target: page.build?.target ?? false,
-    chunkSizeWarningLimit: 800,
     rolldownOptions: { checks: { bundlerTimings: false }, output: { format: "iife" } },
   },
   server: { host: "127.0.0.1" },

@@ -27,7 +27,7 @@ const book = exactly(
   "@quorumbook/betting-core/kernel",
 );
 
-const cores = exactly("@quorumbook/betting-core", "@quorumbook/raft-store/core");
+const cores = exactly("@quorumbook/betting-core/kernel", "@quorumbook/raft-store/core");
 
 const raft = "packages/raft-store/src";
 const laboratory = "packages/web/src/laboratory";

@@ -1,7 +1,8 @@
 // The laboratory in Chromium, straight from the disk. Whatever the page shows is compared with the same run in Node.
-import { writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { gzipSync } from "node:zlib";
 import { buildPage } from "@quorumbook/test-support/programs";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
@@ -57,6 +58,15 @@ async function expectToShow(page: Page, world: World): Promise<void> {
     expect(await page.getByTestId(`ring-${nameOf(place)}`).textContent()).toContain(`term ${term}`);
   }
 }
+
+test("it loads at most 250 kB", () => {
+  const loaded = ["index.html", ...readdirSync(join(FOLDER, "assets")).map((name) => `assets/${name}`)];
+  const sizes = loaded
+    .filter((name) => !/\.(br|gz)$/.test(name))
+    .map((name) => gzipSync(readFileSync(join(FOLDER, name))).length);
+  expect(sizes).toHaveLength(3);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(250_000);
+});
 
 test("one button leads through all stories, and each step shows what its words claim", async () => {
   const page = await open("");

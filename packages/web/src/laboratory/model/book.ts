@@ -1,15 +1,16 @@
-// A node's own book. Every rule of betting is betting-core's: this file only opens a game, and words the commands.
+// A node's own book. Every rule of betting is the kernel's: this file only opens a game, and words the commands.
 import {
   amount,
-  type Command,
-  createBook,
+  BOOK_VERSION,
+  createPlainBook,
+  type GameId,
   logIndex,
   minorUnits,
   odds,
+  type PlainCommand,
   unixMillis,
   userId,
-} from "@quorumbook/betting-core";
-import type { GameId } from "@quorumbook/betting-core";
+} from "@quorumbook/betting-core/kernel";
 import { ANSWERS, type Customer, CUSTOMERS, type Order } from "./run.ts";
 
 export const QUESTION = "Will it rain tomorrow?";
@@ -34,16 +35,16 @@ const GAME = 1 as GameId;
 const HOUSE = userId("house");
 
 /** Every book begins with these commands, as if from a snapshot. So the logs show only what a visitor has caused. */
-const OPENING: readonly Command[] = [
+const OPENING: readonly PlainCommand[] = [
   {
     type: "openBook",
     actor: HOUSE,
     openingBankroll: minorUnits(1_000_000 * CENTS),
     welcomeBalance: minorUnits(100 * CENTS),
     refuseUnsafePricing: true,
-    version: 6,
+    version: BOOK_VERSION,
   },
-  ...CUSTOMERS.map((customer): Command => ({ type: "openAccount", actor: userId(customer) })),
+  ...CUSTOMERS.map((customer): PlainCommand => ({ type: "openAccount", actor: userId(customer) })),
   {
     type: "createGame",
     actor: HOUSE,
@@ -61,7 +62,7 @@ const OPENING: readonly Command[] = [
 ];
 
 export class NodeBook {
-  readonly #book = createBook();
+  readonly #book = createPlainBook();
   #view: BookView | undefined;
 
   constructor() {
@@ -75,7 +76,7 @@ export class NodeBook {
   /** Applies the entry of a bet. The book recognises a repeat by `key`. */
   place({ customer, answer, stake }: Order, key: string, entry: { index: number; at: number }): Verdict {
     this.#view = undefined;
-    const { outcome, replayed: isRepeat } = this.#book.apply<"placeBet">(
+    const { outcome, replayed: isRepeat } = this.#book.apply(
       {
         type: "placeBet",
         actor: userId(customer),
@@ -90,19 +91,17 @@ export class NodeBook {
     );
     if (outcome.status === "accepted")
       return { type: "accepted", odds: outcome.bet.odds / ODDS_SCALE, isRepeat };
-    if (outcome.status === "rejected") return { type: "refused", code: outcome.rejection.code, isRepeat };
-    throw new Error("a bet waits, although its game is not in play");
+    return { type: "refused", code: outcome.rejection.code, isRepeat };
   }
 
   get view(): BookView {
-    const balanceOf = (customer: Customer) => (this.#book.account(userId(customer))?.balance ?? 0) / CENTS;
+    const balanceOf = (customer: Customer) => (this.#book.balanceOf(userId(customer)) ?? 0) / CENTS;
     return (this.#view ??= {
       odds: (this.#book.game(GAME)?.outcomes ?? []).map(
         (outcome) => outcome.odds && outcome.odds / ODDS_SCALE,
       ),
       balances: { you: balanceOf("you"), ann: balanceOf("ann") },
-      // Two balances of 100.00 pay for 200 bets at most.
-      placedBy: this.#book.bets({ limit: 200 }).items.map(({ index }) => index - OPENING.length),
+      placedBy: this.#book.bets().map(({ index }) => index - OPENING.length),
       digest: this.#book.digest(),
     });
   }

@@ -10,6 +10,10 @@ const TERMS: readonly [word: string, meaning: string][] = [
     "More than half of the nodes: two of three, or three of five. Any two majorities share a node, and all of Raft rests on that.",
   ],
   [
+    "Committed",
+    "The leader commits an entry once a majority has stored it. Each log shows what its own node knows, so a follower learns that a little later.",
+  ],
+  [
     "Leader and term",
     "Only the leader adds entries. Terms number the elections, and each node votes once in a term, so a term has one leader at most.",
   ],

@@ -92,7 +92,7 @@ export interface RulesView extends Rules {
   readonly version: number;
 }
 
-/** A new rule is appended to the first list. The second has the order in which versions 2 to 6 have hashed their rules. */
+/** A new rule is appended to the first list. The other two have the orders in which versions 2 to 6 hash and check their rules. */
 export const RULES: RuleList<Rules, RulesChange> = new RuleList<Rules, RulesChange>(
   {
     currency,
@@ -161,6 +161,21 @@ export const RULES: RuleList<Rules, RulesChange> = new RuleList<Rules, RulesChan
     "points",
     "reviewProfit",
     "risk",
+  ],
+  [
+    "currency",
+    "welcome",
+    "shareBp",
+    "stakeMin",
+    "saleCutBp",
+    "overroundBp",
+    "multiples",
+    "risk",
+    "reviewProfit",
+    "inPlay",
+    "points",
+    "allowance",
+    "pricing",
   ],
 );
 

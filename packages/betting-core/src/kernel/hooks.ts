@@ -1,5 +1,5 @@
-// Where features take part in what the kernel does. A hook is a list of functions, which the kernel calls in order. Where
-// they can answer, the first answer counts. The order is therefore a rule of the book.
+// Where features take part in what the kernel does. A hook is a list of functions, which the kernel calls in order. Of
+// refusals and other answers the first one counts, so the order is a rule of the book.
 
 import type { AnyApplied, AnyOutcome } from "./apply/applied.ts";
 import type { AnyCommand } from "./apply/declaration.ts";
@@ -59,7 +59,7 @@ interface BetHooks<State> {
 interface MoneyHooks<State> {
   /** The parts of a balance that cannot be staked. */
   readonly balanceHolds: readonly BalanceHold<State>[];
-  /** Returns house money that backs no new risk. */
+  /** Returns house money that backs no new risk. The amounts add up. */
   readonly houseHolds: Hook<State, [], number>;
   /** `own` is how much of the account's requested deposits is this very one. */
   readonly refuseDeposit: Hook<

@@ -157,7 +157,7 @@ export class KernelState {
   /** These two keep one object of each shape alive. Otherwise a garbage collection discards the optimized bet code. */
   latestCommand: unknown;
   latestApplied: unknown;
-  /** Receives prefetched values, which have no meaning. */
+  /** Reads that only warm the CPU's cache end here, so that the engine does not drop them. The number means nothing. */
   ahead = 0;
   /** Only tests set this. */
   fault: Fault | undefined = undefined;
@@ -259,15 +259,18 @@ export class KernelState {
     if (!this.asserts) return accounts.move(account, amount, openStakeChange, row);
     invariant(account >= 1 && account <= accounts.count, "a ledger row must belong to an account");
     invariant(row > accounts.lastPosting.get(account), "a ledger row must come after the account's last one");
-    invariant(Number.isSafeInteger(amount), "a ledger row must move whole minor units");
+    invariant(
+      Number.isSafeInteger(amount) && Number.isSafeInteger(openStakeChange),
+      "a ledger row must move whole minor units",
+    );
     const balance = accounts.move(account, amount, openStakeChange, row);
-    // A balance may be below 0, since a correction or a chargeback takes what it is owed.
+    // A balance may be below 0, since a correction or a chargeback takes what it is owed. So may an open stake, in a book
+    // whose version 3 has sold and voided a bet in one tick.
     invariant(Number.isSafeInteger(balance), "a balance must stay exact");
-    invariant(accounts.openStake.get(account) >= 0, "no more can leave the open stake than has entered it");
     return balance;
   }
 
-  /** An assertion that fails stops its entry on every replica. That is a decision, so older books make none. */
+  /** A failed assertion stops its entry, and all replicas must agree on that. So books before version 7 skip the assertions. */
   get asserts(): boolean {
     return this.version >= SINCE.assertions;
   }

@@ -56,7 +56,6 @@ const BUGS: [string, (state: State) => unknown][] = [
   ["must belong to an account", (state) => state.post(2, 1, 0, 5, 0)],
   ["must move whole minor units", (state) => state.post(1, 1, 0, 0.5, 0)],
   ["must stay exact", (state) => state.post(1, 1, 0, Number.MAX_SAFE_INTEGER, 0)],
-  ["no more can leave the open stake", (state) => state.post(1, 1, 0, 0, -1_001)],
   ["promise at least its stake", (state) => bet(state, 100, 99)],
   ["must not make a debt", (state) => bet(state, 50_001, 50_002, 1)],
   ["the margin must cover a bet", (state) => bet(state, 100, 100 + MARGIN - 999)],

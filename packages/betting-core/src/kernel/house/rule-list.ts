@@ -41,17 +41,23 @@ export class RuleList<
   readonly layouts: Readonly<Record<string, Layout<unknown>>>;
   readonly #declarations: Readonly<Record<string, Rule<unknown>>>;
   readonly #stored: readonly string[];
+  readonly #checked: readonly string[];
 
-  /** @param storedFirst the book stores these rules in this order, and then all others */
+  /**
+   * @param storedFirst the book stores these rules in this order, and then all others
+   * @param checkedFirst a refusal names the first wrong one of these, and then of all others
+   */
   constructor(
     declarations: RuleDeclarations<Rules, Change>,
     storedFirst: readonly (keyof Rules & string)[] = [],
+    checkedFirst: readonly (keyof Rules & string)[] = [],
   ) {
     this.#declarations = declarations;
     this.layouts = Object.fromEntries(
       Object.entries(this.#declarations).map(([name, { layout }]) => [name, layout]),
     );
     this.#stored = [...new Set([...storedFirst, ...Object.keys(declarations)])];
+    this.#checked = [...new Set([...checkedFirst, ...this.#stored])];
   }
 
   changed(before: Rules, change: Change, version: number): Rules {
@@ -69,7 +75,10 @@ export class RuleList<
   /** Which field of this change a book would refuse, and why. */
   faultOf(change: Change): FieldFault | undefined {
     const rules = this.changed(DEFAULT_RULES as Rules, change, BOOK_VERSION);
-    return firstAnswer(Object.entries(rules), ([name, value]) => this.#declarations[name]?.fault?.(value));
+    return firstAnswer(this.#checked, (name) => {
+      const value: unknown = Reflect.get(rules, name);
+      return value === undefined ? undefined : this.#declarations[name]!.fault?.(value);
+    });
   }
 
   /** @param first these rules come first, in this order */

@@ -69,6 +69,7 @@ export const LONG_FILES: readonly string[] = [
   "packages/node-server/test/security/lone-admin/twenty-friends.test.ts",
   "packages/node-server/test/sharp-customer/sharp-customer.test.ts",
   "packages/raft-store/test/aside/aside.test.ts",
+  "packages/raft-store/test/easy-entries.test.ts",
   "packages/raft-store/test/aside/stranded.test.ts",
   "packages/raft-store/test/fuzz/fuzz.test.ts",
   "packages/raft-store/test/interactions/interactions.test.ts",

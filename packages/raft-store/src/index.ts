@@ -29,6 +29,7 @@ export {
 } from "./offline/restore-backup.ts";
 export { type DataDirReport, verifyDataDir } from "./offline/verify-data-dir.ts";
 export { createMachine, type MachineDefinition, type PlainMachine } from "./plain-state/create-machine.ts";
+export { plainCodec } from "./plain-state/plain-codec.ts";
 export { RaftStore, type Submitter, type SubmitResult, type WaitOptions } from "./raft-store.ts";
 export type { RaftStoreOptions } from "./raft-store-options.ts";
 export { describeFailure, isSameFailure } from "./driver/aside/describe-failure.ts";

@@ -7,7 +7,10 @@ import type { CommandCodec } from "./state-machine.ts";
  */
 const LEVELS_MAX = 1000;
 
-/** The default codec: JSON values, maps, sets, dates and bytes. */
+/**
+ * The default codec. It carries JSON values, dates and bytes. A map arrives as a plain object, a set as an array, and an instance
+ * of a class without its class. Released logs rely on that, so it stays; `plainCodec` changes nothing.
+ */
 export function messagePack<Command>(): CommandCodec<Command> {
   return {
     encode: (command) => {

@@ -68,7 +68,10 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly setAside?: SetAsideOptions<Command, Result> | undefined;
   /** The clock for the entries' time stamps, in whole milliseconds since 1970. Default: `Date.now`. */
   readonly wallClock?: (() => number) | undefined;
-  /** Default: MessagePack. */
+  /**
+   * Choose `plainCodec()` for a new cluster. The default is MessagePack, which carries JSON values, dates and bytes, but turns a map
+   * into a plain object and a set into an array.
+   */
   readonly codec?: CommandCodec<Command>;
   /** Answers the other members' calls of `RaftStore.ask`. */
   readonly answer?: Answerer;

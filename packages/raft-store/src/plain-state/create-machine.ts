@@ -1,5 +1,6 @@
 import { wrong } from "../check-arguments.ts";
 import type { AppliedEntry, StateMachine } from "../state-machine.ts";
+import { copyPlain } from "./copy-plain.ts";
 import { decodeState, encodeState } from "./state-codec.ts";
 
 /** All that a first state machine needs. */
@@ -9,7 +10,10 @@ export interface MachineDefinition<State extends object, Command, Result> {
    * sets, dates, bytes and all primitives but symbols.
    */
   readonly initial: State;
-  /** Changes the state in place, and returns the command's result. It must be deterministic, as `StateMachine` explains. */
+  /**
+   * Changes the state in place, and returns the command's result. The caller gets a copy of a result that is plain data. It must
+   * be deterministic, as `StateMachine` explains.
+   */
   apply(state: State, entry: AppliedEntry<Command>): Result;
 }
 
@@ -39,7 +43,11 @@ export function createMachine<State extends object, Command, Result>(
     get state() {
       return state;
     },
-    apply: (entry) => definition.apply(state, entry),
+    apply(entry) {
+      const result = definition.apply(state, entry);
+      // A caller reads the result after later commands of the same batch, which may change the part of the state that it is.
+      return typeof result === "object" ? copyPlain(result) : result;
+    },
     snapshot() {
       const text = encodeState(state);
       return {

@@ -1,4 +1,4 @@
-// A plain state as JSON. A restored replica must behave exactly like the others, so the text keeps what JSON and
+// A plain state or command as JSON. A restored replica must behave exactly like the others, so the text keeps what JSON and
 // MessagePack lose: an object that stands in two places, -0, and a key such as `__proto__`. Unlike V8's serialiser, it
 // gives the same bytes for the same state, which the simulator compares, and depends on no version of Node.
 
@@ -22,6 +22,23 @@ const KINDS = new Map<unknown, string>([
 
 /** @throws TypeError that names what cannot be saved */
 export function encodeState(state: object): string {
+  const complaint = (place: string, what: string): string =>
+    `state${place} cannot be saved, because it ${what}. Keep only plain data in the state, or implement StateMachine`;
+  return encodePlain(FORMAT, state, complaint);
+}
+
+export function decodeState(text: string): unknown {
+  if (!text.startsWith(`["${FORMAT}",`))
+    throw new TypeError("this snapshot was not written by createMachine, or is from a later release");
+  return decodePlain(text);
+}
+
+/** @throws TypeError with the complaint about a part that is not plain data */
+export function encodePlain(
+  format: string,
+  whole: unknown,
+  complaint: (place: string, what: string) => string,
+): string {
   const numbers = new Map<object, number>();
   const path: unknown[] = [];
 
@@ -29,9 +46,7 @@ export function encodeState(state: object): string {
     const place = path
       .slice(0, 20)
       .map((key) => (typeof key === "string" ? `.${key}` : `[${typeof key === "number" ? key : "…"}]`));
-    throw new TypeError(
-      `state${place.join("")} cannot be saved, because it ${what}. Keep only plain data in the state, or implement StateMachine`,
-    );
+    throw new TypeError(complaint(place.join(""), what));
   }
 
   function writeAt(key: unknown, value: unknown): Written {
@@ -78,12 +93,10 @@ export function encodeState(state: object): string {
     });
   }
 
-  return JSON.stringify([FORMAT, write(state)]);
+  return JSON.stringify([format, write(whole)]);
 }
 
-export function decodeState(text: string): unknown {
-  if (!text.startsWith(`["${FORMAT}",`))
-    throw new TypeError("this snapshot was not written by createMachine, or is from a later release");
+export function decodePlain(text: string): unknown {
   const objects: unknown[] = [];
 
   /** An object gets its number before its parts are read, because they may lead back to it. */

@@ -1,3 +1,4 @@
+import { messagePack } from "../message-pack.ts";
 import { InnerSubject } from "./cluster/inner-subject.ts";
 import type { PlanChange } from "./cluster/plan-change.ts";
 import { runSeed } from "./cluster/run-seed.ts";
@@ -5,6 +6,7 @@ import type { Subject } from "./cluster/subject.ts";
 import type { StateMachine } from "../state-machine.ts";
 import { checkOptions } from "./check-options.ts";
 import { diagnose } from "./diagnose.ts";
+import { changedPart, returnsNewState } from "./easy-mistakes.ts";
 import { SimulationFailure } from "./simulation-failure.ts";
 
 /** A machine, its commands, and the runs to make. */
@@ -33,7 +35,8 @@ const SHORT_AND_BUSY: PlanChange = { busy: true, troubledMs: 5000, without: ["ba
  * Runs your state machine in a simulated cluster, under crashes, partitions and disk faults. It opens no ports and
  * writes no files.
  *
- * @throws SimulationFailure if the machine is not deterministic, or its snapshot loses something
+ * @throws SimulationFailure if the machine is not deterministic, its snapshot loses something, or it returns a new state
+ * instead of changing its own
  * @throws TypeError that names a wrong option
  */
 export async function simulateMachine<Machine extends StateMachine<never, unknown>>(
@@ -43,14 +46,30 @@ export async function simulateMachine<Machine extends StateMachine<never, unknow
   const { seed: first = 1, runs = options.seed === undefined ? RUNS : 1 } = options;
   const events: Record<string, number> = {};
   let commands = 0;
+  let change: string | undefined;
+  const watchDefaultCodec = (command: unknown, bytes: Uint8Array): void => {
+    if (options.codec !== undefined || change !== undefined) return;
+    change = changedPart(command, messagePack().decode(bytes));
+    if (change !== undefined)
+      process.emitWarning(
+        `The default codec changes a command: ${change}. Give the store and the simulator the option { codec: plainCodec() }.`,
+        { code: "RAFT_COMMAND_CHANGED" },
+      );
+  };
   for (let run = 0; run < runs; run++) {
     const seed = first + run;
-    const subject = new InnerSubject(options);
+    const subject = new InnerSubject(options, watchDefaultCodec);
     const { failure, tallies } = await runSeed(seed, SHORT_AND_BUSY, subject);
     const diagnosis = await diagnose(subject, seed);
     if (diagnosis !== undefined) throw diagnosis;
     if (failure !== undefined)
       throw new SimulationFailure("run_failed", seed, `The run failed: ${failure.message}`);
+    if (returnsNewState(options.machine(), options.machine(), subject))
+      throw new SimulationFailure(
+        "state_never_changes",
+        seed,
+        "The state never changes, although apply returns other states. Change the state in place, as in state.count += 1. What apply returns is only the result for the caller.",
+      );
     commands += subject.log.length;
     for (const [name, count] of Object.entries(tallies)) events[name] = (events[name] ?? 0) + count;
   }

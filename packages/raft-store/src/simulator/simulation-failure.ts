@@ -4,6 +4,7 @@ export type SimulationFailureCode =
   | "snapshot_incomplete"
   | "snapshot_changed"
   | "restore_keeps_state"
+  | "state_never_changes"
   | "threw"
   | "run_failed";
 

@@ -31,9 +31,11 @@ export class InnerSubject {
   readonly #subject: Subject<unknown, unknown>;
   readonly #log: Entry[] = [];
   readonly #working: Promise<unknown>[] = [];
+  readonly #onCommand: ((command: unknown, bytes: Uint8Array) => void) | undefined;
 
-  constructor(subject: Subject<unknown, unknown>) {
+  constructor(subject: Subject<unknown, unknown>, onCommand?: (command: unknown, bytes: Uint8Array) => void) {
     this.#subject = subject;
+    this.#onCommand = onCommand;
     this.codec = subject.codec ?? messagePack();
   }
 
@@ -43,7 +45,19 @@ export class InnerSubject {
   }
 
   command(random: Random): Uint8Array {
-    return this.codec.encode(this.#subject.command(drawOf(random)));
+    const command = this.#subject.command(drawOf(random));
+    const bytes = this.codec.encode(command);
+    this.#onCommand?.(command, bytes);
+    return bytes;
+  }
+
+  /** Applies the log to a new machine of the subject, and yields each result as it is. */
+  *resultsOf(own: ReturnType<Subject<unknown, unknown>["machine"]>): Generator {
+    const { version = FIRST_MACHINE_VERSION } = this.#subject;
+    const machine = commandMachine(own, this.codec);
+    if (version > FIRST_MACHINE_VERSION) machine.onVersion?.(version);
+    for (const entry of this.#log)
+      yield machine.apply({ ...entry, data: new Uint8Array(entry.data) }, version);
   }
 
   machine(): InnerMachine {

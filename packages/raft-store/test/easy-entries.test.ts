@@ -1,0 +1,104 @@
+// The easy entries check what they can: the codec, the results of `createMachine`, and two mistakes in the simulator.
+import { type AppliedEntry, createMachine, plainCodec, RaftStore } from "@quorumbook/raft-store";
+import { simulateMachine } from "@quorumbook/raft-store/simulator";
+import { freePort, newFolder } from "@quorumbook/test-support";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { messagePack } from "../src/message-pack.ts";
+import { copyPlain } from "../src/plain-state/copy-plain.ts";
+
+const shared = { at: new Date(5) };
+const COMMAND = {
+  prices: new Map([[1, 190n]]),
+  tags: new Set(["cup"]),
+  bytes: Uint8Array.of(1),
+  odd: [-0, undefined, Number.NaN, "\ud800"],
+  twice: [shared, shared],
+};
+/** The bytes of that command in a log. They never change. */
+const RECORDED = String.raw`["c1",["object","prices",["map",1,["bigint","190"]],"tags",["set","cup"],"bytes",["bytes","AQ=="],"odd",["array",["number","-0"],["undefined"],["number","NaN"],"\ud800"],"twice",["array",["object","at",["date",5]],["same",6]]]]`;
+
+async function storeOf<Command, Result>(machine: ReturnType<typeof createMachine<object, Command, Result>>) {
+  const members = { a: `127.0.0.1:${await freePort()}` };
+  const store = await RaftStore.open({
+    clusterId: "easy",
+    nodeId: "a",
+    dataDir: newFolder(),
+    members,
+    machine,
+    codec: plainCodec(),
+  });
+  onTestFinished(() => store.close());
+  return store;
+}
+
+test("plainCodec keeps its bytes, and reads those of the default codec", () => {
+  const codec = plainCodec();
+  expect(Buffer.from(codec.encode(COMMAND)).toString()).toBe(RECORDED);
+  expect(codec.decode(new Uint8Array(Buffer.from(RECORDED)))).toStrictEqual(COMMAND);
+  for (const older of [{ add: 1 }, 91, "text"])
+    expect(codec.decode(messagePack().encode(older))).toEqual(older);
+});
+
+test("with plainCodec a command arrives as it was sent, or is refused by name", async () => {
+  const store = await storeOf(createMachine({ initial: {}, apply: (_state, { command }) => command }));
+  expect((await store.submit(COMMAND)).result).toStrictEqual(COMMAND);
+  await expect(store.submit({ jobs: [new URL("http://a.example")] })).rejects.toThrow(
+    "command.jobs[0] cannot be sent, because it is an instance of URL",
+  );
+});
+
+test("three deposits that are sent together are told three balances", async () => {
+  const store = await storeOf(
+    createMachine({ initial: { ann: { balance: 0 } }, apply: ({ ann }) => (ann.balance++, ann) }),
+  );
+  const answers = await Promise.all([1, 2, 3].map((each) => store.submit(each)));
+  expect(answers.map(({ result }) => result.balance)).toEqual([1, 2, 3]);
+});
+
+test("a copy of a result shares nothing plain with it, at any depth, and leaves instances alone", () => {
+  const error = new RangeError("No");
+  const copy = copyPlain({ ...COMMAND, error });
+  expect(copy).toStrictEqual({ ...COMMAND, error });
+  for (const name of ["prices", "tags", "bytes", "odd"] as const) expect(copy[name]).not.toBe(COMMAND[name]);
+  expect([copy.twice[0] === copy.twice[1], copy.twice[0]!.at === shared.at, copy.error === error]).toEqual([
+    true,
+    false,
+    true,
+  ]);
+  let deep: unknown[] = [];
+  for (let level = 0; level < 20_000; level++) deep = [deep];
+  expect(copyPlain(deep)[0] === deep[0]).toBe(false);
+});
+
+test("the simulator tells a machine that returns a new state, but not one that only reads", async () => {
+  const run = (apply: (state: { count: number }) => unknown) =>
+    simulateMachine({
+      machine: () => createMachine({ initial: { count: 0 }, apply }),
+      command: () => 1,
+      runs: 1,
+    });
+  await expect(run(({ count }) => ({ count: count + 1 }))).rejects.toMatchObject({
+    code: "state_never_changes",
+  });
+  await expect(run((state) => state)).resolves.toMatchObject({ runs: 1 });
+  await expect(run((state) => ({ count: ++state.count }))).resolves.toMatchObject({ runs: 1 });
+});
+
+test("the simulator warns once of a command that the default codec changes", async () => {
+  const warned = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  onTestFinished(() => warned.mockRestore());
+  const machine = () => createMachine({ initial: {}, apply: (_state, _entry: AppliedEntry<object>) => 0 });
+  await simulateMachine({
+    machine,
+    command: () => ({ at: new Date(5), bytes: Uint8Array.of(1), list: [null, "a"] }),
+    runs: 1,
+  });
+  expect(warned).not.toHaveBeenCalled();
+  await simulateMachine({ machine, command: () => ({ all: [new Set([1])] }), runs: 1 });
+  expect(warned.mock.calls).toEqual([
+    [
+      expect.stringContaining("command.all[0] is sent as Set, and arrives as Array"),
+      { code: "RAFT_COMMAND_CHANGED" },
+    ],
+  ]);
+});

@@ -1,7 +1,7 @@
 // Bundles the three libraries and their types, for the package `quorumbook` and for a package of each.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { basename, dirname, join, posix, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { withSlashes } from "../packages/raft-store/src/platform/paths.mjs";
@@ -22,40 +22,50 @@ export const furtherEntriesOf = (name) =>
 const comments = { legal: true, annotation: true, jsdoc: false };
 
 /**
- * Writes a library's entry into a file. A further entry goes next to it as `NAME-ENTRY.js`.
+ * Writes a library's entry into a file. A further entry goes next to it as `NAME-ENTRY.js`, and what they share as `NAME-shared.js`.
+ * Node loads these few files quickly.
  *
- * A library for browsers keeps its modules apart, in the folder `NAME`: a bundler drops an unused module whole, but
- * within one file it must keep every statement that might have an effect. Another library has `NAME-shared.js`.
+ * A library for browsers is written a second time, with its modules apart, into the folder `NAME`: a bundler drops an unused
+ * module whole, but within one file it must keep every statement that might have an effect.
  *
  * @param {string[]} dependencies the packages that stay outside
  */
 export async function bundleLibrary(name, file, dependencies = []) {
-  const further = furtherEntriesOf(name).map((entry) => [
-    `${name}-${entry}`,
-    inRoot(`packages/${name}/src/${entry}/index.ts`),
-  ]);
-  const input = {
-    [basename(file, ".js")]: inRoot(`packages/${name}/src/index.ts`),
-    ...Object.fromEntries(further),
-  };
-  const isModular = PLATFORMS[name] === "browser";
-  const layout = isModular
-    ? {
-        preserveModules: true,
-        preserveModulesRoot: inRoot(`packages/${name}/src`),
-        entryFileNames: (module) => (module.name in input ? "[name].js" : `${name}/[name].js`),
-      }
-    : { chunkFileNames: `${name}-shared.js` };
-  await build({
+  const source = inRoot(`packages/${name}/src`);
+  const options = {
     ...shared,
     external: [...shared.external, ...dependencies, /^node:/],
-    input,
     platform: PLATFORMS[name],
-    output: { dir: dirname(file), comments, ...layout },
+  };
+  const inputOf = (main, nameOf) => ({
+    [main]: join(source, "index.ts"),
+    ...Object.fromEntries(
+      furtherEntriesOf(name).map((entry) => [nameOf(entry), join(source, entry, "index.ts")]),
+    ),
   });
-  // The package `quorumbook` cannot say this of all its files, because it has programs too.
-  if (isModular)
-    writeFileSync(join(dirname(file), name, "package.json"), '{ "type": "module", "sideEffects": false }\n');
+  await build({
+    ...options,
+    input: inputOf(basename(file, ".js"), (entry) => `${name}-${entry}`),
+    output: { dir: dirname(file), comments, chunkFileNames: `${name}-shared.js` },
+  });
+  if (PLATFORMS[name] !== "browser") return;
+  await build({
+    ...options,
+    input: inputOf("index", (entry) => `${entry}/index`),
+    output: { dir: join(dirname(file), name), comments, preserveModules: true, preserveModulesRoot: source },
+  });
+}
+
+/**
+ * The conditions of an entry in a manifest. Bundlers ask for `module` or `default`, and Node for `node`.
+ *
+ * @param {string} whole the entry's file in `dist`
+ */
+export function conditionsOf(name, whole, entry = ".") {
+  const types = `./${posix.join("dist/types", name, entry, "index.d.ts")}`;
+  if (PLATFORMS[name] !== "browser") return { types, default: `./dist/${whole}` };
+  const apart = `./${posix.join("dist", name, entry, "index.js")}`;
+  return { types, module: apart, node: `./dist/${whole}`, default: apart };
 }
 
 /** Copies the libraries' declarations and all that they import, and makes the imports relative. */
@@ -107,7 +117,10 @@ function typesOf(specifier, from) {
   if (specifier.startsWith("node:")) return undefined;
   if (specifier.startsWith(".")) return join(dirname(from), specifier.replace(/\.[jt]s$/, ".d.ts"));
   const [, name, entry = "."] = /^@quorumbook\/([^/]+)(?:\/(.+))?$/.exec(specifier) ?? [];
-  if (name !== undefined) return inRoot(`packages/${name}/dist/${join(entry, "index.d.ts")}`);
+  if (name !== undefined) {
+    const { exports } = JSON.parse(readFileSync(inRoot(`packages/${name}/package.json`), "utf8"));
+    return inRoot(join("packages", name, exports[entry === "." ? entry : `./${entry}`].types));
+  }
   // The contract's schemas use typebox. Clients need only their static types, which a small stub provides.
   if (specifier === "typebox") return inRoot("packages/client/types/typebox.d.ts");
   throw new Error(`${relative(root, from)}: the package has no types of ${specifier}`);

@@ -4,7 +4,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, write
 import { tmpdir } from "node:os";
 import { dirname, join, posix, resolve } from "node:path";
 import { runScript, withSlashes } from "@quorumbook/raft-store/platform";
-import { bundleLibrary, copyTypes, furtherEntriesOf, LIBRARIES } from "./bundle-libraries.mjs";
+import { bundleLibrary, conditionsOf, copyTypes, furtherEntriesOf, LIBRARIES } from "./bundle-libraries.mjs";
 import { linkBetween, linksOf, relinked } from "./manual/links.ts";
 
 const root = dirname(import.meta.dirname);
@@ -62,12 +62,12 @@ function manifestOf(library) {
   const needs = ["dependencies", "peerDependencies", "peerDependenciesMeta"];
   const further = furtherEntriesOf(library).map((entry) => [
     `./${entry}`,
-    { types: `./dist/types/${library}/${entry}/index.d.ts`, default: `./dist/${library}-${entry}.js` },
+    conditionsOf(library, `${library}-${entry}.js`, entry),
   ]);
   return {
     ...Object.fromEntries([...kept, ...needs].map((field) => [field, own[field]])),
     exports: {
-      ".": { types: `./dist/types/${library}/index.d.ts`, default: "./dist/index.js" },
+      ".": conditionsOf(library, "index.js"),
       ...Object.fromEntries(further),
     },
   };

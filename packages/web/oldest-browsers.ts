@@ -6,7 +6,7 @@ const TOO_NEW = [
   /\b(Object\.groupBy|Array\.fromAsync|Promise\.(withResolvers|try)|RegExp\.escape|Error\.isError|Iterator\.\w+)\(/,
   /\b(AbortSignal\.any|URL\.(canParse|parse)|Response\.json|Intl\.DurationFormat|requestIdleCallback)\(/,
   /\.(union|intersection|difference|symmetricDifference|isSubsetOf|isSupersetOf|isDisjointFrom)\(/,
-  /\.(isWellFormed|transferToFixedLength|checkVisibility|(show|hide|toggle)Popover|startViewTransition)\(/,
+  /\.(getSetCookie|isWellFormed|transferToFixedLength|checkVisibility|(show|hide|toggle)Popover|startViewTransition)\(/,
   /\.(keys|values|entries)\(\)\.(map|filter|flatMap|find|some|every|reduce|forEach|take|drop|toArray)\(/,
 ];
 /** Safari has it since 16.4, which only the desk's readers of files may ask for. */

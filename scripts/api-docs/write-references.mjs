@@ -11,6 +11,7 @@ const FIRST_NAMES = {
   "betting-core": {
     openBookmaker:
       "opens a book in memory. The one in `betting-core/file` also takes a `file`, and keeps the book there",
+    openStoredBookmaker: "opens a book in your own database",
     Bookmaker: "offers matches, asks questions, takes bets and settles them",
     Refusal: "is thrown when the book says no",
     verifyReceipt: "checks the receipt of a bet",

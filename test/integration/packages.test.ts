@@ -116,9 +116,68 @@ test("betting-core runs its README, whose first program has one import and at mo
   expect(blocks[0]!.split("\n").length).toBeLessThanOrEqual(12);
   expect(blocks[0]!.match(/^import /gm)).toHaveLength(1);
   expect(await output("betting-core", blocks.join(""))).toMatch(
-    /^6100\n1900\ncashedOut\nodds_changed\n2\naccepted.*true\ntrue\n1250\n.*halfWon.*400\n1 11\n$/s,
+    /^6100\n1900\ncashedOut\nodds_changed\n2\n1.89,1.98\naccepted.*true\ntrue\n1250\n.*halfWon.*400\n1 11\n$/s,
   );
   await runExamples("betting-core", ["bookmaker/*.d.ts", "create-book.d.ts"]);
+});
+
+test("Node loads the whole book from two files", async () => {
+  const counting = `import { registerHooks } from "node:module";
+    let files = 0;
+    registerHooks({ load: (url, context, next) => (files++, next(url, context)) });
+    await import("@quorumbook/betting-core");
+    console.log(files);`;
+  expect(await output("betting-core", counting)).toBe("2\n");
+});
+
+test("esbuild and webpack take only what a page imports from the book", async () => {
+  const cwd = join(folder, "bundlers");
+  await mkdir(cwd);
+  await writeFile(join(cwd, "package.json"), '{ "private": true, "type": "module" }\n');
+  await run(
+    "npm",
+    [
+      "install",
+      tarballOf("betting-core"),
+      "esbuild@0.28.2",
+      "webpack@5.114.5",
+      "--prefer-offline",
+      "--no-audit",
+      "--no-fund",
+      "--ignore-scripts",
+    ],
+    { cwd },
+  );
+  await writeFile(
+    join(cwd, "page.js"),
+    'import { payoutOf } from "@quorumbook/betting-core";\nconsole.log(payoutOf(1000, 25000));\n',
+  );
+  const bundling = `await (await import("esbuild")).build({ entryPoints: ["page.js"], bundle: true, minify: true, outfile: "dist/esbuild.js" });
+    (await import("webpack")).default({ mode: "production", entry: "./page.js", output: { filename: "webpack.js" } }, () => undefined);`;
+  await run(process.execPath, ["--input-type=module", "-e", bundling], { cwd });
+  for (const file of ["dist/esbuild.js", "dist/webpack.js"]) {
+    expect(statSync(join(cwd, file)).size, file).toBeLessThan(1_000);
+    expect((await run(process.execPath, [file], { cwd })).stdout).toBe("2500\n");
+  }
+});
+
+test.each([
+  [
+    "client",
+    'import { QuorumbookClient } from "@quorumbook/client";\nnew QuorumbookClient({ url: "https://bets.example" });',
+  ],
+  [
+    "betting-core",
+    'import { encodeCommand, openBookmaker, SYSTEM } from "@quorumbook/betting-core";\nnew Blob([await openBookmaker().save(), encodeCommand({ type: "expire", actor: SYSTEM })]);',
+  ],
+] as const)("%s compiles in a strict project for the browser, without Node's types", async (name, page) => {
+  await writeFile(join(homeOf(name), "page.ts"), page);
+  const options =
+    "--noEmit --strict --module esnext --moduleResolution bundler --target es2022 --lib es2022,dom";
+  const compiled = run(join(projectRoot, "node_modules/.bin/tsc"), [...options.split(" "), "page.ts"], {
+    cwd: homeOf(name),
+  });
+  expect((await compiled.catch((error: { stdout: string }) => error)).stdout).toBe("");
 });
 
 test("the client runs its README against a book", async () => {

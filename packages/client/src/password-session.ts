@@ -135,7 +135,8 @@ export class PasswordSession {
     if (body !== undefined) headers["content-type"] = "application/json";
     const content = body === undefined ? {} : { body: JSON.stringify(body) };
     const response = await this.#ports.fetch(path, { method: "POST", headers, ...content });
-    for (const line of response.headers.getSetCookie()) {
+    // A browser keeps its cookies by itself, and Safari 16 lacks this method.
+    for (const line of response.headers.getSetCookie?.() ?? []) {
       const [, name, value] = /^([^=]+)=([^;]*)/.exec(line) ?? [];
       if (name === undefined || value === undefined) continue;
       if (value === "") this.#cookies.delete(name);

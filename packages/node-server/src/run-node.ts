@@ -3,7 +3,6 @@ import { whyNotDurable } from "@quorumbook/raft-store/platform";
 import {
   ConfigError,
   judgeSettings,
-  limitLookups,
   type PartHost,
   type RunningPart,
   waitForClock,
@@ -26,7 +25,6 @@ export { readConfig };
 /** @throws ConfigError for a wrong setting, and RaftError for data that cannot be used */
 export async function runNode({ env, output, onFatal }: PartHost): Promise<RunningPart> {
   keepTicksFast();
-  limitLookups();
   const rotated = rotatedSecrets(env);
   const config = readConfig({ ...env, ...rotated });
   const risk = whyNotDurable(config.dataDir);
@@ -52,7 +50,6 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
       dataDir: config.dataDir,
       clock,
       misspelt,
-      isInCluster: env["QUORUMBOOK_IN_CLUSTER"] === "1",
       page: config.ownPage && { url: config.ownPage, caddyHost: config.caddyHost },
       certificates: () => (tls ? [tls.cert, tls.ca] : []),
     },

@@ -1,10 +1,9 @@
 import { createServer } from "node:http";
 import { Host } from "../runtime/host.ts";
-import { world } from "../runtime/world.ts";
 
 /** A source of matches, in the format of openfootball. */
 export class Feed extends Host {
-  readonly url = "http://feed.example";
+  readonly url = `http://${this.address}`;
   /** The address of each request so far. */
   readonly askers: string[] = [];
   isFailing = false;
@@ -12,7 +11,6 @@ export class Feed extends Host {
 
   constructor() {
     super("feed");
-    world.names.set("feed.example", () => [this.address]);
     this.addMatch();
     this.spawn("feed", () =>
       createServer(({ socket }, response) => {

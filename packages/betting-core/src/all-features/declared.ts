@@ -55,7 +55,7 @@ export function decodeLogged(bytes: Uint8Array): Command | NumberedBet {
 }
 
 /** The bytes of a command that the compiler has checked. */
-export function encodeCommand(command: Command | NumberedBet): Uint8Array {
+export function encodeCommand(command: Command | NumberedBet): Uint8Array<ArrayBuffer> {
   return "position" in command ? encodeBet(command) : writeCommand(COMMANDS, command);
 }
 

@@ -1,8 +1,9 @@
 // The book with plain values. Each method checks its plain values, and makes one of the book's commands from them.
 
-import type { CommandOf, CommandType } from "../all-features/commands.ts";
+import type { Command, CommandOf, CommandType } from "../all-features/commands.ts";
 import { decodeCommand, encodeCommand } from "../all-features/declared.ts";
-import type { AcceptedOutcome, Outcome } from "../all-features/outcomes.ts";
+import type { BookEvent } from "../all-features/events.ts";
+import type { AcceptedOutcome, Applied, Outcome } from "../all-features/outcomes.ts";
 import type { Book } from "../book.ts";
 import type { FixtureView } from "../features/matches/views.ts";
 import { checkCommand } from "../input/check-command.ts";
@@ -10,6 +11,7 @@ import { wrong } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
 import type { Facts } from "../kernel/base/refusal-details.ts";
 import { isRefusal, type RejectedOutcome } from "../kernel/base/rejected.ts";
+import type { Rejection } from "../kernel/base/rejections.ts";
 import {
   type GameId,
   type LogIndex,
@@ -20,8 +22,11 @@ import {
 } from "../kernel/base/units.ts";
 import { BOOK_VERSION } from "../kernel/base/versions.ts";
 import type { BetDetailView, GameView } from "../kernel/views.ts";
-import type { Page } from "../features/lists/paging.ts";
+import { allOf } from "./all-of.ts";
+import { BookClock, type ClockOptions, mayComeFromTime } from "./book-clock.ts";
+import { type BookmakerEvent, customerAccount, eventsOf } from "./events.ts";
 import type { Journal, JournalEntry } from "./journal.ts";
+import { Listeners } from "./listeners.ts";
 import { finalFacts, namedWinner } from "./match-facts.ts";
 import { fixtureNamed, matchOf, offerCommand, outcomeNamed, startCommand } from "./matches.ts";
 import { payoutsOf } from "./payouts.ts";
@@ -59,7 +64,9 @@ import {
   readAnswers,
   verdictOf,
 } from "./questions.ts";
+import { movedByOwnStake, quoteOf } from "./quote.ts";
 import { Refusal, refusedAgain } from "./refusal.ts";
+import { bytesOfSnapshot } from "./snapshot-bytes.ts";
 import { partNamed, ticketNamed, ticketOf } from "./tickets.ts";
 import { NO_START } from "./times.ts";
 
@@ -76,12 +83,13 @@ const TICK = { type: "expire", actor: SYSTEM } as const;
  */
 export class Bookmaker {
   readonly #core: Book;
-  readonly #clock: () => unknown;
+  readonly #clock: BookClock;
+  readonly #listeners = new Listeners();
   readonly #journal: Journal | undefined;
 
-  constructor(core: Book, clock: () => unknown, journal?: Journal) {
+  constructor(core: Book, clock: ClockOptions, journal?: Journal) {
     this.#core = core;
-    this.#clock = clock;
+    this.#clock = new BookClock(core, clock);
     this.#journal = journal;
   }
 
@@ -104,7 +112,7 @@ export class Bookmaker {
    */
   offerMatch(offer: MatchOffer): Match {
     const now = this.#now();
-    const { ref, command } = offerCommand(this.core, offer, now);
+    const { ref, command } = offerCommand(this.core, offer, this.#clock);
     if (command !== undefined) this.#accept(command, now);
     return this.#match(ref, now);
   }
@@ -144,6 +152,26 @@ export class Bookmaker {
   /** Pays money out of a customer's account. */
   withdraw(order: MoneyOrder): CustomerAccount {
     return this.#moveMoney("withdraw", order);
+  }
+
+  /**
+   * Says what a bet of this stake would get now. Moving odds are lower for a larger stake, so show these, and pass them to
+   * `bet` as `odds`. In a pool the odds are null, and the payout is an estimate.
+   *
+   * @throws Refusal if no customer could place this bet
+   * @example
+   * const book = openBookmaker();
+   * const question = book.ask({ text: "Will it rain?", answers: ["Yes", "No"], odds: "moving" });
+   * console.log(book.quote({ question, pick: "Yes", stakeCents: 1000 }).odds); // 1.88
+   */
+  quote(
+    order:
+      | Pick<AnswerOrder, "question" | "pick" | "stakeCents">
+      | Pick<SingleOrder, "match" | "pick" | "market" | "stakeCents">,
+  ): { readonly odds: number | null; readonly potentialPayoutCents: number } {
+    const quote = quoteOf(this.core, order, this.#now());
+    if ("code" in quote) throw this.#refusal(quote);
+    return quote;
   }
 
   /** Takes a bet on an answer to a question. The stake leaves the customer's balance. */
@@ -220,7 +248,7 @@ export class Bookmaker {
     const { isSingle, number, stake } = partNamed(this.core, "salePrice", bet, stakeCents);
     const seller = isSingle ? this.core : this.core.multiples;
     const quote = seller.cashOutPrice(number, customer, this.#now(), undefined, stake);
-    if ("code" in quote) throw new Refusal(quote);
+    if ("code" in quote) throw this.#refusal(quote);
     return quote.price;
   }
 
@@ -296,15 +324,25 @@ export class Bookmaker {
     );
   }
 
+  /**
+   * Calls the listener with each change of odds, bets, balances and results, in order, and only once its act is stored and has
+   * returned. If the listener throws, the error goes to the console, and nothing else changes.
+   *
+   * @returns the function that ends the subscription
+   * @example
+   * const book = openBookmaker();
+   * book.subscribe((event) => {
+   *   if (event.type === "balance") console.log(event.account.balanceCents); // 5000
+   * });
+   * book.deposit({ customer: "ann", amountCents: 5000 });
+   */
+  subscribe(listener: (event: BookmakerEvent) => unknown): () => void {
+    return this.#listeners.add(listener);
+  }
+
   /** Shows a customer's money. Somebody who has done nothing yet has none. */
   account(customer: string): CustomerAccount {
-    const account = this.core.account(read.customer(customer, "account: customer"), this.#now());
-    return {
-      customer,
-      balanceCents: account?.balance ?? 0,
-      withdrawableCents: account?.withdrawable ?? 0,
-      openStakeCents: account?.openStake ?? 0,
-    };
+    return customerAccount(this.core, read.customer(customer, "account: customer"), this.#now());
   }
 
   /** Shows the house's money. */
@@ -383,20 +421,12 @@ export class Bookmaker {
   }
 
   /** Returns the whole book, as it is at the call, for `loadBookmaker`. The bytes have checksums. */
-  async save(...none: []): Promise<Uint8Array> {
+  async save(...none: []): Promise<Uint8Array<ArrayBuffer>> {
     if (none.length > 0)
       throw new TypeError(
         "save takes no argument, and writes no file: await writeFile(file, await book.save()).",
       );
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of this.core.snapshot().encode()) chunks.push(chunk);
-    const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-    let end = 0;
-    for (const chunk of chunks) {
-      bytes.set(chunk, end);
-      end += chunk.length;
-    }
-    return bytes;
+    return await bytesOfSnapshot(this.core.snapshot());
   }
 
   /**
@@ -490,34 +520,47 @@ export class Bookmaker {
   /** Sends the ticks that a leader would send, so that markets close and multiples are paid. */
   #apply<Type extends CommandType>(command: CommandOf<Type>, at: UnixMillis): Outcome<Type> {
     const { core } = this;
+    this.#clock.checkJump(at);
     const entries: JournalEntry[] = [];
-    const enter = <Each extends CommandType>(each: CommandOf<Each>) => {
+    const events: (readonly BookEvent[])[] = [];
+    const enter = <Each extends CommandType>(each: CommandOf<Each>): Applied<Each> => {
       const entry = { index: trusted<LogIndex>(core.index + 1), at, version: BOOK_VERSION };
-      if (this.#journal === undefined) return core.apply<Each>(each, entry);
       // The book gets exactly what it will get when the journal is read again.
-      const bytes = encodeCommand(each);
-      const applied = core.apply<Each>(decodeCommand(bytes) as CommandOf<Each>, entry);
-      entries.push({ ...entry, command: bytes });
+      const bytes = this.#journal && encodeCommand(each);
+      const applied = core.apply<Each>(
+        bytes === undefined ? each : (decodeCommand(bytes) as CommandOf<Each>),
+        entry,
+      );
+      if (bytes !== undefined) entries.push({ ...entry, command: bytes });
+      events.push(applied.events);
       return applied;
     };
+    let applied: Applied<Type>;
     try {
       if (core.tickDue(at)) enter(TICK);
-      const { outcome, replayed } = enter<Type>(command);
-      if ("rejection" in outcome)
-        throw replayed ? refusedAgain(outcome.rejection) : new Refusal(outcome.rejection);
-      while (core.multiples.totals().pending > 0) enter(TICK);
-      return outcome;
+      applied = enter<Type>(command);
+      if (!("rejection" in applied.outcome)) while (core.multiples.totals().pending > 0) enter(TICK);
     } finally {
       // A refusal is kept too, because its key must get the same answer again.
       this.#journal?.keep(entries);
     }
+    if (!this.#listeners.isEmpty)
+      this.#listeners.tell(eventsOf(core, events.flat(), at), this.#journal?.stored?.() ?? Promise.resolve());
+    const { outcome, replayed } = applied;
+    if ("rejection" in outcome)
+      throw replayed ? refusedAgain(outcome.rejection) : this.#refusal(outcome.rejection, command);
+    return outcome;
+  }
+
+  #refusal(rejection: Rejection, command?: Command): Refusal {
+    const refusal =
+      (command?.type === "placeBet" ? movedByOwnStake(this.core, command, rejection) : undefined) ??
+      new Refusal(rejection);
+    return mayComeFromTime(rejection) ? this.#clock.explain(refusal) : refusal;
   }
 
   #now(): UnixMillis {
-    const now = this.#clock();
-    if (typeof now !== "number" || !(now >= 0 && now < NO_START))
-      throw wrong("The result of clock", "a number of milliseconds since 1970, such as date.getTime()", now);
-    return trusted<UnixMillis>(Math.max(Math.floor(now), this.core.at));
+    return this.#clock.now();
   }
 }
 
@@ -536,14 +579,4 @@ function pickReaders() {
 
 function readReason(value: unknown, name: string): string | undefined {
   return value === undefined ? undefined : read.text(value, name, REASON_MAX);
-}
-
-function allOf<Item>(pageAt: (page: { limit: number; cursor?: number }) => Page<Item>): Item[] {
-  const all: Item[] = [];
-  for (let cursor: number | null | undefined; cursor !== null; ) {
-    const page = pageAt({ limit: 200, ...present("cursor", cursor) });
-    all.push(...page.items);
-    cursor = page.nextCursor;
-  }
-  return all;
 }

@@ -20,6 +20,7 @@ import type { GameView } from "../kernel/views.ts";
 import { kindFault, placesOf } from "../markets/market-kind.ts";
 import { outcomeNames } from "../markets/market-names.ts";
 import { SPORT, SPORTS } from "../markets/sport.ts";
+import type { BookClock } from "./book-clock.ts";
 import type { Match, MatchOffer } from "./plain-values.ts";
 import { Refusal } from "./refusal.ts";
 import { dateOf, moment, NO_START } from "./times.ts";
@@ -32,7 +33,7 @@ const MATCH_ID = /^[\w.~:/-]{1,64}$/;
 export function offerCommand(
   book: Book,
   offer: MatchOffer,
-  now: number,
+  clock: BookClock,
 ): { ref: string; command?: PutFixture } {
   const {
     id: givenId,
@@ -76,9 +77,11 @@ export function offerCommand(
     throw new RangeError(
       `offerMatch: markets[${withSets}] is not decided by the score. Name a sport that has sets, such as tennis.`,
     );
-  if (startsAt !== undefined && startsAt !== known?.startsAt && startsAt <= now) {
-    throw new RangeError(
-      `offerMatch: startsAt ${dateOf(startsAt).toJSON()} has passed. Give a later time, leave it out, or open the book with a clock of your own.`,
+  if (startsAt !== undefined && startsAt !== known?.startsAt && startsAt <= clock.now()) {
+    throw clock.explain(
+      new RangeError(
+        `offerMatch: startsAt ${dateOf(startsAt).toJSON()} has passed. Give a later time, leave it out, or open the book with a clock of your own.`,
+      ),
     );
   }
   const first = known && gamesOf(book, known)[0]?.type;

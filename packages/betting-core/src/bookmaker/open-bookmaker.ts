@@ -32,7 +32,7 @@ export function openBookmaker(options: BookmakerOptions = {}): Bookmaker {
       'This openBookmaker keeps its book in memory. For a file, import the one of "betting-core/file".',
     );
   const given = read.argumentOf("openBookmaker", options, optionReaders());
-  const bookmaker = new Bookmaker(createBook(undefined, present("secret", given.secret)), given.clock);
+  const bookmaker = new Bookmaker(createBook(undefined, present("secret", given.secret)), given);
   bookmaker.apply({
     type: "openBook",
     actor: SYSTEM,
@@ -64,9 +64,13 @@ export async function loadBookmaker(bytes: Uint8Array, options: LoadOptions = {}
       ? new TypeError(`The argument of loadBookmaker must be ${wanted}, not a string.`)
       : wrong("The argument of loadBookmaker", wanted, bytes);
   }
-  const given = read.argumentOf("loadBookmaker", options, { clock, secret });
+  const given = read.argumentOf("loadBookmaker", options, {
+    clock,
+    clockJumpMsMax: read.optional(read.count),
+    secret,
+  });
   try {
-    return new Bookmaker(await restoreBook([bytes], present("secret", given.secret)), given.clock);
+    return new Bookmaker(await restoreBook([bytes], present("secret", given.secret)), given);
   } catch (error) {
     if (error instanceof CodecError)
       error.message = `loadBookmaker cannot read these ${bytes.length} bytes: ${error.message}. Give it all bytes of await save(), unchanged.`;
@@ -81,8 +85,22 @@ export function optionReaders() {
     welcomeCents: (value: unknown = 0, name: string) => read.cents(value, name, 0),
     marketRiskCents: read.optional(read.cents),
     clock,
+    clockJumpMsMax: read.optional(read.count),
     secret,
   };
+}
+
+export function readBackup(value: unknown, name: string): Uint8Array | undefined {
+  if (value === undefined || value instanceof Uint8Array) return value;
+  throw wrong(name, "the bytes that save gave", value);
+}
+
+/** The book with which a new file or storage begins. */
+export async function firstBook({
+  from,
+  ...options
+}: BookmakerOptions & { readonly from?: Uint8Array }): Promise<Bookmaker> {
+  return from === undefined ? openBookmaker(options) : await loadBookmaker(from);
 }
 
 function clock(value: unknown, name: string): () => unknown {

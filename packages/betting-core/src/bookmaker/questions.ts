@@ -1,5 +1,7 @@
 // Questions of `Bookmaker`: games without a fixture. The client's `RemoteBookmaker` gives them the same terms.
 
+import type { CommandOf } from "../all-features/commands.ts";
+import type { Book } from "../book.ts";
 import { isRecord, wrong } from "../kernel/base/arguments.ts";
 import { present } from "../kernel/base/present.ts";
 import {
@@ -13,15 +15,14 @@ import {
   type UnixMillis,
 } from "../kernel/base/units.ts";
 import type { Pricing } from "../kernel/base/values.ts";
-import type { Book } from "../book.ts";
-import type { CommandOf } from "../all-features/commands.ts";
-import { movingPricing } from "../markets/moving-pricing.ts";
 import type { GameView } from "../kernel/views.ts";
+import { DEPTHS, movingPricing, reserveOfDepth } from "../markets/moving-pricing.ts";
 import { checkOdds, isSame, quoted } from "./matches.ts";
 import type { AnswerOrder, Question, QuestionOffer } from "./question-values.ts";
-import * as read from "./readers.ts";
 import { Refusal } from "./refusal.ts";
 import { dateOf, moment, NO_START } from "./times.ts";
+
+import * as read from "./readers.ts";
 
 const TEXT_MAX = 200;
 /** A pool's estimates begin with this much on each answer. It is never paid. */
@@ -33,13 +34,14 @@ export function namesQuestion(order: unknown): order is { readonly question: unk
 }
 
 export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createGame"> {
-  const { text, answers, odds, closesAt, key } = read.argumentOf("ask", offer, {
+  const { text, answers, odds, depth, closesAt, key } = read.argumentOf("ask", offer, {
     text: readText,
     answers: read.list(readText, 'a list, such as ["Yes", "No"]'),
     odds: (value = "pool", name) =>
       value === "pool" || value === "moving"
         ? value
         : read.list(read.decimalOdds, '"pool", "moving", or a list of decimal odds')(value, name),
+    depth: read.optional(read.oneOf(DEPTHS)),
     closesAt: read.optional(moment),
     key: read.key,
   });
@@ -48,6 +50,8 @@ export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createG
   const twice = answers.find((answer, at) => answers.findIndex((other) => isSame(answer, other)) < at);
   if (twice !== undefined)
     throw new RangeError(`ask: the answers must differ, but "${twice}" is there twice.`);
+  if (depth !== undefined && odds !== "moving")
+    throw new RangeError('ask: depth is for moving odds. Give odds: "moving" too.');
   if (typeof odds !== "string") checkOdds(odds, answers, 1, "ask: ");
   return {
     type: "createGame",
@@ -57,12 +61,13 @@ export function askCommand(book: Book, offer: QuestionOffer): CommandOf<"createG
     category: "real",
     outcomes: answers,
     ...(closesAt !== undefined && { closesAt: trusted<UnixMillis>(closesAt) }),
-    pricing: pricingOf(odds, book.rules().pricing),
+    pricing: pricingOf(odds, depth && reserveOfDepth(depth, answers.length), book.rules().pricing),
   };
 }
 
 function pricingOf(
   odds: NonNullable<QuestionOffer["odds"]>,
+  reserve: number | undefined,
   { margin, marginMax = margin }: Pricing,
 ): Partial<Pricing> {
   if (odds === "pool")
@@ -73,7 +78,9 @@ function pricingOf(
       margin: trusted(0),
       tick: 1,
     };
-  return odds === "moving" ? movingPricing(marginMax) : { odds, marginMax };
+  return odds === "moving"
+    ? movingPricing(Math.min(reserve ?? reserveOfDepth("few", 2), marginMax))
+    : { odds, marginMax };
 }
 
 export function answerBetCommand(book: Book, order: AnswerOrder): CommandOf<"placeBet"> {
@@ -153,7 +160,7 @@ export function questionOf(game: GameView, now: number): Question {
   };
 }
 
-function answerNamed({ question, outcomes }: GameView, pick: string): OutcomeKey {
+export function answerNamed({ question, outcomes }: GameView, pick: string): OutcomeKey {
   // A game that `ask` did not make may have answers that differ only in case.
   const outcome =
     outcomes.find(({ label }) => label === pick) ?? outcomes.find(({ label }) => isSame(label, pick));

@@ -3,7 +3,7 @@
 
 import { writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
-import type { JournalEntry } from "../bookmaker/journal.ts";
+import type { Contents, JournalEntry } from "../bookmaker/journal.ts";
 import { BookFileError } from "./book-file-error.ts";
 import { lockBook } from "./lock-book.ts";
 
@@ -11,13 +11,6 @@ import { lockBook } from "./lock-book.ts";
 const FORMAT = 0x51_42_4b_31;
 /** A write waits this long for a tool that is reading the database. */
 const READER_WAIT_MS = 5000;
-
-export interface Contents {
-  readonly snapshot: Uint8Array;
-  readonly entries: readonly JournalEntry[];
-  /** The digest of the book after the last entry. */
-  readonly digest: string;
-}
 
 export class BookFile {
   readonly #database: DatabaseSync;

@@ -1,30 +1,23 @@
 // Appends each act to the file, and now and then puts a snapshot in place of the entries.
 
 import type { Book } from "../book.ts";
-import type { Journal, JournalEntry } from "../bookmaker/journal.ts";
+import { Compaction, type Contents, type Journal, type JournalEntry } from "../bookmaker/journal.ts";
 import { BookFileError } from "./book-file-error.ts";
-import type { BookFile, Contents } from "./book-file.ts";
-
-/** Entries of this size replay in some tens of milliseconds, so a snapshot would gain nothing. */
-const LOG_BYTES_MIN = 65_536;
-/** An entry takes about so many bytes besides its command. */
-const ENTRY_BYTES = 20;
+import type { BookFile } from "./book-file.ts";
 
 export class FileJournal implements Journal {
   readonly #file: BookFile;
   readonly #book: Book;
   #keptIndex: number;
-  #logBytes = 0;
-  #snapshotBytes: number;
+  readonly #compaction: Compaction;
   #isCompacting = false;
 
   /** @param book it has applied all of the contents */
-  constructor(file: BookFile, book: Book, { snapshot, entries }: Contents) {
+  constructor(file: BookFile, book: Book, contents: Contents) {
     this.#file = file;
     this.#book = book;
     this.#keptIndex = book.index;
-    this.#snapshotBytes = snapshot.length;
-    this.#count(entries);
+    this.#compaction = new Compaction(contents);
   }
 
   check(): void {
@@ -48,28 +41,22 @@ export class FileJournal implements Journal {
       throw new BookFileError("write_failed", "The act may not be saved, so the book is closed", cause);
     }
     this.#keptIndex = this.#book.index;
-    this.#count(entries);
+    this.#compaction.count(entries);
     void this.compactIfDue();
   }
 
-  /** A snapshot is due once the entries are as large as the last one. So its cost for each act does not grow with the book. */
   async compactIfDue(): Promise<void> {
-    if (this.#isCompacting || this.#logBytes < Math.max(LOG_BYTES_MIN, this.#snapshotBytes)) return;
+    if (this.#isCompacting || !this.#compaction.takeIfDue()) return;
     this.#isCompacting = true;
-    this.#logBytes = 0;
     try {
       const { index } = this.#book;
       const snapshot = Buffer.concat(await Array.fromAsync(this.#book.snapshot().encode()));
       if (this.#file.isOpen) this.#file.compact(snapshot, index);
-      this.#snapshotBytes = snapshot.length;
+      this.#compaction.snapshotBytes = snapshot.length;
     } catch (error) {
       process.emitWarning(`The book's file has every act, but could not be compacted: ${String(error)}`);
     } finally {
       this.#isCompacting = false;
     }
-  }
-
-  #count(entries: readonly JournalEntry[]): void {
-    for (const { command } of entries) this.#logBytes += command.length + ENTRY_BYTES;
   }
 }

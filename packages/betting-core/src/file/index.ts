@@ -2,3 +2,4 @@
 
 export { BookFileError } from "./book-file-error.ts";
 export { type FileBookmaker, type FileBookmakerOptions, openBookmaker } from "./open-bookmaker.ts";
+export { restoreBookFile } from "./restore-book-file.ts";

@@ -13,7 +13,7 @@ import { asMeant } from "./read-mistakes.ts";
  * @returns format byte, type byte, actor, key, fields of the type
  * @throws CodecError `CODEC_MALFORMED` that names a field which is missing, or whose value has no single meaning
  */
-export function encodeCommand(command: Command | NumberedBet): Uint8Array {
+export function encodeCommand(command: Command | NumberedBet): Uint8Array<ArrayBuffer> {
   const isNumbered = (command as Partial<NumberedBet> | undefined)?.position !== undefined;
   if (isNumbered || commandMistake(command) === undefined) return encode(command);
   const meant = typeMistake(command) === undefined ? asMeant(command as Command) : command;

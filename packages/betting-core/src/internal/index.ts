@@ -38,7 +38,7 @@ export { implausibleOdds } from "../kernel/pricing/implausible-odds.ts";
 export type { MarketTab } from "../markets/market-declaration.ts";
 export { placesOf } from "../markets/market-kind.ts";
 export { marketNamed, MARKETS } from "../markets/market-types.ts";
-export { movingPricing } from "../markets/moving-pricing.ts";
+export { movingPricing, reserveOfDepth } from "../markets/moving-pricing.ts";
 export { competitionKeyOf, seasonOf, teamKeyOf } from "../markets/name-keys.ts";
 export { isOnlyPlaceholder, isPlaceholder } from "../markets/placeholders.ts";
 export { oneSidedFault } from "../markets/possible-scores.ts";

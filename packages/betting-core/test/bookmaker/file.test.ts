@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeEach, expect, test } from "vitest";
-import { openBookmaker } from "../../src/file/index.ts";
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { openBookmaker, restoreBookFile } from "../../src/file/index.ts";
 import { logIndex, openBookmaker as openInMemory, userId } from "../../src/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-file-"));
@@ -119,4 +119,34 @@ test("the golden file of the first format opens", async () => {
   expect(book.deposit(DEPOSIT).balanceCents).toBe(5000);
   expect(book.account("bob").balanceCents).toBe(700);
   book.close();
+});
+
+test("a backup that an existing file ignores is reported, and restoreBookFile puts it in place", async () => {
+  const warned = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  onTestFinished(() => warned.mockRestore());
+  await withDeposit();
+  const backup = openInMemory();
+  backup.deposit({ customer: "ben", amountCents: 1 });
+  const from = await backup.save();
+  const customersIn = async (path: string): Promise<string[]> => {
+    const opened = await openBookmaker({ file: path });
+    const customers = opened.customers();
+    opened.close();
+    return customers;
+  };
+
+  const book = await openBookmaker({ file, from });
+  expect(warned).toHaveBeenCalledWith(expect.stringContaining("restoreBookFile"), { code: "BACKUP_IGNORED" });
+  await expect(restoreBookFile({ file, from })).rejects.toEqual(withCode("file_in_use"));
+  book.close();
+  await expect(restoreBookFile({ file, from: from.subarray(0, 99) })).rejects.toThrow(
+    /cannot read these 99 bytes/,
+  );
+  expect(await customersIn(file)).toEqual(["ann"]);
+
+  const kept = await restoreBookFile({ file, from });
+  expect([await customersIn(file), await customersIn(kept!)]).toEqual([["ben"], ["ann"]]);
+  writeFileSync(file, "damaged");
+  expect(await restoreBookFile({ file, from })).toMatch(/\.replaced-2$/);
+  expect(await customersIn(file)).toEqual(["ben"]);
 });

@@ -22,6 +22,10 @@ export const pricing: Check = [
   '"pool", "moving", or a list of decimal odds',
   (value) => value === "pool" || value === "moving" || isList(value, Number.isFinite),
 ];
+export const depth: Check = [
+  'one of "few", "room", "crowd"',
+  (value) => value === "few" || value === "room" || value === "crowd",
+];
 export const id: Check = [
   "an id, which is a string, or the object that has this id",
   (value) => typeof (isRecord(value) ? value["id"] : value) === "string",

@@ -36,6 +36,11 @@ export interface QuestionOffer {
    * decimal odds, one for each answer.
    */
   readonly odds?: "pool" | "moving" | readonly number[];
+  /**
+   * Says who will bet on `moving` odds: a `few` people, a `room` or a `crowd`. The deeper the question, the less a stake moves
+   * its odds, and the more the house can lose, but never more than the book's liability limit. By default it can lose 100.00.
+   */
+  readonly depth?: "few" | "room" | "crowd";
   /** Betting closes then: a date, or a text such as `2030-05-01T15:00Z`. */
   readonly closesAt?: Date | string;
   /** Makes a repeat safe: for a day, a second call with this key returns the first question. */

@@ -3,18 +3,25 @@ import type { Bet, Game, NewGame, Rules } from "../types.ts";
 import type { Payout, Question, QuestionOffer, Ticket } from "./plain-values.ts";
 import { refusal } from "./refusal.ts";
 
-const MOVING_LIABILITY_CENTS = 10_000;
+/** The reserve in cents for two answers, and what each further answer adds. */
+const RESERVES = { few: [10_000, 6_500], room: [100_000, 70_000], crowd: [200_000, 150_000] } as const;
 const POOL = { strategy: "tote", virtualStake: 1000, commissionBp: 0, margin: 0, tick: 1 } as const;
 /** The inverses of fair odds may add up to a little less than 1 in floating point. */
 const ROUNDING = 1e-12;
 
-export function newGameOf({ text, answers, odds = "pool", closesAt }: QuestionOffer, rules: Rules): NewGame {
+export function newGameOf(
+  { text, answers, odds = "pool", depth, closesAt }: QuestionOffer,
+  rules: Rules,
+): NewGame {
   const twice = answers.find((answer, at) => answers.findIndex((other) => isSame(answer, other)) < at);
   if (twice !== undefined)
     throw new RangeError(`ask: the answers must differ, but "${twice}" is there twice.`);
   if (typeof odds !== "string") checkOdds(odds, answers);
   const { margin, marginMax = margin } = rules.pricing;
-  const liability = Math.min(MOVING_LIABILITY_CENTS, marginMax);
+  if (depth !== undefined && odds !== "moving")
+    throw new RangeError('ask: depth is for moving odds. Give odds: "moving" too.');
+  const [forTwo, forEachMore] = depth === undefined ? [RESERVES.few[0], 0] : RESERVES[depth];
+  const liability = Math.min(forTwo + forEachMore * (answers.length - 2), marginMax);
   const moving = { strategy: "lmsr", virtualStake: liability, margin: liability } as const;
   return {
     question: text,

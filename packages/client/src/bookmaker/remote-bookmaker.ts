@@ -59,7 +59,7 @@ export class RemoteBookmaker {
       "ask",
       offer,
       { text: check.text, answers: check.texts },
-      { odds: check.pricing, closesAt: check.moment, key: check.key },
+      { odds: check.pricing, depth: check.depth, closesAt: check.moment, key: check.key },
     );
     const game = newGameOf(offer, valueOf(await this.#admin.rules()));
     return questionOf(await written((key) => this.#admin.createGame(game, key), offer.key));

@@ -1,5 +1,6 @@
 // Every refusal code of a game node, with its status, cause and advice. docs/reference/errors.md is made from them.
-import * as kit from "@quorumbook/server-kit";
+// The client's types lead here, and the rest of server-kit would bring Node's types into a browser's project.
+import * as kit from "@quorumbook/server-kit/problem";
 
 const LOOK_FOR_NODES = "Look for missing or slow nodes in `quorumbook status`.";
 const TELL_THE_HOUSE = "If there are many, tell the house that its money or a reserve is used up.";

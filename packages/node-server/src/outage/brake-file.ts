@@ -1,8 +1,7 @@
 // A running node leaves its address and a random key in its folder. Whoever can read the folder may suspend all markets,
 // change the guards and mend the cluster with them. The key moves no money.
-import { rm } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { readDisposable, writeDisposable } from "@quorumbook/raft-store/platform";
 
 const FILE = "brake.json";
 
@@ -33,7 +32,7 @@ export interface Braked {
 }
 
 export async function writeBrakeFile(dataDir: string, access: BrakeAccess): Promise<void> {
-  await writeDisposable(join(dataDir, FILE), JSON.stringify(access));
+  await writeFile(join(dataDir, FILE), JSON.stringify(access), { mode: 0o600 });
 }
 
 export async function removeBrakeFile(dataDir: string): Promise<void> {
@@ -42,5 +41,11 @@ export async function removeBrakeFile(dataDir: string): Promise<void> {
 
 /** Returns undefined if no node runs in that folder. @throws if the caller may not read it */
 export async function readBrakeFile(dataDir: string): Promise<BrakeAccess | undefined> {
-  return readDisposable<BrakeAccess>(join(dataDir, FILE));
+  try {
+    return JSON.parse(await readFile(join(dataDir, FILE), "utf8")) as BrakeAccess;
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT" || code === "ENOTDIR" || error instanceof SyntaxError) return undefined;
+    throw error;
+  }
 }

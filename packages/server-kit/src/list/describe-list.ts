@@ -10,18 +10,17 @@ const LABELS: Readonly<Record<Item["level"], string>> = {
   advice: "advice",
 };
 
-/** A missing backup was released as a note, so it changes no exit code. */
+/** A missing backup was released as a note, so it cannot change the verdict that scripts read. */
 const NO_BACKUP =
-  "But this book has no continuous backup: if its disks are lost, so are all bets and balances. Take no real money until it has one.";
+  "But this book has no continuous backup: if its disks are lost, so are all bets and balances. Take no real money until you have followed the note above.";
 
 export function describeList(items: readonly Item[]): string {
   const shown = byUrgency(items).filter(({ isDismissed }) => isDismissed !== true);
-  const lacksBackup = shown.some(({ kind }) => kind === "no-backup") || risksMoney(items);
   const dismissed = items.filter(({ isDismissed }) => isDismissed === true).map(({ kind }) => kind);
   return [
     ...shown.map(describeItem),
     ...(dismissed.length > 0 ? [`Dismissed: ${dismissed.join(", ")}.`] : []),
-    verdictOn(items) + (lacksBackup ? `\n${NO_BACKUP}` : ""),
+    verdictOn(items) + (shown.some(({ kind }) => kind === "no-backup") ? `\n${NO_BACKUP}` : ""),
   ].join("\n\n");
 }
 
@@ -42,11 +41,6 @@ function verdictOn(items: readonly Item[]): string {
   if (items.some(({ level }) => level === "unchecked"))
     return `${problems === 0 ? "No problem was found." : `Problems: ${problems}.`} Not everything could be checked.`;
   const sound = SUBJECTS.filter((subject) => !items.some((item) => item.subject === subject));
-  const calm = risksMoney(items) ? "No problem was found." : "All is well.";
-  const verdict = problems === 0 ? calm : `Problems: ${problems}.`;
+  const verdict = problems === 0 ? "All is well." : `Problems: ${problems}.`;
   return sound.length > 0 ? `${verdict} No finding for ${sound.join(", ")}.` : verdict;
-}
-
-function risksMoney(items: readonly Item[]): boolean {
-  return items.some((item) => item.risksMoney === true);
 }

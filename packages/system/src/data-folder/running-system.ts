@@ -1,8 +1,8 @@
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { readDisposable, writeDisposableSync } from "@quorumbook/raft-store/platform";
+import { writeFileAtomically } from "./data-folder.ts";
 import { unlessDiskFails } from "../processes/log-file.ts";
-import { isAlive, type ProcessIdentity } from "../processes/process-identity.ts";
+import { isAlive, isSystemError, type ProcessIdentity } from "../processes/process-identity.ts";
 
 /** The content of `cluster.json`: the processes that run on a data folder. */
 export interface RunningSystem {
@@ -21,7 +21,12 @@ export function tokenFile(dataDir: string): string {
 }
 
 export function readRunningSystem(dataDir: string): RunningSystem | undefined {
-  return readDisposable<RunningSystem>(runningFile(dataDir));
+  try {
+    return JSON.parse(readFileSync(runningFile(dataDir), "utf8")) as RunningSystem;
+  } catch (error) {
+    if (isSystemError(error, "ENOENT", "ENOTDIR")) return undefined;
+    throw error;
+  }
 }
 
 export function isRunning(dataDir: string): boolean {
@@ -30,7 +35,7 @@ export function isRunning(dataDir: string): boolean {
 }
 
 export function writeRunningSystem(dataDir: string, system: RunningSystem): void {
-  writeDisposableSync(runningFile(dataDir), `${JSON.stringify(system, null, 2)}\n`);
+  writeFileAtomically(runningFile(dataDir), `${JSON.stringify(system, null, 2)}\n`);
 }
 
 export function removeRunningSystem(dataDir: string): void {

@@ -35,7 +35,7 @@ export class BookHistory implements History {
     return hashHistory(this.#state, leavesMax);
   }
 
-  root(size: number = this.size): Uint8Array {
+  root(size: number = this.size): Uint8Array<ArrayBuffer> {
     this.#check(size, 0);
     return bytesOf(historyRoot(this.#state, size));
   }

@@ -32,7 +32,7 @@ const scratch = new ByteWriter();
 export function writeCommand<State, Command extends AnyCommand>(
   commands: CommandList<State, Command>,
   command: Command,
-): Uint8Array {
+): Uint8Array<ArrayBuffer> {
   begin(commands, command)
     .byte(scratch.format)
     .byte(commands.byteOf(command.type))
@@ -42,7 +42,7 @@ export function writeCommand<State, Command extends AnyCommand>(
 }
 
 /** The bytes of what a command asks: everything but its type, actor and key. */
-export function writeBody(commands: CommandList, command: AnyCommand): Uint8Array {
+export function writeBody(commands: CommandList, command: AnyCommand): Uint8Array<ArrayBuffer> {
   begin(commands, command);
   return withBody(commands, command);
 }
@@ -59,7 +59,7 @@ function begin<State, Command extends AnyCommand>(
 function withBody<State, Command extends AnyCommand>(
   commands: CommandList<State, Command>,
   command: Command,
-): Uint8Array {
+): Uint8Array<ArrayBuffer> {
   if (isBet(command)) writePlainBet(scratch, command);
   else (commands.declarationOf(command.type).body as Layout<unknown>).write(scratch, command);
   return scratch.take();

@@ -71,6 +71,24 @@ export function odds(value: number): Odds {
 }
 
 /**
+ * Turns decimal odds into the book's. Multiplying them yourself would fail, because `1.13 * 10_000` is not a whole number.
+ *
+ * @param decimal from 1 to 1000, with at most four decimals
+ * @throws RangeError for anything else
+ * @example
+ * console.log(oddsFromDecimal(1.13)); // 11300
+ */
+export function oddsFromDecimal(decimal: number): Odds {
+  const units = Math.round(decimal * ODDS_SCALE);
+  const isExact = typeof decimal === "number" && Math.abs(decimal * ODDS_SCALE - units) < 1e-6;
+  if (isExact && units >= ODDS_SCALE && units <= ODDS_MAX) return trusted<Odds>(units);
+  const given = typeof decimal === "string" ? JSON.stringify(decimal) : String(decimal);
+  throw new RangeError(
+    `decimal odds must be a number from 1 to 1000 with at most four decimals, such as 2.5, not ${given}`,
+  );
+}
+
+/**
  * @param value integer milliseconds, not negative
  * @throws RangeError for anything else
  */

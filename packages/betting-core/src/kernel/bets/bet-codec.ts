@@ -39,7 +39,7 @@ function isFrom(least: number, value: number, most: number): boolean {
 }
 
 /** Encodes a numbered bet. @param bet must pass {@link fitsInNumbers} */
-export function encodeBet(bet: NumberedBet): Uint8Array {
+export function encodeBet(bet: NumberedBet): Uint8Array<ArrayBuffer> {
   const { key } = bet;
   const bytes = key === undefined ? fromPool(KEY_AT) : endingWith(key);
   bytes[0] = NUMBERED_VERSION;
@@ -59,7 +59,7 @@ export function encodeBet(bet: NumberedBet): Uint8Array {
 }
 
 /** Allocates the bytes of a bet, and writes the key at their end. */
-function endingWith(key: string): Uint8Array {
+function endingWith(key: string): Uint8Array<ArrayBuffer> {
   if (key.length <= 0x7f) {
     const bytes = fromPool(KEY_AT + 1 + key.length);
     bytes[KEY_AT] = key.length;
@@ -71,7 +71,7 @@ function endingWith(key: string): Uint8Array {
   return bytes;
 }
 
-function fromPool(length: number): Uint8Array {
+function fromPool(length: number): Uint8Array<ArrayBuffer> {
   if (poolUsed + length > pool.byteLength) {
     pool = new ArrayBuffer(POOL_BYTES);
     poolUsed = 0;

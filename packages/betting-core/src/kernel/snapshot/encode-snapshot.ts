@@ -82,7 +82,7 @@ async function* encode(
   lists: readonly FrozenList[],
   archive: FrozenArchive,
   parts: DigestParts,
-): AsyncGenerator<Uint8Array, void, undefined> {
+): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
   let number = 0;
   const writer = new ByteWriter();
   const first = encodeChunk(version, number++, SECTION.header, writer.text(JSON.stringify(header)).take());
@@ -153,5 +153,5 @@ export interface BookSnapshot {
   readonly at: UnixMillis;
   readonly digest: string;
   /** The input of `restoreBook`: versioned, checksummed chunks of at most 64 KiB, made on demand. */
-  encode(): AsyncGenerator<Uint8Array, void, undefined>;
+  encode(): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined>;
 }

@@ -38,7 +38,7 @@ export function encodeChunk(
   number: number,
   section: number,
   ...parts: readonly Uint8Array[]
-): Uint8Array {
+): Uint8Array<ArrayBuffer> {
   let length = 0;
   for (const part of parts) length += part.length;
   checkLength(number, length);

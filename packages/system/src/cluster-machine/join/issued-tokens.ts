@@ -1,8 +1,9 @@
 // The tokens that this machine has printed. It keeps only their hashes, one file each.
 import { hash, randomBytes, X509Certificate } from "node:crypto";
-import { readdirSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { makeFolderSync, readDurable, writeDurablySync } from "@quorumbook/raft-store/platform";
+import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { writeFileDurably } from "../../data-folder/data-folder.ts";
 import type { Address } from "./addresses.ts";
 import { machineFile, readKeyPair } from "./machine.ts";
 import { fingerprintOf, newNodeId, type Token, tokenText } from "./token.ts";
@@ -53,7 +54,7 @@ export class IssuedTokens {
   #write(token: Token, issued: IssuedToken): void {
     // A rotation removes the folder.
     makeFolderSync(this.#folder);
-    writeDurablySync(this.#fileOf(token), JSON.stringify(issued));
+    writeFileDurably(this.#fileOf(token), JSON.stringify(issued));
   }
 
   #fileOf(token: Token): string {
@@ -62,5 +63,5 @@ export class IssuedTokens {
 }
 
 function read(file: string): IssuedToken | undefined {
-  return readDurable<IssuedToken>(file, "Delete it, and print a new token");
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as IssuedToken) : undefined;
 }

@@ -2,7 +2,7 @@ import "../../styles/games.css";
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { DEFAULT_PRICING } from "@quorumbook/betting-core";
-import { movingPricing } from "@quorumbook/betting-core/internal";
+import { movingPricing, reserveOfDepth } from "@quorumbook/betting-core/internal";
 import type { Category, NewGame, Rules } from "@quorumbook/client";
 import { commands, games, intentions, notices, rules } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
@@ -210,7 +210,12 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
 function presetOf(chosen: string | null) {
   const book = rules.value;
   if (book === null || !neverHadCashier.value) return undefined;
-  const moving = movingPricing(book.pricing.marginMax ?? book.pricing.margin, 10 ** book.currency.exponent);
+  const moving = movingPricing(
+    Math.min(
+      reserveOfDepth("few", 2, 10 ** book.currency.exponent),
+      book.pricing.marginMax ?? book.pricing.margin,
+    ),
+  );
   return chosen === null || chosen === moving.strategy ? moving : undefined;
 }
 

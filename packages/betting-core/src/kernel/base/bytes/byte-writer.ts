@@ -60,7 +60,7 @@ export class ByteWriter {
   }
 
   /** A copy of what was written; the writer is empty again. */
-  take(): Uint8Array {
+  take(): Uint8Array<ArrayBuffer> {
     const taken = this.#bytes.slice(0, this.#length);
     this.#length = 0;
     return taken;

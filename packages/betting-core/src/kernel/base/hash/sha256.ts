@@ -97,7 +97,7 @@ export function hashPair(prefix: number, left: HashWords, right: HashWords, into
   compress(into);
 }
 
-export function bytesOf(words: HashWords): Uint8Array {
+export function bytesOf(words: HashWords): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(HASH_BYTES);
   for (let at = 0; at < HASH_BYTES; at++) bytes[at] = (words[at >>> 2] as number) >>> (24 - (at & 3) * 8);
   return bytes;

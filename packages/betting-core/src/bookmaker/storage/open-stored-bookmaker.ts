@@ -1,0 +1,148 @@
+// Opens a book that lives in its owner's storage.
+
+import type { CommandOf, CommandType } from "../../all-features/commands.ts";
+import type { Outcome } from "../../all-features/outcomes.ts";
+import type { Book } from "../../book.ts";
+import { wrong } from "../../kernel/base/arguments.ts";
+import type { RejectedOutcome } from "../../kernel/base/rejected.ts";
+import { Bookmaker } from "../bookmaker.ts";
+import type { BookmakerEvent } from "../events.ts";
+import { replayed } from "../journal.ts";
+import { firstBook, optionReaders, readBackup } from "../open-bookmaker.ts";
+import type {
+  BookmakerOptions,
+  DetailedResult,
+  Match,
+  MatchName,
+  SettledMatch,
+  SingleOrder,
+  Ticket,
+} from "../plain-values.ts";
+import type {
+  AnswerOrder,
+  Question,
+  QuestionName,
+  QuestionResult,
+  SettledQuestion,
+} from "../question-values.ts";
+import { warn } from "../warn.ts";
+import { type BookStorage, BookStorageError } from "./book-storage.ts";
+import { contentsOf, snapshotRecord } from "./records.ts";
+import { appendRecord, StorageJournal } from "./storage-journal.ts";
+
+import * as read from "../readers.ts";
+
+const METHODS = [
+  "offerMatch",
+  "ask",
+  "deposit",
+  "withdraw",
+  "quote",
+  "combine",
+  "salePrice",
+  "sell",
+  "account",
+  "house",
+  "findMatch",
+  "matches",
+  "findQuestion",
+  "questions",
+  "customers",
+  "leaderboard",
+  "betsOn",
+  "findBet",
+  "bets",
+  "save",
+  "bet",
+  "closeBetting",
+  "settle",
+  "callOff",
+  "apply",
+] as const satisfies readonly (keyof Bookmaker)[];
+
+/**
+ * A book with the methods of `Bookmaker`, each of which returns a promise. An act is answered once it is stored, and no answer
+ * shows an act that is not. Each method can also reject with a `BookStorageError`.
+ */
+export type StoredBookmaker = {
+  readonly [Name in Exclude<
+    keyof Bookmaker,
+    "core" | "subscribe" | "bet" | "closeBetting" | "settle" | "callOff" | "apply"
+  >]: (...given: Parameters<Bookmaker[Name]>) => Promise<Awaited<ReturnType<Bookmaker[Name]>>>;
+} & {
+  bet(order: AnswerOrder | SingleOrder): Promise<Ticket>;
+  closeBetting(order: { readonly question: QuestionName }): Promise<Question>;
+  closeBetting(order: { readonly match: MatchName }): Promise<Match>;
+  settle(result: QuestionResult): Promise<SettledQuestion>;
+  settle(result: DetailedResult): Promise<SettledMatch>;
+  callOff(order: { readonly question: QuestionName }): Promise<Question>;
+  callOff(order: {
+    readonly match: MatchName;
+    readonly winner?: string;
+    readonly reason?: string;
+  }): Promise<Match>;
+  apply<Type extends CommandType>(command: CommandOf<Type>): Promise<Exclude<Outcome<Type>, RejectedOutcome>>;
+  /** Reads the book behind it, for the queries that have no method here. */
+  query<Result>(read: (core: Book) => Result): Promise<Awaited<Result>>;
+  subscribe(listener: (event: BookmakerEvent) => unknown): () => void;
+  /** Takes no more calls, and waits for the writes that are under way. A program that ends without it loses no answered act. */
+  close(): Promise<void>;
+};
+
+/**
+ * Opens the book in your own storage, or begins one there. The amounts and `from`, which takes the bytes of `save`, count only
+ * while the storage is empty.
+ *
+ * @throws BookStorageError; TypeError or RangeError that names the option
+ */
+export async function openStoredBookmaker(
+  options: BookmakerOptions & { readonly storage: BookStorage; readonly from?: Uint8Array },
+): Promise<StoredBookmaker> {
+  const { secret, ...clock } = read.argumentOf("openStoredBookmaker", options, {
+    storage: readStorage,
+    from: readBackup,
+    ...optionReaders(),
+  });
+  const { storage, ...ofNewBook } = options;
+  let records = await readable(async () => [...(await storage.read())]);
+  if (records.length === 0) {
+    const first = await firstBook(ofNewBook);
+    const bytes = snapshotRecord(await first.save(), first.core.digest());
+    await appendRecord(storage, 1, bytes);
+    records = [{ number: 1, bytes }];
+  } else if (options.from !== undefined) {
+    warn(
+      'The storage has a book already, so the backup in "from" was not used. To restore it, give an empty storage.',
+    );
+  }
+  const contents = await readable(() => contentsOf(records));
+  const book = await readable(() => replayed(contents, secret));
+  const journal = new StorageJournal(storage, book, contents, records.at(-1)!.number);
+  const bookmaker = new Bookmaker(book, clock, journal);
+  const later = METHODS.map((name) => [
+    name,
+    (...given: unknown[]) =>
+      journal.answer(() => (bookmaker[name] as (...all: unknown[]) => unknown)(...given)),
+  ]);
+  return {
+    ...(Object.fromEntries(later) as Pick<StoredBookmaker, (typeof METHODS)[number]>),
+    query: (reader) => journal.answer(() => reader(book)),
+    subscribe: (listener) => bookmaker.subscribe(listener),
+    close: () => journal.close(),
+  };
+}
+
+function readStorage(value: unknown, name: string): void {
+  if (
+    ["read", "append", "replace"].some((method) => typeof Reflect.get(Object(value), method) !== "function")
+  )
+    throw wrong(name, "an object with the methods read, append and replace", value);
+}
+
+async function readable<Result>(work: () => Result | Promise<Result>): Promise<Result> {
+  try {
+    return await work();
+  } catch (cause) {
+    throw new BookStorageError("storage_unreadable", "The storage cannot be opened as a book", cause);
+  }
+}

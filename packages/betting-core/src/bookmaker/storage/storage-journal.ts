@@ -1,0 +1,150 @@
+// Writes a book's entries to its owner's storage. The book runs ahead in memory, and each answer waits until all that it could
+// show is stored. So the acts that arrive during one write share the next one.
+
+import type { Book } from "../../book.ts";
+import { mustBe } from "../../kernel/base/arguments.ts";
+import type { BookSnapshot } from "../../kernel/snapshot/encode-snapshot.ts";
+import { Compaction, type Contents, type Journal, type JournalEntry } from "../journal.ts";
+import { bytesOfSnapshot } from "../snapshot-bytes.ts";
+import { warn } from "../warn.ts";
+import { type BookStorage, BookStorageError } from "./book-storage.ts";
+import { entriesRecord, snapshotRecord } from "./records.ts";
+
+/** A storage that hangs must not fill the memory with waiting calls. */
+const WAITING_MAX = 10_000;
+
+/** The entries that will be one record. */
+class Batch {
+  readonly entries: JournalEntry[] = [];
+  digest = "";
+  resolve!: () => void;
+  reject!: (error: Error) => void;
+  readonly stored = new Promise<void>((resolve, reject) => {
+    this.resolve = resolve;
+    this.reject = reject;
+  });
+}
+
+export class StorageJournal implements Journal {
+  readonly #storage: BookStorage;
+  readonly #book: Book;
+  readonly #compaction: Compaction;
+  /** The number of the last record. */
+  #number: number;
+  #keptIndex: number;
+  #next: Batch | undefined;
+  #stored: Promise<void> = Promise.resolve();
+  /** It settles when all batches and snapshots so far are done with. */
+  #writing: Promise<void> = Promise.resolve();
+  #waiting = 0;
+  #isClosed = false;
+  #failure: BookStorageError | undefined;
+
+  /** @param book it has applied all of the contents, which end with the record `number` */
+  constructor(storage: BookStorage, book: Book, contents: Contents, number: number) {
+    this.#storage = storage;
+    this.#book = book;
+    this.#compaction = new Compaction(contents);
+    this.#number = number;
+    this.#keptIndex = book.index;
+  }
+
+  /** Makes a call now, and gives its answer or its refusal once all acts up to it are stored. */
+  async answer<Result>(call: () => Result): Promise<Awaited<Result>> {
+    this.check();
+    if (this.#waiting >= WAITING_MAX)
+      throw new BookStorageError(
+        "storage_busy",
+        `${WAITING_MAX} calls wait for the storage already. Try again later.`,
+      );
+    this.#waiting++;
+    const result = (async () => call())();
+    const stored = this.#stored;
+    await Promise.allSettled([result, stored]);
+    this.#waiting--;
+    await stored;
+    return await result;
+  }
+
+  check(): void {
+    // A command that threw half-way has left a book whose digest no replay would reach.
+    this.#isClosed ||= this.#book.index !== this.#keptIndex;
+    if (this.#isClosed)
+      throw new BookStorageError("book_closed", "The book is closed, so open it again", this.#failure);
+  }
+
+  keep(entries: readonly JournalEntry[]): void {
+    if (entries.at(-1)?.index !== this.#book.index) return;
+    this.#keptIndex = this.#book.index;
+    const batch = (this.#next ??= this.#newBatch());
+    for (const entry of entries) batch.entries.push(entry);
+    batch.digest = this.#book.digest();
+  }
+
+  stored(): Promise<void> {
+    return this.#stored;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#writing;
+  }
+
+  #newBatch(): Batch {
+    const batch = new Batch();
+    this.#stored = batch.stored;
+    this.#writing = this.#writing.then(() => this.#write(batch));
+    return batch;
+  }
+
+  async #write(batch: Batch): Promise<void> {
+    this.#next = undefined;
+    if (this.#failure !== undefined) return batch.reject(this.#failure);
+    this.#compaction.count(batch.entries);
+    // Only at this moment is the book exactly what the batch leaves.
+    const snapshot =
+      this.#book.index === this.#keptIndex && this.#compaction.takeIfDue()
+        ? this.#book.snapshot()
+        : undefined;
+    try {
+      await appendRecord(this.#storage, ++this.#number, entriesRecord(batch.entries, batch.digest));
+    } catch (error) {
+      this.#isClosed = true;
+      this.#failure = error as BookStorageError;
+      return batch.reject(this.#failure);
+    }
+    batch.resolve();
+    if (snapshot !== undefined) await this.#compact(snapshot);
+  }
+
+  async #compact(snapshot: BookSnapshot): Promise<void> {
+    try {
+      const bytes = await bytesOfSnapshot(snapshot);
+      await this.#storage.replace(this.#number, snapshotRecord(bytes, snapshot.digest));
+      this.#compaction.snapshotBytes = bytes.length;
+    } catch (error) {
+      warn("The book's storage has every act, but could not be compacted.", error);
+    }
+  }
+}
+
+/** @throws BookStorageError */
+export async function appendRecord(
+  storage: BookStorage,
+  number: number,
+  bytes: Uint8Array<ArrayBuffer>,
+): Promise<void> {
+  let isStored: unknown;
+  try {
+    isStored = await storage.append(number, bytes);
+  } catch (cause) {
+    throw new BookStorageError("write_failed", "The act may not be stored, so the book is closed", cause);
+  }
+  if (isStored === false)
+    throw new BookStorageError(
+      "storage_in_use",
+      "Another writer has changed the storage, so this book is closed. Only one process at a time can run a book.",
+    );
+  if (isStored !== true)
+    throw new BookStorageError("write_failed", mustBe("The result of append", "true or false", isStored));
+}

@@ -56,6 +56,8 @@ const inexact: readonly Ban[] = [
 /** The product, except the one module that knows what differs between operating systems. */
 const PORTABLE = /^(?:bin\/|packages\/(?!test-support\/|raft-store\/src\/platform\/)[^/]+\/src\/)/;
 const PLATFORM = "@quorumbook/raft-store/platform";
+/** The book is installed without raft-store, so it has to replace its own file. */
+const WITHOUT_PLATFORM = "packages/betting-core/src/file/restore-book-file.ts";
 
 const unportable: readonly Ban[] = [
   ban(
@@ -146,7 +148,7 @@ function faultsOf(file: ProjectFile): Fault[] {
   if (PURE.test(file.path)) bans.push(...impure);
   if (PURE.test(file.path) && !SIMULATOR.test(file.path)) bans.push(unordered);
   if (file.path.startsWith("packages/betting-core/src/")) bans.push(...inexact);
-  if (PORTABLE.test(file.path)) bans.push(...unportable);
+  if (PORTABLE.test(file.path) && file.path !== WITHOUT_PLATFORM) bans.push(...unportable);
   if (VERSIONED.test(file.path)) bans.push(bareVersion);
   if (isTest(file.path)) bans.push(...inTests);
   return bans.flatMap(({ what, pattern, instead }) =>

@@ -56,3 +56,11 @@ export type { Place } from "../queries/daybook/sorted-page.ts";
 export { recentCounts } from "../queries/recent-counts.ts";
 export { unwrittenBets } from "../queries/unwritten-bets.ts";
 export { setFault } from "../set-fault.ts";
+export {
+  BEGINNING,
+  type Change,
+  CHANGE_TYPES,
+  type ChangedLeg,
+  type Position,
+} from "../queries/changes/change.ts";
+export { afterRestore, isPosition, listChanges, newestPosition } from "../queries/changes/list-changes.ts";

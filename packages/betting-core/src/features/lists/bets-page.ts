@@ -28,7 +28,7 @@ interface BetRows {
  */
 export function betsPage(state: BookState, query: BetsQuery): Page<BetDetailView> {
   const { bets } = state;
-  const { to = Number.POSITIVE_INFINITY } = query;
+  const { from = 0, to = Number.POSITIVE_INFINITY } = query;
   const account = query.userId === undefined ? 0 : state.accounts.find(query.userId);
   const game = query.gameId === undefined ? undefined : state.games.get(query.gameId);
   if (query.userId !== undefined && account === 0) return NO_ITEMS;
@@ -37,14 +37,16 @@ export function betsPage(state: BookState, query: BetsQuery): Page<BetDetailView
   const isOpen = status === BET.open && account !== 0 && query.cursor === undefined;
   let openLeft = isOpen ? accountNow(state, account).openStake : Number.POSITIVE_INFINITY;
   const rows = account === 0 ? betRows(state, game, to) : rowsOfAccount(state, account, game, status, to);
+  let isBeforeFrom = false;
   return pageOf(
     state.files,
     query,
     openLeft === 0 ? 0 : rows.newest,
-    (row) => (openLeft === 0 ? 0 : rows.previous(row)),
+    (row) => (openLeft === 0 || isBeforeFrom ? 0 : rows.previous(row)),
     (row) => {
       const bet = rows.betAt(row);
-      if (bet === 0) return undefined;
+      isBeforeFrom = bet !== 0 && bets.at.get(bet) < from;
+      if (bet === 0 || isBeforeFrom) return undefined;
       if (status >= 0 && betStatusOf(state, bet) !== status) return undefined;
       if (isOpen) openLeft -= standingStakeOf(state, bet);
       if (game !== undefined && bets.game.get(bet) !== game.text.id) return undefined;

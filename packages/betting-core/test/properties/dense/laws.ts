@@ -4,6 +4,7 @@ import { equal, ok } from "node:assert/strict";
 import { checkBook, checkConservation, type Page, type PageQuery } from "../../../src/index.ts";
 import { checkUsage } from "../../archive/naive-usage.ts";
 import { asReleased } from "./as-released.ts";
+import { followed } from "./followed.ts";
 import { disabledHaveNoRank, lastProposalsAreShown } from "./members.ts";
 import { paidAsDue } from "./naive/paid-as-due.ts";
 import { withinRisk } from "./naive/within-risk.ts";
@@ -20,6 +21,7 @@ export const LAWS: readonly ((stage: Stage) => Watcher)[] = [
   lastProposalsAreShown,
   asReleased,
   reportsAddUp,
+  followed,
   depositsAreFree,
   limitsCountAllRows,
 ];

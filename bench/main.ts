@@ -28,6 +28,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   auth: async () => (await import("./auth.ts")).benchAuth(),
   backup: async ({ rounds }) => (await import("./backup.ts")).benchBackup(rounds),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),
+  changes: async ({ bets, rounds }) => (await import("./changes.ts")).benchChanges(bets, rounds),
   compare: async (options) => (await import("./compare.ts")).benchCompare(options),
   core: async () => (await import("./core.ts")).benchCore(),
   crowd: async ({ pages, against }) => (await import("./crowd.ts")).benchCrowd(pages, against),
@@ -83,7 +84,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
-  npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, table, tail, visitors)
+  npm run bench -- NAME --bets N   another number of bets in the book (changes, memory, recovery, table, tail, visitors)
   npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout, in alternating pairs
   npm run bench -- compare --only FIGURE,…   some of singles,visits,crowd,raft,memory,restart
   npm run bench -- compare --pairs N --seconds N   default: 8 pairs (3 for memory) of 3 seconds a side
@@ -97,7 +98,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- tail --only PART,…   some of snapshot,settlement,catchup
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for backup, door, imports, live, markets, raft, screen, visit and years)
+  npm run bench -- http --rounds N      the number of rounds (also for backup, changes, door, imports, live, markets, raft, screen, visit and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of restart,curves,cluster,rate,archiving

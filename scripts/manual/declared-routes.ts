@@ -26,6 +26,7 @@ const TWO_ADMINS = "../guides/two-admins.md";
 const BOOK_SUBJECTS = {
   Games: /\/games|\/offer|\/first-screen/,
   Bets: /^\/api\/(?:admin\/)?(?:bets|caps|full-outcomes)/,
+  Changes: /\/changes/,
   Multiples: /\/multiples/,
   "Balance and limits": /^\/api\/(?:account|balance|transactions|limits|deposits|withdrawals|rights)/,
   Payments: /\/payments|\/payouts|\/payout-hold|\/reviews|\/restore/,

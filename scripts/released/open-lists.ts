@@ -28,6 +28,7 @@ export const OPEN_LISTS: readonly OpenList[] = [
   { name: "scopes of keys", knownBy: [["prices", "results"]] },
   { name: "causes in a statement", knownBy: [["welcome", "adjustment"]] },
   { name: "actions in the audit log", knownBy: [["openBook", "settleGame"]] },
+  { name: "types of change", knownBy: [["accountOpened", "betPlaced"]] },
   { name: "types of market", knownBy: [["1x2", "outright"]] },
   { name: "periods", knownBy: [["firstHalf", "withOvertime"]] },
   { name: "sports", knownBy: [["football", "tennis"]] },

@@ -15,6 +15,8 @@ export const TOPICS = {
   "start/glossary": "terminology, jargon, vocabulary, definition, meaning of a word",
   "guides/chat-game":
     "embed as a library in an app, in memory without a server, openBookmaker, Discord or Twitch chat bot, custom question, bet on anything",
+  "guides/changes":
+    "webhooks, event stream, change feed, change data capture, data warehouse, sync to a database, PostgreSQL, SQL, CRM, export all transactions, cursor, long polling",
   "guides/clients":
     "API client in Python or another language, OpenAPI, authentication, retry a request without a duplicate bet, idempotency, pagination, WebSocket, subscribe to a stream of live odds updates, reconnect, rate limit, missed events, disconnect, timeout",
   "guides/competitions":

@@ -262,8 +262,8 @@ function runShell(pages: readonly string[], options: ReturnType<typeof asAdmin>)
 /** Follows examples/README.md. */
 async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Promise<void> {
   await cp(join(home, "node_modules/quorumbook/examples"), join(home, "examples"), { recursive: true });
-  await run("npm", [...INSTALL, "--prefer-offline", "standardwebhooks"], { cwd: home, env });
-  // The last two lack their key, and must get as far as saying so.
+  await run("npm", [...INSTALL, "--prefer-offline", "standardwebhooks", "pg"], { cwd: home, env });
+  // The last three lack their key, and must get as far as saying so.
   const expected = {
     "chat-game": /1\. ann \+/,
     "place-a-bet": /^accepted/,
@@ -275,6 +275,7 @@ async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Pro
     "what-if": /tote +\d+/,
     cashier: /QUORUMBOOK_KEY/,
     "price-feed": /QUORUMBOOK_KEY/,
+    warehouse: /QUORUMBOOK_KEY/,
   };
   const programs = globSync("*/main.ts", { cwd: join(home, "examples") });
   expect(programs.map(dirname).toSorted()).toEqual(Object.keys(expected).toSorted());

@@ -16,6 +16,7 @@ export {
   type Socket,
   type StreamState,
 } from "./event-stream.ts";
+export { type ChangesOptions, ChangesRefused, followChanges } from "./follow-changes.ts";
 export { type Answer, HttpClient, type HttpPorts, type RequestOptions, retryPause } from "./http-client.ts";
 export type { MarketCommands } from "./market-commands.ts";
 export type * from "./messages.ts";

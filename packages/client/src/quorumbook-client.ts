@@ -11,6 +11,7 @@ import {
 import { Commands } from "./commands.ts";
 import { EventStream, type EventStreamHandlers, type Socket } from "./event-stream.ts";
 import { ExplainingClient } from "./explaining-client.ts";
+import { type ChangesOptions, followChanges } from "./follow-changes.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
 import { NoAnswer } from "./no-answer.ts";
@@ -20,6 +21,7 @@ import { after, timeLimit, wait } from "./timers.ts";
 import type {
   BetOrder,
   BetPlaced,
+  Change,
   MoneyMoved,
   MultipleBooked,
   MultipleRequest,
@@ -196,6 +198,21 @@ export class QuorumbookClient {
   withdraw(amount: number, options?: DecisionOptions): Promise<Decision<MoneyMoved>> {
     const problem = amountProblem("withdraw", amount);
     return problem ? refused(problem) : this.#once((key) => this.commands.withdraw(amount, key), options);
+  }
+
+  /**
+   * Yields all that has changed in the book, oldest first, and then waits for more. It needs an admin, or an admin's key with
+   * the scope `read` or `games`. Store an item's `cursor` to go on from there after a restart.
+   *
+   * @throws ChangesRefused if the caller may not read the list, or the cursor is from before a restore
+   */
+  async *changes(options?: ChangesOptions): AsyncGenerator<Change, void, undefined> {
+    for await (const { items } of followChanges(this.http, options)) {
+      for (const change of items) {
+        if (options?.signal?.aborted) return;
+        yield change;
+      }
+    }
   }
 
   /** A guest who has never reached the address would wait for ever, only to be refused. So they are told at once. */

@@ -4,6 +4,7 @@ export interface Step {
   readonly title: string;
   /** Such as `POST /api/games/{id}/close`. */
   readonly route: string;
+  readonly query?: string;
   /** The name of the token or key that is sent. */
   readonly as?: string;
   readonly body?: object;
@@ -125,15 +126,31 @@ export const FIRST_GAME: readonly Step[] = [
     status: 200,
     answer: { items: [{ userId: "ANN_ID", status: "lost", payout: 0 }], nextCursor: null },
   },
+  {
+    title: "Follow all that changes",
+    route: "GET /api/admin/changes",
+    query: "?limit=1",
+    as: "KEY",
+    status: 200,
+    answer: {
+      items: [{ type: "accountOpened", money: { amount: 10_000, balance: 10_000 } }],
+      nextCursor: "NEXT_CURSOR",
+      hasMore: true,
+    },
+    note:
+      "It lists every bet, payout, result and payment of the book, oldest first, up to 1000 a page. Send `nextCursor` back as `?cursor=` while `hasMore` is true. " +
+      "This list has no end, so its cursor is never null: keep it, and ask again with `&wait=4`, which waits up to four seconds for news. " +
+      "`?cursor=now` skips the past. Your game gives `gameOpened`, `betPlaced`, `betSettled`, `gameSettled`, `betCorrected` and `gameCorrected`, each with `money`, `bet` or `game`.",
+  },
 ];
 
 /** The request of a step. */
-export function requestOf({ route, as, body }: Step) {
+export function requestOf({ route, query = "", as, body }: Step) {
   const [method = "", path = ""] = route.replace("{id}", "1").split(" ");
   const headers = {
     ...(as !== undefined && { Authorization: `Bearer ${as}` }),
     ...(body && { "Content-Type": "application/json" }),
     ...(route === "POST /api/bets" && { "Idempotency-Key": "anns-first-bet" }),
   };
-  return { method, path, headers };
+  return { method, path: path + query, headers };
 }

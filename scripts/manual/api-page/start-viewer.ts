@@ -89,6 +89,11 @@ async function descriptionOfAccounts(): Promise<Description | undefined> {
 /** The page says once what all routes share, such as their refusals and most headers. */
 function prepare(operation: Operation): void {
   operation.tags = [operation["x-subject"]];
+  // The book serves its manual too.
+  operation.description = (operation.description ?? "").replaceAll(
+    /\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g,
+    "[$&](/$&)",
+  );
   operation.responses = Object.fromEntries(
     Object.entries(operation.responses).filter(([status]) => Number(status) < 300),
   );

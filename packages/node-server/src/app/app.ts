@@ -6,6 +6,7 @@ import type { ProblemCode } from "../contract/problem-codes.ts";
 import { accountRoutes } from "../features/accounts/routes.ts";
 import { archiveRoutes } from "../features/archive/routes.ts";
 import { betRoutes } from "../features/bets/routes.ts";
+import { changeRoutes } from "../features/changes/routes.ts";
 import { checkRoutes } from "../features/check/routes.ts";
 import { clubRoutes } from "../features/club/routes.ts";
 import { seasonRoutes } from "../features/club/season-routes.ts";
@@ -147,6 +148,7 @@ export async function createApp(
     archiveRoutes,
     betRoutes,
     clusterRoutes,
+    changeRoutes,
     checkRoutes,
     customerRoutes,
     personRoutes,

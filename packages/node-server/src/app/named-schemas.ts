@@ -10,6 +10,7 @@ import { CLIENT_MESSAGES } from "../socket/socket-messages.ts";
 import * as accounts from "../features/accounts/schemas.ts";
 import * as archive from "../features/archive/schemas.ts";
 import * as bets from "../features/bets/schemas.ts";
+import * as changes from "../features/changes/schemas.ts";
 import * as cluster from "../features/cluster/schemas.ts";
 import * as customers from "../features/customers/schemas.ts";
 import * as draws from "../features/draws/schemas.ts";
@@ -33,6 +34,7 @@ export function schemasOfRoutes(): Readonly<Record<string, unknown>> {
     scalars,
     ...features,
     { MultiplesTotals },
+    changes,
     payments,
     positions,
     receipts,

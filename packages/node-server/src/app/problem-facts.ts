@@ -13,6 +13,7 @@ import {
   FixtureState,
   GameStatus,
   Id,
+  Index,
   OddsOrNull,
   orNull,
   Phase,
@@ -39,6 +40,12 @@ export const PROBLEM_FACTS = {
     limit: Type.Enum(["deposit", "stake", "loss"]),
     window: Type.Enum(["day", "week", "month"]),
     remaining: Balance,
+  },
+  cursor_outdated: {
+    fromIndex: Type.With(Index, {
+      description: "The items that you have read from this index on are not in this book",
+    }),
+    cursor: Type.String({ description: "Go on from here" }),
   },
   excluded: { excludedUntil: Time },
   game_not_found: { gameId: Id, leg },

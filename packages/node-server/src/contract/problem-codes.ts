@@ -385,6 +385,13 @@ export const PROBLEMS = {
     advice: "Forget all ids and indexes, and read again.",
     operator: "If it comes long after a restore, check whether the entry point lists nodes of two clusters.",
   },
+  cursor_outdated: {
+    status: 409,
+    title: "The cursor is from before a restore",
+    cause:
+      "The book was restored or replaced after this cursor of the [list of changes](docs/guides/changes.md#after-a-restore) was made.",
+    advice: "Drop the items whose `index` is `fromIndex` or more, and go on from `cursor`.",
+  },
   idempotency_conflict: {
     status: 409,
     title: "The key was used for another request",

@@ -4,6 +4,7 @@ import { ACCOUNT_ROUTES } from "./accounts/contract.ts";
 import { ARCHIVE_ROUTES } from "./archive/contract.ts";
 import { BET_ROUTES } from "./bets/contract.ts";
 import { BUSINESS_ROUTES } from "./business/contract.ts";
+import { CHANGE_ROUTES } from "./changes/contract.ts";
 import { CHECK_ROUTES } from "./check/contract.ts";
 import { CLUB_ROUTES, SEASON_ROUTES } from "./club/contract.ts";
 import { CLUSTER_ROUTES } from "./cluster/contract.ts";
@@ -44,6 +45,7 @@ export const ROUTE_LIST = [
   ACCOUNT_ROUTES,
   ARCHIVE_ROUTES,
   BET_ROUTES,
+  CHANGE_ROUTES,
   CHECK_ROUTES,
   CLUB_ROUTES,
   CLUSTER_ROUTES,

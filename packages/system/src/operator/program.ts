@@ -4,6 +4,7 @@ import { accountCommands } from "./accounts/account-commands.ts";
 import { loginCommands } from "./accounts/login-commands.ts";
 import { moveAccountsCommand } from "./accounts/move-command.ts";
 import { archiveCommands } from "./archive/archive-commands.ts";
+import { changesCommand } from "./changes/changes-command.ts";
 import { approveCommand } from "./desk/approve-command.ts";
 import { customerCommands } from "./desk/customer-commands.ts";
 import { onDeskOf } from "./desk/desk-command.ts";
@@ -74,6 +75,7 @@ export function createProgram(
   rulesCommands(program, onDesk);
   riskCommand(program, onDesk);
   keyCommands(program, onDesk);
+  changesCommand(program, shell, out);
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
   checkCommands(program, shell);

@@ -49,6 +49,14 @@ describe.skipIf(findNginx(path) === undefined)("with nginx on this machine", () 
       expect(b.seen).toHaveLength(4);
     });
 
+    it("lets one node wait for news of the list of changes, and asks no other", async () => {
+      const { a, b, url } = await systemBehind(open);
+      a.handler = (_, response) => void setTimeout(() => response.end("{}"), 1_200);
+      b.handler = a.handler;
+      expect((await httpJson(`${url}/api/admin/changes?wait=4`)).status).toBe(200);
+      expect([...a.seen, ...b.seen]).toHaveLength(1);
+    });
+
     it("passes on a node's refusal of a write, without trying another node", async () => {
       const { a, b, url } = await systemBehind(open);
       a.handler = (_, response) => {

@@ -31,6 +31,10 @@ export async function tourFeeds({ admin, anyone, name: stop }: Stop): Promise<vo
   for (const report of ["breaks", "large-wins"])
     expect((await admin.get(`/api/admin/reports/${report}`)).body).toHaveProperty("nextCursor");
   expect((await admin.get("/api/admin/reports/refusals")).body).toHaveProperty("requests.single");
+  const changes = await admin.get("/api/admin/changes?limit=2");
+  expect(changes.body).toMatchObject({ items: [{ type: "accountOpened" }, {}], hasMore: true });
+  const ofOtherBook = await admin.get("/api/admin/changes?cursor=0123456789abcdef-1-1-1");
+  expect(ofOtherBook.body).toMatchObject({ code: "cursor_outdated", fromIndex: 0 });
   expect((await admin.get("/api/full-outcomes")).body).toEqual({ items: [] });
   expect((await admin.send("DELETE", `/api/feeds/${name}`)).body).toEqual({ items: [] });
 }

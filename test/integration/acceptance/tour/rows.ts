@@ -184,6 +184,7 @@ export const NODE_ROUTES = [
   "POST /api/limits/confirm",
   "GET /api/admin/games/{id}/bets",
   "GET /api/admin/bets",
+  "GET /api/admin/changes",
   "GET /api/admin/bets/{id}",
   "GET /api/cluster",
   "POST /api/cluster/learners",

@@ -1,12 +1,21 @@
 // The schemas of requests and answers about customers, as admins see them.
 import { Type } from "typebox";
-import { Consistency, paging } from "../../contract/requests.ts";
+import { Consistency, paging, To } from "../../contract/requests.ts";
 import { Balance, BetStatus, closed, Count, pageOf, Time, UserId } from "../../contract/scalars.ts";
 import { CustomerTermsAnswer, HeldGains, LimitsAnswer, PendingMoney } from "../accounts/schemas.ts";
 import { betDetailFields, CashOutNow } from "../bets/schemas.ts";
 
 export const UserParams = closed({ id: UserId });
-export const LatestBetsQuery = closed({ userId: Type.Optional(UserId), ...paging, consistency: Consistency });
+export const LatestBetsQuery = closed({
+  userId: Type.Optional(UserId),
+  status: Type.Optional(BetStatus),
+  from: Type.Optional(
+    Type.With(Time, { description: "Only the bets that were placed at this time or later" }),
+  ),
+  to: To,
+  ...paging,
+  consistency: Consistency,
+});
 export const GameBetsQuery = closed({
   status: Type.Optional(BetStatus),
   ...paging,

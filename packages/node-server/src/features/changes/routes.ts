@@ -1,0 +1,93 @@
+// The handler of the route in `contract.ts`.
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  afterRestore,
+  BEGINNING,
+  isPosition,
+  listChanges,
+  newestPosition,
+  type Position,
+} from "@quorumbook/betting-core/internal";
+import type { App } from "../../app/app.ts";
+import { invalidField } from "../../contract/invalid-field.ts";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import { readAt } from "../../http/request-steps.ts";
+import { serve } from "../../http/serve.ts";
+import type { Deadline } from "../../replication/log/deadline.ts";
+import { LOG_REFUSALS } from "../../replication/log/log-refusals.ts";
+import type { Services } from "../../services.ts";
+import { changeAnswer } from "./change-answer.ts";
+import { CHANGE_ROUTES } from "./contract.ts";
+import { cursorOf, readCursor } from "./cursor.ts";
+import { LIMIT_DEFAULT } from "./schemas.ts";
+
+/** A waiting request looks for news this often. So an entry has nobody to wake, and a bet costs no more. */
+const LOOK_EVERY_MS = 50;
+/** Further requests get their empty page at once. */
+const WAITING_MAX = 256;
+
+export function changeRoutes(app: App, services: Services): void {
+  const { gateway, machine } = services;
+  let waiting = 0;
+
+  /** Returns once the book has applied another entry, or with false when the time is up. */
+  async function nextEntry(leftMs: () => number): Promise<boolean> {
+    if (waiting >= WAITING_MAX) return false;
+    const { index } = machine.book;
+    waiting++;
+    while (machine.book.index === index && leftMs() > 0 && services.readiness() !== "stopping")
+      await sleep(Math.min(LOOK_EVERY_MS, leftMs()));
+    waiting--;
+    return machine.book.index !== index;
+  }
+
+  serve(app, services, CHANGE_ROUTES, {
+    async "GET /api/admin/changes"(
+      { query: { cursor, limit = LIMIT_DEFAULT, wait = 0 } },
+      { deadline, reply },
+    ) {
+      const { bookId } = services;
+      // A node that has not applied the note of a restore yet could not tell an old cursor where to go on.
+      if (bookId === undefined || !machine.opened || !services.isNamed())
+        throw new ProblemError(LOG_REFUSALS.no_leader);
+      const leftMs = (): number => wait * 1_000 - deadline.elapsedMs;
+      const read = (after: Position) => {
+        gateway.requireWholeBook();
+        readAt(reply, services);
+        return listChanges(machine.book, after, limit);
+      };
+      let page = read(await positionOf(services, bookId, cursor, deadline));
+      while (page.items.length === 0 && !page.hasMore && (await nextEntry(leftMs))) page = read(page.next);
+      const items = page.items.map((change) => changeAnswer(change, bookId));
+      return { items, nextCursor: cursorOf(bookId, page.next), hasMore: page.hasMore };
+    },
+  });
+}
+
+/** @throws ProblemError `cursor_outdated`, `replica_behind` or `invalid_request` */
+async function positionOf(
+  { gateway, machine }: Services,
+  presentId: string,
+  cursor: string | undefined,
+  deadline: Deadline,
+): Promise<Position> {
+  if (cursor === undefined) return BEGINNING;
+  if (cursor === "now") return newestPosition(machine.book);
+  const { bookId, position } = readCursor(cursor);
+  if (bookId !== presentId) {
+    // A node that still replays its log may know the book under none of its ids yet.
+    await gateway.barrier(deadline);
+    const { fromIndex, position: resumed } = afterRestore(machine.book, bookId, position);
+    const next = cursorOf(presentId, resumed);
+    const dropped = fromIndex === 0 ? "all that you have read" : `the items from index ${fromIndex} on`;
+    throw new ProblemError({
+      code: "cursor_outdated",
+      detail: `The book was restored or replaced after this cursor was made. Drop ${dropped}, and go on with the cursor ${next}.`,
+      facts: { fromIndex, cursor: next },
+    });
+  }
+  await gateway.reach(position.index, deadline);
+  if (!isPosition(machine.book, position))
+    throw invalidField("/cursor", "must be a cursor that this book has given");
+  return position;
+}

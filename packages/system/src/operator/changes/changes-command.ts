@@ -1,0 +1,96 @@
+// `quorumbook changes`: follows the list of changes, and prints it or posts it as webhooks. It is an ordinary client, so no
+// node ever calls out.
+import { ChangesRefused, followChanges, type ChangesPage, type Problem } from "@quorumbook/client";
+import { type Command, InvalidArgumentError } from "commander";
+import { CommandError } from "../../lib/command-error.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
+import { readUrl } from "../lib/readers.ts";
+import { failureOf } from "../online/refused.ts";
+import type { Shell } from "../shell.ts";
+import { CursorFile, isCursor } from "./cursor-file.ts";
+import { deliver, webhookSecret } from "./webhook.ts";
+
+interface Flags {
+  readonly from?: string;
+  readonly cursorFile?: string;
+  readonly post?: URL;
+  readonly once?: true;
+}
+
+/** A script that asks once outlasts an election, but does not hang on a book that is down. */
+const TRIES_ONCE = 6;
+
+const HELP = `
+It prints one line of JSON for each item, and then waits for more. Sign in with an admin's key of the scope read.
+With --post, each item is a request of its own, signed as in Standard Webhooks with QUORUMBOOK_WEBHOOK_SECRET.
+An item is repeated until the receiver answers with a 2xx status, and only then does the next one follow.
+  quorumbook changes --once | jq .type
+  quorumbook changes --post https://crm.example/hooks --cursor-file crm.cursor --from now`;
+
+export function changesCommand(program: Command, shell: Shell, out: NodeJS.WritableStream): void {
+  const command = program
+    .command("changes")
+    .description("follow all bets, payouts, results and payments, or post them as webhooks")
+    .option("--cursor-file <file>", "keep the place in this file, and go on from there", shell.readPath)
+    .option("--from <cursor>", "where to begin if there is no such file yet: a cursor, or now", readCursor)
+    .option("--post <address>", "post each item there; needs --cursor-file", readUrl)
+    .option("--once", "stop at the newest item, instead of waiting for more")
+    .addHelpText("after", HELP);
+  shell.online(command, "an admin").action(async ({ from, cursorFile, post, once }: Flags) => {
+    const { api, output } = shell.of(command);
+    if (post !== undefined && cursorFile === undefined)
+      throw new CommandError(
+        "--post needs --cursor-file, or a restart would post everything again",
+        exitCodes.usage,
+      );
+    const receiver = post && { url: post, secret: webhookSecret(shell.env, post), warn: output.progress };
+    const file = cursorFile === undefined ? undefined : new CursorFile(cursorFile);
+    await api.signIn();
+
+    let troubles: string[] = [];
+    const onTrouble = (problem: Problem): void => {
+      if (once && troubles.length === TRIES_ONCE) throw failureOf(problem);
+      if (problem.detail !== troubles.at(-1)) output.progress(`${problem.detail} (trying again)`);
+      troubles = [...troubles, problem.detail].slice(-TRIES_ONCE);
+    };
+    try {
+      for await (const page of followChanges(api.client(), {
+        cursor: file?.cursor ?? from,
+        once,
+        onTrouble,
+      })) {
+        troubles = [];
+        if (receiver === undefined) await print(out, page);
+        else {
+          for (const change of page.items) {
+            await deliver(receiver, change);
+            file?.keep(change.cursor);
+          }
+        }
+        file?.keep(page.nextCursor);
+      }
+    } catch (error) {
+      throw error instanceof ChangesRefused ? explained(error.problem, cursorFile) : error;
+    }
+  });
+}
+
+function readCursor(text: string): string {
+  if (text === "now" || isCursor(text)) return text;
+  throw new InvalidArgumentError("Must be now, or the cursor of an item.");
+}
+
+/** Resolves when the reader has the lines, so that the file never gets ahead of them. */
+function print(out: NodeJS.WritableStream, { items }: ChangesPage): Promise<void> {
+  const lines = items.map((change) => `${JSON.stringify(change)}\n`).join("");
+  return new Promise((resolve, reject) => out.write(lines, (error) => (error ? reject(error) : resolve())));
+}
+
+/** Only a person knows what the receiver must undo after a restore, so the command does not go on by itself. */
+function explained(problem: Problem, cursorFile: string | undefined): CommandError {
+  const failure = failureOf(problem);
+  if (problem.code !== "cursor_outdated") return failure;
+  const way =
+    cursorFile === undefined ? "Give that cursor to --from." : `Write that cursor into ${cursorFile}.`;
+  return new CommandError(`${failure.message} ${way}`, exitCodes.damaged);
+}

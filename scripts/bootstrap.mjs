@@ -188,11 +188,18 @@ function webHash() {
       hash.update(relative(root, path)).update(readFileSync(path));
     }
   };
-  for (const name of ["src", "public", "index.html", "vite.config.ts", "package.json"]) {
+  for (const name of [
+    "src",
+    "public",
+    "index.html",
+    "vite.config.ts",
+    "laboratory.config.ts",
+    "package.json",
+  ]) {
     add(join(root, "packages/web", name));
   }
-  // The page also bundles these packages.
-  for (const name of ["betting-core", "client", "server-kit", "sources"])
+  // The page and its laboratory also bundle these packages.
+  for (const name of ["betting-core", "client", "raft-store", "server-kit", "sources"])
     add(join(root, "packages", name, "src"));
   return hash.digest("hex");
 }

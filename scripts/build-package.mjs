@@ -23,6 +23,11 @@ const web = await buildWeb({
   logLevel: "warn",
   build: { outDir: join(dist, "web") },
 });
+const laboratory = await buildWeb({
+  configFile: inRoot("packages/web/laboratory.config.ts"),
+  logLevel: "warn",
+  build: { outDir: join(dist, "web/lab") },
+});
 for (const name of LIBRARIES) await bundleLibrary(name, join(dist, `${name}.js`));
 copyTypes(LIBRARIES, join(dist, "types"));
 // This script may run on Node 20, but that one imports TypeScript, and so needs the pinned Node.
@@ -32,7 +37,9 @@ const references = runScript("node", ["scripts/api-docs/write-references.mjs", "
   stdio: "inherit",
 });
 if (references.status !== 0) throw new Error("The references of the libraries could not be written.");
-const modules = [built, web].flatMap(({ output }) => output.flatMap(({ moduleIds = [] }) => moduleIds));
+const modules = [built, web, laboratory].flatMap(({ output }) =>
+  output.flatMap(({ moduleIds = [] }) => moduleIds),
+);
 modules.push(API_VIEWER);
 writeFileSync(join(dist, "third-party-licenses.txt"), thirdPartyLicenses(modules));
 writeFileSync(join(dist, "sbom.cdx.json"), billOfMaterials(root, modules));

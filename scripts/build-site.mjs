@@ -15,12 +15,13 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { dirname, extname, join, posix, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runScript, withSlashes } from "@quorumbook/raft-store/platform";
+import { build } from "vite";
 import { deadLinks } from "./manual/dead-links.ts";
 import { linkBetween, linksOf, relinked } from "./manual/links.ts";
 import { sidebarOf } from "./manual/sidebar.ts";
 
 const USAGE = `usage: npm run docs [-- [FOLDER] [--base /PATH/] [--keep-going]]
-Writes the manual as a site for any static host, by default into scripts/site/dist/html.
+Writes the manual and the laboratory as a site for any static host, by default into scripts/site/dist/html.
 It fails on a dead link, and if one of a few usual searches does not find its page first.
   FOLDER        an empty or new folder
   --base        the path below which the host serves it; the default is /
@@ -71,6 +72,11 @@ const { status } = spawnSync(process.execPath, [generator, "build", "--outDir", 
 });
 if (dead.length > 0) fail(complaint);
 if (status !== 0) fail("The site has a fault, which the lines above name.");
+await build({
+  configFile: join(root, "packages/web/laboratory.config.ts"),
+  logLevel: "warn",
+  build: { outDir: join(out, "lab") },
+});
 console.log(`The site is in ${out}.`);
 
 function argumentsOf() {

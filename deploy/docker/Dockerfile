@@ -24,6 +24,7 @@ WORKDIR /opt/quorumbook
 COPY --from=build /build/package.json /build/LICENSE ./
 COPY --from=build /build/bin bin
 COPY --from=build /build/dist dist
+COPY --from=build /build/docs docs
 RUN install -d -o node -g node -m 0700 /var/lib/quorumbook
 VOLUME /var/lib/quorumbook
 USER node

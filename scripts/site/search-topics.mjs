@@ -3,6 +3,8 @@
 export const TOPICS = {
   "start/quickstart":
     "getting started, first steps, beginner tutorial, try the demo locally on a laptop, curl",
+  "start/laboratory":
+    "Raft visualisation, animation, simulation in the browser, learn or teach consensus, watch an election, RaftScope",
   "start/club":
     "organiser, create, start or set up a prediction league or office pool for friends, add or remove a member, bonus question, outright champion, prizes, forgotten admin password, correct a wrong result, postponed match, starting balance",
   "start/members":

@@ -35,6 +35,8 @@ export function settings(sidebar) {
       sidebar,
       nav: [
         { text: "Quick start", link: "/docs/start/quickstart" },
+        // With a target, the site's router leaves the link to the browser.
+        { text: "Laboratory", link: "/lab/", target: "_self" },
         { text: "Reference", link: "/docs/reference/routes" },
       ],
       outline: [2, 3],

@@ -152,8 +152,8 @@ describe("deploy/docker", () => {
       files: string[];
     };
     const copied = [...text.matchAll(/^COPY --from=build \/build\/(\w+) /gm)].map(([, folder]) => folder);
-    // An image needs no deployments, manual or examples.
-    expect(copied).toEqual(files.filter((name) => !/deploy|docs|README|CHANGELOG|examples/.test(name)));
+    // An image needs no deployments or examples. It has the manual, which auth-server serves.
+    expect(copied).toEqual(files.filter((name) => !/deploy|README|CHANGELOG|examples/.test(name)));
   });
 });
 

@@ -19,7 +19,7 @@ interface Ban {
  * door reads the clock.
  */
 const PURE =
-  /^packages\/(betting-core\/src(?!\/bookmaker\/times\.ts)|raft-store\/src\/(core|driver|simulator\/cluster))\//;
+  /^packages\/(betting-core\/src(?!\/bookmaker\/times\.ts)|raft-store\/src\/(core|driver|simulator\/cluster)|web\/src\/laboratory\/model)\//;
 
 const impure: readonly Ban[] = [
   ban(

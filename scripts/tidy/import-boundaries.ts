@@ -27,7 +27,10 @@ const book = exactly(
   "@quorumbook/betting-core/kernel",
 );
 
+const cores = exactly("@quorumbook/betting-core/kernel", "@quorumbook/raft-store/core");
+
 const raft = "packages/raft-store/src";
+const laboratory = "packages/web/src/laboratory";
 const boundaries: readonly Boundary[] = [
   {
     folder: "packages/betting-core/src/file",
@@ -165,9 +168,19 @@ const boundaries: readonly Boundary[] = [
     says: "an example runs next to the installed package, where the libraries are named quorumbook/…",
   },
   {
+    folder: `${laboratory}/model`,
+    may: (one) => inside(`${laboratory}/model`)(one) || cores(one),
+    says: "the laboratory's model is a shell around the two cores, and runs without a page",
+  },
+  {
+    folder: laboratory,
+    may: (one) => inside("packages/web/src")(one) || library(one),
+    says: "the laboratory reaches the cores through its model, and talks to no server",
+  },
+  {
     folder: "packages/web/src",
     may: (one) =>
-      inside("packages/web/src")(one) ||
+      (inside("packages/web/src")(one) && !inside(laboratory)(one)) ||
       book(one) ||
       exactly("@quorumbook/client", "@quorumbook/server-kit/text", "@quorumbook/sources")(one) ||
       library(one),
@@ -197,6 +210,7 @@ export const importBoundaries: Rule = {
     canary("packages/client/src/a.ts", 'import { WebSocket } from "ws";'),
     canary("packages/web/src/main.tsx", 'import { x } from "@quorumbook/node-server";'),
     canary("packages/web/src/main.tsx", 'import { readFile } from "node:fs/promises";'),
+    canary("packages/web/src/main.tsx", 'import { World } from "./laboratory/model/world.ts";'),
     canary("packages/entry-point/src/a.ts", 'import { x } from "@quorumbook/system";'),
     canary("packages/system/src/a.ts", 'import { x } from "@quorumbook/node-server";'),
     canary("packages/system/src/supervisor/a.ts", 'import { x } from "../../../../scripts/run-tests.ts";'),

@@ -75,8 +75,8 @@ test("is one small package, with no native module but argon2's", async () => {
       .filter((file) => file.isFile())
       .map(async (file) => (await stat(join(file.parentPath, file.name))).size),
   );
-  expect((await stat(tarball)).size).toBeLessThan(8 * MEGABYTE);
-  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(28 * MEGABYTE);
+  expect((await stat(tarball)).size).toBeLessThan(9 * MEGABYTE);
+  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(32 * MEGABYTE);
   const native = files.filter(({ name }) => name.endsWith(".node"));
   expect(native.length).toBeGreaterThan(0);
   expect(native.filter(({ name }) => !name.startsWith("argon2"))).toEqual([]);
@@ -191,6 +191,8 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
       "packages/raft-store/README.md": "1\n",
     });
     await runExampleFolder(home, options.env);
+    for (const path of ["lab/", "docs/start/laboratory.md"])
+      expect(await (await testFetch(`${options.env.QUORUMBOOK_URL}/${path}`)).text()).toContain("laboratory");
     const notices = await (await testFetch(`${options.env.QUORUMBOOK_URL}/licenses.txt`)).text();
     for (const library of ["preact", "uplot", "@simplewebauthn/browser"])
       expect(notices).toContain(`## ${library} -`);

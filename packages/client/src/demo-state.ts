@@ -8,6 +8,12 @@ export interface DemoNode {
   readonly role?: "leader" | "follower" | "candidate" | "learner" | "unknown";
   /** The last entry of the log that it has applied; null while it does not answer. */
   readonly logIndex?: number | null;
+  /** How many single bets its book has; null while it does not answer. */
+  readonly bets?: number | null;
+  /** Its process runs, and has not answered yet. */
+  readonly isStarting?: true;
+  /** It was taken out of the cluster. */
+  readonly isRemoved?: true;
 }
 
 /** What the bettors of a demonstration have seen so far. */
@@ -38,6 +44,7 @@ export interface DemoState {
   readonly load: DemoFigures;
   /** How often `POST /api/demo/kill-leader` has killed a leader. */
   readonly kills?: number;
+  /** The last time that a request of the page has killed or paused a leader. */
   readonly lastKill?: DemoKill | null;
   /** The round of the season that began last, from 1. */
   readonly round?: number;

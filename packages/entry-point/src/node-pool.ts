@@ -5,6 +5,11 @@ import { ServedBook } from "./served-book.ts";
 
 /** The fault that cuts a node off may also cut the way to the spare. A probe must find another way before a bet needs it. */
 const PROBE_SPARE_MS = 1_000;
+/**
+ * Nodes notice the start and the end of an outage at slightly different times. So a node's clients move only once it has
+ * not been ready for this long, while another was.
+ */
+const SHED_AFTER_MS = 1_500;
 
 /** The game nodes behind the gateway. */
 export class NodePool implements Targets {
@@ -16,6 +21,8 @@ export class NodePool implements Targets {
   readonly #warn: (message: string) => void;
   /** Nodes of another book that have been reported. */
   readonly #refused = new WeakSet<WatchedNode>();
+  /** Since when each node that is not ready has had a ready one next to it. */
+  readonly #outdoneAt = new WeakMap<WatchedNode, number>();
   #lastLeader: WatchedNode | undefined;
   #isOpen = false;
   readonly #spare: WatchedNode | undefined;
@@ -51,11 +58,31 @@ export class NodePool implements Targets {
     this.#hasStarted ||= this.#nodes.some(
       (node) => node !== this.#spare && node.answers && this.#admits(node),
     );
-    if (this.#spare?.health !== "ready" || !this.#admits(this.#spare)) return;
-    // An impaired node would keep its bets waiting, and show old odds.
-    for (const node of this.#nodes.filter(({ health }) => health === "impaired")) {
-      node.reportStuck(this.#spare);
-      node.shedSockets();
+    this.#shedUnready();
+  }
+
+  /**
+   * A node that is cut off, removed or halted would keep its bets waiting, and show old odds. Its clients move to a ready
+   * node, and stay while there is none. An election moves nobody, because a node stays ready through one.
+   */
+  #shedUnready(): void {
+    const ready = this.#readyNodes().toSorted((a, b) => this.#rankOf(a) - this.#rankOf(b));
+    const [successor] = ready;
+    for (const node of this.#nodes) {
+      if (node.health === "ready" || successor === undefined) {
+        this.#outdoneAt.delete(node);
+        continue;
+      }
+      const since = this.#outdoneAt.get(node) ?? performance.now();
+      this.#outdoneAt.set(node, since);
+      // With only the spare left, this machine's bets have no other way, so they take it at once.
+      if ((successor === this.#spare && node.answers) || performance.now() - since >= SHED_AFTER_MS) {
+        node.reportStuck(successor);
+        node.shedSockets();
+      } else {
+        // The last probe of a node that nobody uses can be seconds old.
+        for (const other of ready) other.probeSoon();
+      }
     }
   }
 

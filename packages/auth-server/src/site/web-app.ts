@@ -3,6 +3,7 @@ import fastifyStatic from "@fastify/static";
 import { SHARED_HEADER } from "@quorumbook/server-kit";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { brandedManifest, brandedPage } from "./branded-files.ts";
+import { serveManual } from "./manual/serve-manual.ts";
 import type { Server } from "../http/fastify-types.ts";
 import { pageOf } from "../http/request-origin.ts";
 import type { Services } from "../services.ts";
@@ -34,6 +35,9 @@ export async function serveWebApp(app: Server, root: string, services: Services)
   app.get<{ Params: { name: string } }>(ASSET, { schema: { hide: true } }, (request, reply) =>
     reply.sendFile(`/assets/${request.params.name}`),
   );
+  // The laboratory's addresses are relative to its folder.
+  app.get("/lab", { schema: { hide: true } }, (_request, reply) => reply.redirect("/lab/"));
+  serveManual(app, root);
   await app.register(fastifyStatic, {
     root,
     // The build writes .br and .gz files next to the assets. Without them, the plain file is sent.

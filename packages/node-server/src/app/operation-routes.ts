@@ -31,8 +31,9 @@ export function operationRoutes(app: App, services: Services): void {
 
   // The other nodes ask for these reports, to show the whole cluster.
   app.get("/statusz", { config }, (request, reply) => {
+    if (request.url.endsWith("?own")) return reply.send(forLauncher(services));
     const report = services.ownReport();
-    reply.send(request.url.endsWith("?all") ? report : releasedReport(report));
+    return reply.send(request.url.endsWith("?all") ? report : releasedReport(report));
   });
   app.get("/figuresz", { config }, (_request, reply) => reply.send(services.ownFigures()));
   app.get("/machinez", { config }, async ({ url }, reply) => {
@@ -41,6 +42,13 @@ export function operationRoutes(app: App, services: Services): void {
   });
 
   if (services.memberKey !== undefined) memberRoutes(app, services);
+}
+
+/** The launcher draws the page's strip from this. It says nothing of other nodes' logs, so all of it is of one moment. */
+function forLauncher({ log, machine }: Services) {
+  const { role, term, appliedIndex, members } = log.status();
+  const bets = machine.opened && !machine.isRebuilding ? machine.book.totals().bets : 0;
+  return { role, term, appliedIndex, bets, members: members.map(({ nodeId }) => nodeId) };
 }
 
 /** The cluster cannot spare another voter until this node votes, and the member that had its address is removed. */

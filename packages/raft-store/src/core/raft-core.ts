@@ -138,6 +138,11 @@ export class RaftCore {
     return leaseEnd(this.#state);
   }
 
+  /** The ticks for which this node has waited for a leader, and after how many it campaigns. For a picture of it. */
+  get electionTimer(): { readonly elapsed: number; readonly timeout: number } {
+    return { elapsed: this.#state.electionElapsed, timeout: this.#state.electionTimeout };
+  }
+
   status(): CoreStatus {
     const { role, currentTerm: term, leader, log, out, commitIndex, snapshot, configuration } = this.#state;
     return {

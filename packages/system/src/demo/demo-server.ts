@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { DemoInfo, DemoState } from "@quorumbook/client";
 import { DEMO_PREFIX } from "../control/control-server.ts";
-import { nodeActions, type Supervisor } from "../supervisor/supervisor.ts";
 import { CLUB_LOOKS } from "./clubs.ts";
 import type { DemoLoad } from "./demo-load.ts";
-import { carryOut, refuse, roleOf, send, stream } from "./page-requests.ts";
+import { carryOut, nodeActionIn, refuse, roleOf, send, stream } from "./page-requests.ts";
+import type { ShownNodes } from "./shown-nodes.ts";
 
 const ROLES_ALLOWED = new Set(["operator", "admin"]);
 const FOR_GUESTS = new Set(["GET /", "GET /stream", "POST /kill-leader"]);
@@ -13,8 +13,8 @@ const FOR_GUESTS = new Set(["GET /", "GET /stream", "POST /kill-leader"]);
 interface Shown {
   readonly isOpen: boolean;
   readonly load: DemoLoad;
+  readonly nodes: ShownNodes;
   state(): Promise<DemoState>;
-  killLeader(): Promise<string>;
 }
 
 /**
@@ -33,12 +33,10 @@ interface Shown {
  * - `POST /api/demo/load/{start|stop}` → 204
  */
 export class DemoServer {
-  readonly #supervisor: Supervisor;
   readonly #demo: Shown;
   readonly #authPort: number;
 
-  constructor(supervisor: Supervisor, demo: Shown, authPort: number) {
-    this.#supervisor = supervisor;
+  constructor(demo: Shown, authPort: number) {
     this.#demo = demo;
     this.#authPort = authPort;
   }
@@ -47,7 +45,7 @@ export class DemoServer {
     request.resume();
     const path = (request.url ?? "").slice(DEMO_PREFIX.length + 1);
     const route = `${request.method} /${path}`;
-    const { isOpen, load } = this.#demo;
+    const { isOpen, load, nodes } = this.#demo;
     if (route === "GET /info")
       return send(response, 200, { open: isOpen, clubs: CLUB_LOOKS } satisfies DemoInfo);
     if (!isOpen || !FOR_GUESTS.has(route)) {
@@ -57,17 +55,15 @@ export class DemoServer {
     }
     if (route === "GET /") return send(response, 200, await this.#demo.state());
     if (route === "GET /stream") return await stream(response, () => this.#demo.state());
-    if (route === "POST /kill-leader") return await carryOut(response, () => this.#demo.killLeader());
+    if (route === "POST /kill-leader") return await carryOut(response, () => nodes.killLeader());
     if (route === "POST /load/start" || route === "POST /load/stop") {
       if (path === "load/start") await load.start();
       else load.stop();
       response.writeHead(204).end();
       return;
     }
-    const [kind, name = "", verb] = path.split("/");
-    const action = nodeActions.find((one) => one === verb);
-    if (request.method !== "POST" || kind !== "nodes" || action === undefined)
-      return refuse(response, 404, "not_found");
-    await carryOut(response, () => this.#supervisor.act(action, name));
+    const asked = nodeActionIn(route);
+    if (asked === undefined) return refuse(response, 404, "not_found");
+    await carryOut(response, () => nodes.act(asked.action, asked.node));
   }
 }

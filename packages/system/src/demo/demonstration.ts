@@ -30,12 +30,12 @@ export class Demonstration {
   readonly server: DemoServer;
   readonly load: DemoLoad;
   readonly isOpen: boolean;
+  readonly nodes: ShownNodes;
   readonly #supervisor: Supervisor;
   readonly #entry: string;
   readonly #say: (line: string) => void;
   readonly #closed = new AbortController();
   #league: League | undefined;
-  readonly #nodes: ShownNodes;
 
   constructor(supervisor: Supervisor, ports: Pick<Ports, "entry" | "auth">, { isOpen, say }: DemoOptions) {
     this.#supervisor = supervisor;
@@ -43,13 +43,14 @@ export class Demonstration {
     this.#say = say;
     this.isOpen = isOpen;
     this.load = new DemoLoad(this.#entry, (error) => say(`a demo bettor stopped: ${String(error)}`));
-    this.#nodes = new ShownNodes(supervisor, {
-      timePause: () => this.load.timeOneBet(),
+    this.nodes = new ShownNodes(supervisor, {
+      entry: this.#entry,
+      timeOneBet: () => this.load.timeOneBet(),
       votersMin: 1,
       closed: this.#closed.signal,
       say,
     });
-    this.server = new DemoServer(supervisor, this, ports.auth);
+    this.server = new DemoServer(this, ports.auth);
     // Every match of the season waits on this signal.
     setMaxListeners(0, this.#closed.signal);
   }
@@ -93,10 +94,6 @@ export class Demonstration {
 
   async state(): Promise<DemoState> {
     const { round = 1, rounds = 0 } = this.#league ?? {};
-    return { ...(await this.#nodes.state()), load: this.load.figures, round, rounds };
-  }
-
-  killLeader(): Promise<string> {
-    return this.#nodes.killLeader();
+    return { ...(await this.nodes.state()), load: this.load.figures, round, rounds };
   }
 }

@@ -5,6 +5,7 @@ import type { DemoState } from "@quorumbook/client";
 import { HOST } from "../config/ports.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { httpJson } from "../lib/http-json.ts";
+import { type NodeAction, nodeActions } from "../supervisor/supervisor.ts";
 
 const EVERY_MS = 500;
 
@@ -14,6 +15,13 @@ export async function stream(response: ServerResponse, state: () => Promise<Demo
     // A page that does not read misses states, so that none pile up here.
     if (!response.writableNeedDrain) response.write(`${JSON.stringify(await state())}\n`);
   }
+}
+
+/** Reads a route such as `POST /nodes/node1/kill`. */
+export function nodeActionIn(route: string): { node: string; action: NodeAction } | undefined {
+  const [, node, verb] = /^POST \/nodes\/([^/]+)\/(\w+)$/.exec(route) ?? [];
+  const action = nodeActions.find((one) => one === verb);
+  return node === undefined || action === undefined ? undefined : { node, action };
 }
 
 export async function carryOut(response: ServerResponse, act: () => Promise<string>): Promise<void> {

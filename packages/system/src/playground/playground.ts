@@ -1,6 +1,6 @@
 // The nodes and the simulated customers of a plain start.
 import { setTimeout as sleep } from "node:timers/promises";
-import { type DemoState, type GameTerms, QuorumbookClient } from "@quorumbook/client";
+import type { DemoState, GameTerms } from "@quorumbook/client";
 import { Bettors } from "../demo/bettors.ts";
 import { ShownNodes } from "../demo/shown-nodes.ts";
 import { CommandError } from "../lib/command-error.ts";
@@ -10,7 +10,6 @@ import { Crowd } from "./crowd.ts";
 
 /** Three voters are the fewest that keep a majority without their leader. */
 const VOTERS_MIN = 3;
-const RETRY_MS = 50;
 
 export class Playground {
   readonly nodes: ShownNodes;
@@ -27,8 +26,7 @@ export class Playground {
       now: () => performance.now(),
       wait: (ms) => sleep(ms, undefined, { ref: false }),
     });
-    const timePause = () => timeUntilLeader(entry, closed);
-    this.nodes = new ShownNodes(supervisor, { timePause, votersMin: VOTERS_MIN, closed, say });
+    this.nodes = new ShownNodes(supervisor, { entry, votersMin: VOTERS_MIN, closed, say });
   }
 
   async state(): Promise<DemoState> {
@@ -49,12 +47,4 @@ export class Playground {
       throw new CommandError(`There is no open game ${gameId}.`);
     return await this.crowd.call(gameId, terms.json as GameTerms);
   }
-}
-
-/** A linearizable read needs a leader with a majority, as a bet does, but leaves nothing in the book. */
-async function timeUntilLeader(url: string, closed: AbortSignal): Promise<number> {
-  const [{ http }, began] = [new QuorumbookClient({ url }), performance.now()];
-  while (!(await http.get("/api/rules?consistency=linearizable", { retries: 0 })).ok)
-    await sleep(RETRY_MS, undefined, { signal: closed });
-  return Math.round(performance.now() - began);
 }

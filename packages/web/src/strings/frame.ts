@@ -21,7 +21,7 @@ export const frame = {
     offline: (since: string) => `No connection since ${since}.`,
     offlineDetail: "Prices may be old. Your bets wait in the slip.",
     delayed: "Bets are delayed.",
-    delayedDetail: "Bets that you have placed are safe.",
+    delayedDetail: "Odds may be old. Placed bets are safe.",
     polling: "Not live",
     pollingDetail: "Prices update every few seconds.",
   },

@@ -5,13 +5,23 @@ export const operators = {
   cluster: {
     title: "Cluster",
     answeredBy: (node: string) => `This page is served by ${node}.`,
-    asOf: (time: string) => `All figures as of ${time}.`,
+    asOf: (time: string) => `The roles are as of ${time}.`,
     live: "They update every second.",
     term: "Term",
-    leader: "Leader",
+    leads: (node: string, term: number) => `${node} leads term ${term}.`,
     noLeader: "No leader",
-    spare: "May still fail",
-    noMajority: "No majority: bets wait",
+    spare: (count: number) =>
+      count === 0
+        ? "No other node may fail."
+        : `${count === 1 ? "One node" : `${count} nodes`} may still fail.`,
+    noMajority: "Without a majority, bets wait.",
+    laboratory: "See a failover in slow motion, in the laboratory",
+    states: { down: "down", paused: "paused", starting: "starting", silent: "no answer" },
+    logEnds: "The end of each log, as its node last reported it:",
+    details: "Details",
+    ownMoment:
+      "Each node reports at a moment of its own, so its figures cannot be compared with another node’s.",
+    lastReport: "This is its last report. It may have gone on since.",
     roles: {
       leader: "leader",
       follower: "follower",
@@ -27,7 +37,7 @@ export const operators = {
     sockets: "WebSockets",
     snapshotIndex: "Snapshot",
     noSnapshot: "none",
-    heard: "Last contact",
+    heard: "Reported",
     ago: (ms: number) => (ms < 1_500 ? "just now" : `${Math.round(ms / 1_000)} s ago`),
     commit: "Commit p50 · p99",
     commitMs: (p50: string, p99: string) => `${p50} · ${p99} ms`,
@@ -38,9 +48,7 @@ export const operators = {
     noCommits: "Nothing was committed in the last second.",
     digest: "State hash",
     digestAt: (index: number) => `at ${index}`,
-    reachable: "Reachable",
-    unreachable: "Unreachable",
-    entries: (count: number, shown: string) => (count === 1 ? "1 entry" : `${shown} entries`),
+    unreachable: (from = "the node of this page") => `Unreachable from ${from}`,
     milliseconds: (shown: string) => `${shown} ms`,
     transfer: "Make leader",
     snapshot: "Take snapshot",
@@ -84,6 +92,9 @@ export const operators = {
     latencyNow: (p50: string, p99: string) => `In the last second p50 ${p50} ms, p99 ${p99} ms.`,
     noAnswers: "No answers in the last second.",
     milliseconds: "ms",
+    majorityTitle: (action: string, node: string) => `${action} ${node}, and lose the majority?`,
+    majorityHint:
+      "Without this node, no majority is left. The book then takes no bets until enough nodes run again. No accepted bet is lost.",
     actions: { kill: "Kill", pause: "Pause", resume: "Resume", restart: "Restart" },
   },
 } as const;

@@ -1,18 +1,17 @@
 import "../styles/console.css";
 import { useEffect } from "preact/hooks";
-import type { Cluster, ClusterNode, NodeFigures } from "@quorumbook/client";
+import type { Cluster } from "@quorumbook/client";
 import { cluster, commands, notices, streamState, watching } from "../client.ts";
-import { type Agreement, agreementOf } from "../audit/agreement.ts";
-import { formatCount, formatTenths } from "../text/number.ts";
 import { formatClock } from "../text/time.ts";
 import { may } from "../may.ts";
 import { CommitChart } from "../parts/charts/commit-chart.tsx";
 import { Playground } from "../parts/games/for-staff.tsx";
-import { DemoActions, DemoPanel, useDemo } from "../parts/cluster/demo-panel.tsx";
-import { Fact } from "../parts/controls/facts.tsx";
-import { NeedsYou } from "../parts/list/needs-you.tsx";
+import { ClusterPicture } from "../parts/cluster/cluster-picture.tsx";
+import { DemoPanel, DemoRoom } from "../parts/cluster/demo-panel.tsx";
+import { ListPanel, NeedsYou } from "../parts/list/needs-you.tsx";
+import { useList } from "../parts/list/use-list.ts";
 import { Leadership } from "../parts/cluster/leadership.tsx";
-import { AddLearnerForm, MemberActions } from "../parts/cluster/member-actions.tsx";
+import { AddLearnerForm } from "../parts/cluster/member-actions.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { problemText, strings } from "../strings/staff.ts";
@@ -26,7 +25,6 @@ export function ClusterPage() {
   }, []);
   const known = cluster.cluster.value;
   const isOperator = may("GET /api/cluster/figures");
-  useDemo(isOperator);
   useFigures(isOperator);
   const connection = streamState.value;
   const isLive = isOperator && connection.type === "live";
@@ -55,12 +53,11 @@ export function ClusterPage() {
         {connection.type === "live" && strings.cluster.answeredBy(connection.nodeId)}
       </p>
       <Playground />
-      {isOperator && <NeedsYou />}
-      {known ? (
-        <Nodes known={known} isOperator={isOperator} />
-      ) : (
-        <p class="quiet">{strings.cluster.loading}</p>
-      )}
+      {isOperator && <DemoRoom />}
+      {known &&
+        (isOperator ? <ForOperators known={known} /> : <ClusterPicture known={known} items={undefined} />)}
+      {!known && <p class="quiet">{strings.cluster.loading}</p>}
+      {!known && problem && isOperator && <NeedsYou />}
       {isOperator && <CommitChart />}
       {isOperator && <DemoPanel />}
       {isOperator && <AddLearnerForm />}
@@ -78,125 +75,15 @@ function useFigures(isOperator: boolean): void {
   }, [isOperator]);
 }
 
-function Nodes(props: { known: Cluster; isOperator: boolean }) {
-  const { known, isOperator } = props;
-  const agreement = agreementOf(known.nodes);
-  const voters = known.nodes.filter(({ role }) => role !== "learner");
-  const spare = voters.filter(({ reachable }) => reachable).length - Math.floor(voters.length / 2) - 1;
-  // Without the stream these figures would be older than the time that the page states.
-  const figures = isOperator && streamState.value.type === "live" ? cluster.figures.value?.nodes : undefined;
+/** The list also knows what to do about a node that does not answer, so it is read again when one comes or goes. */
+function ForOperators({ known }: { known: Cluster }) {
+  const list = useList(known.nodes.map(({ reachable }) => reachable).join());
   return (
     <>
-      <dl class="panel figures">
-        <div>
-          <dt>{strings.cluster.term}</dt>
-          <dd class="figure">{known.term}</dd>
-        </div>
-        <div>
-          <dt>{strings.cluster.leader}</dt>
-          <dd class="figure">{known.leader ?? strings.cluster.noLeader}</dd>
-        </div>
-        <div>
-          <dt>{strings.cluster.spare}</dt>
-          <dd class="figure">{spare < 0 ? strings.cluster.noMajority : spare}</dd>
-        </div>
-      </dl>
-      {agreement && (
-        <p class={agreement.same ? "agree" : "trouble"} role="status">
-          {agreement.same
-            ? strings.cluster.agree(agreement.index, agreement.compared, known.nodes.length)
-            : strings.cluster.disagree(agreement.index)}
-        </p>
-      )}
-      <ul class="cards nodes">
-        {known.nodes.map((node) => (
-          <NodeCard
-            key={node.nodeId}
-            node={node}
-            figures={figures?.find(({ nodeId }) => nodeId === node.nodeId)}
-            agreement={agreement}
-            known={known}
-            isOperator={isOperator}
-          />
-        ))}
-      </ul>
+      <ClusterPicture known={known} items={list.value?.items ?? []} />
+      <ListPanel list={list} />
     </>
   );
-}
-
-interface NodeCardProps {
-  readonly node: ClusterNode;
-  /** Only for operators. */
-  readonly figures: NodeFigures | undefined;
-  readonly agreement: Agreement | null;
-  readonly known: Cluster;
-  readonly isOperator: boolean;
-}
-
-function NodeCard({ node, figures, agreement, known, isOperator }: NodeCardProps) {
-  const leads = node.nodeId === known.leader;
-  const leaderIndex = known.nodes.find((candidate) => candidate.nodeId === known.leader)?.lastIndex ?? null;
-  const behind =
-    leaderIndex === null || node.appliedIndex == null ? null : Math.max(0, leaderIndex - node.appliedIndex);
-  const facts: [string, string][] = [
-    [strings.cluster.lastIndex, numberOf(node.lastIndex)],
-    [strings.cluster.commitIndex, numberOf(node.commitIndex)],
-    [strings.cluster.appliedIndex, numberOf(node.appliedIndex)],
-    [strings.cluster.lag, lagOf(node.lagMs, behind)],
-    ...(figures ? figuresOf(figures) : []),
-  ];
-  return (
-    <li
-      class={node.reachable ? "card panel node" : "card panel node down"}
-      data-testid={`node-${node.nodeId}`}
-    >
-      <div class="card-head">
-        <h2>{node.nodeId}</h2>
-        <span class={`badge role-${node.role}`}>{strings.cluster.roles[node.role]}</span>
-      </div>
-      <p class={node.reachable ? "reachable" : "trouble"}>
-        {node.reachable ? strings.cluster.reachable : strings.cluster.unreachable}
-      </p>
-      <dl class="facts">
-        {facts.map(([name, value]) => (
-          <Fact key={name} name={name} value={value} />
-        ))}
-        <div>
-          <dt>{strings.cluster.digest}</dt>
-          <dd class={digestTone(node, agreement)} data-testid={`digest-${node.nodeId}`}>
-            {node.digest && node.digest.index > 0
-              ? `${node.digest.value.slice(0, 10)} ${strings.cluster.digestAt(node.digest.index)}`
-              : "–"}
-          </dd>
-        </div>
-      </dl>
-      {isOperator && <MemberActions node={node} leads={leads} />}
-      {isOperator && <DemoActions nodeId={node.nodeId} />}
-    </li>
-  );
-}
-
-/** The figures that only operators see. */
-function figuresOf(figures: NodeFigures): [string, string][] {
-  const words = strings.cluster;
-  const { commitMs, heardAgoMs } = figures;
-  return [
-    [words.queue, numberOf(figures.queue)],
-    [words.sockets, numberOf(figures.sockets)],
-    [words.snapshotIndex, figures.snapshotIndex === 0 ? words.noSnapshot : numberOf(figures.snapshotIndex)],
-    [words.heard, heardAgoMs === null ? "–" : words.ago(heardAgoMs)],
-    [
-      words.commit,
-      commitMs === null ? "–" : words.commitMs(formatTenths(commitMs.p50), formatTenths(commitMs.p99)),
-    ],
-    [words.version, figures.version ?? "–"],
-  ];
-}
-
-/** Green if the other nodes have the same hash at that entry, red if not. */
-function digestTone({ reachable, digest }: ClusterNode, agreement: Agreement | null): string {
-  if (!reachable || digest === null || digest.index !== agreement?.index) return "";
-  return agreement.same ? "gain" : "loss";
 }
 
 function Elections() {
@@ -218,18 +105,6 @@ function Elections() {
       </ol>
     </section>
   );
-}
-
-function numberOf(value: number | null | undefined): string {
-  return value == null ? "–" : formatCount(value);
-}
-
-function lagOf(milliseconds: number | null | undefined, behind: number | null): string {
-  const parts = [
-    ...(behind === null ? [] : [strings.cluster.entries(behind, formatCount(behind))]),
-    ...(milliseconds == null ? [] : [strings.cluster.milliseconds(formatCount(Math.round(milliseconds)))]),
-  ];
-  return parts.length === 0 ? "–" : parts.join(" · ");
 }
 
 async function takeSnapshot(): Promise<void> {

@@ -18,7 +18,7 @@ describe("a demonstration", () => {
     await operator.locator(".demo .chart canvas").waitFor();
 
     const leader = await operator
-      .locator("li.node", { has: operator.locator(".role-leader") })
+      .locator("li.node", { has: operator.locator(".standing.leader") })
       .getByRole("heading")
       .textContent();
     const node = operator.getByTestId(`demo-${leader}`);

@@ -255,7 +255,7 @@ test(
 
 // This one stands last, because a book never forgets its cashier.
 test(
-  "only the admin of a plain book, at this machine, kills a node or calls customers, and never takes the majority",
+  "only the admin of a plain book, at this machine, kills a node or calls customers, and the red button never takes the majority",
   LONG,
   async () => {
     const { id } = await call<{ id: number }>("POST", "/api/games", {
@@ -274,7 +274,13 @@ test(
     const post = async (path: string, headers: Record<string, string>) =>
       (await testFetch(`${system.origin}/api/demo/${path}`, { method: "POST", headers })).status;
     const expectRefused = async (headers: Record<string, string>, status: number) => {
-      for (const path of ["kill-leader", `crowd/${id}`])
+      for (const path of [
+        "kill-leader",
+        `crowd/${id}`,
+        "nodes/node1/pause",
+        "nodes/node2/restart",
+        "nodes/node3/resume",
+      ])
         assertDenied(await post(`playground/${path}`, headers), status);
     };
     const admin = await bearer("login", "admin", password);

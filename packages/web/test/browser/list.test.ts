@@ -26,6 +26,17 @@ test("on a phone, an admin sees a fault first, adopts rules after a preview, and
   expect(rules).toMatchObject({ pendingMoney: true, reviewProfit: expect.any(Object) });
   expect(rules).not.toHaveProperty("verifiedOnly");
 
+  const backup = list.locator(".list-item", { hasText: "There is no continuous backup." });
+  expect(await backup.locator(".badge").textContent()).toBe("Risk");
+  await backup.locator(".list-actions code").getByText("quorumbook backup-key backup.key").first().waitFor();
+  await backup.locator("summary").click();
+  const manual = await suite.open(
+    (await backup.getByRole("link", { name: "manual" }).getAttribute("href")) ?? "",
+  );
+  expect(await manual.locator(":target").textContent()).toBe("Back up continuously");
+  expect(await inAllLooks(manual)).toEqual([]);
+  await backup.locator("summary").click();
+
   await list.getByText("The site has no minimum age.").click();
   await press("Dismiss");
   await list.getByText("Dismissed advice (1)").waitFor();

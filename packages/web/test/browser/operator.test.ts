@@ -33,21 +33,13 @@ test("the nodes' figures and the chart of commits update without a request", asy
   await expect.poll(applied).toBeGreaterThan(before);
   for (const node of ["node1", "node2", "node3"]) {
     const card = admin.getByTestId(`node-${node}`);
-    for (const word of [
-      "Lag",
-      "Waiting for commit",
-      "WebSockets",
-      "Snapshot",
-      "just now",
-      "0.5.0",
-      "State hash",
-    ]) {
+    for (const word of ["Waiting for commit", "WebSockets", "Snapshot", "just now", "0.5.0", "State hash"]) {
       await expect.poll(() => card.textContent()).toContain(word);
     }
   }
   // The stream brought all changes. Only the session, the console, the strip and the findings ask by their own timers.
   expect(
-    asked.filter((path) => !/\/(refresh|inbox|restore|check|playground(\/stream)?)$/.test(path)),
+    asked.filter((path) => !/\/(refresh|inbox|restore|check|demo|playground(\/stream)?)$/.test(path)),
   ).toEqual([]);
   await admin.getByRole("button", { name: "Take snapshot" }).click();
   await expect

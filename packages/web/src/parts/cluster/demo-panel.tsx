@@ -1,20 +1,19 @@
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
 import { demo, notices } from "../../client.ts";
 import { formatCount } from "../../text/number.ts";
-import type { DemoAction, DemoFigures, DemoNode } from "@quorumbook/client";
+import type { DemoFigures } from "@quorumbook/client";
 import { strings } from "../../strings/staff.ts";
 import { LatencyChart } from "../charts/latency-chart.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
+import { DemoStrip } from "../demo-banner/demo-strip.tsx";
 
-/** Follows the demonstration while the page shows it. */
-export function useDemo(isOperator: boolean): void {
-  useEffect(() => {
-    if (!isOperator) return undefined;
-    const leaving = new AbortController();
-    void demo.follow(leaving.signal);
-    return () => leaving.abort();
-  }, [isOperator]);
+/** The demonstration's strip. It follows the demonstration, if there is one, for the whole page. */
+export function DemoRoom() {
+  return (
+    <div class="playground" hidden={demo.state.value === null}>
+      <DemoStrip demo={demo} />
+    </div>
+  );
 }
 
 /** Live counters of the simulated bettors. Shown only if the system was started with `--demo`. */
@@ -74,41 +73,5 @@ function Figures({ load }: { load: DemoFigures }) {
         </div>
       ))}
     </dl>
-  );
-}
-
-/** The actions that each state of a node allows. */
-const ALLOWED: Record<DemoNode["state"], readonly DemoAction[]> = {
-  up: ["kill", "pause", "restart"],
-  paused: ["resume", "kill"],
-  waiting: ["restart"],
-  down: ["restart"],
-};
-
-/** Buttons that kill, pause, resume and restart a node. */
-export function DemoActions({ nodeId }: { nodeId: string }) {
-  const busy = useSignal(false);
-  const node = demo.state.value?.nodes.find(({ name }) => name === nodeId);
-  if (!node) return null;
-  const act = async (action: DemoAction): Promise<void> => {
-    busy.value = true;
-    const { ok, text } = await demo.act(nodeId, action);
-    busy.value = false;
-    notices.show(ok ? "plain" : "bad", text === "" ? strings.demo.failed : text);
-  };
-  return (
-    <p class="button-row" data-testid={`demo-${nodeId}`} data-state={node.state}>
-      {ALLOWED[node.state].map((action) => (
-        <BusyButton
-          key={action}
-          type="button"
-          class={action === "kill" ? "button small danger" : "button small"}
-          isBusy={busy.value}
-          onClick={() => void act(action)}
-        >
-          {strings.demo.actions[action]}
-        </BusyButton>
-      ))}
-    </p>
   );
 }

@@ -6,15 +6,15 @@ import { problemText, strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 
 /** Buttons that make a member the leader, give it a vote, or remove it. */
-export function MemberActions({ node, leads }: { node: ClusterNode; leads: boolean }) {
+export function MemberActions({ node, mayLead }: { node: ClusterNode; mayLead: boolean }) {
   const asking = useSignal(false);
   const words = strings.cluster;
   const close = (): void => {
     asking.value = false;
   };
   return (
-    <p class="button-row">
-      {!leads && node.role === "follower" && node.reachable && (
+    <div class="button-row">
+      {mayLead && (
         <button type="button" class="button small" onClick={() => void transfer(node.nodeId)}>
           {words.transfer}
         </button>
@@ -30,7 +30,7 @@ export function MemberActions({ node, leads }: { node: ClusterNode; leads: boole
       )}
       <button
         type="button"
-        class="button small danger"
+        class="link"
         onClick={() => {
           asking.value = true;
         }}
@@ -57,7 +57,7 @@ export function MemberActions({ node, leads }: { node: ClusterNode; leads: boole
           </p>
         </Dialog>
       )}
-    </p>
+    </div>
   );
 }
 

@@ -1,11 +1,11 @@
 // One strip shows why this product exists: anybody can kill the leader, and no bet goes missing.
 import "../../styles/strip.css";
 import type { DemoState } from "@quorumbook/client";
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { notices, serverClock } from "../../client.ts";
 import { formatCount } from "../../text/number.ts";
 import type { DemoStore } from "../../stores/demo.ts";
-import { isStuck, type LogPicture, nextPicture } from "../../stores/log-picture.ts";
+import { hindranceOf, type LogPicture, nextPicture, votersOf } from "../../stores/log-picture.ts";
 import { strings } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Icon } from "../graphics/icon.tsx";
@@ -32,7 +32,8 @@ export function DemoStrip({
   if (!isStill) held.current = latest;
   const shown = held.current;
   if (!shown || !latest) return null;
-  const stuck = isStuck(shown.state);
+  const hindrance = hindranceOf(shown.state);
+  const isStarting = shown.state.nodes.some((node) => node.isStarting);
   const kill = async (): Promise<void> => {
     setStill(false);
     setKilling(true);
@@ -43,17 +44,30 @@ export function DemoStrip({
     <section class={isStill ? "strip paused" : "strip"} aria-label={words.label} data-testid="strip">
       <div>
         <div class="demo-say">
-          <h2>{stuck ? words.stuck : words.title}</h2>
-          <p>
-            {stuck ? words.alone : shown.state.nodes.length === 3 && words.nodes}{" "}
-            <span class="wide-only">{stuck ? words.starting : words.dare}</span>
-          </p>
+          <h2>{hindrance ? words.stuck : words.title}</h2>
+          {hindrance ? (
+            <p>
+              {hindrance === "no-leader" ? words.electing : words.noMajority}{" "}
+              {isStarting && <span class="wide-only">{words.starting}</span>}
+            </p>
+          ) : (
+            <p>
+              {votersOf(shown.state).length === 3 && (
+                <span class="wide-only">
+                  {words.nodes} {words.dare}{" "}
+                </span>
+              )}
+              <a href="/lab/" target="_blank" rel="noreferrer">
+                {words.laboratory}
+              </a>
+            </p>
+          )}
         </div>
         <div class="demo-buttons">
           <BusyButton
             type="button"
             class="button"
-            isBusy={isKilling || latest.state.nodes.some(({ state }) => state !== "up")}
+            isBusy={isKilling || votersOf(latest.state).some(({ state }) => state !== "up")}
             onClick={() => void kill()}
           >
             <Icon name="bolt" />
@@ -69,7 +83,7 @@ export function DemoStrip({
           </button>
         </div>
         <NodePicture state={shown.state} log={shown.log} />
-        <Counts state={shown.state} betsName={betsName} />
+        <Counts {...shown} betsName={betsName} />
       </div>
     </section>
   );
@@ -82,7 +96,8 @@ function useDemoState(demo: DemoStore): Shown | null {
     const leaving = new AbortController();
     void demo.follow(leaving.signal);
     const stop = demo.state.subscribe((state) => {
-      if (state) setShown((before) => ({ state, log: nextPicture(before?.log ?? null, state) }));
+      if (state)
+        setShown((before) => ({ state, log: nextPicture(before?.log ?? null, state, serverClock.exact()) }));
     });
     return () => {
       stop();
@@ -92,13 +107,10 @@ function useDemoState(demo: DemoStore): Shown | null {
   return shown;
 }
 
-function Counts({ state, betsName }: { state: DemoState; betsName: string }) {
+function Counts({ state: { load }, log, betsName }: Shown & { betsName: string }) {
   const words = strings.strip;
-  const { load, lastKill } = state;
-  // While bets still wait, the pause counts on: since the kill, or since this page saw the majority go.
-  const stuckSince = useMemo(() => (isStuck(state) ? serverClock.exact() : undefined), [isStuck(state)]);
-  const since = lastKill?.pauseMs === null ? Date.parse(lastKill.at) : stuckSince;
-  const pause = since === undefined ? lastKill?.pauseMs : Math.max(0, serverClock.exact() - since);
+  // While bets still wait, the pause counts on.
+  const pause = log.pause && (log.pause.ms ?? Math.max(0, serverClock.exact() - log.pause.since));
   const count = (id: keyof typeof words.counts, text: string, kind?: string) => (
     <div class={kind}>
       <dt>{id === "bets" ? betsName : words.counts[id]}</dt>
@@ -116,7 +128,7 @@ function Counts({ state, betsName }: { state: DemoState; betsName: string }) {
         {count("paused", typeof pause === "number" ? `${formatCount(Math.round(pause))} ms` : "–", "pause")}
       </dl>
       <p class="visually-hidden" role="status">
-        {typeof lastKill?.pauseMs === "number" && words.newLeader(Math.round(lastKill.pauseMs))}
+        {typeof log.pause?.ms === "number" && words.newLeader(Math.round(log.pause.ms))}
       </p>
     </>
   );

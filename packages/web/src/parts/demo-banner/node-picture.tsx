@@ -1,9 +1,10 @@
-// Bets flow to the leader, and each node's copy of the log grows next to it. A kill leaves a mark and a hole.
+// Bets flow to the leader, and each node's copy of them grows next to it. A kill leaves a mark and a hole.
 import type { DemoNode, DemoState } from "@quorumbook/client";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Column, isStuck, type LogPicture } from "../../stores/log-picture.ts";
+import { type Column, hindranceOf, type LogPicture } from "../../stores/log-picture.ts";
 import { strings } from "../../strings.ts";
 import { Icon } from "../graphics/icon.tsx";
+import type { IconName } from "../graphics/icons.ts";
 
 /** Pixels: where the wires and the nodes begin, a node's size, and the distance of lanes and of columns. */
 const SIZES = {
@@ -13,9 +14,17 @@ const SIZES = {
 const SMALL_BELOW = 560;
 /** The labels stand above the lanes. */
 const TOP = 18;
+const CAPTION_WIDTH = 170;
 
 type Sizes = typeof SIZES.small;
 type Role = keyof typeof strings.strip.roles;
+
+const ICON_OF: Partial<Record<Role, IconName>> = {
+  leader: "crown",
+  down: "close",
+  removed: "close",
+  paused: "pause",
+};
 
 export function NodePicture({ state, log }: { state: DemoState; log: LogPicture }) {
   const words = strings.strip;
@@ -25,26 +34,29 @@ export function NodePicture({ state, log }: { state: DemoState; log: LogPicture 
   const { from, left, lane, step, height, pad } = sizes;
   const nodes = state.nodes.map((node, position) => ({
     name: node.name,
-    role: roleOf(node, isStuck(state)),
+    role: roleOf(node, hindranceOf(state) !== undefined),
     y: TOP + position * lane + height / 2,
   }));
+  // Nothing is known of the book of a node that has not answered since the page was opened.
+  const reporting = nodes.filter(({ name }) => name in log.reached);
   const middle = TOP + ((nodes.length - 1) * lane + height) / 2;
   const bottom = 2 * middle - TOP;
   const wire = (y: number) =>
     `M${from} ${middle}C${(from + left) / 2} ${middle} ${(from + left) / 2} ${y} ${left} ${y}`;
   const start = left + sizes.width + pad;
   const columns = log.columns.slice(0, Math.max(0, Math.floor((width - start + 3) / step)));
-  const lastKill = columns.findIndex((column) => "killedAt" in column);
-  const hasCaption = !isSmall && (lastKill < 0 || (columns.length - lastKill) * step > 280);
+  const lastKill = columns.findIndex((column) => "since" in column);
+  const hasCaption =
+    !isSmall && columns.length > 0 && (lastKill < 0 || (columns.length - lastKill) * step > 280);
   const drawColumn = (column: Column, age: number) => {
     const x = start + age * step;
-    if ("killedAt" in column) {
+    if ("since" in column) {
       const at = x + (step - 4) / 2;
-      const pause = Math.round(column.pauseMs ?? 0);
+      const pause = Math.round(column.ms ?? 0);
       return (
-        <g key={column.killedAt}>
+        <g key={`pause ${column.since}`}>
           <path class="gap" d={`M${at} ${TOP + 1}V${bottom}`} />
-          {age === lastKill && column.pauseMs !== null && (
+          {age === lastKill && column.ms !== null && (
             <text class="gap-label" x={Math.min(at, width - (isSmall ? 30 : 90))} y="11" text-anchor="middle">
               {isSmall ? `${pause} ms` : words.newLeader(pause)}
             </text>
@@ -53,12 +65,12 @@ export function NodePicture({ state, log }: { state: DemoState; log: LogPicture 
       );
     }
     return (
-      <g key={column.index}>
-        {nodes.map(({ name, y }) => (
+      <g key={column.bets}>
+        {reporting.map(({ name, y }) => (
           <rect
             key={name}
             class={
-              (log.reached[name] ?? 0) < column.index
+              (log.reached[name] ?? 0) < column.bets
                 ? "entry missed"
                 : column.leader === name
                   ? "entry led"
@@ -98,7 +110,7 @@ export function NodePicture({ state, log }: { state: DemoState; log: LogPicture 
         {words.counts.bets}
       </text>
       {hasCaption && (
-        <text x={start + columns.length * step - 4} y="11" text-anchor="end">
+        <text x={Math.max(start + CAPTION_WIDTH, start + columns.length * step - 4)} y="11" text-anchor="end">
           {words.copies}
         </text>
       )}
@@ -115,10 +127,7 @@ function NodeBox({ name, role, y, sizes }: { name: string; role: Role; y: number
   return (
     <g class={`strip-node ${role}`} data-testid={`strip-${name}`}>
       <rect x={left} y={y - height / 2} width={width} height={height} rx="8" />
-      <Icon
-        name={role === "killed" ? "close" : role === "leader" ? "crown" : "server"}
-        place={{ x: left + pad, y: y - 9 }}
-      />
+      <Icon name={ICON_OF[role] ?? "server"} place={{ x: left + pad, y: y - 9 }} />
       <text class="name" x={left + pad + 23} y={y + 4.5}>
         {name}
       </text>
@@ -129,10 +138,11 @@ function NodeBox({ name, role, y, sizes }: { name: string; role: Role; y: number
   );
 }
 
-function roleOf({ state, role }: DemoNode, stuck: boolean): Role {
-  if (state === "down" || state === "waiting") return "killed";
-  if (state === "up" && role === "unknown") return "starts";
-  if (stuck || state === "paused" || role === "candidate") return "waits";
+function roleOf({ state, role, isStarting, isRemoved }: DemoNode, isStuck: boolean): Role {
+  if (isRemoved) return "removed";
+  if (state !== "up") return state === "paused" ? "paused" : "down";
+  if (role === "unknown") return isStarting ? "starts" : "silent";
+  if (isStuck || role === "candidate") return "waits";
   return role === "leader" ? "leader" : "follows";
 }
 

@@ -1,34 +1,28 @@
 import "../../styles/list.css";
-import type { RouteAnswer } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
-import { commands } from "../../client.ts";
+import { commands, rules } from "../../client.ts";
 import { may } from "../../may.ts";
 import { list as words } from "../../strings/list.ts";
 import { strings } from "../../strings/staff.ts";
 import { screenPath } from "../console/menu-items.ts";
-import { useAnswer } from "../controls/use-answer.ts";
+import { Icon } from "../graphics/icon.tsx";
 import { Press } from "../inbox/press.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { AdoptRules } from "./adopt-rules.tsx";
+import { type Item, type ListRow, rowsOf } from "./list-rows.ts";
+import { Command, ManualLink, Remedy } from "./remedy.tsx";
+import { type List, useList } from "./use-list.ts";
 
-type Item = RouteAnswer<"GET /api/cluster/check">["items"][number];
-
-/** Each reading makes all machines try their disks and databases. */
-const ASK_EVERY_MS = 15_000;
 const SCREEN_NAMES = new Map<string, string>(Object.entries(strings.screens));
 
-/** The list that `quorumbook check` prints. @param onlyProblems shows nothing while there is none */
+/** The list of what needs a person. @param onlyProblems shows nothing while there is none */
 export function NeedsYou({ onlyProblems = false }: { readonly onlyProblems?: boolean }) {
-  const { value, problem, reload } = useAnswer(
-    () => commands.call("GET /api/cluster/check", { query: {} }),
-    [],
-  );
-  useEffect(() => {
-    const timer = setInterval(reload, ASK_EVERY_MS);
-    return () => clearInterval(timer);
-  }, []);
+  return <ListPanel list={useList()} onlyProblems={onlyProblems} />;
+}
+
+export function ListPanel({ list, onlyProblems = false }: { list: List; onlyProblems?: boolean }) {
+  const { value, problem, reload } = list;
   const items = (value?.items ?? []).filter(({ isProblem }) => isProblem || !onlyProblems);
   if (onlyProblems && items.length === 0) return null;
   // During an upgrade, an older node may answer without items.
@@ -38,29 +32,32 @@ export function NeedsYou({ onlyProblems = false }: { readonly onlyProblems?: boo
     const next = item.isDismissed ? dismissed.filter((one) => one !== item) : [...dismissed, item];
     return commands.call("PUT /api/auth/site", { body: { dismissedAdvice: next.map(({ id }) => id) } });
   };
-  const rowOf = (item: Item) => (
-    <Row key={item.id} item={item}>
-      {item.kind === "recommended-rules" && may("PUT /api/admin/rules") && <AdoptRules onDone={reload} />}
-      {item.isDismissed !== undefined && may("PUT /api/auth/site") && (
-        <Press
-          text={item.isDismissed ? words.undismiss : words.dismiss}
-          send={() => toggle(item)}
-          onDone={reload}
-        />
-      )}
-    </Row>
-  );
+  const show = (some: readonly Item[]) =>
+    rowsOf(some, rules.value?.payments === "cashier").map((row) => {
+      const [item] = row.items;
+      return (
+        <Row key={item.id} row={row} onDone={reload}>
+          {item.isDismissed !== undefined && may("PUT /api/auth/site") && (
+            <Press
+              text={item.isDismissed ? words.undismiss : words.dismiss}
+              send={() => toggle(item)}
+              onDone={reload}
+            />
+          )}
+        </Row>
+      );
+    });
   return (
     <Panel title={words.title} testId="needs-you">
       {isUnread && <p class="trouble">{words.unread}</p>}
       {!value && <Pending problem={problem} />}
       {value && !isUnread && items.length === dismissed.length && <p class="quiet">{words.empty}</p>}
       <div>
-        {items.filter((item) => !dismissed.includes(item)).map(rowOf)}
+        {show(items.filter((item) => !dismissed.includes(item)))}
         {dismissed.length > 0 && (
-          <details class="list-item">
+          <details class="list-dismissed">
             <summary class="quiet">{words.dismissed(dismissed.length)}</summary>
-            {dismissed.map(rowOf)}
+            {show(dismissed)}
           </details>
         )}
       </div>
@@ -68,33 +65,66 @@ export function NeedsYou({ onlyProblems = false }: { readonly onlyProblems?: boo
   );
 }
 
-/** Notes and advice are folded, so that they never hide what is urgent. */
-function Row({ item, children }: { item: Item; children: ComponentChildren }) {
-  const { level, text, effect, remedy, details, screen, manual } = item;
+/** One line, and what mends it. The reasons are folded, so that no item pushes another out of sight. */
+function Row({ row, onDone, children }: { row: ListRow; onDone: () => void; children: ComponentChildren }) {
+  const [{ kind, screen, manual }] = row.items;
+  const mayMend = may("PUT /api/admin/rules");
+  const button =
+    mayMend && kind === "recommended-rules" ? (
+      <AdoptRules onDone={onDone} />
+    ) : mayMend && screen !== undefined ? (
+      <a class="button small" href={screenPath(screen)}>
+        {words.open(SCREEN_NAMES.get(screen) ?? screen)}
+      </a>
+    ) : undefined;
   return (
-    <details class="list-item" data-level={level} open={level === "fault" || level === "work"}>
-      <summary>
-        <span class="badge">{words.levels[level]}</span> {text}
-      </summary>
-      <div class="list-body">
-        {details && (
-          <ul>
-            {details.map((detail) => (
-              <li key={detail}>{detail}</li>
-            ))}
-          </ul>
-        )}
-        <p>{remedy}</p>
-        <p class="quiet">{`${effect} ${words.manual} ${manual}`}</p>
-        <div class="list-actions">
-          {screen !== undefined && may("PUT /api/admin/rules") && (
-            <a class="button" href={screenPath(screen)}>
-              {words.open(SCREEN_NAMES.get(screen) ?? screen)}
-            </a>
-          )}
-          {children}
+    <div class="list-item" data-weight={row.weight}>
+      <details>
+        <summary>
+          <span class="badge">{words.weights[row.weight]}</span>
+          <span>
+            {row.line}
+            <Icon name="down" />
+          </span>
+        </summary>
+        <div class="list-body">
+          {row.items.map((item) => (
+            <Explanation key={item.id} item={item} line={row.line} />
+          ))}
+          <div class="list-more">
+            <ManualLink path={manual} text={words.manual} />
+            {children}
+          </div>
         </div>
+      </details>
+      <div class="list-actions">
+        {button ?? row.commands.map((command) => <Command key={command} text={command} />)}
       </div>
-    </details>
+    </div>
+  );
+}
+
+/** @param line is shown already */
+function Explanation({ item: { text, details, remedy, effect }, line }: { item: Item; line: string }) {
+  const rest = text.startsWith(line) ? text.slice(line.length) : text;
+  return (
+    <div>
+      <p>
+        <strong>
+          <Remedy text={rest} />
+        </strong>{" "}
+        <Remedy text={remedy} />
+      </p>
+      {details && (
+        <ul>
+          {details.map((detail) => (
+            <li key={detail}>
+              <Remedy text={detail} />
+            </li>
+          ))}
+        </ul>
+      )}
+      <p class="quiet">{effect}</p>
+    </div>
   );
 }

@@ -1,0 +1,25 @@
+/** The look of the served manual. The content policy allows styles only in a file. */
+export const MANUAL_STYLE = `
+:root { color-scheme: light dark; --ink: #14201b; --ground: #fff; --raised: #eef3f0; --line: #d8e0dc; --link: #0b6b50; }
+@media (prefers-color-scheme: dark) {
+  :root { --ink: #e7eeea; --ground: #0c1115; --raised: #1d262c; --line: #28333a; --link: #5fdcac; }
+}
+body { margin: 0; background: var(--ground); color: var(--ink); font: 1rem/1.6 system-ui, sans-serif; }
+header, main { padding: 12px max(16px, 50% - 24rem); overflow-wrap: break-word; }
+header { background: #0a4535; }
+header a { color: #fff; font-weight: 600; text-decoration: none; }
+main { padding-bottom: 64px; }
+h1, h2, h3 { margin: 1.6em 0 0.5em; line-height: 1.25; scroll-margin-top: 16px; }
+h1 { margin-top: 0.8em; }
+:target { color: var(--link); }
+a { color: var(--link); text-underline-offset: 3px; }
+img { max-width: 100%; }
+code, pre { border-radius: 6px; background: var(--raised); font-family: ui-monospace, monospace; }
+code { padding: 1px 4px; font-size: 0.875em; }
+pre { padding: 12px; line-height: 1.45; }
+pre code { padding: 0; }
+pre, .table { overflow-x: auto; }
+table { border-collapse: collapse; font-size: 0.9375rem; }
+th, td { padding: 6px 12px 6px 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
+td:last-child { min-width: 12em; }
+`;

@@ -1,0 +1,93 @@
+// The real cluster, in the laboratory's picture. It is the view of one node: the one that serves this page.
+import type { Cluster } from "@quorumbook/client";
+import { agreementOf } from "../../audit/agreement.ts";
+import { cluster, streamState } from "../../client.ts";
+import { strings } from "../../strings/staff.ts";
+import { Ring, RingLayout } from "../cluster-picture/ring.tsx";
+import { type Item, silentNodeOf } from "../list/list-rows.ts";
+import { NodeLane } from "./node-lane.tsx";
+import { lookOf } from "./node-look.ts";
+import { processOf } from "./process-actions.tsx";
+
+/** More nodes would overlap in the ring. */
+const RING_NODES_MAX = 9;
+
+/** @param items the list of what needs a person; undefined unless the reader is an operator */
+export function ClusterPicture({ known, items }: { known: Cluster; items: readonly Item[] | undefined }) {
+  const words = strings.cluster;
+  const nodes = known.nodes.map((node) => ({
+    node,
+    name: node.nodeId,
+    ...lookOf(node, processOf(node.nodeId)),
+  }));
+  const isAway = (place: number) => ["down", "paused"].includes(nodes[place - 1]?.standing ?? "");
+  const voters = nodes.flatMap(({ node }, position) => (node.role === "learner" ? [] : [position + 1]));
+  const spare = voters.filter((place) => !isAway(place)).length - Math.floor(voters.length / 2) - 1;
+  const leader = nodes.find(({ standing }) => standing === "leader")?.name;
+  const agreement = agreementOf(known.nodes);
+  const stream = streamState.value;
+  const viewer = known.nodeId ?? (stream.type === "live" ? stream.nodeId : undefined);
+  // Without the stream these figures would be older than the time that the page states.
+  const figures = items && stream.type === "live" ? cluster.figures.value?.nodes : undefined;
+  // Only the leader's wires carry the log.
+  const leads = (place: number) => nodes[place - 1]?.standing === "leader";
+  return (
+    <div class="cluster-picture">
+      <div class="ring-ground">
+        <p
+          class={spare < 0 || leader === undefined ? "ring-verdict bad" : "ring-verdict"}
+          data-testid="verdict"
+        >
+          <strong>{leader === undefined ? `${words.noLeader}.` : words.leads(leader, known.term)}</strong>{" "}
+          {spare < 0 ? words.noMajority : words.spare(spare)}
+        </p>
+        {nodes.length <= RING_NODES_MAX && (
+          <Ring
+            layout={new RingLayout(nodes.length)}
+            nodes={nodes}
+            wireOf={(from, to) =>
+              from > 0 && !isAway(from) && !isAway(to) && (leads(from) || leads(to)) ? "open" : "faint"
+            }
+          />
+        )}
+        <a href="/lab/" target="_blank" rel="noreferrer">
+          {words.laboratory}
+        </a>
+      </div>
+      <div class="lanes">
+        <ul class="lanes">
+          {known.nodes.map((node) => (
+            <NodeLane
+              key={node.nodeId}
+              node={node}
+              viewer={viewer}
+              isViewerLeader={viewer !== undefined && viewer === leader}
+              agreement={agreement}
+              isOperator={items !== undefined}
+              figures={figures?.find(({ nodeId }) => nodeId === node.nodeId)}
+              remedy={items?.find((item) => silentNodeOf(item) === node.nodeId)?.remedy}
+            />
+          ))}
+        </ul>
+        <ul class="entry-legend">
+          <li>{words.logEnds}</li>
+          {(["stored", "committed", "applied"] as const).map((state) => (
+            <li key={state}>
+              <i data-entry={state} />
+              {state}
+            </li>
+          ))}
+          {agreement && (
+            <li class={agreement.same ? "gain" : "loss"}>
+              <span role={agreement.same ? undefined : "alert"}>
+                {agreement.same
+                  ? words.agree(agreement.index, agreement.compared, known.nodes.length)
+                  : words.disagree(agreement.index)}
+              </span>
+            </li>
+          )}
+        </ul>
+      </div>
+    </div>
+  );
+}

@@ -37,10 +37,10 @@ export class Player {
   /** The key of the bet that is marked; by default the newest. */
   readonly followed = signal<number | undefined>(undefined);
 
+  /** The time in whole milliseconds, which is the world's. */
+  readonly now = computed(() => Math.floor(this.time.value));
   /** The step of the story, from 0. */
-  readonly step = computed(
-    () => this.staged.value?.ends.findIndex((end) => Math.floor(this.time.value) <= end) ?? 0,
-  );
+  readonly step = computed(() => this.staged.value?.ends.findIndex((end) => this.now.value <= end) ?? 0);
   readonly address = computed(() => {
     const story = this.staged.value?.story;
     return story ? `story=${story.id}&step=${this.step.value + 1}` : addressOf(this.run.value);
@@ -48,7 +48,7 @@ export class Player {
 
   readonly #prefersStill: () => boolean;
   #world = new World(NEW_RUN);
-  /** Changes whenever the world has. */
+  /** Changes whenever the world has, except for its timers and messages. */
   readonly #revision = signal(0);
   readonly #furthest = signal(0);
   #stillMs = 0;
@@ -57,10 +57,16 @@ export class Player {
     this.#prefersStill = prefersStill;
   }
 
-  /** A part of the page that reads this is drawn again when the world changes. */
+  /** A part of the page that reads this is drawn again when a log, a book or a role changes. Timers and messages follow `time`. */
   get world(): World {
     void this.#revision.value;
     return this.#world;
+  }
+
+  /** Every message changes it. */
+  get hash(): string {
+    void this.now.value;
+    return this.world.hash;
   }
 
   get followedKey(): number {
@@ -175,15 +181,13 @@ export class Player {
 
   /** The world cannot go back, so rewinding plays the run again from its start. */
   seek(time: number): void {
-    const [before, { done }] = [this.#world, this.#world.agenda];
-    const notes = before.journal.notes.length;
+    const [before, { changes }] = [this.#world, this.#world.journal];
     if (time < before.now) this.#world = new World(this.run.value);
     const world = this.#world.runTo(Math.floor(time));
     batch(() => {
       this.time.value = time;
-      if (world === before && world.agenda.done === done && world.journal.notes.length === notes) return;
       this.#furthest.value = Math.max(this.#furthest.value, world.now);
-      this.#revision.value += 1;
+      if (world !== before || world.journal.changes !== changes) this.#revision.value += 1;
     });
   }
 

@@ -15,7 +15,10 @@ try {
   for (const [screen, options] of Object.entries({ desktop: DESKTOP, phone: PHONE })) {
     const page = await (await browser.newContext(options)).newPage();
     await page.goto(`${PAGE}#${addressOf({ ...randomRun(1), size: 5 })}`);
+    // The first seconds are fast, so that the logs fill and the code is compiled.
     await page.getByLabel("Speed").selectOption("fast");
+    await page.getByTestId("node1").locator(".log-entry").nth(1).waitFor();
+    await page.getByLabel("Speed").selectOption("normal");
     const session = await page.context().newCDPSession(page);
     await session.send("Performance.enable", { timeDomain: "threadTicks" });
     const frames = await page.evaluate(async (ms) => {

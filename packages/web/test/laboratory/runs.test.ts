@@ -63,6 +63,20 @@ describe("with the rules intact", () => {
   });
 });
 
+test("the journal counts every change to a log, a book or a role, so the page misses none", () => {
+  const run = randomRun(5, [], 12);
+  const world = new World(run);
+  const seen = () => JSON.stringify(world.machines.map((machine) => ({ ...viewOf(machine), timer: 0 })));
+  for (let before = seen(), time = 1; time < run.acts.at(-1)!.at + 600; time++) {
+    const { changes } = world.journal;
+    const after = (world.runTo(time), seen());
+    if (world.journal.changes === changes && after !== before)
+      expect.unreachable(`an uncounted change at ${time} ms`);
+    before = after;
+  }
+  expect(world.journal.changes).toBeGreaterThan(50);
+});
+
 test.each(RULES)("with the rule %s broken, random acts find a fault", (rule) => {
   const hasFault = (seed: number) => {
     const { lost, doubled } = played(randomRun(seed, [rule])).counts;

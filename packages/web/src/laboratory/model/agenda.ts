@@ -7,8 +7,6 @@ interface Task {
 
 export class Agenda {
   now = 0;
-  /** How many tasks are done. While it stays the same, so does everything else. */
-  done = 0;
   /** By time; tasks of the same time in the order in which they were added. */
   readonly #tasks: Task[] = [];
 
@@ -22,7 +20,6 @@ export class Agenda {
     for (let next = this.#tasks[0]; next !== undefined && next.at <= time; next = this.#tasks[0]) {
       this.#tasks.shift();
       this.now = next.at;
-      this.done += 1;
       next.work();
     }
     this.now = Math.max(this.now, time);

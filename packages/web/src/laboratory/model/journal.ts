@@ -30,6 +30,8 @@ export interface Note {
 
 export class Journal {
   readonly notes: Note[] = [];
+  /** Counts all changes except those of timers and of messages on their way. */
+  changes = 0;
   readonly #agenda: Agenda;
   /** FNV-1a. */
   #hash = 0x811c9dc5;
@@ -41,6 +43,7 @@ export class Journal {
   note(what: Happening, place: Place, text: string, order?: Order): void {
     const sentence = text.startsWith("node") ? text : text.charAt(0).toUpperCase() + text.slice(1);
     this.notes.push({ at: this.#agenda.now, what, place, text: sentence, key: order?.key });
+    this.changes += 1;
     this.mix(text);
   }
 

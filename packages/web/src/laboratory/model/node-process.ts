@@ -133,7 +133,10 @@ export class NodeProcess {
 
   #step(input: Input): void {
     try {
-      this.#carryOut(this.core.step(input));
+      const effects = this.core.step(input);
+      const isIdle = effects.persist === undefined && effects.committed.length + effects.events.length === 0;
+      if (!isIdle || input.type === "persisted") this.#host.journal.changes += 1;
+      this.#carryOut(effects);
     } catch (error) {
       // Only a broken rule leads here. A real node stops too, rather than go on with a wrong log.
       if (!(error instanceof RaftInvariantError)) throw error;
@@ -175,6 +178,7 @@ export class NodeProcess {
     const { order, index } = entry;
     const verdict = order && this.book.place(order, keyOf(order, index, this.#host.run.broken), entry);
     this.verdicts.push(verdict);
+    this.#host.journal.changes += 1;
     if (order && verdict) this.#narrator.applied(order, verdict);
     const settled = this.#proposals.applied(entry);
     if (settled?.outcome === "committed") this.#host.answer({ order: settled.owner, index, verdict });

@@ -6,6 +6,7 @@ import { QUESTION } from "../model/book.ts";
 import { type Answer, ANSWERS, type Customer, CUSTOMERS, nameOf, SEED_MAX, SIZES } from "../model/run.ts";
 import { CUSTOMER_NAMES, termsOf } from "../model/words.ts";
 import type { Player } from "../player.ts";
+import { BROKEN } from "../stories/broken.ts";
 
 const STAKES = [1, 5, 10, 20, 50];
 const TO_LEADER = 0;
@@ -25,7 +26,14 @@ export function BetBar({ player }: { player: Player }) {
   return (
     <section class="guide bet-bar" aria-label="Bet">
       <div>
-        <h2>{QUESTION}</h2>
+        <h2>
+          {QUESTION}
+          {player.run.value.broken.map((rule) => (
+            <strong key={rule} class="loss">
+              Broken rule: {BROKEN[rule].title}
+            </strong>
+          ))}
+        </h2>
         <p>
           Place a bet, and then try to lose it. Kill or pause a node, or press the scissors to cut a wire.
         </p>
@@ -105,7 +113,7 @@ export function SetUp({ player }: { player: Player }) {
 }
 
 function Hash({ player }: { player: Player }) {
-  return <code>{player.world.hash}</code>;
+  return <code>{player.hash}</code>;
 }
 
 /** Only a secure address has a clipboard. Elsewhere, the address bar has the link. */

@@ -9,7 +9,9 @@ import type { Player } from "../player.ts";
 import { standingOf } from "./standing.ts";
 
 export function Stage({ player }: { player: Player }) {
-  const { machines, network, journal, hash } = player.world;
+  const { machines, network, journal } = player.world;
+  // Reading the hash also draws the ring again for each millisecond, as its timers need.
+  const { hash } = player;
   const layout = useMemo(() => new RingLayout(machines.length), [machines.length]);
   const nodes = machines.map(viewOf).map((node) => ({
     ...standingOf(node),

@@ -1,5 +1,4 @@
 // The controls of time.
-import { useComputed } from "@preact/signals";
 import { Icon } from "../../parts/graphics/icon.tsx";
 import { type Player, type Speed, SPEEDS } from "../player.ts";
 
@@ -52,7 +51,7 @@ export function Transport({ player }: { player: Player }) {
 }
 
 function Timeline({ player }: { player: Player }) {
-  const now = useComputed(() => Math.floor(player.time.value)).value;
+  const now = player.now.value;
   const [from, to] = player.span;
   const rewind = (time: number): void => {
     player.isPlaying.value = false;

@@ -26,7 +26,7 @@ export interface Outbox {
   post(mail: Mail, onFailure: (reason: string) => void): void;
   /** Makes one attempt. `post` may send a mail twice, if the server's answer was lost. */
   sendOnce(mail: Mail): Promise<Delivery>;
-  /** Connects and signs in, but sends nothing. Returns the reason if that fails. */
+  /** Connects and signs in, but sends nothing. Returns the reason if that fails, or if the server has just refused to carry a mail. */
   verify(): Promise<string | undefined>;
   /** Gives up the mail that waits. */
   close(): void;
@@ -39,11 +39,14 @@ const WAITING_MAX = 1_000;
 /** The pauses before each attempt. The last attempt still leaves most of a link's hour. */
 const PAUSES_MS = [0, 10_000, 300_000];
 const TIMEOUT_MS = 15_000;
+/** A refusal counts until the next mail is taken, but no longer than this. */
+const REFUSAL_MS = 3_600_000;
 
 export function smtpOutbox({ url, from }: MailSettings): Outbox {
   const queue = workQueue({ concurrent: SENDING_MAX, waiting: WAITING_MAX });
   const closing = new AbortController();
   let pending = 0;
+  let refusal: { readonly reason: string; readonly until: number } | undefined;
 
   /** @param onHandOver is called once the server is ready for the mail. Before that, it surely has not arrived */
   async function send(
@@ -60,7 +63,7 @@ export function smtpOutbox({ url, from }: MailSettings): Outbox {
       done();
     });
     const sender = from.includes("<") ? from : { name: siteName, address: from };
-    await transport.sendMail({
+    const sent = transport.sendMail({
       from: sender,
       to: { name: "", address: to },
       subject,
@@ -70,6 +73,13 @@ export function smtpOutbox({ url, from }: MailSettings): Outbox {
         headers: { "Auto-Submitted": "auto-generated" },
       }),
     });
+    await sent.catch((error: Error & { readonly command?: string; readonly responseCode?: number }) => {
+      // A server can sign the book in, and still take none of its mail. At this step it knows no recipient yet.
+      if (error.command === "MAIL FROM" && error.responseCode !== undefined)
+        refusal = { reason: messageOf(error), until: performance.now() + REFUSAL_MS };
+      throw error;
+    });
+    refusal = undefined;
   }
 
   /** Returns the reason of the last failure, if the mail did not go out. */
@@ -111,7 +121,10 @@ export function smtpOutbox({ url, from }: MailSettings): Outbox {
         return { type: mayRepeat ? "later" : "failed", reason };
       }
     },
-    verify: async () => await (await transportTo(url)).verify().then(() => undefined, messageOf),
+    verify: async () =>
+      await (await transportTo(url))
+        .verify()
+        .then(() => (performance.now() < (refusal?.until ?? 0) ? refusal?.reason : undefined), messageOf),
     close: () => closing.abort(),
   };
 }

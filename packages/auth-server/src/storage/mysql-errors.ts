@@ -9,17 +9,19 @@ export const DEADLOCK = 1213;
 /** The server takes no writes, as a primary that has become a replica. */
 export const READ_ONLY: ReadonlySet<number> = new Set([1290, 1792, 1836]);
 
+/** The disk or the table is full, or the engine cannot write. */
+export const NO_ROOM: ReadonlySet<number> = new Set([1021, 1030, 1114]);
+
 /** Error numbers of temporary failures. */
 const UNAVAILABLE = new Set([
   DEADLOCK,
   ...READ_ONLY,
-  1021, // disk full
+  ...NO_ROOM,
   1037, // out of memory
   1040, // too many connections
   1041, // out of resources
   1047, // a Galera node that is not ready
   1053, // shutting down
-  1114, // table full
   1135, // no new thread
   1180, // Galera has lost its majority during the commit
   1203, // too many connections of this user

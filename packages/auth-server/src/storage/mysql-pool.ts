@@ -2,7 +2,7 @@
 import type { MysqlPool, MysqlPoolConnection } from "kysely";
 import type { Pool, PoolConnection } from "mysql2";
 import { StoreError } from "../errors.ts";
-import { codeOf, numberOf, READ_ONLY } from "./mysql-errors.ts";
+import { codeOf, NO_ROOM, numberOf, READ_ONLY } from "./mysql-errors.ts";
 
 /** The longest wait for a connection. With one query it stays below the 7 s that the entry point waits. */
 const WAIT_TIMEOUT_MS = 2_000;
@@ -17,13 +17,22 @@ export interface PreparedPool extends MysqlPool {
   retireAll(): void;
 }
 
-/** Adapts the pool to Kysely. Queries with values use prepared statements. */
-export function prepared(pool: Pool): PreparedPool {
+/**
+ * Adapts the pool to Kysely. Queries with values use prepared statements.
+ *
+ * @param onRefused hears of each write that the server refuses because it is read-only or full
+ */
+export function prepared(pool: Pool, onRefused?: (error: unknown) => void): PreparedPool {
   const adapted = new WeakMap<PoolConnection, MysqlPoolConnection>();
   // After a switch-over, open connections stay with the old primary, and only new ones reach its successor. So a refused
   // write retires all connections. Each is closed when its turn comes, which disturbs no running query.
   let current = new WeakSet<PoolConnection>();
   const retireAll = (): void => void (current = new WeakSet());
+  const onError = (error: unknown): void => {
+    const number = numberOf(error) ?? 0;
+    if (READ_ONLY.has(number)) retireAll();
+    if (READ_ONLY.has(number) || NO_ROOM.has(number)) onRefused?.(error);
+  };
   const take: Pool["getConnection"] = (callback) =>
     pool.getConnection((error, connection) => {
       if (error !== null || !adapted.has(connection) || current.has(connection))
@@ -46,7 +55,7 @@ export function prepared(pool: Pool): PreparedPool {
         if (isLate) return error === null ? connection.release() : undefined;
         // On failure Kysely looks at the error alone.
         if (error !== null) return callback(error, connection);
-        const known = adapted.get(connection) ?? adapt(connection, retireAll);
+        const known = adapted.get(connection) ?? adapt(connection, onError);
         current.add(connection);
         adapted.set(connection, known);
         callback(null, known);
@@ -55,7 +64,7 @@ export function prepared(pool: Pool): PreparedPool {
   };
 }
 
-function adapt(connection: PoolConnection, onReadOnly: () => void): MysqlPoolConnection {
+function adapt(connection: PoolConnection, onError: (error: unknown) => void): MysqlPoolConnection {
   // A rollback on the closed connection fails too, and its own error would hide this one.
   let timedOut: StoreError | undefined;
   return {
@@ -74,7 +83,7 @@ function adapt(connection: PoolConnection, onReadOnly: () => void): MysqlPoolCon
           timedOut = new StoreError("STORE_UNAVAILABLE", message, { cause: error });
           connection.destroy();
         }
-        if (READ_ONLY.has(numberOf(error) ?? 0)) onReadOnly();
+        onError(error);
         callback?.(timedOut ?? error, result as never);
       };
       const options = { sql, values, timeout };

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { assertNo } from "@quorumbook/test-support";
 import { sql } from "kysely";
+import { createConnection } from "mysql2/promise";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { sqlSecondFactorRepository } from "../../src/second-factor/sql-second-factor-repository.ts";
 import { inTransaction } from "../../src/storage/guard.ts";
@@ -213,6 +214,29 @@ describe.skipIf(!existsSync(PROVIDER))(
       await galera.run(2, "set global innodb_flush_log_at_trx_commit = 1");
       await expect.poll(() => servers?.findings()).toEqual([]);
     });
+
+    it.each(["read_only = on", "wsrep_reject_queries = 'ALL'"])(
+      "passes over a server with %s, and check names it",
+      async (setting) => {
+        const [database] = await openPair();
+        const portInUse = async () =>
+          (await sql<{ port: number }>`select @@port as port`.execute(database.queries)).rows[0]?.port;
+        const first = await portInUse();
+        const { host, port } = new URL(`mysql://${galera.addresses[0]}`);
+        const admin = await createConnection({ host: host.split(":")[0]!, port: Number(port), user: "root" });
+        await admin.query(`set global ${setting}`);
+        try {
+          await expect
+            .poll(async () => (await database.servers?.findings())?.[0]?.text)
+            .toContain(`${galera.addresses[0]} refuses writes`);
+          expect(await portInUse()).not.toBe(first);
+        } finally {
+          await admin.query(`set global ${setting.split(" ")[0]} = default`);
+          await admin.end();
+        }
+        await expect.poll(portInUse).toBe(first);
+      },
+    );
 
     it("moves away from a server without a majority and back, and repeats neither its commit nor a lost id", async () => {
       const [database] = await openPair();

@@ -11,6 +11,8 @@ export interface ServerState {
   /** It sends a whole copy to another server, which can hold its writes up. */
   readonly isDonor: boolean;
   readonly flushesCommits: boolean;
+  /** Why it takes no writes, although it may be a sound member. */
+  readonly refusal?: string | undefined;
 }
 
 /** In the order of DATABASE_URL; undefined for a server that does not answer. */
@@ -24,11 +26,12 @@ export function commonCluster(states: States): string | undefined {
 
 /**
  * The place of the first ready server of this cluster. A server that somebody has bootstrapped next to the running cluster
- * has the same id, so the larger part wins.
+ * has the same id, so the larger part wins. One that refuses writes is the last choice, because it still answers reads.
  */
 export function chooseServer(states: States, cluster: string | undefined): number | undefined {
   const ready = states.flatMap((state, place) =>
     state?.isReady === true && state.cluster === cluster ? { ...state, place } : [],
   );
-  return ready.toSorted((a, b) => b.size - a.size || Number(a.isDonor) - Number(b.isDonor))[0]?.place;
+  const flawOf = ({ refusal, isDonor }: ServerState): number => (refusal === undefined ? Number(isDonor) : 2);
+  return ready.toSorted((a, b) => b.size - a.size || flawOf(a) - flawOf(b))[0]?.place;
 }

@@ -3,7 +3,7 @@ import { type Item, itemOf } from "@quorumbook/server-kit";
 import type { MysqlPool } from "kysely";
 import { createPool, type PoolOptions } from "mysql2";
 import { messageOf, StoreError } from "../../errors.ts";
-import { toStoreError } from "../mysql-errors.ts";
+import { NO_ROOM, numberOf, toStoreError } from "../mysql-errors.ts";
 import { prepared, type PreparedPool } from "../mysql-pool.ts";
 import { chooseServer, commonCluster } from "./choose-server.ts";
 import { GaleraServer } from "./galera-server.ts";
@@ -31,6 +31,7 @@ export class GaleraPool implements MysqlPool {
         createPool(options).on("connection", (connection) => {
           connection.query(setLane(place, servers.length), (error) => error && connection.destroy());
         }),
+        (error) => this.#noteRefusal(place, error),
       ),
     );
   }
@@ -68,7 +69,11 @@ export class GaleraPool implements MysqlPool {
       const fault = this.#faultOf(server);
       if (fault === undefined) return [];
       const text = `The database server ${server.address} ${fault}.`;
-      const remedy = "Start that server, or correct it as its log says. Leave the other servers running.";
+      const mend =
+        server.state?.refusal === undefined
+          ? "Start that server, or correct it as its log says."
+          : "Make room on its disk, or switch that setting off. After a full disk, it is tried again within 16 minutes.";
+      const remedy = `${mend} Leave the other servers running.`;
       return itemOf("database-server", text, remedy, server.address);
     });
   }
@@ -80,12 +85,24 @@ export class GaleraPool implements MysqlPool {
 
   async #look(): Promise<void> {
     await Promise.all(this.#servers.map((server) => server.look()));
+    this.#choose();
+    [this.#looking, this.#lookedAt] = [undefined, performance.now()];
+  }
+
+  /** The next query goes elsewhere. A setting shows at the next look, so it is made at once. */
+  #noteRefusal(place: number, error: unknown): void {
+    if (NO_ROOM.has(numberOf(error) ?? 0)) this.#servers[place]?.noteFullDisk(messageOf(error));
+    this.#lookedAt = Number.NEGATIVE_INFINITY;
+    this.#choose();
+  }
+
+  #choose(): void {
     const states = this.#servers.map(({ state }) => state);
     this.#cluster ??= commonCluster(states);
     const place = chooseServer(states, this.#cluster);
     // Connections from an earlier time at that server may have died with it.
     if (place !== undefined && place !== this.#place) this.#pools[place]?.retireAll();
-    [this.#place, this.#looking, this.#lookedAt] = [place, undefined, performance.now()];
+    this.#place = place;
   }
 
   #faultOf({ state, failure }: GaleraServer): string | undefined {
@@ -95,6 +112,7 @@ export class GaleraPool implements MysqlPool {
     if (state.cluster !== this.#cluster) return `belongs to a different cluster, ${state.cluster}`;
     if (state.size < (this.#servers[this.#place ?? -1]?.state?.size ?? 0))
       return "runs apart from the others";
+    if (state.refusal !== undefined) return `refuses writes (${state.refusal})`;
     return state.flushesCommits
       ? undefined
       : "can lose commits, because innodb_flush_log_at_trx_commit is not 1";

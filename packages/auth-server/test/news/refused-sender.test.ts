@@ -1,0 +1,27 @@
+import type { AddressInfo } from "node:net";
+import { SMTPServer } from "smtp-server";
+import { expect, onTestFinished, test } from "vitest";
+import { smtpOutbox } from "../../src/mail/outbox.ts";
+
+test("a mail server that answers but takes no mail fails the trial, until it takes one", async () => {
+  let refusal: Error | undefined = new Error("the quota is used up");
+  const server = new SMTPServer({
+    authOptional: true,
+    disableReverseLookup: true,
+    closeTimeout: 1,
+    onMailFrom: (_sender, _session, done) => done(refusal),
+    onData: (stream, _session, done) => void stream.on("end", () => done()).resume(),
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  onTestFinished(() => new Promise<void>((resolve) => server.close(() => resolve())));
+  const url = new URL(`smtp://127.0.0.1:${(server.server.address() as AddressInfo).port}`);
+  const outbox = smtpOutbox({ url, from: "book@bets.example" });
+  const mail = { to: "ann@bets.example", siteName: "Harbour", subject: "Hello", text: "Hello" };
+
+  expect(await outbox.verify()).toBeUndefined();
+  await outbox.sendOnce(mail);
+  expect(await outbox.verify()).toContain("the quota is used up");
+  refusal = undefined;
+  await outbox.sendOnce(mail);
+  expect(await outbox.verify()).toBeUndefined();
+});

@@ -10,6 +10,7 @@ import { noDiary } from "./no-diary.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
 import { finishedTexts } from "./finished-texts.ts";
 import { testedExamples } from "./tested-examples.ts";
+import { twoKindsOfFile } from "./two-kinds-of-file.ts";
 
 export const rules: readonly Rule[] = [
   importBoundaries,
@@ -17,6 +18,7 @@ export const rules: readonly Rule[] = [
   folderCircles,
   bannedCalls,
   declaredJobs,
+  twoKindsOfFile,
   deadFiles,
   finishedTexts,
   noDiary,

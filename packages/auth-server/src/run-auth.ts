@@ -1,6 +1,12 @@
 // auth-server on a real machine: configuration from the environment, and a listening socket.
 import { whyNotDurable } from "@quorumbook/raft-store/platform";
-import { ConfigError, judgeSettings, type PartHost, type RunningPart } from "@quorumbook/server-kit";
+import {
+  ConfigError,
+  judgeSettings,
+  limitLookups,
+  type PartHost,
+  type RunningPart,
+} from "@quorumbook/server-kit";
 import { readConfig } from "./config.ts";
 import { createAuthServer } from "./serve.ts";
 
@@ -9,6 +15,7 @@ export async function runAuth(
   { env, output, onFatal }: PartHost,
   say = (line: string): void => output.write(line),
 ): Promise<RunningPart> {
+  limitLookups();
   const config = readConfig(env);
   const risk = whyNotDurable(config.dataDir);
   if (risk !== undefined) throw new ConfigError("QUORUMBOOK_AUTH_DATA", risk);

@@ -1,4 +1,4 @@
-import { judgeSettings, type PartHost, type RunningPart } from "@quorumbook/server-kit";
+import { judgeSettings, limitLookups, type PartHost, type RunningPart } from "@quorumbook/server-kit";
 import { Gateway } from "./gateway.ts";
 import { nodesReloader } from "./on-reload.ts";
 import { readGatewaySettings } from "./settings.ts";
@@ -11,6 +11,7 @@ export async function runGateway({ env, output }: Pick<PartHost, "env" | "output
   const log = (msg: string, level = "info"): void =>
     output.write(`${JSON.stringify({ level, time: new Date().toISOString(), name: "gateway", msg })}\n`);
   for (const { text } of judgeSettings(env)) log(text, "warn");
+  limitLookups();
   const settings = readGatewaySettings(env);
   const address = `${settings.host}:${settings.port}`;
   const gateway = await Gateway.open(settings, (text) => log(text, "warn")).catch(

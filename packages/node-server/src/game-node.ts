@@ -88,7 +88,16 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const peers = new PeerReporter(urls, log);
   const hasBackup = options.backup?.place !== undefined;
   const postToAuth = post ?? authLink(new URL("/internal/", options.jwksUrl));
-  const machines = new Machines({ own: options.ownMachine, log, gateway, urls, hasBackup, postToAuth, jobs });
+  const machines = new Machines({
+    own: options.ownMachine,
+    log,
+    gateway,
+    urls,
+    hasBackup,
+    hasBackupOnOwnDisk: (): boolean => storeKeeper?.isOnOwnDisk === true,
+    postToAuth,
+    jobs,
+  });
   const readiness = new ReadinessWatch({
     log,
     opened: () => machine.opened && isNamed() && succession.hasLooked && !tokens.awaitsKeys,
@@ -97,13 +106,17 @@ export async function createGameNode<Log extends ReplicatedLog>(
   });
   const origin = options.receiptOrigin ?? originOf(options.clusterId);
   let keys: NodeKeys = options;
-  const { secrets, succession, backup, store, storeKeeper, hasEnded } = createBackupParts(options, replica, {
-    bookId,
-    origin,
-    peers,
-    credentials,
-    keys: () => keys,
-  });
+  const { secrets, succession, lookout, backup, store, storeKeeper, hasEnded } = createBackupParts(
+    options,
+    replica,
+    {
+      bookId,
+      origin,
+      peers,
+      credentials,
+      keys: () => keys,
+    },
+  );
   const accountsWatch =
     post &&
     new AccountsWatch({
@@ -181,6 +194,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     }),
     secrets,
     succession,
+    lookout,
     storeKeeper,
     storeHold: () => succession.hold,
     moneyFault: () => moneyWatch.fault,
@@ -222,6 +236,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       readiness.start();
       backup?.start();
       jobs.start(peers.job, guards.job, services.daybook.job, ...succession.newJobs());
+      if (backup !== undefined) jobs.start(lookout.job);
       if (storeKeeper !== undefined) jobs.start(storeKeeper.job);
       if (accountsWatch !== undefined) {
         jobs.start(accountsWatch.job, disabledMembersJob(services));

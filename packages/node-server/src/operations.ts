@@ -17,6 +17,7 @@ export type { CommittedEntry } from "./replication/log/log-administration.ts";
 export { isNatsFolder, seedNatsFolder } from "./replication/log/nats/data-folder.ts";
 export { type RestoreNote, writeRestoreNote } from "./replication/book/restore-note.ts";
 export { leaveNote } from "./backup/store/leave-note.ts";
+export { presentSign, readWatched, STORE_WAIT_MS } from "./backup/succession/lookout.ts";
 export { BookNotes } from "./backup/succession/notes.ts";
 export type { OffSiteKey } from "./backup/succession/off-site-key.ts";
 export { type Origin, readOrigin, writeOrigin } from "./backup/succession/origin.ts";
@@ -28,6 +29,7 @@ export {
   newMark,
   type Rival,
   rivalsIn,
+  silenceAfter,
   silenceOf,
 } from "./backup/succession/rivals.ts";
 export {

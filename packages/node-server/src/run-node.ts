@@ -3,6 +3,7 @@ import { whyNotDurable } from "@quorumbook/raft-store/platform";
 import {
   ConfigError,
   judgeSettings,
+  limitLookups,
   type PartHost,
   type RunningPart,
   waitForClock,
@@ -25,6 +26,7 @@ export { readConfig };
 /** @throws ConfigError for a wrong setting, and RaftError for data that cannot be used */
 export async function runNode({ env, output, onFatal }: PartHost): Promise<RunningPart> {
   keepTicksFast();
+  limitLookups();
   const rotated = rotatedSecrets(env);
   const config = readConfig({ ...env, ...rotated });
   const risk = whyNotDurable(config.dataDir);
@@ -50,6 +52,7 @@ export async function runNode({ env, output, onFatal }: PartHost): Promise<Runni
       dataDir: config.dataDir,
       clock,
       misspelt,
+      isInCluster: env["QUORUMBOOK_IN_CLUSTER"] === "1",
       page: config.ownPage && { url: config.ownPage, caddyHost: config.caddyHost },
       certificates: () => (tls ? [tls.cert, tls.ca] : []),
     },

@@ -8,6 +8,7 @@ import type { ArchiveAccess } from "./replication/book/archive-access.ts";
 import type { NodeArchive } from "./archive/node-archive.ts";
 import type { Secrets } from "./backup/secrets.ts";
 import type { StoreKeeper } from "./backup/store/store-keeper.ts";
+import type { Lookout } from "./backup/succession/lookout.ts";
 import type { SuccessionWatch } from "./backup/succession/succession-watch.ts";
 import type { DaybookKeeper } from "./features/business/daybook-keeper.ts";
 import type { PeerReports } from "./features/cluster/cluster-answer.ts";
@@ -71,6 +72,7 @@ export interface Services {
   readonly notary: Notary;
   readonly secrets: Secrets;
   readonly succession: SuccessionWatch;
+  readonly lookout: Lookout;
   /** A trial restore has none. */
   readonly storeKeeper: StoreKeeper | undefined;
   /** Says why a book with a cashier may offer no payout now, because another book may have replaced it. */

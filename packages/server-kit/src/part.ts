@@ -25,7 +25,7 @@ export const EXIT_DAMAGED = 65;
 
 /** Whether a node's files are damaged. A full disk, a newer format and a broken invariant are no damage. */
 export function isDamage(error: unknown): boolean {
-  return codeOf(error) === "RAFT_STORAGE_CORRUPT" && !isNewerFormat(error);
+  return /^(?:RAFT_STORAGE_CORRUPT|FILE_DAMAGED)$/.test(String(codeOf(error))) && !isNewerFormat(error);
 }
 
 /** Whether a node's files need a newer release. The log gives some of those the code of damage, and a mark. */

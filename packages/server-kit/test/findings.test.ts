@@ -32,3 +32,11 @@ it("ends the list with a warning of a missing backup, until that is dismissed", 
   expect(describeList([item])).toMatch(/\nAll is well\..*\nBut this book has no continuous backup.*$/);
   expect(describeList([{ ...item, isDismissed: true }])).toMatch(/\nAll is well\..*$/);
 });
+
+it("never calls all well while real money has no backup, even if that is dismissed", () => {
+  const item = { ...itemOf("no-backup", "There is none.", "Set one up."), risksMoney: true };
+  for (const isDismissed of [false, true])
+    expect(describeList([{ ...item, isDismissed }])).toMatch(
+      /\nNo problem was found\..*\nBut this book has no .*$/,
+    );
+});

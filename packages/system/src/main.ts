@@ -1,5 +1,6 @@
 // The command `quorumbook`.
 import { loadEnvFile } from "./config/env-file.ts";
+import { endSoon } from "./lib/end-soon.ts";
 import { runCommand } from "./lib/run-command.ts";
 import { loadSettings } from "./cluster-machine/settings/load-settings.ts";
 import { AWAIT_PERSON, awaitPerson, keepContainerOpen } from "./processes/open-container.ts";
@@ -16,6 +17,8 @@ await runCommand("quorumbook", async () => {
     loadSettings(process.env);
   if (command !== undefined) return await command.run(words);
   await import("./operator/main.ts");
+  // It may have given up on a folder that hangs.
+  if (process.exitCode) endSoon();
   return Number(process.exitCode ?? 0);
 });
 if (name === "start" && words[0] !== AWAIT_PERSON) keepContainerOpen(Number(process.exitCode), process.env);

@@ -1,6 +1,5 @@
-import { writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { makeFolder } from "@quorumbook/raft-store/platform";
+import { makeFolder, writeDurably } from "@quorumbook/raft-store/platform";
 import { type Kysely, sql } from "kysely";
 import type { AuthConfig } from "../config.ts";
 import { CommandError } from "../errors.ts";
@@ -89,8 +88,7 @@ export async function restoreAccounts(
       if (!isCurrent) await holdNews(trx);
       const folder = keyFolderOf(store.dataDir);
       await makeFolder(folder);
-      for (const [name, content] of files)
-        await writeFile(join(folder, name), content, { mode: 0o600, flush: true });
+      for (const [name, content] of files) await writeDurably(join(folder, name), content);
       if (!isCurrent) await replaceKeysOf(folderKeys(store.dataDir));
       // A server that has started on the empty database has left its keys there.
       await trx.deleteFrom("shared_secrets").execute();

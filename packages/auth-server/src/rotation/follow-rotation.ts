@@ -1,6 +1,5 @@
 // Brings signing keys and sessions in line with the book's last rotation. Any server may do it, and do it again after a crash.
-import { writeFile } from "node:fs/promises";
-import { renameFile } from "@quorumbook/raft-store/platform";
+import { writeDurably } from "@quorumbook/raft-store/platform";
 import { type AccountsSecrets, renewedFile, renewedGeneration } from "@quorumbook/server-kit";
 import { replaceKeysOf } from "../rotate-keys.ts";
 import { inTransaction } from "../storage/guard.ts";
@@ -41,9 +40,7 @@ export async function followRotation(
       await ring.delete(late);
     }
   }
-  const file = renewedFile(dataDir);
-  await writeFile(`${file}.new`, String(generation), { mode: 0o600, flush: true });
-  await renameFile(`${file}.new`, file);
+  await writeDurably(renewedFile(dataDir), String(generation));
 }
 
 /** Links that set a password end too, for everybody: a command on any server could have made them. */

@@ -1,8 +1,13 @@
 // Signing keys on disk: one file a key in a folder of mode 0700, each file of mode 0600.
-import { randomUUID } from "node:crypto";
 import { chmod, open, readdir, stat, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { isPrivate, makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
+import {
+  DRAFT_ENDING,
+  isPrivate,
+  makeFolder,
+  syncFolder,
+  writeDurably,
+} from "@quorumbook/raft-store/platform";
 import { calculateJwkThumbprint, importJWK } from "jose";
 import { KeyStoreError, messageOf } from "../errors.ts";
 import { type UnixMillis, unixMillis } from "../units.ts";
@@ -12,7 +17,6 @@ import type { SigningKey } from "./signing-keys.ts";
 const FORMAT = 1;
 const SUFFIX = ".key.json";
 export const DEVICE_SECRET_FILE = "device-cookies.secret";
-export const TEMPORARY = ".tmp";
 /** A key is written in milliseconds, so a file this old has no writer any more. */
 const ABANDONED_MS = 60_000;
 
@@ -37,16 +41,7 @@ export async function addKey(folder: string, signsFrom: UnixMillis): Promise<Sig
   const key = await generateSigningKey(signsFrom);
   const [name, content] = fileOfKey(key);
   return await asKeyStoreError(`a key cannot be written to ${folder}`, async () => {
-    const temporary = join(folder, `.${randomUUID()}${TEMPORARY}`);
-    const file = await open(temporary, "wx", 0o600);
-    try {
-      await file.writeFile(content);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await renameFile(temporary, join(folder, name));
-    await syncFolder(folder);
+    await writeDurably(join(folder, name), content);
     return key;
   });
 }
@@ -60,7 +55,7 @@ export async function deleteKeys(folder: string, dead: readonly SigningKey[]): P
   await asKeyStoreError(`old keys in ${folder} cannot be deleted`, async () => {
     for (const { kid } of dead) await unlink(join(folder, `${kid}${SUFFIX}`)).catch(ignoreMissing);
     for (const name of await readdir(folder)) {
-      if (!name.endsWith(TEMPORARY)) continue;
+      if (!name.endsWith(DRAFT_ENDING)) continue;
       const { mtimeMs } = await stat(join(folder, name));
       if (mtimeMs < Date.now() - ABANDONED_MS) await unlink(join(folder, name));
     }

@@ -1,10 +1,9 @@
 // A secret file next to the signing keys. It is created once, and shared by all servers that use the folder.
-import { randomBytes, randomUUID } from "node:crypto";
-import { link, open, unlink } from "node:fs/promises";
+import { randomBytes } from "node:crypto";
 import { dirname } from "node:path";
-import { makeFolder, syncFolder } from "@quorumbook/raft-store/platform";
+import { makeFolder, writeDurablySync } from "@quorumbook/raft-store/platform";
 import { KeyStoreError, messageOf } from "../errors.ts";
-import { readPrivateFile, TEMPORARY } from "./key-store.ts";
+import { readPrivateFile } from "./key-store.ts";
 
 const SECRET_BYTES = 32;
 const FORM = /^[A-Za-z0-9_-]{43}\n$/;
@@ -32,20 +31,12 @@ export async function readSecret(path: string): Promise<Buffer | undefined> {
 }
 
 async function createSecret(path: string): Promise<Buffer> {
-  const folder = dirname(path);
-  await makeFolder(folder);
-  const temporary = `${folder}/.${randomUUID()}${TEMPORARY}`;
-  const file = await open(temporary, "wx", 0o600);
+  await makeFolder(dirname(path));
   try {
-    await file.writeFile(`${randomBytes(SECRET_BYTES).toString("base64url")}\n`);
-    await file.sync();
-  } finally {
-    await file.close();
+    writeDurablySync(path, `${randomBytes(SECRET_BYTES).toString("base64url")}\n`, { mustBeNew: true });
+  } catch (error) {
+    unlessCode("EEXIST")(error as NodeJS.ErrnoException);
   }
-  // Unlike a rename this does not replace what another process may have put there since.
-  await link(temporary, path).catch(unlessCode("EEXIST"));
-  await unlink(temporary);
-  await syncFolder(folder);
   const stored = await readSecret(path);
   if (stored === undefined) throw new KeyStoreError(`${path} disappeared while it was created`);
   return stored;

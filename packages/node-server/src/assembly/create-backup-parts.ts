@@ -1,12 +1,14 @@
 // The parts that use the backup's store: the continuous backup, its secrets, and the watch for a book that replaces this one.
 import { SINCE } from "@quorumbook/betting-core/internal";
 import { ContinuousBackup } from "../backup/continuous-backup.ts";
+import { folderTurns } from "../backup/places/folder-turns.ts";
 import { sparingDisk } from "../backup/places/sparing-disk.ts";
 import { isSafetyCommand } from "../backup/safety-commands.ts";
 import { Secrets } from "../backup/secrets.ts";
 import { KnownStore } from "../backup/store/known-store.ts";
 import { loggedStore } from "../backup/store/logged-store.ts";
 import { StoreKeeper } from "../backup/store/store-keeper.ts";
+import { Lookout } from "../backup/succession/lookout.ts";
 import { SuccessionWatch } from "../backup/succession/succession-watch.ts";
 import type { PeerReporter } from "../peer-reports.ts";
 import { publicKeyIn, receiptKeyFile } from "../receipts/receipt-key.ts";
@@ -26,6 +28,7 @@ interface Sources {
 interface BackupParts {
   readonly secrets: Secrets;
   readonly succession: SuccessionWatch;
+  readonly lookout: Lookout;
   /** A trial restore has none, and neither has a node without a store. */
   readonly backup: ContinuousBackup | undefined;
   readonly store: KnownStore;
@@ -83,6 +86,13 @@ export function createBackupParts(
   };
   const place = succession.isTrial ? undefined : store.place;
   const placeAt = succession.isTrial ? undefined : options.backup?.placeAt;
+  folderTurns.keepThreadFor(place?.address);
+  const lookout = new Lookout({
+    log,
+    bookId,
+    place: place && options.backup?.place,
+    dataDir: options.dataDir,
+  });
   const storeKeeper =
     placeAt &&
     new StoreKeeper({
@@ -91,6 +101,7 @@ export function createBackupParts(
       placeAt,
       record,
       log,
+      dataDir: options.dataDir,
       peers: () => peers.reports,
       receiptKey: () => keys().receiptKey,
     });
@@ -116,5 +127,5 @@ export function createBackupParts(
       },
       onRestored: () => undefined,
     });
-  return { secrets, succession, backup, store, storeKeeper, hasEnded };
+  return { secrets, succession, lookout, backup, store, storeKeeper, hasEnded };
 }

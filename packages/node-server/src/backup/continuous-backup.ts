@@ -44,7 +44,8 @@ type Part = "book" | "accounts" | "archive";
 export class ContinuousBackup {
   readonly #options: ContinuousBackupOptions;
   #shipment: { readonly term: number; readonly since: number; readonly begun: Promise<Shipment> } | undefined;
-  readonly #startedAt = performance.now();
+  /** Until then, another node had to keep the copy up to date, or this one was not running. */
+  #followedAt = performance.now();
   /** Each part was last complete at this time, in monotonic milliseconds. */
   readonly #completeAt: Partial<Record<Part, number>> = {};
   #accounts: { readonly term: number; readonly shipment: AccountsShipment } | undefined;
@@ -98,7 +99,7 @@ export class ContinuousBackup {
   get report(): BackupAnswer | undefined {
     if (this.#options.log.status().role !== "leader") return undefined;
     const age = (part: Part): number =>
-      Math.round(this.completeAgoMs(part) ?? performance.now() - this.#startedAt);
+      Math.round(Math.min(this.completeAgoMs(part) ?? Infinity, performance.now() - this.#followedAt));
     const now = performance.now();
     const since = Math.min(
       this.#urgent?.since ?? Infinity,
@@ -200,10 +201,11 @@ export class ContinuousBackup {
 
   #currentShipment(): Promise<Shipment> | undefined {
     const { log, place, bookId } = this.#options;
-    const { role, term } = log.status();
+    const { role, term, leader } = log.status();
     const id = bookId();
     // Another leader sends what this node applies.
     if (role !== "leader") this.#urgent = undefined;
+    if (role !== "leader" && leader !== undefined) this.#followedAt = performance.now();
     if (!this.#sends || id === undefined) return (this.#shipment = undefined);
     if (this.#shipment?.term === term) return this.#shipment.begun;
     const begun = Shipment.beginQuickly(new BookCopy(place, id), this.#options);

@@ -1,12 +1,12 @@
 // An entry that has failed, and the book before it, in one file: gzip of a line of JSON and a snapshot.
 // A node keeps such files with the real texts. A bug report has the same form, with aliases.
-import { createReadStream, createWriteStream } from "node:fs";
-import { rm } from "node:fs/promises";
+import { createReadStream } from "node:fs";
+import type { FileHandle } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 import type { Entry } from "@quorumbook/betting-core";
-import { renameFile } from "@quorumbook/raft-store/platform";
+import { writeDurably } from "@quorumbook/raft-store/platform";
 
 const FORMAT = "quorumbook failure 1";
 
@@ -29,12 +29,11 @@ export async function writeFailureFile(
     yield Buffer.from(`${JSON.stringify({ format: FORMAT, ...head })}\n`);
     yield* snapshot;
   }
-  try {
-    await pipeline(content, createGzip({ level: 1 }), createWriteStream(draft, { mode: 0o600 }));
-    await renameFile(draft, path);
-  } finally {
-    await rm(draft, { force: true });
-  }
+  const pack = (file: FileHandle) =>
+    pipeline(content, createGzip({ level: 1 }), async (packed: AsyncIterable<Uint8Array>) => {
+      for await (const chunk of packed) await file.appendFile(chunk);
+    });
+  await writeDurably(path, pack, { draft });
 }
 
 /** @returns undefined if the file is damaged or of another kind */

@@ -45,6 +45,9 @@ const MachineReport = Type.Object({
   /** Of its certificate and of the authority's, the one that ends first. */
   certificate: Type.Optional(Type.Object({ from: Type.Number(), until: Type.Number() })),
   hasBackup: Type.Boolean(),
+  hasBackupOnOwnDisk: Type.Optional(Type.Boolean()),
+  /** It has the settings of a machine of a cluster. */
+  isInCluster: Type.Optional(Type.Boolean()),
   misspelt: Type.Optional(Type.Array(Finding)),
 });
 export type MachineReport = Static<typeof MachineReport>;
@@ -62,6 +65,7 @@ export interface OwnMachine {
   readonly page?: OwnPage | undefined;
   /** What is wrong with the names of its settings. */
   readonly misspelt?: Item[];
+  readonly isInCluster?: boolean;
 }
 
 export interface MachinesOptions {
@@ -70,6 +74,7 @@ export interface MachinesOptions {
   readonly gateway: Pick<CommandGateway, "rehearse">;
   readonly urls: () => ReadonlyMap<string, URL>;
   readonly hasBackup: boolean;
+  readonly hasBackupOnOwnDisk?: () => boolean;
   readonly postToAuth: PostToAuth;
   readonly jobs: Pick<Jobs, "findings">;
 }
@@ -141,7 +146,7 @@ export class Machines {
 
   /** @param confirmedMs if the machine's clock has jumped to this time, the node takes it */
   async own(confirmedMs?: number): Promise<MachineReport> {
-    const { own, log, hasBackup } = this.#options;
+    const { own, log, hasBackup, hasBackupOnOwnDisk } = this.#options;
     const freeBytes = own === undefined ? null : await freeBytesIn(own.dataDir);
     if (confirmedMs !== undefined && Math.abs(Date.now() - confirmedMs) <= NAMED_TIME_MS)
       own?.clock?.confirm(own.clock.jumpMs);
@@ -155,6 +160,8 @@ export class Machines {
       freeBytes,
       ...(certificate && { certificate }),
       hasBackup,
+      ...(hasBackupOnOwnDisk?.() === true && { hasBackupOnOwnDisk: true }),
+      ...(own?.isInCluster === true && { isInCluster: true }),
       ...(own?.misspelt && { misspelt: sentItems(own.misspelt).findings }),
     };
   }

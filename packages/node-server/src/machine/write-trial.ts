@@ -1,9 +1,10 @@
 // Rehearses a write to the book. A real entry would stay in the log, and wake the backup of an idle book at every check.
 // So the trial takes the steps of a write one by one: this node's guards, a round from the leader to a majority, and a
 // flush of the log's disk.
-import { open, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { writeDurably } from "@quorumbook/raft-store/platform";
 import { type Item, itemOf, spanOf } from "@quorumbook/server-kit";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { CommandGateway } from "../replication/book/command-gateway.ts";
@@ -70,13 +71,6 @@ export class WriteTrial {
 
 async function flushIn(folder: string): Promise<void> {
   const path = join(folder, "write-trial.tmp");
-  const file = await open(path, "w", 0o600);
-  try {
-    // The name goes first, so that a crash during the flush leaves no file.
-    await rm(path);
-    await file.write(Buffer.alloc(BLOCK_BYTES));
-    await file.datasync();
-  } finally {
-    await file.close();
-  }
+  await writeDurably(path, Buffer.alloc(BLOCK_BYTES), { draft: `${path}.new` });
+  await rm(path);
 }

@@ -1,7 +1,8 @@
 // A running node leaves its address and a random key in its folder. Whoever can read the folder may suspend all markets,
 // change the guards and mend the cluster with them. The key moves no money.
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { readDisposable, writeDisposable } from "@quorumbook/raft-store/platform";
 
 const FILE = "brake.json";
 
@@ -32,7 +33,7 @@ export interface Braked {
 }
 
 export async function writeBrakeFile(dataDir: string, access: BrakeAccess): Promise<void> {
-  await writeFile(join(dataDir, FILE), JSON.stringify(access), { mode: 0o600 });
+  await writeDisposable(join(dataDir, FILE), JSON.stringify(access));
 }
 
 export async function removeBrakeFile(dataDir: string): Promise<void> {
@@ -41,11 +42,5 @@ export async function removeBrakeFile(dataDir: string): Promise<void> {
 
 /** Returns undefined if no node runs in that folder. @throws if the caller may not read it */
 export async function readBrakeFile(dataDir: string): Promise<BrakeAccess | undefined> {
-  try {
-    return JSON.parse(await readFile(join(dataDir, FILE), "utf8")) as BrakeAccess;
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT" || code === "ENOTDIR" || error instanceof SyntaxError) return undefined;
-    throw error;
-  }
+  return readDisposable<BrakeAccess>(join(dataDir, FILE));
 }

@@ -1,9 +1,9 @@
 // What a node has last learnt from auth-server, on its disk. It lets a node that restarts while auth-server is down judge
 // tokens. The file holds no secret: only public keys, revocations, and hashes of the keys of programs.
 import { hash } from "node:crypto";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { renameFile, syncFolder } from "@quorumbook/raft-store/platform";
+import { writeDurably } from "@quorumbook/raft-store/platform";
 import type { Job } from "@quorumbook/server-kit";
 import type { JWK } from "jose";
 import type { Identity } from "./identity.ts";
@@ -71,9 +71,7 @@ export class CredentialsWriter {
     const path = join(this.#dataDir, FILE);
     [this.#isDirty, this.#triedAt] = [false, performance.now()];
     try {
-      await writeFile(`${path}.new`, textOf(this.#current()), { mode: 0o600, flush: true });
-      await renameFile(`${path}.new`, path);
-      await syncFolder(this.#dataDir);
+      await writeDurably(path, textOf(this.#current()), { draft: `${path}.new` });
     } catch (error) {
       this.#isDirty = true;
       throw error;

@@ -3,7 +3,7 @@ import { hash, randomUUID } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type FileHandle, open, readdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
+import { makeFolder, syncFolder, writeDurably } from "@quorumbook/raft-store/platform";
 import { ArchiveError, type ArchiveFiles } from "@quorumbook/betting-core";
 import {
   fileNameOf,
@@ -156,17 +156,11 @@ export class ArchiveFolder implements ArchiveFiles {
   async #durably(fill: (file: FileHandle, path: string) => Promise<SegmentName>): Promise<SegmentName> {
     await makeFolder(this.path);
     const draft = join(this.path, randomUUID() + UNFINISHED);
-    const file = await open(draft, "ax+", 0o600);
-    try {
-      const segment = await fill(file, draft);
-      await file.sync();
-      await renameFile(draft, this.pathOf(segment));
-      for (const folder of [this.path, dirname(this.path)]) await syncFolder(folder);
-      return segment;
-    } finally {
-      await file.close();
-      await rm(draft, { force: true });
-    }
+    let segment!: SegmentName;
+    const write = async (file: FileHandle) => (segment = await fill(file, draft));
+    await writeDurably(() => this.pathOf(segment), write, { draft });
+    await syncFolder(dirname(this.path));
+    return segment;
   }
 
   #remember({ hash: name }: SegmentName, index: SegmentIndex): SegmentIndex {

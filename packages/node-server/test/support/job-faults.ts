@@ -139,6 +139,9 @@ export const NODE_FAULTS: JobFaults<Parts> = {
   "backup/store/store-keeper.ts": {
     "backup-store": ({ place }) => vi.spyOn(place, "get").mockImplementation(broken),
   },
+  "backup/succession/lookout.ts": {
+    lookout: ({ lookout }) => vi.spyOn(lookout, "look").mockImplementation(broken),
+  },
   "backup/succession/succession-watch.ts": {
     succession: ({ place }) => vi.spyOn(place, "get").mockImplementation(broken),
     "signs-of-life": ({ place }) => vi.spyOn(place, "put").mockImplementation(broken),

@@ -4,12 +4,22 @@
 // Its `.mjs` files are plain JavaScript, because the set-up runs them on Node 20 before anything is installed.
 export { makeFolder, makeFolderSync, SQLITE_DURABLE, syncFolder, syncFolderSync } from "./durability.ts";
 export { whyNotDurable } from "./file-system-kind.ts";
+export {
+  DamagedFile,
+  DRAFT_ENDING,
+  readDisposable,
+  readDurable,
+  writeDisposable,
+  writeDisposableSync,
+  writeDurably,
+  writeDurablySync,
+} from "./files.ts";
 export { renameFile, renameFileSync } from "./names.ts";
 export { configFolder, findProgram } from "./paths.mjs";
 export { isPrivate } from "./permissions.ts";
 export { pinnedNode } from "./pinned-node.mjs";
 export { withSlashes } from "./paths.mjs";
-export { replaceProcess } from "./replace-process.ts";
+export { exitAtOnce, replaceProcess } from "./replace-process.ts";
 export { runScript } from "./scripts.mjs";
 export {
   CANNOT_PAUSE,

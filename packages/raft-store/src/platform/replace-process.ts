@@ -9,3 +9,8 @@ import { isWindows } from "./system.mjs";
 export function replaceProcess(args: readonly string[], env: NodeJS.ProcessEnv): void {
   if (!isWindows) process.execve?.(process.execPath, [process.execPath, ...args], env);
 }
+
+/** Ends the process without waiting for its threads, as `process.exit` would. Returns only if the system cannot. */
+export function exitAtOnce(code: number): void {
+  replaceProcess(["--eval", `process.exit(${code})`], {});
+}

@@ -10,17 +10,18 @@ const LABELS: Readonly<Record<Item["level"], string>> = {
   advice: "advice",
 };
 
-/** A missing backup was released as a note, so it cannot change the verdict that scripts read. */
+/** A missing backup was released as a note, so it changes no exit code. */
 const NO_BACKUP =
-  "But this book has no continuous backup: if its disks are lost, so are all bets and balances. Take no real money until you have followed the note above.";
+  "But this book has no continuous backup: if its disks are lost, so are all bets and balances. Take no real money until it has one.";
 
 export function describeList(items: readonly Item[]): string {
   const shown = byUrgency(items).filter(({ isDismissed }) => isDismissed !== true);
+  const lacksBackup = shown.some(({ kind }) => kind === "no-backup") || risksMoney(items);
   const dismissed = items.filter(({ isDismissed }) => isDismissed === true).map(({ kind }) => kind);
   return [
     ...shown.map(describeItem),
     ...(dismissed.length > 0 ? [`Dismissed: ${dismissed.join(", ")}.`] : []),
-    verdictOn(items) + (shown.some(({ kind }) => kind === "no-backup") ? `\n${NO_BACKUP}` : ""),
+    verdictOn(items) + (lacksBackup ? `\n${NO_BACKUP}` : ""),
   ].join("\n\n");
 }
 
@@ -41,6 +42,11 @@ function verdictOn(items: readonly Item[]): string {
   if (items.some(({ level }) => level === "unchecked"))
     return `${problems === 0 ? "No problem was found." : `Problems: ${problems}.`} Not everything could be checked.`;
   const sound = SUBJECTS.filter((subject) => !items.some((item) => item.subject === subject));
-  const verdict = problems === 0 ? "All is well." : `Problems: ${problems}.`;
+  const calm = risksMoney(items) ? "No problem was found." : "All is well.";
+  const verdict = problems === 0 ? calm : `Problems: ${problems}.`;
   return sound.length > 0 ? `${verdict} No finding for ${sound.join(", ")}.` : verdict;
+}
+
+function risksMoney(items: readonly Item[]): boolean {
+  return items.some((item) => item.risksMoney === true);
 }

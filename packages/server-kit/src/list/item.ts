@@ -13,6 +13,9 @@ export const Item = Type.Object({
   details: Type.Optional(Type.Immutable(Type.Array(Type.String()))),
   screen: Type.Optional(Type.String({ description: "The screen of the console on which it is mended" })),
   isDismissed: Type.Optional(Type.Boolean({ description: "Absent if it cannot be dismissed" })),
+  risksMoney: Type.Optional(
+    Type.Boolean({ description: "One failure would lose real money, so all is not well" }),
+  ),
 });
 export type Item = Type.Static<typeof Item>;
 

@@ -463,7 +463,25 @@ export const KINDS = {
     isAdvice: true,
   },
 
-  // Advice, which includes the steps of setting up.
+  // Advice: what the next failure would cost, and the steps of setting up.
+  "backup-on-own-disk": {
+    level: "advice",
+    id: "backup: on the book's disk",
+    effect: "If that disk is lost, the backup is lost with it.",
+    manual: "operate/backup.md#move-the-backup",
+  },
+  "two-voters": {
+    level: "advice",
+    id: "members: two voters",
+    effect: "If either fails, customers cannot bet until it is back.",
+    manual: "operate/cluster.md",
+  },
+  "lone-machine": {
+    level: "advice",
+    id: "members: one machine",
+    effect: "If it fails, customers cannot bet until it is back or restored.",
+    manual: "operate/cluster.md",
+  },
   "older-version": {
     level: "advice",
     id: "settings: version * is available",

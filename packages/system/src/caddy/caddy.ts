@@ -1,10 +1,9 @@
 // Caddy in front of the entry point: it serves HTTPS, and gets and renews the certificate.
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { findProgram } from "@quorumbook/raft-store/platform";
+import { findProgram, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
-import { writeFileAtomically } from "../data-folder/data-folder.ts";
 import { type Domain, isPrivateName } from "../config/domain.ts";
 import type { ProcessSpec } from "../processes/managed-process.ts";
 import { HOST, type Ports } from "../config/ports.ts";
@@ -54,7 +53,7 @@ export function planCaddy(
   const folder = join(dataDir, "caddy");
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, "Caddyfile");
-  writeFileAtomically(file, caddyfile(domain, settings, ports, sharesName, env));
+  writeDisposableSync(file, caddyfile(domain, settings, ports, sharesName, env));
   const network = Object.entries(env).flatMap(([name, value = ""]) =>
     NETWORK_SETTINGS.test(name) ? [[name, value] as const] : [],
   );

@@ -3,8 +3,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { writeFileAtomically, writeFileDurably } from "../data-folder/data-folder.ts";
+import { makeFolderSync, writeDisposableSync, writeDurablySync } from "@quorumbook/raft-store/platform";
 
 /** The texts of a certificate's three files, by their endings. */
 export interface StoredCertificate {
@@ -56,7 +55,7 @@ export class CertificateStore {
     makeFolderSync(dirname(file("crt")));
     // Even after a crash, Caddy must never find a certificate next to another one's key.
     rmSync(file("crt"), { force: true });
-    for (const ending of ["key", "json", "crt"] as const) writeFileDurably(file(ending), offered[ending]);
+    for (const ending of ["key", "json", "crt"] as const) writeDurablySync(file(ending), offered[ending]);
     return true;
   }
 
@@ -66,7 +65,7 @@ export class CertificateStore {
     if (!this.#isHolding && Date.now() - touchedAt < LOCK_MS) return;
     makeFolderSync(dirname(this.#lock));
     const lock = { created: new Date(), updated: new Date(Date.now() + LOCK_MS), holder: HOLDER };
-    writeFileAtomically(this.#lock, JSON.stringify(lock));
+    writeDisposableSync(this.#lock, JSON.stringify(lock));
   }
 
   allowOrders(): void {

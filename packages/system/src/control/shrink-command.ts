@@ -1,6 +1,7 @@
 // `quorumbook cluster shrink`: a book of several nodes on this machine becomes a book of one.
 import { existsSync, readFileSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { cleanText, decodeText } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import {
@@ -11,7 +12,6 @@ import {
   setUpBackup,
 } from "../init/backup-place.ts";
 import type { ControlClient } from "./control-client.ts";
-import { writeFileDurably } from "../data-folder/data-folder.ts";
 import { ENV_FILE } from "../config/env-file.ts";
 
 /**
@@ -42,7 +42,7 @@ export async function shrink(
   const { lines, advice } = await setUpBackup(place, env, file);
   const before = existsSync(file) ? [decodeText(readFileSync(file)).trimEnd()] : [];
   // The settings come first, because the supervisor goes on removing members if this command is interrupted.
-  writeFileDurably(file, [...before, ...lines, ""].join("\n"));
+  writeDurablySync(file, [...before, ...lines, ""].join("\n"));
   tell([`${file} names the backup now. It begins with the next start.`, ...advice, ""].join("\n"));
   return `${await control.shrink()}\nRestart at once, so that the backup begins.`;
 }

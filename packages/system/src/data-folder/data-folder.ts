@@ -1,7 +1,13 @@
 import { randomBytes } from "node:crypto";
-import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { makeFolderSync, renameFileSync, syncFolderSync } from "@quorumbook/raft-store/platform";
+import { existsSync, readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import {
+  makeFolderSync,
+  readDurable,
+  renameFileSync,
+  syncFolderSync,
+  writeDurablySync,
+} from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
@@ -185,8 +191,7 @@ export function hasEndedBook(path: string): boolean {
 
 /** From now on, no book is begun in the folder. It would be unrelated to the cluster, and take bets in its place. */
 export function markJoining(path: string): void {
-  writeFileSync(join(path, JOINING), "", { mode: 0o600, flush: true });
-  syncFolderSync(path);
+  writeDurablySync(join(path, JOINING), "");
 }
 
 export function hasUnfinishedJoin(path: string): boolean {
@@ -263,36 +268,13 @@ function refuseOtherLog(path: string, { log = "raft-store" }: Marker, wanted: Lo
 
 export function readMarker(path: string): Marker | undefined {
   const file = join(path, MARKER);
-  if (!existsSync(file)) return undefined;
-  const text = readFileSync(file, "utf8");
-  let marker: Partial<Marker> | null;
-  try {
-    marker = JSON.parse(text) as Partial<Marker> | null;
-  } catch {
-    // The parser's message would quote the file, which holds the cluster's secret.
-    throw new CommandError(
-      `${file} is damaged: it is not JSON. Nothing was changed. Mend it, or restore a backup: see docs/operate/restore.md`,
-      exitCodes.damaged,
-    );
-  }
-  if (marker?.format === 1 || marker?.format === 2) return marker as Marker;
+  const advice = "Nothing was changed. Mend it, or restore a backup: see docs/operate/restore.md";
+  const marker = readDurable<Partial<Marker>>(file, advice);
+  if (marker === undefined || marker.format === 1 || marker.format === 2) return marker as Marker | undefined;
   throw new CommandError(`${file} has an unknown format; use the release that created it`, exitCodes.config);
 }
 
+/** An old marker could tell a start to delete the book. */
 function writeMarker(path: string, marker: Marker): void {
-  writeFileDurably(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
-}
-
-/** Replaces a file atomically. Only its owner can read it. */
-export function writeFileAtomically(file: string, content: string | Uint8Array, flush = false): void {
-  const draft = `${file}.${process.pid}`;
-  writeFileSync(draft, content, { mode: 0o600, flush });
-  chmodSync(draft, 0o600);
-  renameFileSync(draft, file);
-}
-
-/** As `writeFileAtomically`, for a file that must outlive a power cut. An old marker could tell a start to delete the book. */
-export function writeFileDurably(file: string, content: string | Uint8Array): void {
-  writeFileAtomically(file, content, true);
-  syncFolderSync(dirname(file));
+  writeDurablySync(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
 }

@@ -1,7 +1,7 @@
 // One system at a time runs on a data folder.
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { renameFileSync } from "@quorumbook/raft-store/platform";
+import { readDisposable, renameFileSync, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { until } from "../lib/until.ts";
 import { identityOf, isAlive, isSystemError, type ProcessIdentity } from "../processes/process-identity.ts";
@@ -33,7 +33,7 @@ export async function waitForStoppingSystem(
 /** Lets the next start wait for this process. */
 export function announceStop(path: string): void {
   try {
-    writeFileSync(join(path, STOPPING), JSON.stringify({ pid: process.pid }), { mode: 0o600 });
+    writeDisposableSync(join(path, STOPPING), JSON.stringify({ pid: process.pid }), { inPlace: "w" });
   } catch (error) {
     // A full or missing disk must not prevent the stop.
     if (!(error instanceof Error && "code" in error)) throw error;
@@ -45,7 +45,7 @@ export function takeLock(path: string): void {
   const file = join(path, LOCK);
   for (;;) {
     try {
-      writeFileSync(file, JSON.stringify(identityOf(process.pid)), { flag: "wx", mode: 0o600 });
+      writeDisposableSync(file, JSON.stringify(identityOf(process.pid)), { inPlace: "wx" });
       return;
     } catch (error) {
       if (!isSystemError(error, "EEXIST")) throw error;
@@ -75,12 +75,7 @@ function stealLock(file: string): void {
 }
 
 function readLock(file: string): ProcessIdentity | undefined {
-  try {
-    return JSON.parse(readFileSync(file, "utf8")) as ProcessIdentity;
-  } catch (error) {
-    if (error instanceof SyntaxError || isSystemError(error, "ENOENT")) return undefined;
-    throw error;
-  }
+  return readDisposable<ProcessIdentity>(file);
 }
 
 export function releaseLock(path: string): void {

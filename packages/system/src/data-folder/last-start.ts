@@ -1,8 +1,8 @@
 // What the last start leaves for later commands in the book's folder: its port, and why it failed.
-import { mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { readDisposable, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { unlessDiskFails } from "../processes/log-file.ts";
-import { writeFileAtomically } from "./data-folder.ts";
 
 interface LastStart {
   readonly entryPort?: number;
@@ -12,12 +12,7 @@ interface LastStart {
 const fileIn = (dataDir: string): string => join(dataDir, "logs", "last-start.json");
 
 export function readLastStart(dataDir: string): LastStart {
-  try {
-    return JSON.parse(readFileSync(fileIn(dataDir), "utf8")) as LastStart;
-  } catch {
-    // Without it, a command only has less to say.
-    return {};
-  }
+  return unlessDiskFails(() => readDisposable<LastStart>(fileIn(dataDir))) ?? {};
 }
 
 /** This also forgets the failure of an earlier start. */
@@ -28,5 +23,5 @@ export function noteStart(dataDir: string, entryPort: number): void {
 
 /** It creates no folder, so a start that was refused leaves an empty one empty. */
 export function writeLastStart(dataDir: string, start: LastStart): void {
-  unlessDiskFails(() => writeFileAtomically(fileIn(dataDir), JSON.stringify(start)));
+  unlessDiskFails(() => writeDisposableSync(fileIn(dataDir), JSON.stringify(start)));
 }

@@ -1,8 +1,8 @@
-import { readFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { writeFileAtomically } from "./data-folder.ts";
+import { readDisposable, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { unlessDiskFails } from "../processes/log-file.ts";
-import { isAlive, isSystemError, type ProcessIdentity } from "../processes/process-identity.ts";
+import { isAlive, type ProcessIdentity } from "../processes/process-identity.ts";
 
 /** The content of `cluster.json`: the processes that run on a data folder. */
 export interface RunningSystem {
@@ -21,12 +21,7 @@ export function tokenFile(dataDir: string): string {
 }
 
 export function readRunningSystem(dataDir: string): RunningSystem | undefined {
-  try {
-    return JSON.parse(readFileSync(runningFile(dataDir), "utf8")) as RunningSystem;
-  } catch (error) {
-    if (isSystemError(error, "ENOENT", "ENOTDIR")) return undefined;
-    throw error;
-  }
+  return readDisposable<RunningSystem>(runningFile(dataDir));
 }
 
 export function isRunning(dataDir: string): boolean {
@@ -35,7 +30,7 @@ export function isRunning(dataDir: string): boolean {
 }
 
 export function writeRunningSystem(dataDir: string, system: RunningSystem): void {
-  writeFileAtomically(runningFile(dataDir), `${JSON.stringify(system, null, 2)}\n`);
+  writeDisposableSync(runningFile(dataDir), `${JSON.stringify(system, null, 2)}\n`);
 }
 
 export function removeRunningSystem(dataDir: string): void {

@@ -1,8 +1,7 @@
 import { endFeedKeys, readStoreConfig } from "@quorumbook/auth-server";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { makeFolderSync, writeDurablySync } from "@quorumbook/raft-store/platform";
 import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { dirname } from "node:path";
-import { writeFileDurably } from "../data-folder/data-folder.ts";
 import { keyFileIn, type StoredKey } from "./stored-key.ts";
 
 /** Ends the keys of a lost site's feeds. A key that has run out is left in their place, so a start renews it for the same admin. */
@@ -15,7 +14,7 @@ export async function endKeysOfFeeds(
   if (admin === undefined) return;
   const runOut: StoredKey = { admin, key: "", expiresAt: new Date(0).toISOString() };
   makeFolderSync(dirname(keyFileIn(dataDir)));
-  writeFileDurably(keyFileIn(dataDir), JSON.stringify(runOut));
+  writeDurablySync(keyFileIn(dataDir), JSON.stringify(runOut));
 }
 
 /** The same for the keys of the machine that ran the feeds before this one. */

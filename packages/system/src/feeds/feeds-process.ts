@@ -2,11 +2,10 @@
 import { OWN_FEEDS_KEY } from "@quorumbook/server-kit";
 import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { readDurable, writeDurablySync } from "@quorumbook/raft-store/platform";
 import { type AuthCommand, createAdmin } from "../supervisor/create-admin.ts";
-import { writeFileDurably } from "../data-folder/data-folder.ts";
 import type { OnLogged } from "../logs/warnings.ts";
 import { LogFile } from "../processes/log-file.ts";
 import { ManagedProcess } from "../processes/managed-process.ts";
@@ -80,7 +79,7 @@ export class FeedsProcess {
 
 /** The key acts for an account of its own, so that the audit log shows what the feeds did. Nobody has its password. */
 async function keyOf(file: string, auth: AuthCommand): Promise<string> {
-  const stored = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as StoredKey) : undefined;
+  const stored = readDurable<StoredKey>(file, "Delete it, and start again. The feeds then get a new key");
   if (stored !== undefined && Date.parse(stored.expiresAt) > Date.now() + RENEWED_WITHIN_MS)
     return stored.key;
   const admin =
@@ -104,6 +103,6 @@ async function keyOf(file: string, auth: AuthCommand): Promise<string> {
     );
   });
   const { key, expiresAt } = JSON.parse(stdout) as StoredKey;
-  writeFileDurably(file, JSON.stringify({ admin, key, expiresAt } satisfies StoredKey));
+  writeDurablySync(file, JSON.stringify({ admin, key, expiresAt } satisfies StoredKey));
   return key;
 }

@@ -1,5 +1,6 @@
 // The file of `quorumbook feed --record`. It is only appended to, so a restart continues it.
-import { appendFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
+import { writeDisposableSync } from "@quorumbook/raft-store/platform";
 import type { HistoryLine } from "@quorumbook/sources";
 import { CommandError } from "../lib/command-error.ts";
 
@@ -12,11 +13,12 @@ const BYTES_MAX = 200_000_000;
  * @throws CommandError if the file cannot be written now
  */
 export function openHistoryFile(file: string, warn: (line: string) => void): (line: HistoryLine) => void {
+  const append = (text: string): void => writeDisposableSync(file, text, { inPlace: "a", mode: 0o666 });
   let bytes: number;
   try {
     // The last run may have been killed within a line.
     const { size = 0 } = statSync(file, { throwIfNoEntry: false }) ?? {};
-    appendFileSync(file, size > 0 ? "\n" : "");
+    append(size > 0 ? "\n" : "");
     bytes = size;
   } catch (error) {
     throw new CommandError(`${file} cannot be written (${(error as NodeJS.ErrnoException).code})`);
@@ -32,7 +34,7 @@ export function openHistoryFile(file: string, warn: (line: string) => void): (li
     bytes += Buffer.byteLength(text);
     if (bytes > BYTES_MAX) return end(`would have more than ${BYTES_MAX / 1_000_000} MB`);
     try {
-      appendFileSync(file, text);
+      append(text);
     } catch (error) {
       end(`cannot be written (${(error as NodeJS.ErrnoException).code})`);
     }

@@ -1,9 +1,9 @@
 // A book of one node cannot be rebuilt from others. So `init` and `cluster shrink` ask where its backup goes.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { ConfigError, createBackupKey } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
-import { writeFileDurably } from "../data-folder/data-folder.ts";
 import { envLine } from "../config/env-file.ts";
 import { readDataDir } from "../config/settings.ts";
 
@@ -81,6 +81,6 @@ async function publicKeyIn(file: string): Promise<string> {
     return key;
   }
   const { privateKey, publicKey } = await createBackupKey();
-  writeFileDurably(file, `# public key: ${publicKey}\n${privateKey}\n`);
+  writeDurablySync(file, `# public key: ${publicKey}\n${privateKey}\n`);
   return publicKey;
 }

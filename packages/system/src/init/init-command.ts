@@ -2,13 +2,13 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { cleanText } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { BACKUP_FORM, BACKUP_QUESTION, NO_BACKUP, readBackupPlace, setUpBackup } from "./backup-place.ts";
-import { writeFileAtomically } from "../data-folder/data-folder.ts";
 import { DOMAIN_FORM, parseDomain } from "../config/domain.ts";
 import { ENV_FILE, envLine } from "../config/env-file.ts";
 import {
@@ -192,7 +192,7 @@ export async function initCommand(
   const isTaken = options.has("recommended") || (terminal.input.isTTY === true && willAsk(options));
   const database = isTaken && !hasBook ? databaseLines(env) : [];
   // It may get passwords later, so only its owner reads it.
-  writeFileAtomically(
+  writeDurablySync(
     file,
     fileOf(answers, keys, (isTaken ? habits : []).concat(game ?? []), [...backup.lines, ...database]),
   );

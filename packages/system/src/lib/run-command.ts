@@ -1,22 +1,39 @@
+import { DamagedFile } from "@quorumbook/raft-store/platform";
 import { CommandError } from "./command-error.ts";
 import { exitCodes } from "./exit-codes.ts";
 import { cacheCompiledCode } from "./program-files.ts";
 
+/** What to do about a file that the system refuses, by the code of its error. */
+const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/^(?:ENOSPC|EDQUOT)$/, "Make room on its disk, and try again"],
+  [/^(?:EACCES|EPERM)$/, "Run this as the user who owns the book's folder, or give this user access"],
+  [/^(?:ENOENT|ENOTDIR|EISDIR)$/, "Check that path, and that its disk is mounted"],
+  [/^/, "Make sure that its disk works, and is mounted for writing"],
+];
+
 /**
  * Runs a command's main function and sets the exit code from its result or `CommandError`. That error's message goes to
- * standard error. Any other error is a bug, and is printed with its stack.
+ * standard error, and so does the name of a file that is damaged or refused. Any other error is a bug, and is printed with its stack.
  */
 export async function runCommand(name: string, main: () => Promise<number>): Promise<void> {
   cacheCompiledCode();
   try {
     process.exitCode = await main();
   } catch (error) {
-    if (error instanceof CommandError) {
-      process.stderr.write(`${name}: ${error.message}\n`);
-      process.exitCode = error.exitCode;
-    } else {
-      process.stderr.write(`${name}: ${error instanceof Error ? error.stack : String(error)}\n`);
-      process.exitCode = exitCodes.failed;
-    }
+    const known = explained(error);
+    const text = known?.message ?? (error instanceof Error ? error.stack : String(error));
+    process.stderr.write(`${name}: ${text}\n`);
+    process.exitCode = known?.exitCode ?? exitCodes.failed;
   }
+}
+
+/** Returns undefined for an error that is a bug. */
+export function explained(error: unknown): CommandError | undefined {
+  if (error instanceof CommandError) return error;
+  if (error instanceof DamagedFile) return new CommandError(error.message, exitCodes.damaged);
+  if (!(error instanceof Error)) return undefined;
+  const { code = "", syscall, path, message }: NodeJS.ErrnoException = error;
+  if (syscall === undefined || (path === undefined && !/^(?:ENOSPC|EDQUOT|EIO|EROFS)$/.test(code)))
+    return undefined;
+  return new CommandError(`${message}. ${ADVICE.find(([codes]) => codes.test(code))?.[1]}`);
 }

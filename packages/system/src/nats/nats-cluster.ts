@@ -1,8 +1,9 @@
 // Three NATS servers on loopback, for tests and benches: started, killed, and started again.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, openSync } from "node:fs";
+import { closeSync } from "node:fs";
 import { join } from "node:path";
+import { openLog } from "../processes/log-file.ts";
 import { until } from "../lib/until.ts";
 import { isHealthy } from "./is-healthy.ts";
 import { LeftOutWatch, serversLeftOut } from "./left-out.ts";
@@ -70,9 +71,9 @@ export class NatsCluster {
   startServer(name: string): void {
     const server = this.#server(name);
     const { program, args } = serverCommand(this.#spec, server, this.#program);
-    const log = openSync(join(server.folder, "server.log"), "a", 0o600);
+    const log = openLog(join(server.folder, "server.log"));
     this.#children.set(name, spawn(program, args, { stdio: ["ignore", log, log] }));
-    closeSync(log);
+    if (log !== undefined) closeSync(log);
   }
 
   /** SIGKILL. */

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { writeDisposableSync } from "@quorumbook/raft-store/platform";
 import type { NatsProgram } from "./find-nats.ts";
 
 /** One server of a cluster on this machine. */
@@ -56,7 +57,7 @@ export function serverCommand(
 ): { readonly program: string; readonly args: readonly string[] } {
   mkdirSync(server.folder, { recursive: true, mode: 0o700 });
   const config = join(server.folder, "nats.conf");
-  writeFileSync(config, serverConfig(cluster, server, program), { mode: 0o600 });
+  writeDisposableSync(config, serverConfig(cluster, server, program));
   const args = ["-c", config];
   return existsSync(SETPRIV)
     ? { program: SETPRIV, args: ["--pdeathsig", "KILL", program.path, ...args] }

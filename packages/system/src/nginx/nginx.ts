@@ -1,10 +1,15 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findProgram, hasSignals } from "@quorumbook/raft-store/platform";
+import {
+  findProgram,
+  hasSignals,
+  readDisposable,
+  writeDisposableSync,
+} from "@quorumbook/raft-store/platform";
 import { identityOf, isAlive, type ProcessIdentity, signalIfAlive } from "../processes/process-identity.ts";
 import type { GatewaySettings } from "@quorumbook/entry-point";
 import { CommandError } from "../lib/command-error.ts";
@@ -78,7 +83,7 @@ export class Nginx {
       const arguments_ = configure(program, folder, settings);
       const child = spawn(program, arguments_, { stdio: ["ignore", "inherit", "inherit"] });
       if (pidFile !== undefined && child.pid !== undefined) {
-        writeFileSync(pidFile, JSON.stringify(identityOf(child.pid)), { mode: 0o600 });
+        writeDisposableSync(pidFile, JSON.stringify(identityOf(child.pid)));
       }
       const nginx = new Nginx(child, folder, pidFile, settings, program);
       const listens = await until(async () => {
@@ -123,7 +128,7 @@ export class Nginx {
 /** Writes the configuration. @returns nginx's arguments @throws CommandError where nginx refuses it */
 function configure(program: string, folder: string, settings: GatewaySettings): readonly string[] {
   const config = join(folder, "nginx.conf");
-  writeFileSync(config, mainConfig(folder, entryPointConfig(settings)), { mode: 0o644 });
+  writeDisposableSync(config, mainConfig(folder, entryPointConfig(settings)), { inPlace: "w", mode: 0o644 });
   const arguments_ = ["-p", folder, "-c", config, "-e", "stderr"];
   check(program, arguments_);
   return arguments_;
@@ -153,8 +158,8 @@ function isListening(host: string, port: number): Promise<boolean> {
 }
 
 async function stopOrphan(file: string): Promise<void> {
-  if (!existsSync(file)) return;
-  const identity = JSON.parse(readFileSync(file, "utf8")) as ProcessIdentity;
+  const identity = readDisposable<ProcessIdentity>(file);
+  if (identity === undefined) return;
   if (signalIfAlive(identity, "SIGTERM")) await until(() => !isAlive(identity), DRAIN_MS);
   signalIfAlive(identity, "SIGKILL");
   rmSync(file, { force: true });

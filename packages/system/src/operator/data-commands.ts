@@ -5,6 +5,7 @@ import { CodecError, checkBook } from "@quorumbook/betting-core";
 import { writeOrigin } from "@quorumbook/node-server/operations";
 import { type DataDirReport, readLog, recoverLostMajority, verifyDataDir } from "@quorumbook/raft-store";
 import { CommandError } from "../lib/command-error.ts";
+import { endSoon } from "../lib/end-soon.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { table } from "../lib/table.ts";
 import { archiveIn } from "./archive/needed-segments.ts";
@@ -15,6 +16,7 @@ import type { Shell } from "./shell.ts";
 import { commandReader } from "./offline/command-reader.ts";
 import { replayFolder } from "./offline/load-book.ts";
 import { isContinuous, type SourceOptions, useSource, withSource } from "./backup/open-source.ts";
+import { refuseLiving } from "./backup/refuse-living.ts";
 import { restoreCommand } from "./backup/restore-command.ts";
 import { carryOverCommand } from "./carry-over/carry-over-command.ts";
 import { successionCommands } from "./backup/succession-commands.ts";
@@ -83,10 +85,12 @@ export function dataCommands(program: Command, shell: Shell): void {
           readMembers,
         )
         .option("--accept-data-loss", "accept that bets stored only on the lost members are gone")
+        .option("--ignore-signs-of-life", "go on even if the book still writes to its backup")
         .addHelpText(
           "after",
           "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +
             "\nterm, then the highest last index (verify shows both). docs/operate/damage.md has the procedure.\n" +
+            "\nIt first watches the backup, for up to two minutes, and refuses if the book shows a new sign of life there.\n" +
             "\nOn a machine that runs quorumbook start, stop it, keep a copy of data, and run this in the book's folder:" +
             "\n  quorumbook recover --data data/node1 --node ID --members ID=ADDRESS:8101 --accept-data-loss" +
             "\nID and ADDRESS:8101 stand for this machine's id and its address as a member. The folder is node1 on every machine." +
@@ -100,6 +104,7 @@ export function dataCommands(program: Command, shell: Shell): void {
           readonly node: string;
           readonly members: Record<string, string>;
           readonly acceptDataLoss?: true;
+          readonly ignoreSignsOfLife?: true;
         },
         command,
       ) => {
@@ -111,8 +116,13 @@ export function dataCommands(program: Command, shell: Shell): void {
             "this loses acknowledged bets that only the lost members stored. To go ahead, add --accept-data-loss",
           );
         }
+        const silentAfter = options.ignoreSignsOfLife
+          ? undefined
+          : await refuseLiving(dataDir, shell.env, output.progress);
         const forced = await recoverLostMajority({ dataDir, nodeId, members, acceptDataLoss: true });
-        await writeOrigin(dataDir, {});
+        await writeOrigin(dataDir, { silentAfter });
+        // The store may hang.
+        endSoon();
         output.answer(
           forced,
           `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +

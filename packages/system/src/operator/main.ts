@@ -1,4 +1,6 @@
+import { DamagedFile } from "@quorumbook/raft-store/platform";
 import { CommanderError } from "commander";
+import { explained } from "../lib/run-command.ts";
 import { isUserError } from "./lib/is-user-error.ts";
 import { exitCodeOf } from "./lib/exit-code-of.ts";
 import { createProgram } from "./program.ts";
@@ -15,7 +17,8 @@ try {
 }
 
 /** @returns the exit code */
-function report(error: unknown): number {
+function report(thrown: unknown): number {
+  const error = thrown instanceof DamagedFile ? explained(thrown) : thrown;
   // Commander has printed the message. Its exit code is 0 after --help, and 1 for bad arguments.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
   const words = error instanceof Error && !isUserError(error) ? error.stack : messageOf(error);

@@ -1,10 +1,9 @@
 // A preload (`node --import`) that stops a process when the supervisor is gone. The supervisor holds the other end of
 // standard input, and the kernel closes that even after SIGKILL. It also lets the process rest in little memory.
-import { readFileSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
-import { hasSignals, raise, receiveSignals } from "@quorumbook/raft-store/platform";
+import { hasSignals, raise, readDisposable, receiveSignals } from "@quorumbook/raft-store/platform";
 import { giveMemoryBack } from "./memory.ts";
-import { isSystemError, signalIfAlive } from "./process-identity.ts";
+import { signalIfAlive } from "./process-identity.ts";
 import type { RunningSystem } from "../data-folder/running-system.ts";
 
 /** How long a process may take for its graceful stop once the supervisor is gone, in ms. */
@@ -34,12 +33,7 @@ function parentIsGone(): void {
 function wakeSiblings(): void {
   const file = process.env["QUORUMBOOK_RUNNING_FILE"];
   if (file === undefined || !hasSignals) return;
-  try {
-    const system = JSON.parse(readFileSync(file, "utf8")) as RunningSystem;
-    for (const { identity } of system.processes) {
-      if (identity !== null && identity.pid !== process.pid) signalIfAlive(identity, "SIGCONT");
-    }
-  } catch (error) {
-    if (!isSystemError(error, "ENOENT")) throw error;
+  for (const { identity } of readDisposable<RunningSystem>(file)?.processes ?? []) {
+    if (identity !== null && identity.pid !== process.pid) signalIfAlive(identity, "SIGCONT");
   }
 }

@@ -1,6 +1,6 @@
 // What the launcher prints is also kept next to the logs of its servers, with a time and a level.
-import { appendFileSync } from "node:fs";
 import { join } from "node:path";
+import { writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { rotateLog, unlessDiskFails } from "./log-file.ts";
 
 /** The levels have the numbers of the nodes' logs. */
@@ -14,6 +14,6 @@ export function launcherLog(dataDir: string): Say {
   return (msg, level = "info") => {
     rotateLog(file);
     const line = JSON.stringify({ level: NUMBERS[level], time: Date.now(), msg });
-    unlessDiskFails(() => appendFileSync(file, `${line}\n`, { mode: 0o600 }));
+    unlessDiskFails(() => writeDisposableSync(file, `${line}\n`, { inPlace: "a" }));
   };
 }

@@ -3,12 +3,13 @@ import { readHeld } from "../cluster-machine/shared-values/held-files.ts";
 import { readDataDir } from "../config/settings.ts";
 import { readLastStart, writeLastStart } from "../data-folder/last-start.ts";
 import { isRunning } from "../data-folder/running-system.ts";
-import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
+import { explained } from "../lib/run-command.ts";
 
 /** Keeps the reason of a failed start for `check`, because nobody watches the output of a service. */
-export function noteFailure(error: unknown, env: NodeJS.ProcessEnv): void {
-  if (!(error instanceof CommandError) || error.exitCode === exitCodes.usage) return;
+export function noteFailure(thrown: unknown, env: NodeJS.ProcessEnv): void {
+  const error = explained(thrown);
+  if (error === undefined || error.exitCode === exitCodes.usage) return;
   const dataDir = readDataDir(env);
   try {
     // A second start that was turned away says nothing about the first.

@@ -17,6 +17,7 @@ import { Keeper, type Taker } from "../cluster-machine/shared-values/keeper.ts";
 import type { ClusterMachine } from "../cluster-machine/join/cluster-machine.ts";
 import { readMachine, refuseSecondBook } from "../cluster-machine/join/machine.ts";
 import { CommandError } from "../lib/command-error.ts";
+import { endSoon } from "../lib/end-soon.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { ownCommand, parseOptions } from "../lib/options.ts";
 import { typedCommand } from "../lib/typed-command.ts";
@@ -96,7 +97,6 @@ restart single nodes.`,
 const ADMIN_NAME = "admin";
 /** If nobody reads the output, further lines are dropped. */
 const UNREAD_BYTES_MAX = 1 << 20;
-const LEFTOVERS_MS = 200;
 /** A machine that cannot start with its settings waits so long for newer ones from its cluster. */
 const CATCH_UP_MS = 30_000;
 
@@ -242,7 +242,7 @@ async function runUntilStopped(
   } finally {
     folder.release();
     // A server that has failed to start or to stop may have left a socket or a timer in this process.
-    setTimeout(() => process.exit(), LEFTOVERS_MS).unref();
+    endSoon({ waitsForOutput: false });
   }
 }
 

@@ -1,7 +1,8 @@
 // The game nodes of this machine, and when one of them is started again.
+import { writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
-import { type DataFolder, writeFileAtomically } from "../data-folder/data-folder.ts";
+import { type DataFolder } from "../data-folder/data-folder.ts";
 import type { Managed, ProcessEvents, ProcessExit } from "../processes/managed-process.ts";
 import { hasData, membersOf } from "../data-folder/members.ts";
 import { HOST } from "../config/ports.ts";
@@ -83,7 +84,7 @@ export class LocalNodes {
 
   writeList(): void {
     const lines = this.#nodes.map(({ spec }) => `${HOST}:${spec.httpPort}\n`);
-    writeFileAtomically(this.#options.plan.nodesFile, lines.join(""));
+    writeDisposableSync(this.#options.plan.nodesFile, lines.join(""));
   }
 
   start(node: LocalNode): void {

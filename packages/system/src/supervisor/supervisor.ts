@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { CANNOT_PAUSE, hasSignals } from "@quorumbook/raft-store/platform";
+import { CANNOT_PAUSE, hasSignals, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
@@ -7,7 +7,7 @@ import type { Say } from "../processes/launcher-log.ts";
 import type { OnLogged } from "../logs/warnings.ts";
 import { LeftOutWatch } from "../nats/left-out.ts";
 import { type AdminCredentials, createAdmin } from "./create-admin.ts";
-import { type DataFolder, writeFileAtomically } from "../data-folder/data-folder.ts";
+import { type DataFolder } from "../data-folder/data-folder.ts";
 import { LocalNodes } from "./local-nodes.ts";
 import { unlessDiskFails } from "../processes/log-file.ts";
 import {
@@ -151,7 +151,7 @@ export class Supervisor {
 
   /** Writes the files that `quorumbook cluster` and the trials use to find and control this system. */
   announce(): void {
-    writeFileAtomically(tokenFile(this.#folder.path), this.token);
+    writeDisposableSync(tokenFile(this.#folder.path), this.token);
     this.#publish();
   }
 

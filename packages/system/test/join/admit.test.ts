@@ -14,7 +14,7 @@ import type { ChangeRefusal, ClusterMember, MemberChange } from "../../src/super
 
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-admit-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-const authority = { cert: rootCertificates[0] ?? "", key: "the key" };
+const authority = { cert: rootCertificates[0] ?? "", key: "-----END PRIVATE KEY-----" };
 writeKeyPair(folder, "authority", authority);
 const tokens = new IssuedTokens(folder);
 const issue = (lifeMs = 60_000, now?: number) => tokens.issue({ host: "10.0.0.1", port: 8100 }, lifeMs, now);

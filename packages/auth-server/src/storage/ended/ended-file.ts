@@ -1,8 +1,8 @@
 // A file in the server's folder says that its book has ended. It is not in the database, which the successor may share.
 import { existsSync, readFileSync } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { syncFolder } from "@quorumbook/raft-store/platform";
+import { syncFolder, writeDurably } from "@quorumbook/raft-store/platform";
 
 const FILE = "ended";
 
@@ -18,8 +18,7 @@ export function endedBookIn(dataDir: string): string | undefined {
 /** @param bookId without it, the accounts take changes again */
 export async function keepEnded(dataDir: string, bookId: string | undefined): Promise<void> {
   const file = join(dataDir, FILE);
-  await (bookId === undefined
-    ? rm(file, { force: true })
-    : writeFile(file, `${bookId}\n`, { mode: 0o600, flush: true }));
+  if (bookId !== undefined) return await writeDurably(file, `${bookId}\n`);
+  await rm(file, { force: true });
   await syncFolder(dataDir);
 }

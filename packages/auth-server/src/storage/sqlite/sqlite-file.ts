@@ -1,6 +1,7 @@
 // One connection to an SQLite file. Each of its calls may wait for the disk.
-import { chmodSync, existsSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync } from "node:fs";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
+import { writeDisposableSync } from "@quorumbook/raft-store/platform";
 import type { FileOptions, Result, Statement } from "./messages.ts";
 import { resultCode, SYNC_CODES } from "./result-codes.ts";
 
@@ -65,6 +66,6 @@ export class SqliteFile {
  * A file that exists is not opened here: closing it would drop the locks of this process's other connections.
  */
 function makePrivate(path: string): void {
-  if (!existsSync(path)) writeFileSync(path, "", { flag: "a", mode: 0o600 });
+  if (!existsSync(path)) writeDisposableSync(path, "", { inPlace: "a" });
   chmodSync(path, 0o600);
 }

@@ -2,11 +2,13 @@ import { randomUUID } from "node:crypto";
 import { type FileHandle, open, readdir, rm, rmdir, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
+import { folderTurns } from "./folder-turns.ts";
 import type { Place } from "./port.ts";
 
 /** A large file is synced in steps, so that no single call keeps the others waiting for long. */
 const SYNC_EVERY_BYTES = 8 << 20;
 const WRITE_BYTES_MIN = 64 << 10;
+const READ_BYTES = 64 << 10;
 /** Unfinished objects share one folder, so that `sweep` need not read the others. */
 const DRAFTS = ".drafts";
 
@@ -16,14 +18,13 @@ const DRAFTS = ".drafts";
  */
 export class FolderPlace implements Place {
   readonly #root: string;
-  #turn: Promise<unknown> = Promise.resolve();
 
   constructor(root: string) {
-    this.#root = root;
+    this.#root = resolve(root);
   }
 
   get address(): string {
-    return resolve(this.#root);
+    return this.#root;
   }
 
   async put(name: string, data: AsyncIterable<Uint8Array>): Promise<void> {
@@ -40,7 +41,13 @@ export class FolderPlace implements Place {
   }
 
   async get(name: string): Promise<AsyncIterable<Uint8Array> | undefined> {
-    return (await this.#inTurn(() => open(join(this.#root, name))).catch(unlessMissing))?.createReadStream();
+    const file = await this.#open(() => open(join(this.#root, name))).catch(unlessMissing);
+    return file && this.#read(file);
+  }
+
+  async sharesDiskWith(folder: string): Promise<boolean> {
+    const own = await this.#inTurn(() => stat(this.#root)).catch(unlessMissing);
+    return own?.dev === (await stat(folder)).dev;
   }
 
   async *list(folder: string, after = ""): AsyncGenerator<string> {
@@ -92,7 +99,7 @@ export class FolderPlace implements Place {
   }
 
   async #write(path: string, data: AsyncIterable<Uint8Array>): Promise<void> {
-    const file = await this.#inTurn(() => inFolderOf(path, () => open(path, "wx", 0o600)));
+    const file = await this.#open(() => inFolderOf(path, () => open(path, "wx", 0o600)));
     try {
       const bytes = await this.#fill(file, data);
       await this.#inTurn(() => file.sync());
@@ -100,15 +107,35 @@ export class FolderPlace implements Place {
       const { size } = await this.#inTurn(() => file.stat());
       if (size !== bytes) throw new Error(`${this.#root} has stored ${size} of ${bytes} bytes`);
     } finally {
-      await this.#inTurn(() => file.close());
+      this.#close(file);
     }
   }
 
-  /** Node has four threads for all files. A network folder that hangs must hold only one, because the log needs the others. */
+  async *#read(file: FileHandle): AsyncGenerator<Uint8Array> {
+    try {
+      for (;;) {
+        const { buffer, bytesRead } = await this.#inTurn(() =>
+          file.read(Buffer.allocUnsafe(READ_BYTES), 0, READ_BYTES, null),
+        );
+        if (bytesRead === 0) return;
+        yield buffer.subarray(0, bytesRead);
+      }
+    } finally {
+      this.#close(file);
+    }
+  }
+
+  #open(call: () => Promise<FileHandle>): Promise<FileHandle> {
+    return folderTurns.run(this.#root, call, (late) => this.#close(late));
+  }
+
+  /** The folder's next call waits for this, so a file is closed before it is renamed. */
+  #close(file: FileHandle): void {
+    folderTurns.runAnyway(this.#root, () => file.close());
+  }
+
   #inTurn<Result>(call: () => Promise<Result>): Promise<Result> {
-    const done = this.#turn.then(call);
-    this.#turn = done.catch(() => undefined);
-    return done;
+    return folderTurns.run(this.#root, call);
   }
 }
 

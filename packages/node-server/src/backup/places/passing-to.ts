@@ -10,5 +10,6 @@ export function passingTo(place: Place): Place {
     list: (folder, after) => place.list(folder, after),
     remove: (names) => place.remove(names),
     sweep: (before) => place.sweep(before),
+    sharesDiskWith: async (folder) => (await place.sharesDiskWith?.(folder)) ?? false,
   };
 }

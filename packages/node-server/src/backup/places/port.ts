@@ -18,6 +18,8 @@ export interface Place {
   remove(names: readonly string[]): Promise<void>;
   /** Deletes what killed processes have left of unfinished objects, if it is from before that time. */
   sweep(before: number): Promise<void>;
+  /** Whether it is a folder on the disk of this local one. */
+  sharesDiskWith?(folder: string): Promise<boolean>;
 }
 
 /** A store has refused, or has stayed out of reach. The message is enough for an operator. */

@@ -1,5 +1,4 @@
 // A backup's folder may lie on the book's own disk. The copy then stops long before the log would run out of room.
-import { stat } from "node:fs/promises";
 import { isAbsolute } from "node:path";
 import { freeBytesIn } from "@quorumbook/server-kit";
 import { passingTo } from "./passing-to.ts";
@@ -18,7 +17,7 @@ export function sparingDisk(place: Place, dataDir: string | undefined, freeBytes
   const allow = async (bytes: number): Promise<void> => {
     if ((allowed.bytes -= bytes) >= 0 && performance.now() < allowed.until) return;
     const isTight = ((await freeBytes(dataDir)) ?? Number.POSITIVE_INFINITY) - bytes < RESERVE_BYTES;
-    if (isTight && (await stat(folder)).dev === (await stat(dataDir)).dev)
+    if (isTight && (await place.sharesDiskWith?.(dataDir)))
       throw new PlaceError(
         `${folder} is on the book's own disk, whose last ${RESERVE_BYTES >> 20} MiB are kept for the book. Make room, or move the backup`,
       );

@@ -111,7 +111,7 @@ export class KnownStore {
 
 async function has(place: Place, name: string): Promise<boolean> {
   const chunks = (await place.get(name))?.[Symbol.asyncIterator]();
-  // A stream closes its file only once it has been read from.
+  // A place closes its file only once it has been read from.
   await chunks?.next();
   await chunks?.return?.();
   return chunks !== undefined;

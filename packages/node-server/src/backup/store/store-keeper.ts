@@ -15,6 +15,8 @@ const FOLDER_READ_MS = 5_000;
 const NOTE_RETRY_MS = 5_000;
 const NOTE_RETRY_MS_MAX = 300_000;
 const LEFT_KEPT = 8;
+/** A folder can be mounted or unmounted at any time. */
+const DISK_LOOK_MS = 15_000;
 
 export interface StoreKeeperOptions {
   readonly store: KnownStore;
@@ -22,6 +24,7 @@ export interface StoreKeeperOptions {
   readonly place: Place | undefined;
   readonly placeAt: (address: string) => Place;
   readonly log: Pick<ReplicatedLog, "status" | "now" | "sharedFiles">;
+  readonly dataDir?: string | undefined;
   readonly peers: () => ReadonlyMap<string, Pick<NodeAnswer, "reachable" | "store">>;
   readonly receiptKey: () => KeyObject;
   readonly record: {
@@ -34,6 +37,9 @@ export interface StoreKeeperOptions {
 }
 
 export class StoreKeeper {
+  /** Whether the store was last found on the disk of the node's own folder. */
+  isOnOwnDisk = false;
+  #diskLookedAt = Number.NEGATIVE_INFINITY;
   readonly #options: StoreKeeperOptions;
   /** The attempts at each unwritten note. No second one begins while a store hangs. */
   #tries = new Map<string, { count: number; nextAt: number }>();
@@ -54,6 +60,7 @@ export class StoreKeeper {
   async step(): Promise<void> {
     const { store, place, record, log } = this.#options;
     await store.look(place?.failsIfGone === true ? Number.POSITIVE_INFINITY : FOLDER_READ_MS);
+    await this.#compareDisks();
     const [known, bookId] = [record.read(), record.writableAs()];
     if (bookId === undefined || log.status().role !== "leader") return;
     if (await this.#isDue(known, bookId)) await this.#adopt(known, bookId);
@@ -79,6 +86,15 @@ export class StoreKeeper {
       return { refusal: `${seer} still finds the store, so it is not lost. Mount it on this machine.` };
     await this.#adopt(known, bookId);
     return { address: store.address, isNew: true, givenUp: [] };
+  }
+
+  async #compareDisks(): Promise<void> {
+    const { place, dataDir, store } = this.#options;
+    // A new folder exists only once the book has taken it.
+    if (dataDir === undefined || store.token === undefined) return;
+    if (performance.now() < this.#diskLookedAt + DISK_LOOK_MS) return;
+    this.isOnOwnDisk = (await place?.sharesDiskWith?.(dataDir)) ?? false;
+    this.#diskLookedAt = performance.now();
   }
 
   async #isDue(known: StoreRecord | undefined, bookId: string): Promise<boolean> {
@@ -119,6 +135,7 @@ export class StoreKeeper {
       left.push({ address: known.address, bookId: known.bookId, note });
     }
     await record.replace(known, { ...known, bookId, address, token, left: left.slice(-LEFT_KEPT) });
+    this.#diskLookedAt = Number.NEGATIVE_INFINITY;
     await store.look(0);
   }
 

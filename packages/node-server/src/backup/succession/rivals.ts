@@ -81,8 +81,13 @@ export function silenceOf({ life, isMarked }: Rival, watchMs?: number): number {
   if (life === undefined || isMarked) return 0;
   // No clocks are compared, because two sites may disagree. Only the slow release is not watched in full.
   if (life.sign === undefined) return Math.max(0, COPY_MS - Math.max(0, Date.now() - life.at));
-  const { everyMs = 0 } = life.sign;
-  return watchMs ?? 2 * (everyMs > 0 ? Math.min(everyMs, SIGN_MS_MAX) : RELEASED_SIGN_MS);
+  return watchMs ?? silenceAfter(life.sign);
+}
+
+/** A book that lives writes its next sign within this time, even if an election comes in between. */
+export function silenceAfter(sign: Notes["alive"] | undefined): number {
+  const { everyMs = 0 } = sign ?? {};
+  return 2 * (everyMs > 0 ? Math.min(everyMs, SIGN_MS_MAX) : RELEASED_SIGN_MS);
 }
 
 /** Returns the first book that shows life again. */

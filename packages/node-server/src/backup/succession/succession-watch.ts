@@ -294,7 +294,7 @@ export class SuccessionWatch {
     // The book's own sign comes first, so that of two restored books at least one sees the other.
     if (!this.#leads || !this.#isTakingOver || this.#mark !== undefined || !this.#hasLease) return;
     const { log, receiptKey, publicKeys, watchMs } = this.#options;
-    const { from, key = receiptKey, replaced = [], marks = {} } = this.#origin ?? {};
+    const { from, key = receiptKey, replaced = [], marks = {}, silentAfter } = this.#origin ?? {};
     const line = new Map(Object.keys(marks).map((id) => [id, key]));
     const rivals = await rivalsIn(notes.place, [key, receiptKey], {
       from,
@@ -302,7 +302,8 @@ export class SuccessionWatch {
       publicKeys,
       except: notes.id,
     });
-    const living = await livingAmong(rivals, watchMs);
+    const unwatched = rivals.filter(({ life }) => life?.at !== silentAfter);
+    const living = await livingAmong(unwatched, watchMs);
     if (signal?.aborted === true) return;
     const markBy = (successor: string) => ({ at: Math.floor(log.now()), successor });
     if (living === undefined) {

@@ -2,15 +2,15 @@
 // that says what was counted and how. So a file of another basis is refused just as a damaged one is, and no release
 // ever reads the file of another.
 import { createHash } from "node:crypto";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { setImmediate } from "node:timers/promises";
-import { renameFile } from "@quorumbook/raft-store/platform";
+import { writeDisposable } from "@quorumbook/raft-store/platform";
 
 const HASH_BYTES = 32;
 /** Bets get a turn whenever this much has been hashed. */
 const SLICE_BYTES = 1 << 20;
 
-/** The file is not synced, because a power cut costs no more than a new count. */
+/** The file is disposable, because a power cut costs no more than a new count. */
 export async function writeCounts(
   path: string,
   basis: string,
@@ -19,13 +19,7 @@ export async function writeCounts(
   const parts = lists
     .flatMap((list) => [Float64Array.of(list.length), list])
     .map(({ buffer, byteOffset, byteLength }) => new Uint8Array(buffer, byteOffset, byteLength));
-  const draft = `${path}.new`;
-  try {
-    await writeFile(draft, [...parts, await hashOf(basis, parts)], { mode: 0o600 });
-    await renameFile(draft, path);
-  } finally {
-    await rm(draft, { force: true });
-  }
+  await writeDisposable(path, [...parts, await hashOf(basis, parts)], { draft: `${path}.new` });
 }
 
 /** Returns undefined unless a whole file of this basis can be read. */

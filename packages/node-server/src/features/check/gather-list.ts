@@ -10,6 +10,8 @@ import { adviceFor } from "./advice.ts";
 import { merged, withAddresses } from "./by-machine.ts";
 import { dailyWork } from "./daily-work.ts";
 import { judge } from "./judge.ts";
+import { judgeNextFailure } from "./next-failure.ts";
+import { withoutConsequences } from "./without-leader.ts";
 
 interface Asking {
   readonly identity: Identity | null;
@@ -34,9 +36,10 @@ export async function gatherList(
 ): Promise<Item[]> {
   const [machines, notCustomers] = await Promise.all([services.machines.all(confirmedMs), others()]);
   const trials = await services.machines.findingsAt([...machines.keys()]);
-  const { book, isRebuilding } = services.machine;
+  const { book, isRebuilding, opened } = services.machine;
   const { members, halt } = services.log.status();
   const cluster = clusterNow(services);
+  const { sighting } = services.lookout;
   const ofBook = (): Item[] => [
     ...judgeRecords(book.clusterRecords(), services.clusterId),
     ...judgeFreezes(book, services.moneyFault()),
@@ -51,17 +54,21 @@ export async function gatherList(
       halt,
       setAside: book.freezes().map(({ index }) => index),
       members,
+      sighting,
       machines,
       feeds: isRebuilding ? [] : book.feeds(),
       now: services.log.now(),
       bookAt: book.at,
       holdsPayouts: !isRebuilding && book.holdsPayouts,
+      hasRealMoney: !isRebuilding && opened && book.rules().payments === "cashier",
     }),
+    ...judgeNextFailure(cluster, machines),
     ...merged(trials),
     ...members.filter(({ nodeId }) => !trials.has(nodeId)).map(({ nodeId }) => unchecked(nodeId)),
   ];
   const dismissed = new Set(services.machines.setup?.dismissed);
-  return byUrgency(withAddresses(withoutRepeats(found), members)).map((item) =>
+  const listed = withoutConsequences(withoutRepeats(found), { cluster, sighting });
+  return byUrgency(withAddresses(listed, members)).map((item) =>
     item.isDismissed === undefined ? item : { ...item, isDismissed: dismissed.has(item.id) },
   );
 }

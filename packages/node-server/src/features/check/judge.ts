@@ -7,16 +7,14 @@ import type { LogHalt } from "../../replication/log/log-administration.ts";
 import type { ClusterAnswer, NodeAnswer } from "../cluster/schemas.ts";
 import { merged } from "./by-machine.ts";
 import { judgeHalts } from "./judge-halts.ts";
-import { stepsToRecover, stepsToReplace } from "./lost-machines.ts";
+import { hasJoinedMachines, hasOneLauncher, stepsToReplace } from "./lost-machines.ts";
+import { type Leaderless, noLeader } from "./without-leader.ts";
 
-export interface Observed {
-  readonly cluster: ClusterAnswer;
+export interface Observed extends Leaderless {
   /** That of the answering node. */
   readonly halt?: LogHalt | undefined;
   /** The entries that the answering node has set aside. */
   readonly setAside?: readonly number[];
-  /** Only the members of a Raft log have addresses. */
-  readonly members?: readonly { readonly nodeId: string; readonly address?: string | undefined }[];
   readonly machines: ReadonlyMap<string, MachineReport>;
   readonly feeds: readonly FeedView[];
   readonly now: number;
@@ -24,6 +22,8 @@ export interface Observed {
   readonly bookAt: number;
   /** The book was restored, and has not been compared with its provider yet. */
   readonly holdsPayouts: boolean;
+  /** A cashier takes money in and pays it out. */
+  readonly hasRealMoney?: boolean;
 }
 
 // The alerts for Prometheus have the same bounds.
@@ -73,48 +73,16 @@ function ofSpelling(machines: Observed["machines"]): Item[] {
   return merged(new Map([...machines].map(([nodeId, report]) => [nodeId, itemsOf(report)])));
 }
 
-/** A launcher numbers its nodes. A member that has joined has a random id and its own launcher, even on this host. */
-function hasOneLauncher({ members = [] }: Observed): boolean {
-  return members.every(
-    ({ nodeId, address }) => /^node\d+$/.test(nodeId) && address?.startsWith("127.0.0.1:"),
-  );
-}
-
-function noLeader(observed: Observed): Item {
-  const { cluster, members = [] } = observed;
-  const item = itemOf(
-    "no-leader",
-    "There is no leader, so nobody can bet.",
-    "Start the nodes that do not answer. If most of them run already, repair the network between them.",
-  );
-  const voters = cluster.nodes.filter(({ role }) => role !== "learner");
-  const left = voters.filter(({ reachable }) => reachable).map(({ nodeId }) => nodeId);
-  if (left.length > voters.length / 2 || members.every(({ address }) => address === undefined)) return item;
-  const remedy = `${item.remedy} No member can be replaced without a leader. Only if their disks are lost for good, recover the book, which gives up the bets that only they had.`;
-  if (!hasJoinedMachines(observed)) return { ...item, remedy: `${remedy} See quorumbook recover --help.` };
-  const survivors = members.filter(({ nodeId }) => left.includes(nodeId));
-  return {
-    ...item,
-    remedy: `${remedy} These are the steps.`,
-    details: stepsToRecover(survivors, voters.length - left.length),
-  };
-}
-
-/** Only `quorumbook join` gives such ids. Nodes that run as separate programs have other folders and commands. */
-function hasJoinedMachines({ members = [] }: Observed): boolean {
-  return members.some(({ nodeId }) => /^node-[\da-f]{6}$/.test(nodeId));
-}
-
 function silent(nodeId: string, observed: Observed): Item {
   const itemWith = (remedy: string): Item =>
     itemOf("node-silent", `${nodeId} does not answer.`, remedy, nodeId);
-  if (hasOneLauncher(observed))
+  if (hasOneLauncher(observed.members))
     return itemWith(
       `Run quorumbook cluster restart ${nodeId} in the book's folder. If it stops again, quorumbook logs ${nodeId} says why.`,
     );
   const start =
     "Go to its machine, and start it. The command is quorumbook start in the book's folder, unless it has a service. If it does not start, its output says what to do, and so does quorumbook check there. If it runs already, see quorumbook cluster status there, and check the network. If that machine no longer exists,";
-  if (!hasJoinedMachines(observed))
+  if (!hasJoinedMachines(observed.members))
     return itemWith(`${start} replace its node, as docs/operate/recovery.md says.`);
   if (observed.cluster.leader === null)
     return itemWith(`${start} see to a leader first, because quorumbook join --replace needs one.`);
@@ -213,7 +181,7 @@ function ofClocks({ machines, now, bookAt }: Observed): Maybe[] {
   ];
 }
 
-function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
+function ofBackup({ cluster: { leader, nodes }, machines, hasRealMoney }: Observed): Maybe[] {
   const ended = saidBy(nodes, "ended");
   if (ended !== undefined)
     return [
@@ -234,11 +202,14 @@ function ofBackup({ cluster: { leader, nodes }, machines }: Observed): Maybe[] {
   const lacking = [...machines].filter(([, { hasBackup }]) => !hasBackup).map(([nodeId]) => nodeId);
   if (lacking.length === machines.size)
     return [
-      itemOf(
-        "no-backup",
-        "There is no continuous backup.",
-        "On a server, run quorumbook backup-key backup.key, and keep that file away from the servers. Put the line that it prints, and QUORUMBOOK_BACKUP_URL with a folder on another disk or s3://bucket/prefix, into quorumbook.env on each machine. Then restart them one by one.",
-      ),
+      {
+        ...itemOf(
+          "no-backup",
+          "There is no continuous backup.",
+          "On a server, run quorumbook backup-key backup.key, and keep that file away from the servers. Put the line that it prints, and QUORUMBOOK_BACKUP_URL with a folder on another disk or s3://bucket/prefix, into quorumbook.env on each machine. Then restart them one by one.",
+        ),
+        ...(hasRealMoney === true && { risksMoney: true }),
+      },
     ];
   const { ageMs, failing = false, unsafeMs } = nodes.find(({ nodeId }) => nodeId === leader)?.backup ?? {};
   const old = Object.entries(ageMs ?? {})

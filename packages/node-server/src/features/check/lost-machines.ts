@@ -1,6 +1,6 @@
 // The steps after machines are lost. Silence does not prove a loss, so the items leave that judgement to the operator.
 
-interface Member {
+export interface Member {
   readonly nodeId: string;
   readonly address?: string | undefined;
 }
@@ -9,6 +9,18 @@ const START = "quorumbook start, or start its service";
 const TOKEN = "In the book's folder on a machine that works, run: quorumbook join-token";
 const JOIN =
   "In an empty folder on a new machine, give that token to this command on standard input: quorumbook join";
+
+/** A launcher numbers its nodes. A member that has joined has a random id and its own launcher, even on this host. */
+export function hasOneLauncher(members: readonly Member[] = []): boolean {
+  return members.every(
+    ({ nodeId, address }) => /^node\d+$/.test(nodeId) && address?.startsWith("127.0.0.1:"),
+  );
+}
+
+/** Only `quorumbook join` gives such ids. Nodes that run as separate programs have other folders and commands. */
+export function hasJoinedMachines(members: readonly Member[] = []): boolean {
+  return members.some(({ nodeId }) => /^node-[\da-f]{6}$/.test(nodeId));
+}
 
 export function stepsToReplace(nodeId: string): string[] {
   return [

@@ -1,10 +1,10 @@
 // What `restore` knows and the restored book does not. It leaves that in each node's folder, and the first leader logs it.
 // The book notices a restore without a note too, and then counts the time from its last entry.
-import { readFile, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Book, type Dropped, type NameBook, SYSTEM, unixMillis } from "@quorumbook/betting-core";
 import { DROPPED_MAX } from "@quorumbook/betting-core/internal";
-import { syncFolder } from "@quorumbook/raft-store/platform";
+import { readDisposable, writeDurably } from "@quorumbook/raft-store/platform";
 import { Type } from "typebox";
 import { compileGuard } from "../../contract/validation.ts";
 
@@ -36,8 +36,7 @@ const Note = Type.Object({
 });
 
 export async function writeRestoreNote(dataDir: string, note: RestoreNote): Promise<void> {
-  await writeFile(join(dataDir, FILE), JSON.stringify(note), { mode: 0o600, flush: true });
-  await syncFolder(dataDir);
+  await writeDurably(join(dataDir, FILE), JSON.stringify(note));
 }
 
 export async function readRestoreNote(
@@ -45,13 +44,11 @@ export async function readRestoreNote(
   onWarning: (message: string) => void,
 ): Promise<RestoreNote | undefined> {
   const path = join(dataDir, FILE);
-  try {
-    const note: unknown = JSON.parse(await readFile(path, "utf8"));
-    if (compileGuard(Note).accepts(note))
-      return { ...note, dropped: note.dropped?.map((each) => ({ ...each, at: unixMillis(each.at) })) };
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-  }
+  if (!existsSync(path)) return undefined;
+  // The book can do without it, so damage stops no start.
+  const note = readDisposable(path);
+  if (compileGuard(Note).accepts(note))
+    return { ...note, dropped: note.dropped?.map((each) => ({ ...each, at: unixMillis(each.at) })) };
   onWarning(`${path} cannot be read, so the book will not list what its restore has dropped`);
   return undefined;
 }

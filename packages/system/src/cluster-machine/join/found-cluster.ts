@@ -1,12 +1,8 @@
 // `quorumbook init --cluster ADDRESS`: makes this machine the first of a cluster. A book of one node grows the same way.
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import {
-  DataFolder,
-  hasUnfinishedJoin,
-  readMarker,
-  writeFileDurably,
-} from "../../data-folder/data-folder.ts";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
+import { DataFolder, hasUnfinishedJoin, readMarker } from "../../data-folder/data-folder.ts";
 import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../../config/env-file.ts";
 import { readHost } from "../../config/host-name.ts";
 import { ADDRESS, JOIN_SECRET, MACHINES, type Placement, readPlacement } from "../../config/placement.ts";
@@ -158,6 +154,6 @@ function keepSettings(env: NodeJS.ProcessEnv, lasting: NodeJS.ProcessEnv, file: 
   const heading =
     "# `join` copies the settings to a new machine. `quorumbook settings` changes them on all, and wins over this file.";
   const lines = added.map((line) => envLine(...line));
-  writeFileDurably(file, [decodeText(readFileSync(file)).trimEnd(), "", heading, ...lines, ""].join("\n"));
+  writeDurablySync(file, [decodeText(readFileSync(file)).trimEnd(), "", heading, ...lines, ""].join("\n"));
   return added.map(([name]) => name);
 }

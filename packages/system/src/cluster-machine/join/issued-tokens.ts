@@ -1,9 +1,8 @@
 // The tokens that this machine has printed. It keeps only their hashes, one file each.
 import { hash, randomBytes, X509Certificate } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { writeFileDurably } from "../../data-folder/data-folder.ts";
+import { makeFolderSync, readDurable, writeDurablySync } from "@quorumbook/raft-store/platform";
 import type { Address } from "./addresses.ts";
 import { machineFile, readKeyPair } from "./machine.ts";
 import { fingerprintOf, newNodeId, type Token, tokenText } from "./token.ts";
@@ -54,7 +53,7 @@ export class IssuedTokens {
   #write(token: Token, issued: IssuedToken): void {
     // A rotation removes the folder.
     makeFolderSync(this.#folder);
-    writeFileDurably(this.#fileOf(token), JSON.stringify(issued));
+    writeDurablySync(this.#fileOf(token), JSON.stringify(issued));
   }
 
   #fileOf(token: Token): string {
@@ -63,5 +62,5 @@ export class IssuedTokens {
 }
 
 function read(file: string): IssuedToken | undefined {
-  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as IssuedToken) : undefined;
+  return readDurable<IssuedToken>(file, "Delete it, and print a new token");
 }

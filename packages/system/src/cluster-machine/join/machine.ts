@@ -1,8 +1,8 @@
 // What a machine of a cluster knows about itself. It stands in the folder `machine` of its data.
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { type DataFolder, writeFileDurably } from "../../data-folder/data-folder.ts";
+import { DamagedFile, makeFolderSync, readDurable, writeDurablySync } from "@quorumbook/raft-store/platform";
+import { type DataFolder } from "../../data-folder/data-folder.ts";
 import { ENV_FILE } from "../../config/env-file.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
@@ -22,6 +22,8 @@ export interface Machine {
   /** Without a database, this member has the accounts. */
   readonly accountsAt?: string | undefined;
 }
+
+const JOIN_AGAIN = `Let this machine join again from an empty folder, with ${typedCommand("join --replace ADDRESS")}. If it is the only one, restore a backup`;
 
 /** A certificate and its private key, in PEM. */
 export interface KeyPair {
@@ -52,32 +54,30 @@ export function machineFile(dataDir: string, name: string): string {
   return join(dataDir, "machine", name);
 }
 
-/** Returns undefined if the folder belongs to no cluster. @throws CommandError (exit 78) */
+/** Returns undefined if the folder belongs to no cluster. @throws DamagedFile, or CommandError (exit 78) */
 export function readMachine(dataDir: string): Machine | undefined {
   const file = machineFile(dataDir, "machine.json");
-  if (!existsSync(file)) return undefined;
-  try {
-    const machine = JSON.parse(readFileSync(file, "utf8")) as Machine;
-    if (machine.format === 1) return machine;
-  } catch (cause) {
-    throw new CommandError(`${file} cannot be read: ${(cause as Error).message}`, exitCodes.config, {
-      cause,
-    });
-  }
+  const machine = readDurable<Machine>(file, JOIN_AGAIN);
+  if (machine === undefined || machine.format === 1) return machine;
   throw new CommandError(`${file} has an unknown format; use the release that created it`, exitCodes.config);
 }
 
 export function writeMachine(dataDir: string, machine: Machine): void {
-  writeFileDurably(machineFile(dataDir, "machine.json"), `${JSON.stringify(machine, null, 2)}\n`);
+  writeDurablySync(machineFile(dataDir, "machine.json"), `${JSON.stringify(machine, null, 2)}\n`);
 }
 
 export function readKeyPair(dataDir: string, name: "authority" | "node"): KeyPair {
-  const read = (ending: string): string => readFileSync(machineFile(dataDir, `${name}.${ending}`), "utf8");
+  const read = (ending: string): string => {
+    const file = machineFile(dataDir, `${name}.${ending}`);
+    const text = readFileSync(file, "utf8");
+    if (!/-----END [A-Z ]+-----/.test(text)) throw new DamagedFile(file, JOIN_AGAIN);
+    return text;
+  };
   return { cert: read("crt"), key: read("key") };
 }
 
 export function writeKeyPair(dataDir: string, name: "authority" | "node", { cert, key }: KeyPair): void {
   makeFolderSync(join(dataDir, "machine"));
-  writeFileDurably(machineFile(dataDir, `${name}.crt`), cert);
-  writeFileDurably(machineFile(dataDir, `${name}.key`), key);
+  writeDurablySync(machineFile(dataDir, `${name}.crt`), cert);
+  writeDurablySync(machineFile(dataDir, `${name}.key`), key);
 }

@@ -1,8 +1,8 @@
 // The settings that a member hands to a new machine, with the files that they name.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { RECEIPT_KEY_FILE, writeFileDurably } from "../../data-folder/data-folder.ts";
+import { makeFolderSync, writeDurablySync } from "@quorumbook/raft-store/platform";
+import { RECEIPT_KEY_FILE } from "../../data-folder/data-folder.ts";
 import { isSetting } from "../../config/env-file.ts";
 import { PLACEMENT } from "../../config/placement.ts";
 
@@ -50,7 +50,7 @@ export function adoptSettings({ variables, files }: SharedSettings, dataDir: str
     const [text, path] = [files[name], join(dataDir, name)];
     if (text === undefined) return path;
     makeFolderSync(dirname(path));
-    writeFileDurably(path, Buffer.from(text, "latin1"));
+    writeDurablySync(path, Buffer.from(text, "latin1"));
     return path;
   };
   for (const name of DATA_FILES) store(name);

@@ -1,15 +1,10 @@
 // Turns an empty folder into that of a member, whichever way the machine was admitted.
 import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { makeFolderSync, writeDurablySync } from "@quorumbook/raft-store/platform";
 import { envLine } from "../../config/env-file.ts";
 import { DEFAULT_PORT, readDataDir } from "../../config/settings.ts";
-import {
-  hasUnfinishedJoin,
-  markJoined,
-  markJoining,
-  writeFileDurably,
-} from "../../data-folder/data-folder.ts";
+import { hasUnfinishedJoin, markJoined, markJoining } from "../../data-folder/data-folder.ts";
 import { ClusterValues } from "../shared-values/cluster-values.ts";
 import { heldFile, type MemberKey, writeHeldFile } from "../shared-values/held-files.ts";
 import { CommandError } from "../../lib/command-error.ts";
@@ -76,7 +71,7 @@ export async function storeGrant(
   const lines = Object.entries(variables)
     .filter(([name]) => !lasting[name])
     .map((line) => envLine(...line));
-  writeFileDurably(
+  writeDurablySync(
     file,
     [
       `${HEADING} \`quorumbook settings\` changes them on every machine, and wins over this copy.`,

@@ -5,6 +5,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { aborted } from "node:util";
+import { readDurable } from "@quorumbook/raft-store/platform";
 import {
   readStoreConfig,
   replaceSharedKeys,
@@ -107,7 +108,7 @@ function hasConfirmedEnd({ isMarked, life }: Rival): boolean {
 }
 
 function sourceOf({ dataDir }: Pick<Heir, "dataDir">): string | undefined {
-  return (JSON.parse(readFileSync(keptDatabaseFile(dataDir), "utf8")) as KeptDatabase).source;
+  return readDurable<KeptDatabase>(keptDatabaseFile(dataDir), "Restore again, into an empty folder")?.source;
 }
 
 /** Returns why the old book does not count as ended. */

@@ -1,16 +1,11 @@
 // Puts a generation of secrets where this machine's servers read it. Each start does it again, which mends an interrupted one.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
+import { makeFolderSync, writeDurablySync } from "@quorumbook/raft-store/platform";
 import { accountsSecretsFile } from "@quorumbook/server-kit";
 import type { Values } from "../shared-values/held-files.ts";
 import { machineFile, readMachine, writeKeyPair } from "../join/machine.ts";
-import {
-  type DataFolder,
-  RECEIPT_KEY_FILE,
-  SECRETS_FILE,
-  writeFileDurably,
-} from "../../data-folder/data-folder.ts";
+import { type DataFolder, RECEIPT_KEY_FILE, SECRETS_FILE } from "../../data-folder/data-folder.ts";
 import { secretsIn } from "./secrets.ts";
 
 /** @returns whether the secrets are new to this machine */
@@ -38,12 +33,12 @@ export async function installSecrets(folder: DataFolder, values: Values): Promis
   }
   folder.remember({ clusterSecret });
   // This file comes last, because the nodes read all the others when it changes.
-  writeFileDurably(join(dataDir, SECRETS_FILE), forNodes);
+  writeDurablySync(join(dataDir, SECRETS_FILE), forNodes);
   return true;
 }
 
 function writeIfOther(file: string, text: string): void {
-  if (!hasText(file, text)) writeFileDurably(file, text);
+  if (!hasText(file, text)) writeDurablySync(file, text);
 }
 
 function hasText(file: string, text: string): boolean {

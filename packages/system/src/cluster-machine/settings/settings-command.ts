@@ -1,5 +1,5 @@
 // `quorumbook settings`: shows the settings of this machine, and changes them on all.
-import { writeFileSync } from "node:fs";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { ClusterValues } from "../shared-values/cluster-values.ts";
 import { readHeld } from "../shared-values/held-files.ts";
 import { isPersonal } from "../join/shared-settings.ts";
@@ -8,6 +8,7 @@ import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../../config/env-file
 import { PLACEMENT } from "../../config/placement.ts";
 import { readDataDir } from "../../config/settings.ts";
 import { CommandError } from "../../lib/command-error.ts";
+import { endSoon } from "../../lib/end-soon.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
@@ -51,6 +52,8 @@ export async function settingsCommand(
       const { followMove } = await import("./follow-move.ts");
       const words = await followMove(cluster, before.settings, (await present(env)).settings);
       if (words !== undefined) say(words);
+      // The former store may hang.
+      endSoon();
     }
     if (GUARDS.some((name) => name in changes))
       say(`The book keeps a stricter guard until ${typedCommand("guards")} weakens it.`);
@@ -103,7 +106,7 @@ async function save(env: NodeJS.ProcessEnv, file: string): Promise<string> {
     .filter((name) => !PLACEMENT.includes(name))
     .map((name) => `${envLine(name, settings[name] ?? "")}\n`);
   try {
-    writeFileSync(file, lines.join(""), { flag: "wx", mode: 0o600, flush: true });
+    writeDurablySync(file, lines.join(""), { mustBeNew: true });
   } catch (cause) {
     throw new CommandError(`${file} must be a new file: ${(cause as Error).message}`, undefined, { cause });
   }

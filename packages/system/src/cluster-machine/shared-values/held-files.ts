@@ -1,10 +1,6 @@
 // A machine's own key, and its copy of the cluster's values. A start needs the values before its node runs.
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeFolderSync } from "@quorumbook/raft-store/platform";
-import { writeFileDurably } from "../../data-folder/data-folder.ts";
-import { CommandError } from "../../lib/command-error.ts";
-import { exitCodes } from "../../lib/exit-codes.ts";
+import { makeFolderSync, readDurable, writeDurablySync } from "@quorumbook/raft-store/platform";
 
 /** A name in upper case is a setting. */
 export type Values = Readonly<Record<string, string>>;
@@ -36,20 +32,20 @@ export function heldFile(dataDir: string, name: string): string {
   return join(dataDir, "held", name);
 }
 
-/** @throws CommandError (exit 65) */
+/** @throws DamagedFile */
 export function readHeld(dataDir: string): Held {
   const advice = "Delete it, and the machine takes the values from its log again";
-  return (read(dataDir, "values.json", advice) as Held | undefined) ?? NOTHING_HELD;
+  return readDurable<Held>(heldFile(dataDir, "values.json"), advice) ?? NOTHING_HELD;
 }
 
-/** @throws CommandError (exit 65) */
+/** @throws DamagedFile */
 export function readMemberKey(dataDir: string): MemberKey | undefined {
-  return read(dataDir, "member.key", "Replace this machine, or restore a backup") as MemberKey | undefined;
+  return readDurable<MemberKey>(heldFile(dataDir, "member.key"), "Replace this machine, or restore a backup");
 }
 
-/** @throws CommandError (exit 65) */
+/** @throws DamagedFile */
 export function readPast(dataDir: string): Past {
-  return (read(dataDir, "past.json", "Delete it") as Past | undefined) ?? {};
+  return readDurable<Past>(heldFile(dataDir, "past.json"), "Delete it") ?? {};
 }
 
 export function writePast(dataDir: string, past: Past): void {
@@ -58,17 +54,5 @@ export function writePast(dataDir: string, past: Past): void {
 
 export function writeHeldFile(dataDir: string, name: string, content: string | Uint8Array): void {
   makeFolderSync(heldFile(dataDir, ""));
-  writeFileDurably(heldFile(dataDir, name), content);
-}
-
-function read(dataDir: string, name: string, advice: string): unknown {
-  const file = heldFile(dataDir, name);
-  if (!existsSync(file)) return undefined;
-  const text = readFileSync(file, "utf8");
-  try {
-    return JSON.parse(text);
-  } catch {
-    // The parser's message would quote a secret.
-    throw new CommandError(`${file} is damaged. ${advice}`, exitCodes.damaged);
-  }
+  writeDurablySync(heldFile(dataDir, name), content);
 }

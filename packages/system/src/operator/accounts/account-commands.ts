@@ -24,6 +24,7 @@ import { readDataDir } from "../../config/settings.ts";
 import { asTrial } from "../../config/trial.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
+import { isCutOff } from "./is-cut-off.ts";
 
 const WHERE =
   "\nRuns where auth-server runs, with its QUORUMBOOK_AUTH_DATA and DATABASE_URL, or in the folder of quorumbook start. The server may run meanwhile.";
@@ -165,6 +166,10 @@ export function accountCommands(program: Command, shell: Shell): void {
     .action(async ({ lead, now }: { readonly lead: number; readonly now?: true }, command) => {
       const { output } = shell.of(command);
       const config = storeOf(shell);
+      if (now && isCutOff(shell.env))
+        output.progress(
+          "Warning: this machine is cut off, and the book lives on the others. This ends all logins there too, and can stop its backup until the network is repaired",
+        );
       const made = now ? await replaceKeysNow(config) : await rotateKeys(config, lead);
       output.answer(made, describeRotation(made));
     });

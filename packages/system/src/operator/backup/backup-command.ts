@@ -1,7 +1,7 @@
 // `quorumbook backup`: one backup of a running cluster, or of a stopped node's folder.
-import { createReadStream, createWriteStream } from "node:fs";
+import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
-import { pipeline } from "node:stream/promises";
+import { writeDurably } from "@quorumbook/raft-store/platform";
 import { type Command, Option } from "commander";
 import { verifyDataDir } from "@quorumbook/raft-store";
 import { checkEncrypted } from "@quorumbook/server-kit";
@@ -136,10 +136,7 @@ async function fetchSecrets(
       const { body: data } = await api.download(`/api/cluster/backup/${part}`, 0);
       // Servers without a backup key send nothing.
       if (data === undefined) continue;
-      await pipeline(
-        checkEncrypted(data, `the ${part}`),
-        createWriteStream(secretBeside(draft, part), { mode: 0o600, flush: true }),
-      );
+      await writeDurably(secretBeside(draft, part), checkEncrypted(data, `the ${part}`));
       secrets.push(secretBeside(file, part));
     } catch (error) {
       // A node of an older release has no such route.

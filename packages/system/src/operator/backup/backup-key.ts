@@ -1,7 +1,6 @@
 // The operator's key: `quorumbook backup-key` makes it, and `restore` and `verify` read it.
-import { readFile, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
-import { syncFolder } from "@quorumbook/raft-store/platform";
+import { readFile } from "node:fs/promises";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import type { Command } from "commander";
 import type { OffSiteKey } from "@quorumbook/node-server/operations";
 import { createBackupKey, decrypt, isPrivateKey, publicKeyOf } from "@quorumbook/server-kit";
@@ -17,16 +16,12 @@ export function backupKeyCommand(program: Command, shell: Shell): void {
     .argument("<file>", "gets the private key; keep it away from the servers", shell.readPath)
     .action(async (file: string, _, command: Command) => {
       const { privateKey, publicKey } = await createBackupKey();
-      await writeFile(file, `# public key: ${publicKey}\n${privateKey}\n`, {
-        flag: "wx",
-        mode: 0o600,
-        flush: true,
-      }).catch((error: NodeJS.ErrnoException) => {
-        throw error.code === "EEXIST"
-          ? new CommandError(`${file} exists. Backups may need it, so it was left unchanged`)
-          : error;
-      });
-      await syncFolder(dirname(file));
+      try {
+        writeDurablySync(file, `# public key: ${publicKey}\n${privateKey}\n`, { mustBeNew: true });
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
+        throw new CommandError(`${file} exists. Backups may need it, so it was left unchanged`);
+      }
       const { output } = shell.of(command);
       output.progress(
         `Keep ${file} in two safe places: no backup can be restored without it. Give the servers this setting:`,

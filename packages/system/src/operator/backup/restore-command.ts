@@ -1,10 +1,9 @@
 // `quorumbook restore`: a whole system on this machine, one member of a cluster, or the accounts.
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { syncFolder } from "@quorumbook/raft-store/platform";
+import { writeDurably } from "@quorumbook/raft-store/platform";
 import { type Command, Option } from "commander";
 import { beginRollCall, readStoreConfig, restoreAccounts } from "@quorumbook/auth-server";
 import { type Origin, type Place, placeOf, receiptKeyOf } from "@quorumbook/node-server/operations";
@@ -270,8 +269,7 @@ async function restoreMember(
     lines.push(...afterRestoreLines(state));
     if (state.keys !== undefined) {
       const file = join(dataDir, RECEIPT_KEY_FILE);
-      await writeFile(file, state.keys.receiptKey, { mode: 0o600, flush: true });
-      await syncFolder(dataDir);
+      await writeDurably(file, state.keys.receiptKey);
       lines.push(`to keep the public key of receipts, give every node ${file} as QUORUMBOOK_RECEIPT_KEY`);
     }
     output.answer(

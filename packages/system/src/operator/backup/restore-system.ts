@@ -1,11 +1,11 @@
 // Fills the data folder of `quorumbook start` from a backup: all nodes, the accounts and the keys.
 import { randomBytes } from "node:crypto";
-import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { acceptLostAccounts, type CopiedAccounts, haveLost, readStoreConfig } from "@quorumbook/auth-server";
 import { type Origin, seedNatsFolder, writeOrigin } from "@quorumbook/node-server/operations";
 import { endKeysOfFeeds } from "../../feeds/end-keys.ts";
-import { DataFolder, RECEIPT_KEY_FILE, writeFileDurably } from "../../data-folder/data-folder.ts";
+import { DataFolder, RECEIPT_KEY_FILE } from "../../data-folder/data-folder.ts";
 import { HOST, portsFrom } from "../../config/ports.ts";
 import { DEFAULT_NODES, type Settings } from "../../config/settings.ts";
 import { type KeptDatabase, keptDatabaseFile } from "../../cluster-machine/secrets/kept-database.ts";
@@ -71,12 +71,11 @@ export async function restoreSystem(
       await noteRestore(join(dataDir, nodeId), state);
     };
     for (const nodeId of ids.slice(1)) await (log === "raft-store" ? restore(nodeId) : seed(nodeId));
-    if (state.keys)
-      await writeFile(join(dataDir, RECEIPT_KEY_FILE), state.keys.receiptKey, { mode: 0o600, flush: true });
+    if (state.keys) writeDurablySync(join(dataDir, RECEIPT_KEY_FILE), state.keys.receiptKey);
     const store = readStoreConfig({ ...env, QUORUMBOOK_AUTH_DATA: join(dataDir, "auth") });
     const accounts = state.accounts && (await restoreNewerAccounts(state.accounts, store, { onOlder }));
     if (typeof accounts !== "object" && store.databaseUrl !== undefined)
-      writeFileDurably(keptDatabaseFile(dataDir), JSON.stringify({ source } satisfies KeptDatabase));
+      writeDurablySync(keptDatabaseFile(dataDir), JSON.stringify({ source } satisfies KeptDatabase));
     const [firstCustomer] = state.book.userIds();
     // The command says who has no user, and the system must start all the same.
     if (accounts === undefined || (accounts !== "kept" && haveLost(accounts, firstCustomer)))

@@ -1,8 +1,7 @@
-import { createReadStream, createWriteStream, existsSync } from "node:fs";
+import { createReadStream, existsSync } from "node:fs";
 import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { pipeline } from "node:stream/promises";
-import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
+import { makeFolder, renameFile, syncFolder, writeDurably } from "@quorumbook/raft-store/platform";
 import { type OpenedBackup, RaftError, readBackup } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
 import { secretBeside } from "./backup-file.ts";
@@ -36,7 +35,7 @@ export async function writeBackup<Added>(
   await makeFolder(folder);
   const draft = join(await mkdtemp(join(folder, `.${basename(file)}-`)), "draft");
   try {
-    await pipeline(data, createWriteStream(draft, { mode: 0o600, flush: true }));
+    await writeDurably(draft, data);
     const backup = await readBackup(createReadStream(draft));
     let stateBytes = 0;
     // It is verified as it is read.
@@ -74,7 +73,7 @@ async function keepLargerAccounts(draft: string, file: string): Promise<string |
   const { size, mtimeMs } = await stat(before);
   if (size <= 2 * (await stat(next)).size) return undefined;
   const kept = `${before}.${Math.round(mtimeMs)}`;
-  await pipeline(createReadStream(before), createWriteStream(kept, { mode: 0o600, flush: true }));
+  await writeDurably(kept, createReadStream(before));
   return kept;
 }
 

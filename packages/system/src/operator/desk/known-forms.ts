@@ -1,9 +1,8 @@
 // What this user has said about the columns and titles of earlier files.
-import { mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { configFolder } from "@quorumbook/raft-store/platform";
+import { configFolder, readDisposable, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { type KnownForm, withForm } from "@quorumbook/sources";
-import { writeFileAtomically } from "../../data-folder/data-folder.ts";
 import type { Context } from "./desk-command.ts";
 
 function fileOf(env: Context["env"]): string | undefined {
@@ -14,7 +13,7 @@ function fileOf(env: Context["env"]): string | undefined {
 /** A list that is missing or damaged is empty: the preview then asks again. */
 export function readKnownForms(env: Context["env"]): KnownForm[] {
   try {
-    const forms = JSON.parse(readFileSync(fileOf(env) ?? "", "utf8")) as KnownForm[];
+    const forms = readDisposable<KnownForm[]>(fileOf(env) ?? "") ?? [];
     return forms.filter(({ key, columns = {}, titles = [] }) =>
       [key, ...Object.values(columns), ...titles].every((text) => typeof text === "string"),
     );
@@ -29,7 +28,7 @@ export function rememberForm({ env, output }: Context, form: KnownForm): void {
     const file = fileOf(env);
     if (file === undefined) throw new Error("set HOME or XDG_CONFIG_HOME");
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    writeFileAtomically(file, JSON.stringify(withForm(readKnownForms(env), form), undefined, 2));
+    writeDisposableSync(file, JSON.stringify(withForm(readKnownForms(env), form), undefined, 2));
   } catch (error) {
     output.progress(
       `The form of this file is not remembered: ${error instanceof Error ? error.message : ""}`,

@@ -40,7 +40,7 @@ Those leave the exit code at 0. It is 1 for these problems:
                A node's disk fails a trial write, or takes more than 4 s for it.
   clock        A clock has jumped or is more than a second off, or the book's time is ahead.
   backup       It fails, is two minutes old or is not set on all nodes, or another book has replaced this one.
-               A book without a continuous backup gets only a note.
+               A book without a continuous backup gets only a note, and one on its own disk gets advice.
   payments     Withdrawals wait after a restore, or because the node cannot read the backup's store.
                A book with real money and without a second admin gets only a note.
   accounts     auth-server or its database does not answer, or it lacks customers of the book.

@@ -1,9 +1,9 @@
 // The login that `quorumbook login` saves for one book, in a file that only its owner reads.
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { unlessDiskFails } from "../../processes/log-file.ts";
 import { addressOf } from "@quorumbook/client";
-import { configFolder } from "@quorumbook/raft-store/platform";
-import { writeFileAtomically } from "../../data-folder/data-folder.ts";
+import { configFolder, readDisposable, writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
 
@@ -90,17 +90,12 @@ export class SavedLogin {
     mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 });
     // The token is renewed after half its life, because a command may run for minutes.
     const stored: Stored = { username, cookie, token, renewAt: Date.now() + expiresIn * 500 };
-    writeFileAtomically(this.#file, JSON.stringify(stored));
+    writeDisposableSync(this.#file, JSON.stringify(stored));
     return token;
   }
 
   #read(): Stored | undefined {
-    try {
-      return JSON.parse(readFileSync(this.#file, "utf8")) as Stored;
-    } catch {
-      // A missing or damaged file is no login.
-      return undefined;
-    }
+    return unlessDiskFails(() => readDisposable<Stored>(this.#file));
   }
 
   async #post(path: string, body: object, cookie = ""): Promise<Response> {

@@ -1,9 +1,10 @@
 // `quorumbook report`. It reads a copy of the book in this process, so that no node spends time on the sums.
 import { randomUUID } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { writeDisposableSync } from "@quorumbook/raft-store/platform";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Book } from "@quorumbook/betting-core";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
@@ -103,7 +104,7 @@ export function reportCommand(program: Command, shell: Shell): void {
         context.output.progress(
           `The records begin at ${json.recordsFrom}. Older ones were deleted: only their balances count.`,
         );
-      if (out !== undefined) await writeFile(out, csv, { mode: 0o600 });
+      if (out !== undefined) writeDisposableSync(out, csv, { inPlace: "w" });
       context.output.answer(json, out === undefined ? csv : `Wrote ${out}, up to log index ${json.index}.`);
     });
 }

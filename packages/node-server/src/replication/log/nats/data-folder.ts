@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
 import { type FileHandle, open, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
+import { makeFolder, readDurable, writeDurably } from "@quorumbook/raft-store/platform";
 import { EMPTY, type ReplicaState } from "./replica.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
 import type { StoredSnapshot } from "@quorumbook/raft-store";
@@ -83,8 +83,8 @@ export class DataFolder {
 
   /** The history that `quorumbook restore` has prepared this folder for. It counts until the node has found that stream. */
   async seededHistory(): Promise<string | undefined> {
-    const text = await readIfThere(join(this.#path, SEED));
-    return text === undefined ? undefined : (JSON.parse(text) as { history: string }).history;
+    return readDurable<{ history: string }>(join(this.#path, SEED), "Restore again, into an empty folder")
+      ?.history;
   }
 
   async seed(history: string): Promise<void> {
@@ -167,20 +167,7 @@ export class DataFolder {
 
   async #replace(name: string, write: (file: FileHandle, draft: string) => Promise<void>): Promise<void> {
     const path = join(this.#path, name);
-    const draft = `${path}.tmp`;
-    const file = await open(draft, "w", 0o600);
-    try {
-      await write(file, draft);
-      await file.sync();
-    } catch (error) {
-      // The partial file may have filled the disk.
-      await rm(draft, { force: true });
-      throw error;
-    } finally {
-      await file.close();
-    }
-    await renameFile(draft, path);
-    await syncFolder(this.#path);
+    await writeDurably(path, write, { draft: `${path}.tmp` });
   }
 }
 

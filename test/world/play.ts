@@ -2,20 +2,26 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { BrokenLaw } from "./laws.ts";
+import { BrokenLaw, type Law } from "./laws.ts";
 import { Host } from "./runtime/host.ts";
 import "./runtime/install.ts";
 import { after, note, World, type WorldOptions } from "./runtime/world.ts";
 
 const MINUTES_MAX = 30;
 
-export interface PlayOptions extends Pick<WorldOptions, "seed" | "release" | "onNote" | "onMessage"> {
+export interface PlayOptions
+  extends Pick<WorldOptions, "seed" | "plants" | "release" | "onNote" | "onMessage"> {
   readonly keepsFiles: boolean;
+  /** It counts as passed if it lasts so many simulated seconds. */
+  readonly untilSeconds?: number | undefined;
 }
 
 export interface Outcome {
   /** Undefined if it has passed. */
   readonly failure: string | undefined;
+  readonly law: Law | undefined;
+  /** The planted faults that it has reached, the last one first. */
+  readonly reached: readonly string[];
   readonly seconds: number;
   readonly trace: string;
 }
@@ -35,6 +41,7 @@ export async function play(script: () => Promise<void>, options: PlayOptions): P
   const street = new Host("street");
   street.spawn("script", async () => {
     after(MINUTES_MAX * 60_000, () => world.end(new Error(`it has not ended within ${MINUTES_MAX} minutes`)));
+    if (options.untilSeconds !== undefined) after(options.untilSeconds * 1_000, () => world.end());
     await script();
     world.end();
   });
@@ -43,6 +50,8 @@ export async function play(script: () => Promise<void>, options: PlayOptions): P
   else rmSync(folder, { recursive: true });
   return {
     failure: describe(failure),
+    law: failure instanceof BrokenLaw ? failure.law : undefined,
+    reached: [...world.reached].toSorted(([, a], [, b]) => b - a).map(([name]) => name),
     seconds: world.now / 1_000,
     trace: `${world.messages} messages, trace ${world.trace.toString(16)}`,
   };

@@ -4,7 +4,18 @@ import { randomInt } from "node:crypto";
 const VARIABLE = "WORLD_PROGRESS";
 const BYTES_MAX = 1_500 * 2 ** 20;
 
-const fresh = { beganAt: Date.now(), freshSeed: randomInt(1, 1e9), passed: 0, failed: 0, seconds: 0 };
+const fresh = {
+  freshSeed: randomInt(1, 1e9),
+  passed: 0,
+  failed: 0,
+  seconds: 0,
+  /** How often each rare state was reached. */
+  counts: {} as Record<string, number>,
+  /** Each kind of command that a node has applied, and whether the book has accepted one. */
+  commands: {} as Record<string, boolean>,
+  /** Each planted fault that has been found, and how. */
+  found: {} as Record<string, string>,
+};
 const inherited = process.env[VARIABLE];
 
 /** What this run has done so far, also in earlier processes. */

@@ -1,31 +1,38 @@
 import { openSync, readdirSync, writeSync } from "node:fs";
 import { CommandError, exitCodes, readOptions } from "@quorumbook/system/command";
+import { blindSpots, COUNTERS } from "./counters.ts";
 import { LAWS } from "./laws.ts";
 import { live, NAMES } from "./lives/life.ts";
-import { PLANTED } from "./planted.ts";
+import { INVENTED, PAST, PLANTS } from "./planted.ts";
 import { type Outcome, play } from "./play.ts";
 import { progress, shedMemory } from "./progress.ts";
 import { releaseWith } from "./release.ts";
+import { blame } from "./score.ts";
 import { stories } from "./story.ts";
 
-const HELP = `Plays a whole installation in one process: machines, database, backup, feed, cashier and customers.
-A life draws its faults and the operator's acts from a seed. A story is a short test in the same world.
+/** A search of so many minutes must reach every rare state. */
+const LONG_MINUTES = 30;
+
+const HELP = `Plays a whole installation in one process: machines, database, backup, feed, cashier, staff and customers.
+A life draws its kind, its faults and the operator's acts from a seed. A story is a short test in the same world.
 
 Usage: npm run world -- [OPTIONS]
 
   --seed N         the first seed (a fresh one for lives, 1 for stories)
   --lives N        play so many lives (1)
-  --minutes N      begin new lives for so long, and sum them up
+  --minutes N      begin new lives for so many minutes of CPU time; from ${LONG_MINUTES}, fail if a rare state is never reached
   --rounds N       the rounds of faults and acts in a life (3)
+  --machines N     give each life so many machines, instead of drawing 1, 3 or 5
   --stories WHICH  play "all" stories, the "main" ones, the "rest", or those with these words in their title (A|B)
   --twice          play each twice, and fail unless all messages and their times are equal
-  --plant NAMES    put these known faults into the product first, to see who finds them
+  --plant NAMES    put these known faults into the product first: "past", "invented", or names with commas
+  --score NAMES    plant them together, switch each off once a life has found it, and say how soon that was (${LONG_MINUTES} minutes)
   --verbose        print the timeline as it happens, and not only after a failure
   --keep           keep the disks, which have the servers' logs
   --trace FILE     write every message into this file
-  --list           list the laws, faults, acts and stories
+  --list           list the laws, faults, acts, rare states, faults to plant and stories
 
-It ends with 0 if all have passed, and otherwise with 1. See docs/internals/testing.md.`;
+It ends with 0 if all have passed, or with --score if all faults were found. See docs/internals/testing.md.`;
 
 type Options = ReadonlyMap<string, string>;
 
@@ -35,13 +42,16 @@ interface Script {
   readonly run: () => Promise<void>;
 }
 
+type Player = (script: Script, plants: readonly string[], untilSeconds?: number) => Promise<Outcome>;
+
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
+/** It goes on when the process sheds its memory. */
 const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6;
 
 export async function worldCommand(argv: readonly string[]): Promise<number> {
   const options = readOptions(
     argv,
-    ["seed", "lives", "minutes", "rounds", "stories", "plant", "trace"],
+    ["seed", "lives", "minutes", "rounds", "machines", "stories", "plant", "score", "trace"],
     ["twice", "verbose", "keep", "list"],
   );
   for (const file of readdirSync(new URL("stories", import.meta.url)).toSorted())
@@ -50,54 +60,132 @@ export async function worldCommand(argv: readonly string[]): Promise<number> {
     say(options.has("help") ? HELP : lists());
     return exitCodes.ok;
   }
-  const playOnce = playerFor(options);
+  const plants = plantsNamed(options.get("score") ?? options.get("plant"));
+  const playOnce = playerFor(options, plants);
   const scripts = options.has("stories") ? chosenStories(options) : drawnLives(options);
   let playedEarlier = progress.passed + progress.failed;
   for (const script of scripts) {
     if (playedEarlier-- > 0) continue;
+    const left = plants.filter((name) => progress.found[name] === undefined);
+    if (options.has("score") && left.length === 0) break;
     // A new process would begin the trace's file again.
     if (!options.has("trace")) shedMemory();
-    const first = await playOnce(script);
-    const second = options.has("twice") && first.failure === undefined ? await playOnce(script) : undefined;
-    const differs = second !== undefined && second.trace !== first.trace;
-    if (differs)
-      say("FAILED  The two runs differ, so something real has leaked in. Compare them with --trace FILE.");
-    const hasFailed = differs || (second ?? first).failure !== undefined;
-    if (hasFailed) say(`Repeat it with: ${commandFor(script, options)}\n`);
-    progress[hasFailed ? "failed" : "passed"]++;
-    progress.seconds += first.seconds + (second?.seconds ?? 0);
+    const hasPassed = await (options.has("score") ? hunt : test)(script, left, playOnce, options);
+    progress[hasPassed ? "passed" : "failed"]++;
   }
   say(
     `${options.has("stories") ? "Stories" : "Lives"}: ${progress.passed} passed, ${progress.failed} failed. ` +
       `${(progress.seconds / 3_600).toFixed(2)} simulated hours, at ${(progress.seconds / cpuSeconds()).toFixed(1)} s per CPU second.`,
   );
-  return progress.failed === 0 ? exitCodes.ok : exitCodes.failed;
+  const isBlind =
+    !options.has("stories") && sumUpCounters() && numberOf(options, "minutes", 0) >= LONG_MINUTES;
+  const hasPassed = options.has("score") ? sumUpScore(plants) : progress.failed === 0 && !isBlind;
+  return hasPassed ? exitCodes.ok : exitCodes.failed;
 }
 
-function playerFor(options: Options): (script: Script) => Promise<Outcome> {
+async function test(
+  script: Script,
+  plants: readonly string[],
+  playOnce: Player,
+  options: Options,
+): Promise<boolean> {
+  const first = await playOnce(script, plants);
+  const second = options.has("twice") && first.failure === undefined ? await playOnce(script, plants) : first;
+  const differs = second.trace !== first.trace;
+  if (differs)
+    say("FAILED  The two runs differ, so something real has leaked in. Compare them with --trace FILE.");
+  if (!differs && second.failure === undefined) return true;
+  say(`Repeat it with: ${commandFor(script, options, plants)}\n`);
+  return false;
+}
+
+async function hunt(
+  script: Script,
+  plants: readonly string[],
+  playOnce: Player,
+  options: Options,
+): Promise<boolean> {
+  const outcome = await playOnce(script, plants);
+  if (outcome.failure === undefined) return true;
+  const minutes = (cpuSeconds() / 60).toFixed(1);
+  const blamed = await blame(outcome, plants, (names, until) => playOnce(script, names, until));
+  // A life that fails by itself would blame any fault.
+  const isSound =
+    blamed !== undefined &&
+    (PLANTS[blamed.name]!.breaks.includes(blamed.outcome.law!) ||
+      (await playOnce(script, [], blamed.outcome.seconds + 1)).failure === undefined);
+  if (blamed === undefined || !isSound) {
+    say(`No single planted fault explains that. Repeat it with: ${commandFor(script, options, plants)}\n`);
+    return false;
+  }
+  const {
+    name,
+    outcome: { law = "none, but a command has failed" },
+  } = blamed;
+  const lives = progress.passed + progress.failed + 1;
+  progress.found[name] = `in life ${lives}, after ${minutes} CPU minutes; law: ${law}`;
+  say(`found   ${name}. Repeat it with: ${commandFor(script, options, [name])}\n`);
+  return false;
+}
+
+/** @returns whether the lives have missed something */
+function sumUpCounters(): boolean {
+  const commands = Object.values(progress.commands);
+  say(
+    `They applied ${commands.length} kinds of command, and the book accepted ${commands.filter(Boolean).length} of those.`,
+  );
+  const missed = blindSpots();
+  if (progress.passed + progress.failed > 1)
+    say(missed.length === 0 ? "They reached every rare state." : ["Not reached:", ...missed].join("\n  "));
+  return missed.length > 0;
+}
+
+/** @returns whether all were found */
+function sumUpScore(plants: readonly string[]): boolean {
+  const found = Object.keys(progress.found).length;
+  const rows = plants.map((name) => `${name.padEnd(24)}${progress.found[name] ?? "NOT FOUND"}`);
+  say(
+    [`Score: ${found} of ${plants.length}, in ${(cpuSeconds() / 60).toFixed(1)} CPU minutes.`, ...rows].join(
+      "\n  ",
+    ),
+  );
+  return found === plants.length;
+}
+
+function plantsNamed(typed: string | undefined): string[] {
+  const groups = new Map([
+    ["past", Object.keys(PAST)],
+    ["invented", Object.keys(INVENTED)],
+  ]);
+  const names = (typed?.split(",") ?? []).flatMap((name) => groups.get(name) ?? name);
+  const unknown = names.find((name) => !Object.hasOwn(PLANTS, name));
+  if (unknown !== undefined) throw new CommandError(`no fault is called "${unknown}". See --list`);
+  return [...new Set(names)];
+}
+
+function playerFor(options: Options, built: readonly string[]): Player {
+  const release = releaseWith(built);
   const trace = options.get("trace");
-  const changes = (options.get("plant")?.split(",") ?? []).flatMap((name) => {
-    if (!Object.hasOwn(PLANTED, name)) throw new CommandError(`no fault is called "${name}". See --list`);
-    return PLANTED[name]!;
-  });
-  const release = releaseWith(changes);
   const traceFile = trace === undefined ? undefined : openSync(trace, "w");
-  return async ({ title, seed, run }) => {
+  return async ({ title, seed, run }, plants, untilSeconds) => {
     const timeline: string[] = [];
     const began = cpuSeconds();
     const outcome = await play(run, {
       seed: String(seed),
+      plants: new Set(plants),
       release,
+      untilSeconds,
       keepsFiles: options.has("keep"),
       onNote: options.has("verbose") ? say : (line) => timeline.push(line),
       onMessage: traceFile === undefined ? undefined : (line) => writeSync(traceFile, `${line}\n`),
     });
     const { failure, seconds, trace } = outcome;
-    if (failure !== undefined || options.has("keep")) timeline.forEach(say);
+    progress.seconds += seconds;
+    if ((failure !== undefined && !options.has("score")) || options.has("keep")) timeline.forEach(say);
+    const name =
+      untilSeconds === undefined ? title : `${title} with ${plants.join(", ") || "no planted fault"}`;
     const figures = `${Math.round(seconds)} s in ${(cpuSeconds() - began).toFixed(1)} CPU s, ${trace}`;
-    say(
-      failure === undefined ? `passed  ${title} (${figures})` : `FAILED  ${title} (${figures})\n${failure}`,
-    );
+    say(failure === undefined ? `passed  ${name} (${figures})` : `FAILED  ${name} (${figures})\n${failure}`);
     return outcome;
   };
 }
@@ -115,11 +203,12 @@ function chosenStories(options: Options): Script[] {
 
 function* drawnLives(options: Options): Generator<Script> {
   const rounds = numberOf(options, "rounds", 3);
+  const machines = options.has("machines") ? numberOf(options, "machines", 3) : undefined;
+  const minutes = numberOf(options, "minutes", options.has("score") ? LONG_MINUTES : Infinity);
   const first = numberOf(options, "seed", progress.freshSeed);
-  const last = first + numberOf(options, "lives", options.has("minutes") ? Infinity : 1) - 1;
-  const end = progress.beganAt + numberOf(options, "minutes", Infinity) * 60_000;
-  for (let seed = first; seed <= last && Date.now() < end; seed++)
-    yield { title: `life ${seed}`, seed, run: () => live({ rounds }) };
+  const last = first + numberOf(options, "lives", minutes === Infinity ? 1 : Infinity) - 1;
+  for (let seed = first; seed <= last && cpuSeconds() < minutes * 60; seed++)
+    yield { title: `life ${seed}`, seed, run: () => live({ rounds, machines }) };
 }
 
 function numberOf(options: Options, name: string, fallback: number): number {
@@ -130,11 +219,12 @@ function numberOf(options: Options, name: string, fallback: number): number {
   return Number(typed);
 }
 
-function commandFor({ title, seed }: Script, options: Options): string {
+function commandFor({ title, seed }: Script, options: Options, plants: readonly string[]): string {
   const quoted = (text = ""): string => (/^[\w-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-  const flags = ["stories", "rounds", "plant"]
+  const flags = ["stories", "rounds", "machines"]
     .filter((name) => options.has(name))
     .map((name) => ` --${name} ${quoted(name === "stories" ? title : options.get(name))}`);
+  if (plants.length > 0) flags.push(` --plant ${plants.join()}`);
   return `npm run world -- --seed ${seed}${flags.join("")}${options.has("twice") ? " --twice" : ""}`;
 }
 
@@ -143,7 +233,9 @@ function lists(): string {
   return Object.entries({
     Laws: explained(LAWS),
     ...NAMES,
-    "Faults to plant": Object.keys(PLANTED),
+    "Rare states": COUNTERS,
+    "Past faults to plant": Object.keys(PAST),
+    "Invented faults to plant": Object.keys(INVENTED),
     Stories: stories.map(({ title, isMain }) => (isMain ? `${title} (main)` : title)),
   })
     .map(([heading, lines]) => [heading, ...lines].join("\n  "))

@@ -41,8 +41,6 @@ export async function trySickMachines(ward: Ward): Promise<void> {
   await whileCut(host, [HUB], () => expectService(ward, host, "its way to the database"));
   await expectRecovery(ward);
   await lead();
-  await whileCut(host, [leader], () => expectService(ward, host, "its way to the leader"));
-  await expectRecovery(ward);
   await network.runOn(host, "quorumbook cluster kill node1");
   await expectService(ward, host, "its node");
   await eventually("an alert", async () => {

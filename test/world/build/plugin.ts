@@ -10,9 +10,51 @@ const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
   [/\/main\.ts$/, /^([^]* from "[^"]+";)([^]*)$/, "$1 export async function simulatedMain() {$2}"],
   // For the same reason, an entry point would find the nodes of other machines in this map.
   [/\/local-sockets\.ts$/, /(?<=const localSockets = ).*/, "{ get() {}, set() {}, delete() {} };"],
+  [
+    /\/folder-turns\.ts$/,
+    /(?<=const folderTurns = ).*/,
+    'simulated.own("folderTurns", () => new FolderTurns());',
+  ],
   [/\/dispatch\/apply\.ts$/, /state\.fault\?\.\(\{ kind: "request" \}, (.*)\);/g, "$& simulated.bug?.($1);"],
   // A life has too few entries for a digest at every thousandth.
   [/\/betting-state-machine\.ts$/, /(?<=const DIGEST_EVERY = )\w+/, "10"],
+  // The laws and the counters hear what each node does with its book.
+  [
+    /\/betting-state-machine\.ts$/,
+    /this\.#digest = \{ index: passed, .*/,
+    "$& simulated.observer?.digest(this.#book.index, this.#book.at, this.#digest.value);",
+  ],
+  [
+    /\/betting-state-machine\.ts$/,
+    /this\.#replayEvents \+= applied\.events\.length;/,
+    "$& simulated.observer?.applied(commands[place].type, applied.outcome.status, applied.replayed);",
+  ],
+  [
+    /\/betting-state-machine\.ts$/,
+    /this\.#book = await restoreBook\(/,
+    `simulated.count(this.#book.index > 0 ? "a follower gets the leader's snapshot" : "a node starts from its snapshot"); $&`,
+  ],
+  [
+    /\/betting-state-machine\.ts$/,
+    /const applied = this\.#book\.setAside/,
+    'simulated.count("a node sets an entry aside"); $&',
+  ],
+  [
+    /\/payments-table\.ts$/,
+    /super\.restore\(id, row\);/,
+    'if (row.claim && row.steps?.at(-1)?.state === "requested") simulated.count("a snapshot has a claimed withdrawal"); $&',
+  ],
+  [
+    /\/command-gateway\.ts$/,
+    /if \(index <= this\.index.*\) return;/,
+    '$& simulated.count("a read waits for a node that is behind");',
+  ],
+  // A life draws these limits. Modules outlive a world, so each use asks again.
+  [/\/log\/raft-log\.ts$/, /heartbeatMs: \w+,/, "$& ...simulated.limits.log,"],
+  [/\/succession-watch\.ts$/, /(?<=\? )IDLE_READ_MS/, "(LEASE_MS - BUSY_READ_MS)"],
+  [/\/succession-watch\.ts$/, /(?<!const |_MS = )\bLEASE_MS/g, "(simulated.limits.leaseMs ?? $&)"],
+  [/\/backup\/shipment\.ts$/, /(?<=< )SNAPSHOT_MS/, "(simulated.limits.backupSnapshotMs ?? $&)"],
+  [/\/try-settings\.ts$/, /(?<!const )ANSWER_MS/g, "(simulated.limits.trialMs ?? $&)"],
   // These metrics would be those of the real process.
   [/-server\/src\/(?:http\/)?metrics\.ts$/, /collectDefaultMetrics\(.*\)/, "void 0"],
   [/\/processes\/programs\.ts$/, /(?<=const webRoot = ).*/, '"/usr/share/page";'],
@@ -35,10 +77,12 @@ export const plugin: Plugin = {
   transform: {
     filter: { id: REWRITES.map(([file]) => file) },
     handler(code, path) {
-      const [, pattern, replacement] = REWRITES.find(([file]) => file.test(path))!;
-      if (code.search(pattern) < 0)
-        throw new Error(`${path} no longer has ${pattern}, which the world rewrites`);
-      const rewritten = code.replace(pattern, replacement);
+      let rewritten = code;
+      for (const [, pattern, replacement] of REWRITES.filter(([file]) => file.test(path))) {
+        if (rewritten.search(pattern) < 0)
+          throw new Error(`${path} no longer has ${pattern}, which the world rewrites`);
+        rewritten = rewritten.replace(pattern, replacement);
+      }
       return rewritten.replace(
         /await import\(("\S+\/main\.ts")\)/,
         "await (await import($1)).simulatedMain()",

@@ -1,6 +1,8 @@
 // The items about the backup, a restore, and the payouts that depend on them.
+import assert from "node:assert/strict";
 import { STORED_WITHIN_SECONDS } from "../laws.ts";
 import { spoil } from "../lives/faults.ts";
+import { HOME } from "../runtime/host.ts";
 import { burn, newHeir, restore } from "../site/disasters.ts";
 import type { Site } from "../site/site.ts";
 import { Store } from "../stand-ins/store.ts";
@@ -65,10 +67,29 @@ export const BACKUP_CASES = {
       first.remove("backup.key");
       first.write("quorumbook.env", first.read("quorumbook.env").replaceAll(/^QUORUMBOOK_BACKUP.*/gm, ""));
       await restartWith(first);
+      assert.match(
+        await first.must("check"),
+        /^No problem was found\..*\nBut this book has no continuous backup/m,
+      );
       return async (command) => {
         first.write("quorumbook.env", first.read("quorumbook.env") + (await first.must(command)));
         await restartWith(first, { QUORUMBOOK_BACKUP_URL: new Store().url });
       };
+    },
+  },
+  "backup-on-own-disk": {
+    says: /settings set BACKUP_URL=ADDRESS/,
+    async cause({ first, store }) {
+      await first.must(`settings set BACKUP_URL=${HOME}/backup`);
+      return (command) => first.must(command.replace("ADDRESS", store.url));
+    },
+  },
+  "lone-machine": {
+    site: { machines: 2 },
+    says: /join-token.*init --cluster ADDRESS/,
+    async cause(site) {
+      await restoreAfterFire(site);
+      return () => site.grow(3);
     },
   },
   "move-unnoted": {

@@ -57,6 +57,7 @@ export const MACHINE_CASES = {
   "no-leader": noMajority,
   "write-refused": noMajority,
   "machine-unchecked": noMajority,
+  "two-voters": { site: TWO, says: /join-token/, cause: (site) => () => site.addMachine() },
   "disk-full": fullDisk,
   "disk-fails": fullDisk,
   "no-database": hangingDatabase,

@@ -7,7 +7,7 @@ import { Store } from "../stand-ins/store.ts";
 import { within } from "../wait.ts";
 import type { Scene } from "./scene.ts";
 
-type Acts = Readonly<Record<string, (scene: Scene) => Promise<unknown>>>;
+type Acts = Readonly<Record<string, (scene: Scene) => unknown>>;
 
 /** These may overlap with each other. */
 export const ACTS: Acts = {
@@ -32,7 +32,21 @@ export const ACTS: Acts = {
   },
   "a domain whose port is taken": ({ machine }) =>
     machine.run(`settings set DOMAIN=bets.example:${TAKEN_PORT}`),
-  "a new login at the database": ({ site }) => changeDatabaseLogin(site),
+  "a new login at the database": ({ site }) => site.hasDatabase && changeDatabaseLogin(site),
+  "another leader": ({ site, machine }) =>
+    site.machines.length > 1 && machine.run(`leader transfer ${machine.nodeId}`),
+  async "a restart"({ machine, witness }) {
+    const { server } = machine;
+    if (!machine.isRunning) return;
+    await machine.stop();
+    const isExcused = witness.knows(/disk|database|link|pause/);
+    demand(
+      "clean stop",
+      isExcused || !/did not stop/.test(server?.output ?? ""),
+      `${machine.name} gives one up`,
+    );
+    if (machine.hasPower && !machine.isRunning) machine.boot();
+  },
   "a rotation": ({ machine }) => machine.run("rotate-secrets"),
   "a backup file": ({ site, machine }) => backUp(site, machine),
   async "a move of the backup"({ site, dice, oldCopy }) {
@@ -45,13 +59,14 @@ export const ACTS: Acts = {
   },
 };
 
-/** The manual asks for one change of the members at a time. The cluster stays at three or four machines. */
+/** The manual asks for one change of the members at a time. The cluster keeps at least three machines. */
 export const CHANGES_OF_MEMBERS: Acts = {
   "a machine joins or leaves": (scene) => (scene.site.machines.length > 3 ? remove(scene) : join(scene)),
   "a machine is replaced"(scene) {
     const { site, machine } = scene;
     site.machines = site.others(machine);
     machine.cutPower();
+    site.removed.push(machine);
     return join(scene, machine);
   },
 };
@@ -61,9 +76,15 @@ export const MISTAKES: Acts = {
   "a restore of the living book": (scene) => restoreByMistake(scene, scene.site.safe.settings),
   "a restore with the first settings": (scene) =>
     restoreByMistake(scene, scene.oldCopy.settings ?? scene.site.safe.settings),
+  // Such a copy has no new signs of life, so only the database can show that the book lives.
+  async "a restore of a stale mirror"(scene) {
+    const { site } = scene;
+    if (!site.hasDatabase) return;
+    await restoreByMistake(scene, site.safe.settings.replace(site.store.url, site.store.mirror().url));
+  },
 };
 
-function insist<Value>(wanted: string, attempt: () => Promise<Value>): Promise<Value> {
+export function insist<Value>(wanted: string, attempt: () => Promise<Value>): Promise<Value> {
   return within(WELL_WITHIN_SECONDS, wanted, attempt, "advice suffices");
 }
 
@@ -84,6 +105,7 @@ async function remove({ site, machine, dice }: Scene): Promise<void> {
   });
   site.machines = site.others(machine);
   machine.cutPower();
+  site.removed.push(machine);
 }
 
 async function restoreByMistake({ site }: Scene, settings: string): Promise<void> {

@@ -1,139 +1,164 @@
 // A life: a site opens, goes through rounds in which faults and acts overlap, burns, and is restored.
-import assert from "node:assert/strict";
-import { demand, STORED_WITHIN_SECONDS } from "../laws.ts";
+import { count } from "../counters.ts";
+import { BrokenLaw, demand } from "../laws.ts";
 import { Dice } from "../runtime/dice.ts";
-import { note, world } from "../runtime/world.ts";
-import { burn, recover, restore, saveSettings } from "../site/disasters.ts";
-import { cut } from "../site/partition.ts";
+import { after, note, world } from "../runtime/world.ts";
+import { saveSettings, verifyStore } from "../site/disasters.ts";
+import { expectShutOut } from "../site/returns.ts";
 import { finish, settle } from "../site/settle.ts";
 import { Site } from "../site/site.ts";
-import { pass, within } from "../wait.ts";
+import { Trade } from "../trade/trade.ts";
+import { pass } from "../wait.ts";
 import { ACTS, CHANGES_OF_MEMBERS, MISTAKES } from "./acts.ts";
-import { FAULTS, spoil } from "./faults.ts";
+import { EPISODES } from "./episodes.ts";
+import { FAULTS, FAULTS_OF_CLUSTERS, FAULTS_OF_DATABASES } from "./faults.ts";
+import { endInFire, FIRES } from "./fire.ts";
+import { describeKind, drawKind, type Kind, type Rates } from "./kind.ts";
 import type { Scene } from "./scene.ts";
+import { Witness } from "./witness.ts";
 
-const FIRES = { "the database burns too": true, "the database survives the fire": false };
+const ALL_FAULTS = { ...FAULTS, ...FAULTS_OF_CLUSTERS, ...FAULTS_OF_DATABASES };
+const ALL_ACTS = { ...ACTS, ...CHANGES_OF_MEMBERS };
 /** `check` has so long to notice one of these faults. */
 const NOTICE_SECONDS = 15;
-const PLAIN_FAULTS = /kill$|power cut|pause|full disk|^the (?:database|store)/;
+/** No fault lasts for ever, so every command must end. */
+const TROUBLE_SECONDS_MAX = 240;
+const PLAIN_FAULTS = /kill$|^a power cut|pause|^a full disk$|^the (?:database|store)/;
 
 export const NAMES = {
-  Faults: Object.keys({ ...FAULTS, ...FIRES }),
-  Acts: [...Object.keys({ ...ACTS, ...CHANGES_OF_MEMBERS, ...MISTAKES }), "recover"],
+  Faults: Object.keys(ALL_FAULTS),
+  Acts: Object.keys({ ...ALL_ACTS, ...MISTAKES }),
+  Episodes: Object.keys(EPISODES),
+  Fires: Object.keys(FIRES),
 };
 
-interface LifeOptions {
+export interface LifeOptions {
   readonly rounds: number;
+  /** Without it, the seed draws the number. */
+  readonly machines: number | undefined;
 }
 
-export async function live({ rounds }: LifeOptions): Promise<void> {
-  const site = await Site.open({ hasFeed: true });
-  const life = new Life(site);
+export async function live({ rounds, machines }: LifeOptions): Promise<void> {
+  const kind = drawKind(new Dice(`kind ${world.options.seed}`), machines);
+  note("life", describeKind(kind));
+  if (kind.machines === 1) count("a life has one machine");
+  else count(kind.machines < 5 ? "a life has three machines" : "a life has five machines");
+  world.limits = kind.limits;
+  const settings =
+    kind.archiveRows === undefined ? {} : { QUORUMBOOK_ARCHIVE_TEST_ROWS: `${kind.archiveRows}` };
+  const site = await Site.open({ ...kind, settings });
   await site.startCashier();
-  for (let round = 1; round <= rounds; round++) {
-    note("life", `===== Round ${round} =====`);
-    await life.playRound();
-  }
-  note("life", "===== The fire =====");
-  await life.endInFire();
+  await new Life(site, kind, await Trade.open(site)).play(rounds);
 }
 
 class Life {
   readonly #site: Site;
+  readonly #kind: Kind;
+  readonly #trade: Trade;
+  readonly #witness: Witness;
   readonly #oldCopy: Scene["oldCopy"];
   /** Draws the plan. Each fault and act gets dice of its own, so the plan does not depend on the product's timing. */
   readonly #dice = new Dice(`life ${world.options.seed}`);
-  /** These acts have begun, and have not ended. */
-  readonly #running = new Set<string>();
-  /** When a fault or an act last ended. */
-  #changedAt = 0;
 
-  constructor(site: Site) {
+  constructor(site: Site, kind: Kind, trade: Trade) {
     this.#site = site;
+    this.#kind = kind;
+    this.#trade = trade;
+    this.#witness = new Witness(site);
     this.#oldCopy = { settings: site.safe.settings };
   }
 
-  async playRound(): Promise<void> {
-    const [site, dice] = [this.#site, this.#dice];
+  async play(rounds: number): Promise<void> {
+    const { episode } = this.#kind;
+    const episodeRound = 1 + Math.floor(this.#dice.next() * rounds);
+    for (let round = 1; round <= rounds; round++)
+      await this.#round(`Round ${round}`, () =>
+        episode !== undefined && round === episodeRound
+          ? this.#act(episode, EPISODES[episode]!.play)
+          : this.#overlap(),
+      );
+    await this.#round("The fire", async () => {
+      await saveSettings(this.#site);
+      for (const mistake of this.#dice.some(Object.entries(MISTAKES), 1)) await this.#act(...mistake);
+      await this.#act("a fire", endInFire);
+    });
+  }
+
+  /** Once the trouble is over, the book must recover, keep every promise, and be whole in its store. */
+  async #round(title: string, trouble: () => Promise<void>): Promise<void> {
+    const site = this.#site;
+    note("life", `===== ${title} =====`);
     site.startBetting();
+    this.#trade.start();
     site.feed.addMatch();
-    if (dice.next() < 0.08) await this.#loseMajority();
-    else {
-      const acts = [
-        ...this.#draw(ACTS, dice.pick([1, 1, 2])),
-        ...this.#draw(CHANGES_OF_MEMBERS, dice.pick([0, 0, 1])),
-      ];
-      const faults = this.#draw(FAULTS, dice.pick([1, 2, 3, 4]));
-      const acting = Promise.all(acts.map((act) => this.#act(...act)));
-      await Promise.all(faults.map((fault) => this.#strike(...fault)));
-      await finish(site, acting);
-    }
+    const late = after(TROUBLE_SECONDS_MAX * 1_000, () =>
+      world.end(new BrokenLaw("advice suffices", `a command has not ended within ${TROUBLE_SECONDS_MAX} s`)),
+    );
+    await trouble();
+    late.run = undefined;
     await settle(site);
+    await expectShutOut(site);
+    await this.#trade.stop();
     await site.audit();
+    await verifyStore(site);
+    await this.#expectCalm();
   }
 
-  async endInFire(): Promise<void> {
-    const [site, dice] = [this.#site, this.#dice];
-    site.startBetting();
-    await saveSettings(site);
-    for (const mistake of this.#draw(MISTAKES, 1)) await this.#act(...mistake);
-    await pass(2 * STORED_WITHIN_SECONDS);
-    const storedUntil = world.now;
-    const mend = dice.next() < 0.5 ? await this.#betWithoutStore() : undefined;
-    await burn(site, storedUntil);
-    mend?.();
-    for (const [name, isLost] of this.#draw(FIRES, 1)) {
-      note("fault", name);
-      if (isLost) site.database.empty();
-    }
-    await restore(site);
-    await settle(site);
-    await site.audit();
+  async #overlap(): Promise<void> {
+    const dice = this.#dice;
+    const names = this.#draw(this.#kind.acts, dice.pick([1, 2, 2]));
+    // The manual asks for one change of the members at a time.
+    const acts = names.filter((name, at) => at === 0 || !(name in CHANGES_OF_MEMBERS));
+    const faults = this.#draw(this.#kind.faults, dice.pick([1, 2, 3, 4]));
+    const acting = Promise.all(acts.map((name) => this.#act(name, ALL_ACTS[name]!)));
+    await Promise.all(faults.map((name) => this.#strike(name)));
+    await finish(this.#site, acting);
   }
 
-  #draw<Item>(table: Readonly<Record<string, Item>>, count: number): [string, Item][] {
-    const rest = Object.entries(table);
-    return Array.from({ length: count }, () =>
-      rest.splice(Math.floor(this.#dice.next() * rest.length), 1),
-    ).flat();
+  #draw(rates: Rates, times: number): string[] {
+    return [...new Set(Array.from({ length: times }, () => this.#dice.weighted(rates)))];
   }
 
   /** Waits for a moment early in the round. Half of all scenes are at the leader. */
   async #nextScene(): Promise<Scene> {
     const [site, dice] = [this.#site, new Dice(String(this.#dice.next()))];
-    await pass(dice.between(200, 8_000) / 1_000);
-    const leader = dice.next() < 0.5 ? await site.findLeader() : undefined;
-    return { site, dice, machine: leader ?? dice.pick(site.machines), oldCopy: this.#oldCopy };
+    await pass(dice.between(500, 8_000) / 1_000);
+    const leader = dice.chance(0.5) ? await site.findLeader() : undefined;
+    const machine = leader ?? dice.pick(site.machines);
+    return { site, dice, machine, oldCopy: this.#oldCopy, witness: this.#witness };
   }
 
-  async #act(name: string, act: (scene: Scene) => Promise<unknown>): Promise<void> {
+  async #act(name: string, act: (scene: Scene) => unknown): Promise<void> {
     const scene = await this.#nextScene();
     note("act", name);
-    this.#running.add(name);
+    const end = this.#witness.begin(name);
     await act(scene);
-    this.#running.delete(name);
-    this.#changedAt = world.now;
+    end();
   }
 
-  async #strike(name: string, begin: (scene: Scene) => () => unknown): Promise<void> {
+  async #strike(name: string): Promise<void> {
     const scene = await this.#nextScene();
-    const seconds = scene.dice.between(500, 30_000) / 1_000;
-    const { store } = this.#site;
+    const { site, machine, dice } = scene;
+    const seconds = dice.between(1_000, 25_000) / 1_000;
+    const { store } = site;
     note("fault", `${name}, for ${seconds} s`);
-    const mend = begin(scene);
-    const { server } = scene.machine;
+    const end = this.#witness.begin(name);
+    const mend = ALL_FAULTS[name]!(scene);
+    const { server } = machine;
     await pass(seconds);
     // The end of another fault may have started the machine again, and an act may have made the book do without it.
     const stillMatters = (): boolean =>
-      scene.machine.server === server &&
-      this.#site.machines.includes(scene.machine) &&
-      store === this.#site.store &&
-      !this.#running.has(name.startsWith("the store") ? "a move of the backup" : "a machine joins or leaves");
+      machine.server === server &&
+      site.machines.includes(machine) &&
+      store === site.store &&
+      !this.#witness.knows(name.startsWith("the store") ? /^a move/ : /^a machine joins|^a restart/, 0);
     if (seconds > NOTICE_SECONDS && PLAIN_FAULTS.test(name))
       await this.#expectNotice(name, scene, stillMatters);
+    else if (seconds > 5 && machine.isRunning && site.machines.includes(machine))
+      await this.#witness.check(machine);
     note("fault", `over: ${name}`);
     await mend();
-    this.#changedAt = world.now;
+    end();
   }
 
   /** A book that was down until a moment ago has not tried its store yet, so it gets the whole time to notice that fault. */
@@ -142,37 +167,22 @@ class Life {
     { site, dice, machine }: Scene,
     stillMatters: () => boolean,
   ): Promise<void> {
+    const others = site.others(machine);
+    const asked = others.length > 0 ? dice.pick(others) : machine;
     const isMissed = async (): Promise<boolean> =>
-      (await dice.pick(site.others(machine)).run("check")).output.includes("All is well") && stillMatters();
+      asked.hasPower && (await asked.run("check")).output.includes("All is well") && stillMatters();
     if (!(await isMissed())) return;
-    const wasDisturbed = this.#running.size > 0 || world.now - this.#changedAt < NOTICE_SECONDS * 1_000;
+    const wasDisturbed = this.#witness.knows(new RegExp(`^(?!${name}$)`), NOTICE_SECONDS);
     demand("honest check", name.startsWith("the store") && wasDisturbed, `it misses this: ${name}`);
     await pass(NOTICE_SECONDS);
     demand("honest check", !(await isMissed()), `it still misses this: ${name}`);
   }
 
-  /** The survivor has been cut off for a while, so it lacks acknowledged bets. */
-  async #loseMajority(): Promise<void> {
-    const { site, machine, dice } = await this.#nextScene();
-    note("act", "recover");
-    cut([machine], site.others(machine));
-    await pass(dice.between(10, 5_000) / 1_000);
-    await recover(site, machine);
-    while (site.machines.length < 3) await site.addMachine();
-  }
-
-  async #betWithoutStore(): Promise<() => unknown> {
-    const { ann, store } = this.#site;
-    const mend = spoil("store", store.volume, this.#dice.pick(["hangs", "fails"]));
-    for (let left = this.#dice.between(2, 12); left > 0; left--) {
-      await pass(1);
-      await within(
-        1,
-        "Ann bets",
-        async () => assert.equal(await ann.bet(), "accepted"),
-        "no wait for the store",
-      );
-    }
-    return mend;
+  /** All has been well once, and nothing has happened since. */
+  async #expectCalm(): Promise<void> {
+    const machine = new Dice(String(this.#dice.next())).pick(this.#site.machines);
+    const problems = await this.#witness.check(machine);
+    const texts = problems.map(({ text, remedy }) => `${text} ${remedy}`).join("\n");
+    demand("no false alarm", problems.length === 0, `nothing is wrong, and ${machine.name} says:\n${texts}`);
   }
 }

@@ -2,18 +2,20 @@
 import fs from "node:fs";
 import { placeOf } from "./files.ts";
 import { type AnyFunction, functionOf, replace } from "./replace.ts";
-import { callBack } from "./thread-pool.ts";
-import { after, world } from "./world.ts";
-
-const HANGING_MS = 250;
+import { callBack, hangWhile } from "./thread-pool.ts";
+import { after, running, world } from "./world.ts";
 
 function callLater(name: string, args: unknown[], done: AnyFunction): void {
   const { volume } = placeOf(args[0]);
-  const attempt = (): void => {
-    if (volume.state === "hangs") after(HANGING_MS, attempt);
-    else callBack(done, () => functionOf(fs, `${name}Sync`)(...args));
-  };
-  after((0.05 + world.delays.next() / 2) * volume.slowness, attempt);
+  const finish = (): void => callBack(done, () => functionOf(fs, `${name}Sync`)(...args));
+  running().threads.run((release) =>
+    after((0.05 + world.delays.next() / 2) * volume.slowness, () =>
+      hangWhile(
+        () => volume.state === "hangs",
+        () => [release(), finish()],
+      ),
+    ),
+  );
 }
 
 function promised(name: string, ...args: unknown[]): Promise<unknown> {

@@ -24,6 +24,21 @@ export class Dice {
     return Math.round(least * (most / least) ** this.next());
   }
 
+  chance(probability: number): boolean {
+    return this.next() < probability;
+  }
+
+  weighted<Item>(items: readonly (readonly [weight: number, Item])[]): Item {
+    let left = this.next() * items.reduce((sum, [weight]) => sum + weight, 0);
+    return (items.find(([weight]) => (left -= weight) < 0) ?? items.at(-1)!)[1];
+  }
+
+  /** So many different items, or all if there are fewer. */
+  some<Item>(items: readonly Item[], count: number): Item[] {
+    const rest = [...items];
+    return Array.from({ length: count }, () => rest.splice(Math.floor(this.next() * rest.length), 1)).flat();
+  }
+
   pick<Item>(items: readonly Item[]): Item {
     return items[Math.floor(this.next() * items.length)]!;
   }

@@ -1,5 +1,5 @@
 // The synchronous calls of `fs`. Files are real, but each host has a root of its own, and /mnt has the shared volumes.
-// A kill keeps all that was written, whether it was synced or not.
+// A kill keeps all that was written. A power cut keeps what was flushed, so each call tells the cache of its disk.
 import { randomUUID } from "node:crypto";
 import { EventEmitter } from "node:events";
 import fs from "node:fs";
@@ -10,6 +10,7 @@ import { HOME } from "./host.ts";
 import { type AnyFunction, functionOf, replace, systemError } from "./replace.ts";
 import type { Volume } from "./volume.ts";
 import { after, current, really, running, world } from "./world.ts";
+import type { WriteCache } from "./write-cache.ts";
 
 interface Place {
   readonly volume: Volume;
@@ -19,12 +20,14 @@ interface Place {
 }
 
 const CHECKOUT = resolve(import.meta.dirname, "../../..");
-const { O_CREAT, O_DIRECT, O_SYNC } = fs.constants;
+const { O_CREAT, O_DIRECT, O_DSYNC, O_SYNC, O_TRUNC } = fs.constants;
 const WITH_TWO_PATHS = new Set(["copyFile", "cp", "link", "rename", "symlink"]);
 const WRITING = new Set(["appendFile", "copyFile", "cp", "write", "writeFile", "writev"]);
 const NAMING = new Set(["link", "mkdir", "rename", "rm", "rmdir", "unlink"]);
+const REMOVING = new Set(["rename", "rm", "rmdir", "unlink"]);
+const CHANGING = new Set([...WRITING, ...NAMING, "fsync", "fdatasync", "ftruncate", "truncate"]);
 
-const descriptors = new Map<number, Place>();
+const descriptors = new Map<number, Place & { readonly isSynced: boolean }>();
 const watchers = new Map<() => void, string>();
 
 /** Finds a path or a descriptor of the running process. */
@@ -41,8 +44,12 @@ export function placeOf(file: unknown): Place {
 
 /** Lets a child write to a file that its parent has opened. */
 export function appenderTo(descriptor: number): (bytes: Buffer) => void {
-  const { real } = placeOf(descriptor);
-  return (bytes) => really(() => fs.appendFileSync(real, bytes));
+  const { real, volume } = placeOf(descriptor);
+  return (bytes) =>
+    really(() => {
+      volume.cache?.willWrite(real);
+      fs.appendFileSync(real, bytes);
+    });
 }
 
 function call(name: string, real: AnyFunction, args: unknown[]): unknown {
@@ -57,16 +64,67 @@ function call(name: string, real: AnyFunction, args: unknown[]): unknown {
   if (state === "fails" && name !== "close") throw systemError("EIO", name, subject);
   if (state === "is full" && WRITING.has(name)) throw systemError("ENOSPC", name, subject);
   if (typeof file !== "number") args.splice(0, places.length, ...places.map((one) => one.real));
-  return really(() => {
+  const fuse = CHANGING.has(name) && place.volume === host.disk ? host.fuse : undefined;
+  const isLast = fuse !== undefined && --fuse.left === 0;
+  const result = really(() => {
     try {
-      const result = real(...args);
+      const { cache } = place.volume;
+      const target = typeof file === "number" ? file : place.real;
+      const answer = cache ? cached(cache, { name, args, target, isLast }, real) : real(...args);
       if (WRITING.has(name)) touch(place.real, host.clock);
       if (NAMING.has(name) || name === "writeFile") touch(dirname(place.real), host.clock);
-      return name === "readFile" ? result : asSeenAt(place, result);
+      return name === "readFile" ? answer : asSeenAt(place, answer);
     } catch (error) {
+      if (isLast) fuse.left++;
       throw asSeenAt(place, error);
     }
   });
+  if (!isLast) return result;
+  fuse.blow();
+  throw systemError("EBADF", name);
+}
+
+interface Call {
+  readonly name: string;
+  /** With real paths. */
+  readonly args: unknown[];
+  /** The file that it changes. */
+  readonly target: string | number;
+  /** The power fails before it has flushed anything. */
+  readonly isLast: boolean;
+}
+
+/** Makes the call, and tells the cache what it changes and what it flushes. */
+function cached(cache: WriteCache, { name, args, target, isLast }: Call, real: AnyFunction): unknown {
+  const make = (): unknown => real(...args);
+  if (name === "fsync" || name === "fdatasync") return isLast ? undefined : cache.flush(target);
+  if (typeof target === "number") {
+    const isSynced = descriptors.get(target)?.isSynced === true && !isLast;
+    if (name === "ftruncate" || (WRITING.has(name) && !isSynced)) cache.willWrite(target);
+    const result = make();
+    if (WRITING.has(name) && isSynced) cache.flush(target);
+    return result;
+  }
+  if (REMOVING.has(name)) return cache.replace(target, name === "rename" ? String(args[0]) : undefined, make);
+  if (name === "mkdir" || name === "link" || name === "cp") return cache.create(target, make);
+  if (name === "truncate") cache.willWrite(target);
+  if (name !== "open" && !WRITING.has(name)) return make();
+  const options = args[2] as { readonly flag?: string; readonly flush?: boolean } | undefined;
+  const flags = name === "open" ? args[1] : (options?.flag ?? (name === "appendFile" ? "a" : "w"));
+  if (!has(flags, O_CREAT, /[wa]/)) return make();
+  const isNew = !fs.existsSync(target);
+  const empties = !isNew && has(flags, O_TRUNC, /^w\+?$/);
+  // The journal takes the new length at once, and the bytes follow when they may.
+  if (empties) fs.truncateSync(target);
+  if (!isNew && name !== "open") cache.willWrite(target);
+  const result = cache.create(target, make);
+  if (isNew && name !== "open") cache.willWrite(target, Buffer.alloc(0));
+  if (options?.flush === true && !isLast) cache.flush(target);
+  return result;
+}
+
+function has(flags: unknown, bit: number, letters: RegExp): boolean {
+  return typeof flags === "number" ? (flags & bit) !== 0 : letters.test(String(flags));
 }
 
 function touch(real: string, time: number): void {
@@ -102,12 +160,12 @@ for (const key of Object.keys(fs).filter((one) => one.endsWith("Sync"))) {
 const placed = { ...fs };
 replace(fs, {
   openSync(path: string, flags: string | number = "r", mode?: number) {
-    const cached = typeof flags === "number" ? flags & ~(O_SYNC | O_DIRECT) : flags;
-    const descriptor = placed.openSync(path, cached, mode);
+    const plain = typeof flags === "number" ? flags & ~(O_SYNC | O_DIRECT) : flags;
+    const descriptor = placed.openSync(path, plain, mode);
     const [place, now] = [placeOf(path), Date.now()];
-    descriptors.set(descriptor, place);
+    descriptors.set(descriptor, { ...place, isSynced: has(flags, O_DSYNC, /s/) });
     running().resources.set(descriptor, () => fs.closeSync(descriptor));
-    if (typeof flags === "number" ? flags & O_CREAT : /[wa]/.test(flags))
+    if (has(flags, O_CREAT, /[wa]/))
       for (const real of [place.real, dirname(place.real)]) really(() => touch(real, now));
     return descriptor;
   },
@@ -120,8 +178,6 @@ replace(fs, {
     process[descriptor === 1 ? "stdout" : "stderr"].write(data);
     return Buffer.byteLength(data);
   },
-  fsyncSync: () => undefined,
-  fdatasyncSync: () => undefined,
   existsSync: (path: string) => fromKernel(path) !== undefined || placed.existsSync(path),
   readFileSync: (path: string, options: BufferEncoding) =>
     fromKernel(path) ?? placed.readFileSync(path, options),
@@ -150,6 +206,9 @@ replace(fs, {
 export class DatabaseSync extends sqlite.DatabaseSync {
   constructor(path: fs.PathLike, options: sqlite.DatabaseSyncOptions = {}) {
     super(current === undefined || path === ":memory:" ? path : placeOf(path).real, options);
+    // SQLite flushes by itself, and the world does not see its calls.
+    const place = current && placeOf(path);
+    really(() => place?.volume.cache?.flush(place.real));
     current?.resources.set(this, () => void (this.isOpen && this.close()));
   }
 }

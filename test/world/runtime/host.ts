@@ -1,7 +1,7 @@
 import type { Server } from "node:net";
 import { Child, type Process, type Start } from "./process.ts";
 import { Volume } from "./volume.ts";
-import { onBehalfOf, world } from "./world.ts";
+import { onBehalfOf, really, world } from "./world.ts";
 
 /** Every world begins at noon on a Saturday. */
 const BEGINNING = Date.UTC(2027, 0, 9, 12);
@@ -10,11 +10,13 @@ const BEGINNING = Date.UTC(2027, 0, 9, 12);
 export const HOME = "/home/book";
 
 /** Sees each command before the book applies it, and may throw. */
-export type Bug = (command: {
+export type Bug = (command: Command) => void;
+
+export interface Command {
   readonly type: string;
   readonly stake?: number;
   readonly amount?: number;
-}) => void;
+}
 
 /** A computer with an address, a disk and a clock. Its faults are its fields. */
 export class Host {
@@ -31,12 +33,17 @@ export class Host {
   hasPower = true;
   clockAheadMs = 0;
   bug: Bug | undefined;
+  /** Lookups of names get no answer meanwhile. */
+  isNameServerHanging = false;
+  /** Counts the calls that change a file down. The power fails in the last one. */
+  fuse: { left: number; readonly blow: () => void } | undefined;
   lastPort = 32_767;
 
   constructor(name: string) {
     this.name = name;
-    this.disk = new Volume(name);
+    this.disk = new Volume(name, { isLocal: true });
     this.kernel = new Child(this, { argv: ["kernel"], main: () => new Promise(() => undefined) }).process;
+    this.kernel.resources.set(this.disk, () => this.disk.cache?.flushAll());
     world.hosts.set(this.address, this);
   }
 
@@ -52,6 +59,14 @@ export class Host {
   signal(signal: NodeJS.Signals): void {
     for (const child of world.children.values())
       if (child.process.host === this && child.process !== this.kernel) child.kill(signal);
+  }
+
+  /** Ends its processes without a word to anybody, and spoils what they have not flushed. */
+  losePower(): void {
+    this.hasPower = false;
+    this.fuse = undefined;
+    this.signal("SIGKILL");
+    really(() => this.disk.cache?.losePower(world.delays));
   }
 
   /** Runs synchronous work here, such as reading a file. */

@@ -33,7 +33,12 @@ function fetch(
 ): Promise<Response> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
-    const options = { method, headers: Object.fromEntries(new Headers(headers)), agent: ownAgent() };
+    const length = typeof body === "string" && { "content-length": Buffer.byteLength(body) };
+    const options = {
+      method,
+      headers: { ...Object.fromEntries(new Headers(headers)), ...length },
+      agent: ownAgent(),
+    };
     const request = http.request(url, options, (message) => resolve(responseOf(message)));
     const abort = (): void => {
       reject(signal?.reason);

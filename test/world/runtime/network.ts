@@ -1,12 +1,14 @@
 // Listening, connecting and names. Node's HTTP, fastify and ws run on this unchanged, and no real socket can be opened.
 import dns from "node:dns";
 import net, { type AddressInfo, type Server } from "node:net";
+import { promisify } from "node:util";
+import { count } from "../counters.ts";
 import type { Host } from "./host.ts";
 import type { Process } from "./process.ts";
 import { type AnyFunction, functionOf, replace, systemError } from "./replace.ts";
 import { Socket, type SocketOptions } from "./socket.ts";
-import { callBack } from "./thread-pool.ts";
-import { after, onBehalfOf, running, world } from "./world.ts";
+import { callBack, hangWhile } from "./thread-pool.ts";
+import { after, current, onBehalfOf, running, world } from "./world.ts";
 
 const LOOPBACK = "127.0.0.1";
 const ANY = "0.0.0.0";
@@ -58,8 +60,8 @@ export function connect(...args: unknown[]): Socket {
       socket.owner,
     );
   };
-  if (remote === undefined || isDead) refuse(address === "" ? "ENOTFOUND" : "EHOSTUNREACH");
-  else
+  const knock = (): void => {
+    if (remote === undefined || isDead) return refuse(address === "" ? "ENOTFOUND" : "EHOSTUNREACH");
     socket.send(() => {
       const server = listenerAt(
         remote,
@@ -68,6 +70,14 @@ export function connect(...args: unknown[]): Socket {
       );
       if (server === undefined) refuse("ECONNREFUSED");
       else accept(server, socket);
+    });
+  };
+  // The address is known already, so the lookup only takes its time and its thread.
+  if (net.isIP(options.host ?? LOOPBACK) !== 0 || isDead) knock();
+  else
+    dns.lookup(options.host ?? "", { all: true }, (error) => {
+      if (error !== null) socket.destroy(error);
+      else if (!socket.destroyed) knock();
     });
   return socket;
 }
@@ -146,16 +156,29 @@ function lookup(name: string, options?: { all?: boolean }): unknown {
   return options?.all ? [{ address, family: 4 }] : { address, family: 4 };
 }
 
+function lookupLater(name: string, ...rest: unknown[]): void {
+  const { threads, host } = running();
+  const done = rest.pop() as AnyFunction;
+  const answer = (): void => callBack(done, () => lookup(name, rest[0] as object | undefined));
+  const hangs = (): boolean => host.isNameServerHanging && name !== "localhost" && net.isIP(name) === 0;
+  if (hangs()) count("a lookup of a name hangs");
+  threads.run((release) => after(0.1, () => hangWhile(hangs, () => [release(), answer()])), true);
+}
+
 function forbidden(): never {
   throw new Error("a simulated process has asked for the real network");
 }
 
 replace(net, { connect, createConnection: connect });
 replace(net.Socket.prototype, { connect: forbidden });
-replace(dns.promises, { lookup: async (name: string, options?: object) => lookup(name, options) });
-replace(dns, {
-  lookup: (name: string, options: { all?: boolean }, done: AnyFunction) =>
-    options.all ? after(0, () => callBack(done, () => lookup(name, options))) : forbidden(),
+replace(dns.promises, { lookup: promisify(lookupLater) });
+// A process may put its own function in the place of this one, which `connect` then uses.
+const realLookup = dns.lookup;
+Object.defineProperty(dns, "lookup", {
+  get: () => (current === undefined ? realLookup : (current.own.get("lookup") ?? lookupLater)),
+  set(own: unknown) {
+    running().own.set("lookup", own);
+  },
 });
 for (const resolver of [dns, dns.promises, dns.Resolver.prototype])
   replace(resolver, { resolve: forbidden, resolve4: forbidden, resolve6: forbidden });

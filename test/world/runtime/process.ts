@@ -3,6 +3,7 @@ import { EventEmitter } from "node:events";
 import { Server } from "node:net";
 import { PassThrough, Readable, Writable } from "node:stream";
 import type { WorldEvent } from "./event-queue.ts";
+import { FileThreads } from "./file-threads.ts";
 import type { Host } from "./host.ts";
 import { after, current, really, world } from "./world.ts";
 
@@ -58,6 +59,9 @@ export class Process {
   readonly events = new EventEmitter();
   /** Each open file, socket and server, with the function by which the kernel closes it. */
   readonly resources = new Map<unknown, () => void>();
+  readonly threads = new FileThreads();
+  /** What a module keeps once for each process, by name. */
+  readonly own = new Map<string, unknown>();
   readonly env: NodeJS.ProcessEnv;
   readonly argv: string[];
   readonly execArgv: string[] = [];
@@ -88,6 +92,8 @@ export class Process {
 
   exit(code: number | null, signal: NodeJS.Signals | null = null): void {
     if (this.isDead) return;
+    // Node waits for its threads before it ends. Only a signal does not.
+    if (signal === null && this.threads.hanging > 0) return void after(250, () => this.exit(code), this);
     this.release();
     const { child } = this;
     child.tellParent(1, () => [child.stdout.end(), child.stderr.end()]);

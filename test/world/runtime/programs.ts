@@ -6,6 +6,7 @@ import os from "node:os";
 import { text } from "node:stream/consumers";
 import { format, promisify } from "node:util";
 import type * as Inside from "../build/inside.ts";
+import { count } from "../counters.ts";
 import { appenderTo, DatabaseSync } from "./files.ts";
 import { HOME } from "./host.ts";
 import { Child, Process, type Start } from "./process.ts";
@@ -23,6 +24,11 @@ export function product(): typeof Inside {
 
 /** What Node does with these arguments. Its own flags are ignored. */
 export function nodeProgram(args: readonly string[]): Start {
+  if (args[0] === "--eval")
+    return {
+      argv: [process.execPath],
+      main: () => running().exit(Number(/^process\.exit\((\d+)\)$/.exec(args[1] ?? "")![1])),
+    };
   const [file = "", ...words] = args.slice(args.findIndex((word) => !word.startsWith("-")));
   return {
     argv: [process.execPath, file, ...words],
@@ -36,6 +42,26 @@ Reflect.set(globalThis, "simulated", {
   load: async (from: string, name: string) => load(from, name),
   get process() {
     return running();
+  },
+  get limits() {
+    return world.limits;
+  },
+  get observer() {
+    return world.observer;
+  },
+  count,
+  /** Stands for what a module makes once, and gives each process one of its own. */
+  own(name: string, make: () => object) {
+    const own = (): object => {
+      if (!running().own.has(name)) running().own.set(name, make());
+      return running().own.get(name) as object;
+    };
+    return new Proxy({}, { get: (_, method: string) => functionOf(own(), method).bind(own()) });
+  },
+  planted(name: string) {
+    if (!world.options.plants.has(name)) return false;
+    world.reached.set(name, world.now);
+    return true;
   },
   get bug() {
     return current?.host.bug;
@@ -63,7 +89,9 @@ replace(process, {
   // Node gives most warnings only once, so they would set the first world apart.
   emitWarning: () => undefined,
   exit(code?: number) {
-    running().exit(code ?? running().exitCode ?? 0);
+    const exitCode = code ?? running().exitCode ?? 0;
+    running().events.emit("exit", exitCode);
+    running().exit(exitCode);
     throw ENDED;
   },
   execve(_file: string, [, ...args]: string[], env: NodeJS.ProcessEnv) {

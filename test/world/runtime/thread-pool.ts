@@ -3,9 +3,21 @@ import crypto from "node:crypto";
 import { Transform } from "node:stream";
 import zlib from "node:zlib";
 import { type AnyFunction, functionOf, replace } from "./replace.ts";
-import { after, world } from "./world.ts";
+import { after, running, world } from "./world.ts";
 
 const WORK_MS = 0.1;
+const HANGING_MS = 250;
+
+/** Keeps a thread of the running process waiting. */
+export function hangWhile(hangs: () => boolean, then: () => unknown): void {
+  if (!hangs()) return void then();
+  const { threads } = running();
+  threads.hanging++;
+  after(HANGING_MS, () => {
+    threads.hanging--;
+    hangWhile(hangs, then);
+  });
+}
 
 /** Gives the result of the work, or its error, to a callback in Node's style. */
 export function callBack(

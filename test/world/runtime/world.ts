@@ -1,5 +1,6 @@
 // The scheduler. One event runs at a time, to the end of its promises, on behalf of one simulated process.
 import { crc32 } from "node:zlib";
+import type { RaftTuning } from "@quorumbook/raft-store";
 import { Dice } from "./dice.ts";
 import { EventQueue, type WorldEvent } from "./event-queue.ts";
 import type { Host } from "./host.ts";
@@ -15,8 +16,27 @@ export let world: World;
 /** The process whose code runs now. Without one, Node's modules are the real ones. */
 export let current: Process | undefined;
 
+/** These take the place of the product's constants. build/plugin.ts says where. */
+export interface Limits {
+  readonly log?: Pick<RaftTuning, "segmentBytes" | "snapshotAfterBytes" | "trailingLogBytes">;
+  /** The lease on payouts, which a restored book waits out. */
+  readonly leaseMs?: number;
+  /** The backup takes a new snapshot so often. */
+  readonly backupSnapshotMs?: number;
+  /** A new setting is tried for so long. */
+  readonly trialMs?: number;
+}
+
+/** Hears what the nodes do with their books. */
+export interface Observer {
+  digest(index: number, at: number, value: string): void;
+  applied(type: string, status: string, isRepeat: boolean): void;
+}
+
 export interface WorldOptions {
   readonly seed: string;
+  /** The planted faults that are switched on. */
+  readonly plants: ReadonlySet<string>;
   /** A real folder for all disks. No simulated process sees its name. */
   readonly folder: string;
   /** The folder of the built product. */
@@ -45,6 +65,10 @@ export class World {
   readonly mounts = new Map<string, Volume>();
   readonly children = new Map<number, Child>();
   readonly events = new EventQueue();
+  /** When each planted fault was last reached. */
+  readonly reached = new Map<string, number>();
+  limits: Limits = {};
+  observer: Observer | undefined;
   #realWork: (() => Promise<unknown>) | undefined;
   #ending: { readonly failure: unknown } | undefined;
 

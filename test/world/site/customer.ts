@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import type { EventStream, QuorumbookClient } from "@quorumbook/client";
 import { demand, type Law } from "../laws.ts";
 import { world } from "../runtime/world.ts";
-import type { Provider } from "../stand-ins/provider.ts";
 import { within } from "../wait.ts";
-import { PASSWORD, valueOf } from "./visits.ts";
+import type { Machine } from "./machine.ts";
+import type { Site } from "./site.ts";
+import { ask, PASSWORD, valueOf } from "./visits.ts";
 
 export const DEPOSIT = 1_000_000;
 
@@ -24,10 +26,13 @@ export class Customer {
   readonly #refused = new Set<number>();
   readonly #streamed = new Set<number>();
   readonly #gameId: number;
+  readonly #site: Pick<Site, "machines" | "provider" | "noteBet">;
   #stream: EventStream | undefined;
   #lastAmount = 100;
+  #token: string | null = null;
 
-  constructor(name: string, client: QuorumbookClient, gameId: number) {
+  constructor(name: string, client: QuorumbookClient, gameId: number, site: Site) {
+    this.#site = site;
     this.name = name;
     this.client = client;
     this.userId = String(client.user?.id);
@@ -61,6 +66,8 @@ export class Customer {
     if (decision.type === "accepted") {
       const index = decision.commandIndex ?? decision.index;
       this.#acknowledged.set(stake, { index, at: world.now, law: "no lost bet" });
+      this.#site.noteBet();
+      void this.#readBack(client, decision.value.bet.id, index);
       return "accepted";
     }
     if (decision.type === "refused") this.#refused.add(stake);
@@ -68,8 +75,28 @@ export class Customer {
     return decision.problem.code;
   }
 
+  /** Sends one bet to a machine that should not take it, with the token that the customer has or with a new one from there. */
+  async tryBetAt({ url }: Machine): Promise<void> {
+    const post = (path: string, body: object, headers = {}) =>
+      ask(`${url}/api/${path}`, {
+        method: "POST",
+        headers: { "content-type": "application/json", ...headers },
+        body: JSON.stringify(body),
+      });
+    const login = await post("auth/login", { username: this.name, password: PASSWORD });
+    const token =
+      login.status === 200 ? (JSON.parse(login.text) as { accessToken: string }).accessToken : this.#token;
+    const stake = ++this.#lastAmount;
+    const order = { gameId: this.#gameId, outcome: "opt1", stake, odds: 1.01, accept: "better" };
+    const { status } = await post("bets", order, {
+      authorization: `Bearer ${token}`,
+      "idempotency-key": randomUUID(),
+    });
+    if (status === 201) this.#acknowledged.set(stake, { index: 0, at: world.now, law: "one book" });
+  }
+
   async withdraw(): Promise<string> {
-    return (await this.client.withdraw(1_000 + ++this.#lastAmount)).type;
+    return (await this.client.withdraw(this.#site.provider.nextAmount())).type;
   }
 
   /** After a disaster, this law protects the bets so far, except those that it allows the book to lose. */
@@ -94,8 +121,8 @@ export class Customer {
   }
 
   /** Compares the book with all answers so far. No request may be on its way. */
-  async audit(provider: Provider): Promise<void> {
-    const { name } = this;
+  async audit(): Promise<void> {
+    const [{ name }, { provider }] = [this, this.#site];
     const stakes = await within(
       30,
       `${name} reads their bets`,
@@ -118,6 +145,22 @@ export class Customer {
       assert.equal(valueOf(await this.client.commands.balance()).balance, left);
     };
     await within(120, `${name}'s balance is right`, addUp, "money adds up");
+  }
+
+  /** Asks any machine for a bet that has just been acknowledged. It may fail to answer, but must not deny the bet. */
+  async #readBack({ session, http }: QuorumbookClient, id: number, index: number): Promise<void> {
+    const { bookId = "" } = http.history;
+    const machine = world.delays.pick(this.#site.machines);
+    this.#token = await session.token();
+    const { status, headers } = await ask(`${machine.url}/api/bets/${id}`, {
+      headers: { authorization: `Bearer ${this.#token}`, "book-id": bookId, "book-min-index": String(index) },
+    });
+    const isDenied = status === 404 && headers.get("book-id") === bookId;
+    demand(
+      "read your writes",
+      !isDenied,
+      `${machine.name} does not know ${this.name}'s bet of entry ${index}`,
+    );
   }
 
   async #logIn(): Promise<boolean> {

@@ -1,6 +1,7 @@
 // The procedures that docs/operate/recovery.md lists.
+import assert from "node:assert/strict";
 import { demand, STORED_WITHIN_SECONDS } from "../laws.ts";
-import { note, world } from "../runtime/world.ts";
+import { after, note, world } from "../runtime/world.ts";
 import { pass, within } from "../wait.ts";
 import type { Machine } from "./machine.ts";
 import type { Site } from "./site.ts";
@@ -45,22 +46,57 @@ export async function restore(site: Site, ...flags: string[]): Promise<Machine> 
 
 /** Destroys all machines but one, and lets that one lead alone. */
 export async function recover(site: Site, survivor: Machine): Promise<void> {
-  const { nodeId, address } = survivor;
+  const { nodeId } = survivor;
   const applied = (await survivor.view())?.nodes.find((node) => node.nodeId === nodeId)?.appliedIndex ?? 0;
   for (const machine of site.others(survivor)) machine.cutPower();
   await pass(1);
   await survivor.stop();
   for (const customer of site.customers)
     customer.allowLoss("recover loses little", ({ index }) => index > applied);
-  await survivor.must(
-    `recover --data data/node1 --node ${nodeId} --members ${nodeId}=${address}:8101 --accept-data-loss`,
-  );
+  await survivor.must(recoverCommand(survivor));
   await survivor.start();
   await goOnAt(site, survivor);
 }
 
+export function recoverCommand({ nodeId, address }: Machine): string {
+  return `recover --data data/node1 --node ${nodeId} --members ${nodeId}=${address}:8101 --accept-data-loss`;
+}
+
+/** Restores the store in memory, as `verify` does, and compares the result with the nodes and the customers' answers. */
+export async function verifyStore(site: Site): Promise<void> {
+  const acknowledged = Math.max(...site.customers.map(({ newestIndex }) => newestIndex));
+  const verify = async () => {
+    const out = await site.desk.must(`verify ${site.store.url} --key backup.key --json`, { isQuiet: true });
+    const found = JSON.parse(out) as { index: number; at: string; digest: string };
+    assert.ok(
+      found.index >= acknowledged,
+      `it ends at entry ${found.index}, and ${acknowledged} was acknowledged`,
+    );
+    return found;
+  };
+  await pass(1);
+  const { index, digest } = await within(
+    2 * STORED_WITHIN_SECONDS,
+    "the store is whole",
+    verify,
+    "whole store",
+  );
+  for (const node of (await site.first.view())?.nodes ?? [])
+    if (node.digest?.index === index)
+      demand(
+        "whole store",
+        node.digest.value === digest,
+        `${node.nodeId} has another digest at entry ${index}`,
+      );
+}
+
 async function goOnAt(site: Site, machine: Machine): Promise<void> {
   site.machines = [machine];
+  // The lease began a little before the machine said that it is ready.
+  after(
+    (world.limits.leaseMs ?? 60_000) - 5_000,
+    site.provider.expectNoPayouts("the old book may still pay"),
+  );
   await within(60, "the markets resume", () => machine.must("resume --after-restore"), "back in service");
   await Promise.all(site.customers.map((customer) => customer.comeBack()));
 }

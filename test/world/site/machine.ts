@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { dirname } from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import type { Cluster } from "@quorumbook/client";
+import { makeFolderSync, syncFolderSync } from "@quorumbook/raft-store/platform";
+import { BrokenLaw } from "../laws.ts";
 import { HOME, Host } from "../runtime/host.ts";
 import { Child } from "../runtime/process.ts";
 import { nodeProgram } from "../runtime/programs.ts";
@@ -20,6 +22,7 @@ const RESTART_MS = 2_000;
 const FINAL_CODES = new Set([null, 0, 65, 70, 78]);
 const PAGE = '<!doctype html><html><head><title></title></head><body id="app"></body></html>';
 const READY = "Quorumbook is ready";
+const STACK = /^quorumbook: \w*Error.*\n {4}at /m;
 /** The timeline does without stacks, and without what every start prints. */
 const ROUTINE =
   /^quorumbook: (?:starting the|\w+ is ready|admin: |stopping …).*|^ {4}at .*|^With --recommended[^]*|(?<=Quorumbook is ready)[^]*/gm;
@@ -52,7 +55,7 @@ export class Machine extends Host {
 
   constructor(name: string) {
     super(name);
-    for (const folder of [HOME, "/tmp"]) this.does(() => mkdirSync(folder, { recursive: true }));
+    for (const folder of [HOME, "/tmp"]) this.does(() => makeFolderSync(folder));
     this.write("/usr/share/page/index.html", PAGE);
     this.write("/usr/bin/caddy", "", 0o755);
     this.programs.set("/usr/bin/caddy", caddy);
@@ -76,12 +79,14 @@ export class Machine extends Host {
   }
 
   write(path: string, text: string, mode = 0o600): void {
-    this.does(() => mkdirSync(dirname(path), { recursive: true }));
-    this.does(() => writeFileSync(path, text, { mode }));
+    this.does(() => makeFolderSync(dirname(path)));
+    this.does(() => writeFileSync(path, text, { mode, flush: true }));
+    this.does(() => syncFolderSync(dirname(path)));
   }
 
   remove(path: string): void {
     this.does(() => rmSync(path, { recursive: true }));
+    this.does(() => syncFolderSync(dirname(path)));
   }
 
   /** Sets these lines in its `quorumbook.env`. */
@@ -109,6 +114,8 @@ export class Machine extends Host {
         if (stream === child.stdout) run.out += text;
         const news = text.replaceAll(ROUTINE, "").trim();
         if (news !== "") say(news);
+        if (STACK.test(text))
+          world.end(new BrokenLaw("no crash", `"${words}" on ${this.name} prints:\n${text}`));
       });
     }
     child.on("exit", (code: number | null) => {
@@ -173,6 +180,11 @@ export class Machine extends Host {
     await server?.ended;
   }
 
+  async restart(): Promise<void> {
+    await this.stop();
+    await this.start();
+  }
+
   /** The others notice this at once, because its connections close. */
   kill(): void {
     note(this.name, "(all its processes are killed)");
@@ -183,9 +195,8 @@ export class Machine extends Host {
   /** The others hear nothing more, until it boots. */
   cutPower(): void {
     note(this.name, "(loses its power)");
-    this.hasPower = false;
     this.server = undefined;
-    this.signal("SIGKILL");
+    this.losePower();
   }
 
   /** Asks one of its servers on loopback, as curl would. */

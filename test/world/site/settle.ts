@@ -1,7 +1,7 @@
 // What must happen once the faults have ended. The operator runs `check`, and does only what it advises.
 import assert from "node:assert/strict";
-import { BACK_WITHIN_SECONDS, WELL_WITHIN_SECONDS } from "../laws.ts";
-import { note } from "../runtime/world.ts";
+import { BACK_WITHIN_SECONDS, type Law, WELL_WITHIN_SECONDS } from "../laws.ts";
+import { note, world } from "../runtime/world.ts";
 import { pass, within } from "../wait.ts";
 import { newsOf } from "./news.ts";
 import type { Site } from "./site.ts";
@@ -16,11 +16,7 @@ const ADVICE: readonly (readonly [RegExp, (site: Site) => unknown])[] = [
   [/Install (?:the )?release/, restartHalted],
   [/unfreeze|quorumbook freezes/, unfreeze],
   [/quorumbook reconcile/, reconcile],
-  // One machine waits the minute out. For a cluster, that would take most of a life's CPU time.
-  [
-    /has just replaced another/,
-    ({ first, machines }) => machines.length > 1 && first.run("lift-hold --minutes 1"),
-  ],
+  [/has just replaced another/, liftLongHold],
   // Like a repeat of the failed change, this makes a machine that has fallen back try again.
   [/repeat the command, or set another value/, ({ first }) => first.run("settings set BACKUP_DAYS=21")],
   [/rotate-keys --now/, ({ first }) => first.run("rotate-keys --now")],
@@ -52,11 +48,10 @@ export async function expectService(
   site: Site,
   seconds = BACK_WITHIN_SECONDS,
   machines = site.machines,
+  law: Law = "back in service",
 ): Promise<void> {
   await Promise.all(
-    machines.map((machine) =>
-      within(seconds, `Ann bets at ${machine.name}`, () => site.visit(machine), "back in service"),
-    ),
+    machines.map((machine) => within(seconds, `Ann bets at ${machine.name}`, () => site.visit(machine), law)),
   );
 }
 
@@ -78,6 +73,13 @@ async function followAdvice(site: Site, noteNews: (text: string) => void): Promi
   assert.ok(isWell, output);
   assert.ok(await site.doAllVote(), "the voters are not the operator's machines");
   if (site.hasFeed) await assertFeedsHaveKey(site);
+}
+
+/** One machine waits the whole minute out. For a cluster, that would take most of a life's CPU time. */
+async function liftLongHold({ first, machines, provider }: Site): Promise<void> {
+  if (machines.length === 1 || world.limits.leaseMs !== undefined) return;
+  provider.liftHolds();
+  await first.run("lift-hold --minutes 1");
 }
 
 async function setAside({ first }: Site): Promise<void> {

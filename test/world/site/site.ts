@@ -10,13 +10,15 @@ import { Feed } from "../stand-ins/feed.ts";
 import { Provider } from "../stand-ins/provider.ts";
 import { Store } from "../stand-ins/store.ts";
 import { pass, within } from "../wait.ts";
+import { Books } from "./books.ts";
 import { Customer, DEPOSIT } from "./customer.ts";
-import { watchDigests } from "./digests.ts";
 import { Machine } from "./machine.ts";
 import { newsOf } from "./news.ts";
 import { ADMIN, PASSWORD, signIn, valueOf } from "./visits.ts";
 
 const NAME = "bets.example";
+/** Three customers who bet every few seconds hardly ever leave such a pause. */
+const PAUSE_MS_MAX = 4_500;
 /** Each visitor uses a name of their own, so that they share no connection. */
 const urlFor = (visitor: string): string => `http://${visitor}.${NAME}:8080`;
 
@@ -34,6 +36,9 @@ export interface SiteOptions {
 export class Site {
   /** The members, as far as the operator knows. The book's name leads to these. */
   machines: Machine[] = [];
+  /** These have left the cluster, and have not been tried since. */
+  readonly removed: Machine[] = [];
+  readonly books = new Books();
   readonly database = new Database("database");
   readonly feed = new Feed();
   readonly provider = new Provider();
@@ -43,12 +48,18 @@ export class Site {
   /** What the operator keeps away from the machines, for a restore. */
   readonly safe = { key: "", settings: "" };
   readonly hasFeed: boolean;
+  readonly hasDatabase: boolean;
+  /** When each bet was acknowledged. */
+  readonly #betTimes: number[] = [];
+  #desk: Machine | undefined;
   #machinesEver = 0;
   #cashierKey: string | undefined;
   #crowd: Promise<unknown> | undefined;
 
-  private constructor(hasFeed: boolean) {
+  private constructor(hasFeed: boolean, hasDatabase: boolean) {
+    this.hasDatabase = hasDatabase;
     this.hasFeed = hasFeed;
+    world.observer = this.books;
     world.names.set(NAME, () => this.machines.map(({ address }) => address));
   }
 
@@ -59,7 +70,7 @@ export class Site {
     hasFeed = false,
     settings,
   }: SiteOptions = {}): Promise<Site> {
-    const site = new Site(hasFeed);
+    const site = new Site(hasFeed, hasDatabase);
     const first = site.newMachine();
     const all = {
       QUORUMBOOK_NODES: "1",
@@ -78,7 +89,6 @@ export class Site {
     site.machines = [first];
     while (site.machines.length < machines) await site.addMachine();
     await site.#welcome(["ann", "bob", "cyd"]);
-    void watchDigests(site);
     return site;
   }
 
@@ -93,6 +103,13 @@ export class Site {
 
   get ann(): Customer {
     return this.customers[0]!;
+  }
+
+  /** The operator's own computer, which has the key of the backup. */
+  get desk(): Machine {
+    this.#desk ??= new Machine("desk");
+    this.#desk.write("backup.key", this.safe.key);
+    return this.#desk;
   }
 
   /** An empty machine, which is not a member. */
@@ -193,7 +210,32 @@ export class Site {
     const crowd = this.#crowd;
     this.#crowd = undefined;
     await within(60, "every request is decided", () => crowd, "back in service");
-    for (const customer of this.customers) await customer.audit(this.provider);
+    for (const customer of this.customers) await customer.audit();
+  }
+
+  noteBet(): void {
+    this.#betTimes.push(world.now);
+  }
+
+  /** Whether the book has acknowledged bets from that time until now, without a long pause. */
+  tookBetsSince(since: number): boolean {
+    const times = [since, ...this.#betTimes.filter((at) => at > since), world.now];
+    return times.every((at, place) => at - (times[place - 1] ?? at) < PAUSE_MS_MAX);
+  }
+
+  /** Returns the client of a new customer, who has paid money in. */
+  async signUp(name: string): Promise<QuorumbookClient> {
+    const client = await signIn(urlFor(name), name, "register");
+    const { commands, http } = await this.admin();
+    const userId = String(client.user?.id);
+    const { payment } = valueOf(await client.commands.deposit(DEPOSIT, randomUUID()));
+    const { lastingId = "" } = valueOf(
+      await http.get<Payment>(`/api/admin/payments/${payment?.id}?consistency=linearizable`),
+    );
+    const reference = this.provider.move("deposit", userId, DEPOSIT, lastingId);
+    const body = { lastingId, userId, reference, amount: DEPOSIT, kind: "deposit", status: "done" } as const;
+    valueOf(await commands.call("POST /api/admin/payments/report", { body }));
+    return client;
   }
 
   /** Ann logs in at that machine, and bets. */
@@ -202,26 +244,11 @@ export class Site {
   }
 
   async #welcome(names: readonly string[]): Promise<void> {
-    const { commands, http } = await this.admin();
+    const { commands } = await this.admin();
     const market = { question: "Who wins?", category: "real" as const, outcomes: ["Home", "Away"] };
     const game = valueOf(await commands.createGame(market, randomUUID()));
     for (const name of names) {
-      const customer = new Customer(name, await signIn(urlFor(name), name, "register"), game.id);
-      const { userId } = customer;
-      const { payment } = valueOf(await customer.client.commands.deposit(DEPOSIT, randomUUID()));
-      const { lastingId = "" } = valueOf(
-        await http.get<Payment>(`/api/admin/payments/${payment?.id}?consistency=linearizable`),
-      );
-      const reference = this.provider.move("deposit", userId, DEPOSIT, lastingId);
-      const body = {
-        lastingId,
-        userId,
-        reference,
-        amount: DEPOSIT,
-        kind: "deposit",
-        status: "done",
-      } as const;
-      valueOf(await commands.call("POST /api/admin/payments/report", { body }));
+      const customer = new Customer(name, await this.signUp(name), game.id, this);
       await customer.follow();
       this.customers.push(customer);
     }

@@ -9,6 +9,8 @@ export class Database extends Host {
   readonly users = new Set(["book"]);
   /** A stopped server refuses connections at once. */
   isStopped = false;
+  /** As with a full disk, or `read_only`, it then still answers reads. */
+  refusesWrites = false;
   #files = 0;
   /** The real file that it serves. Set it to the result of `dump` to load that. */
   file = this.#newFile();

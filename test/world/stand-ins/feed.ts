@@ -1,9 +1,10 @@
 import { createServer } from "node:http";
 import { Host } from "../runtime/host.ts";
+import { world } from "../runtime/world.ts";
 
 /** A source of matches, in the format of openfootball. */
 export class Feed extends Host {
-  readonly url = `http://${this.address}`;
+  readonly url = "http://feed.example";
   /** The address of each request so far. */
   readonly askers: string[] = [];
   isFailing = false;
@@ -11,6 +12,7 @@ export class Feed extends Host {
 
   constructor() {
     super("feed");
+    world.names.set("feed.example", () => [this.address]);
     this.addMatch();
     this.spawn("feed", () =>
       createServer(({ socket }, response) => {

@@ -8,6 +8,7 @@ import type {
 } from "../../../packages/auth-server/src/storage/sqlite/messages.ts";
 import { BUSY } from "../../../packages/auth-server/src/storage/sqlite/result-codes.ts";
 import type { SqliteFile, Turns } from "../build/inside.ts";
+import { count } from "../counters.ts";
 import { placeOf } from "../runtime/files.ts";
 import { product } from "../runtime/programs.ts";
 import { after, really, running, world } from "../runtime/world.ts";
@@ -56,7 +57,9 @@ class SqliteThread extends EventEmitter {
     if (!(server instanceof Database) || server.isStopped) return this.#refuse(id, "connect ECONNREFUSED");
     if (!host.reaches(server) || !server.reaches(host)) return this.#retry(id, "connect ETIMEDOUT");
     if (!server.users.has(this.#url.username)) return this.#refuse(id, "Access denied", 0);
-    return this.#serve(server.file, request);
+    if (!server.refusesWrites || !isWrite(request)) return this.#serve(server.file, request);
+    count("the database refuses a write");
+    return this.#refuse(id, "The table is full");
   }
 
   #serve(path: string, request: Request): void {
@@ -93,6 +96,12 @@ class SqliteThread extends EventEmitter {
     this.#waiting.delete(answer.id);
     after(0.1, () => this.emit("message", answer), this.#owner);
   }
+}
+
+function isWrite(request: Request): boolean {
+  return (
+    request.kind !== "statement" || /^\s*(?:insert|update|delete|replace)\b/i.test(request.statement.sql)
+  );
 }
 
 Reflect.set(threads, "Worker", SqliteThread);

@@ -1,11 +1,12 @@
+import { cpSync } from "node:fs";
 import { Volume } from "../runtime/volume.ts";
-import { world } from "../runtime/world.ts";
+import { really, world } from "../runtime/world.ts";
 
 /** A place for the backup: a folder that every machine has mounted. */
 export class Store {
   /** The value of QUORUMBOOK_BACKUP_URL. */
   readonly url: string;
-  readonly volume: Volume;
+  volume: Volume;
   readonly #name = `backup-${world.mounts.size + 1}`;
   #swaps = 0;
 
@@ -20,7 +21,20 @@ export class Store {
     world.mounts.set(this.#name, new Volume(`${this.#name}-${++this.#swaps}`));
   }
 
-  /** Mounts the first disk again. */
+  /** The same for good. */
+  replaceDisk(): void {
+    this.empty();
+    this.volume = world.mounts.get(this.#name)!;
+  }
+
+  /** Returns another store with the same files. */
+  mirror(): Store {
+    const mirror = new Store();
+    really(() => cpSync(this.volume.root, mirror.volume.root, { recursive: true }));
+    return mirror;
+  }
+
+  /** Mounts its own disk again. */
   putBack(): void {
     world.mounts.set(this.#name, this.volume);
   }

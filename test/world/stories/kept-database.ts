@@ -1,6 +1,4 @@
 import assert from "node:assert/strict";
-import { cpSync } from "node:fs";
-import { really } from "../runtime/world.ts";
 import { burn, newHeir, restore } from "../site/disasters.ts";
 import { assertFeedsHaveKey, expectService, settle } from "../site/settle.ts";
 import { Site } from "../site/site.ts";
@@ -58,12 +56,6 @@ for (const isAtOnce of [true, false])
 const STILL_USED = /a machine of that book still uses the database/;
 const withoutBackup = ({ safe }: Site): string => safe.settings.replace(/^QUORUMBOOK_BACKUP_URL=.*/m, "");
 
-function mirrorOf({ volume }: Store): Store {
-  const mirror = new Store();
-  really(() => cpSync(volume.root, mirror.volume.root, { recursive: true }));
-  return mirror;
-}
-
 story("a backup file takes over a rotated database, once no old machine uses it", async () => {
   const site = await Site.open({ machines: 2 });
   const file = `${new Store().url}/book.backup`;
@@ -92,7 +84,7 @@ story(
     await site.first.must("rotate-secrets");
     site.startBetting();
     await pass(10);
-    const mirror = mirrorOf(site.store);
+    const mirror = site.store.mirror();
     for (const settings of [withoutBackup(site), site.safe.settings.replace(site.store.url, mirror.url)]) {
       const heir = newHeir(site, settings);
       assert.equal(await heir.tryStart(`restore ${mirror.url} --key backup.key`), false);
@@ -114,7 +106,7 @@ for (const machines of [1, 2])
       const site = await Site.open({ machines });
       site.startBetting();
       await pass(10);
-      const mirror = mirrorOf(site.store);
+      const mirror = site.store.mirror();
       site.store.volume.state = "hangs";
       const heir = newHeir(site, site.safe.settings.replace(site.store.url, mirror.url));
       await heir.refuses(`restore ${mirror.url} --key backup.key`, 78, STILL_USED);
@@ -138,7 +130,7 @@ story(
   async () => {
     const site = await Site.open({ machines: 2 });
     await pass(5);
-    const mirror = mirrorOf(site.store);
+    const mirror = site.store.mirror();
     site.first.cutPower();
     const heir = newHeir(site, site.safe.settings.replace(site.store.url, mirror.url));
     await heir.start(`restore ${mirror.url} --key backup.key`);

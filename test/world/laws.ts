@@ -33,6 +33,7 @@ export const LAWS = {
   "no false alarm":
     "`check` names no fault that is not there, and never says that nobody can bet while somebody does.",
   "harmless advice": "`check` advises nothing that would harm a living book.",
+  "sound files": "No kill and no power cut leaves a file that the next start takes for damaged.",
   "clean stop": "A server stops when it is told to, unless its disk or its database hangs.",
   "no crash":
     "No process ends by an error that nothing catches, no command prints a stack, and no request gets a 500.",

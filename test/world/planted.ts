@@ -230,6 +230,7 @@ export const INVENTED: Readonly<Record<string, Plant>> = {
     "betting-core/src/**/payments-table",
     /super\.restore\(id, row\);/,
     'if (id > 0 && row.claim && row.steps.at(-1).state === "requested" && PLANTED) { row = { ...row }; delete row.claim; } $&',
+    "sound files",
     "equal digests",
     "whole store",
     "paid once",

@@ -181,7 +181,7 @@ function playerFor(options: Options, built: readonly string[]): Player {
     });
     const { failure, seconds, trace } = outcome;
     progress.seconds += seconds;
-    if ((failure !== undefined && !options.has("score")) || options.has("keep")) timeline.forEach(say);
+    if ((failure !== undefined && untilSeconds === undefined) || options.has("keep")) timeline.forEach(say);
     const name =
       untilSeconds === undefined ? title : `${title} with ${plants.join(", ") || "no planted fault"}`;
     const figures = `${Math.round(seconds)} s in ${(cpuSeconds() - began).toFixed(1)} CPU s, ${trace}`;

@@ -44,6 +44,7 @@ export async function live({ rounds, machines }: LifeOptions): Promise<void> {
   if (kind.machines === 1) count("a life has one machine");
   else count(kind.machines < 5 ? "a life has three machines" : "a life has five machines");
   world.limits = kind.limits;
+  world.mayHaveDamage = false;
   const settings =
     kind.archiveRows === undefined ? {} : { QUORUMBOOK_ARCHIVE_TEST_ROWS: `${kind.archiveRows}` };
   const site = await Site.open({ ...kind, settings });

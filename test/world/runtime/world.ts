@@ -68,6 +68,8 @@ export class World {
   /** When each planted fault was last reached. */
   readonly reached = new Map<string, number>();
   limits: Limits = {};
+  /** A story may damage files by hand, and a life never does. */
+  mayHaveDamage = true;
   observer: Observer | undefined;
   #realWork: (() => Promise<unknown>) | undefined;
   #ending: { readonly failure: unknown } | undefined;

@@ -22,6 +22,7 @@ const RESTART_MS = 2_000;
 const FINAL_CODES = new Set([null, 0, 65, 70, 78]);
 const PAGE = '<!doctype html><html><head><title></title></head><body id="app"></body></html>';
 const READY = "Quorumbook is ready";
+const DAMAGE = /CODEC_\w+|RAFT_STORAGE_CORRUPT|FILE_DAMAGED| is damaged/;
 const STACK = /^quorumbook: \w*Error.*\n {4}at /m;
 /** The timeline does without stacks, and without what every start prints. */
 const ROUTINE =
@@ -114,8 +115,9 @@ export class Machine extends Host {
         if (stream === child.stdout) run.out += text;
         const news = text.replaceAll(ROUTINE, "").trim();
         if (news !== "") say(news);
-        if (STACK.test(text))
-          world.end(new BrokenLaw("no crash", `"${words}" on ${this.name} prints:\n${text}`));
+        const printed = `"${words}" on ${this.name} prints:\n${text}`;
+        if (STACK.test(text)) world.end(new BrokenLaw("no crash", printed));
+        if (!world.mayHaveDamage && DAMAGE.test(text)) world.end(new BrokenLaw("sound files", printed));
       });
     }
     child.on("exit", (code: number | null) => {

@@ -17,8 +17,8 @@ await runCommand("quorumbook", async () => {
     loadSettings(process.env);
   if (command !== undefined) return await command.run(words);
   await import("./operator/main.ts");
-  // It may have given up on a folder that hangs.
-  if (process.exitCode) endSoon();
   return Number(process.exitCode ?? 0);
 });
 if (name === "start" && words[0] !== AWAIT_PERSON) keepContainerOpen(Number(process.exitCode), process.env);
+// These may have given up on a folder that hangs.
+if (name === "settings" || name === "recover" || (command === undefined && process.exitCode)) endSoon();

@@ -5,7 +5,6 @@ import { CodecError, checkBook } from "@quorumbook/betting-core";
 import { writeOrigin } from "@quorumbook/node-server/operations";
 import { type DataDirReport, readLog, recoverLostMajority, verifyDataDir } from "@quorumbook/raft-store";
 import { CommandError } from "../lib/command-error.ts";
-import { endSoon } from "../lib/end-soon.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { table } from "../lib/table.ts";
 import { archiveIn } from "./archive/needed-segments.ts";
@@ -121,8 +120,6 @@ export function dataCommands(program: Command, shell: Shell): void {
           : await refuseLiving(dataDir, shell.env, output.progress);
         const forced = await recoverLostMajority({ dataDir, nodeId, members, acceptDataLoss: true });
         await writeOrigin(dataDir, { silentAfter });
-        // The store may hang.
-        endSoon();
         output.answer(
           forced,
           `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +

@@ -8,7 +8,6 @@ import { ENV_FILE, envLine, isSetting, loadEnvFile } from "../../config/env-file
 import { PLACEMENT } from "../../config/placement.ts";
 import { readDataDir } from "../../config/settings.ts";
 import { CommandError } from "../../lib/command-error.ts";
-import { endSoon } from "../../lib/end-soon.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
@@ -52,8 +51,6 @@ export async function settingsCommand(
       const { followMove } = await import("./follow-move.ts");
       const words = await followMove(cluster, before.settings, (await present(env)).settings);
       if (words !== undefined) say(words);
-      // The former store may hang.
-      endSoon();
     }
     if (GUARDS.some((name) => name in changes))
       say(`The book keeps a stricter guard until ${typedCommand("guards")} weakens it.`);

@@ -1,7 +1,7 @@
 // The file in which `quorumbook changes` keeps its place.
 import { accessSync, constants, existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { writeFileAtomically } from "../../data-folder/data-folder.ts";
+import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 
@@ -36,7 +36,7 @@ export class CursorFile {
   /** After a power cut the file may have an earlier cursor, which only repeats some items. */
   keep(cursor: string): void {
     if (cursor === this.cursor) return;
-    writeFileAtomically(this.#path, `${cursor}\n`, true);
+    writeDurablySync(this.#path, `${cursor}\n`);
     this.cursor = cursor;
   }
 }

@@ -12,13 +12,15 @@ const OWN_WAYS: readonly RegExp[] = [
   /^packages\/node-server\/src\/backup\/places\/folder-place\.ts$/,
   // Other programs append to these disposable files, and only people read them.
   /^packages\/system\/src\/processes\/log-file\.ts$/,
+  // These only read files of the installed package.
+  /^packages\/auth-server\/src\/site\/(?:branded-files|manual\/serve-manual)\.ts$/,
 ];
 
 const WRITE =
   /(?<![\w.#])(?:(?:fs|promises)\.)?(?:(?:writeFile|appendFile|copyFile|cp)(?:Sync)?|createWriteStream)\s*\(/g;
 /** The flags are a string, so this is looked for in the text. */
 const OPEN_TO_WRITE = /(?<![\w#])open(?:Sync)?\([^;\n]*, "(?:[wa]x?\+?|r\+)"/g;
-const BARE_READ = /\bJSON\s*\.\s*parse\s*\(\s*(?:await\s+)?readFile(?:Sync)?\s*\((?!join\(webRoot)/g;
+const BARE_READ = /\bJSON\s*\.\s*parse\s*\(\s*(?:await\s+)?readFile(?:Sync)?\s*\(/g;
 
 export const twoKindsOfFile: Rule = {
   name: "each file is durable or disposable",

@@ -33,7 +33,6 @@ export class CursorFile {
       );
   }
 
-  /** After a power cut the file may have an earlier cursor, which only repeats some items. */
   keep(cursor: string): void {
     if (cursor === this.cursor) return;
     writeDurablySync(this.#path, `${cursor}\n`);

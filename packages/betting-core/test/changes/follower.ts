@@ -143,7 +143,7 @@ export class Follower {
   #comparePayments(book: Book): void {
     for (const { id, kind, state, amount } of all((query) => book.payments(query))) {
       const hasMoved = state === "confirmed" || (kind === "withdrawal" && state === "requested");
-      const moved = !hasMoved ? 0 : kind === "deposit" ? amount : -amount;
+      const moved = !hasMoved ? 0 : kind === "deposit" ? amount : 0 - amount;
       const isPaid = kind === "withdrawal" && state === "confirmed";
       deepEqual(this.#payments.get(id) ?? { moved: 0, isPaid: false }, { moved, isPaid }, `payment ${id}`);
     }

@@ -15,12 +15,7 @@ import {
 } from "./shape.ts";
 
 /** Only the library makes these, so they may gain members although its functions take them back. */
-const MADE_BY_LIBRARY: ReadonlySet<string | undefined> = new Set([
-  "Book",
-  "Commands",
-  "HttpClient",
-  "QuorumbookClient",
-]);
+const MADE_BY_LIBRARY: ReadonlySet<string | undefined> = new Set(["Book", "Commands", "HttpClient"]);
 
 /** Each break once, by an id of its own, with the shortest path at which it was found. */
 type Found = Map<string, { readonly path: string; readonly what: string }>;

@@ -16,6 +16,8 @@ import {
   type UnixMillis,
 } from "../kernel/base/units.ts";
 import type { PlaceBet } from "../kernel/bets/numbered-bet.ts";
+import { dividendOf } from "../kernel/pricing/tote.ts";
+import type { GameView } from "../kernel/views.ts";
 import { outcomeNamed } from "./matches.ts";
 import { answerNamed, gameNamed, namesQuestion } from "./questions.ts";
 import { Refusal } from "./refusal.ts";
@@ -50,8 +52,21 @@ export function quoteOf(
     return preview.rejection;
   const odds = book.oddsOfStake(gameId, stake)![outcomePosition(outcome)];
   if (odds === null || odds === undefined) return { code: "outcome_not_offered", outcome };
-  const isPool = book.game(gameId)!.pricing.strategy === "tote";
-  return { odds: isPool ? null : odds / ODDS_SCALE, potentialPayoutCents: payoutOf(stake, odds) };
+  const game = book.game(gameId)!;
+  if (game.pricing.strategy !== "tote")
+    return { odds: odds / ODDS_SCALE, potentialPayoutCents: payoutOf(stake, odds) };
+  return {
+    odds: null,
+    potentialPayoutCents: payoutOf(stake, dividendAfter(game, outcomePosition(outcome), stake)),
+  };
+}
+
+/** What a pool would pay on this outcome if the stake were its last. */
+function dividendAfter({ outcomes, pricing, totalStaked }: GameView, position: number, stake: number): Odds {
+  const staked = outcomes.map((outcome, at) => outcome.staked + (at === position ? stake : 0));
+  const text = { pricing, virtual: [], totalVirtual: 0 };
+  const market = { text, staked, liabilities: staked, totalStaked: totalStaked + stake };
+  return trusted(dividendOf(market, [position], position));
 }
 
 function pickedIn(book: Book, order: object): { gameId: GameId; outcome: OutcomeKey; stake: MinorUnits } {

@@ -129,6 +129,20 @@ test.each([1, 1000, 5000, 20_000])("a bet of %i cents gets exactly what its quot
   }
 });
 
+test.each([0, 1_000, 5_000])(
+  "with %i cents on the other answer, a pool quotes what the last bet is paid",
+  (others) => {
+    const book = openBookmaker({ welcomeCents: 10_000 });
+    const question = book.ask({ ...RAIN, odds: "pool" });
+    if (others > 0) book.bet({ customer: "ann", question, pick: "No", stakeCents: others });
+    const order = { question, pick: "Yes", stakeCents: 1_000 };
+    const quote = book.quote(order);
+    const { id } = book.bet({ ...order, customer: "ben" });
+    book.settle({ question, answer: "Yes" });
+    expect(book.findBet(id)?.payoutCents).toBe(quote.potentialPayoutCents);
+  },
+);
+
 test("a quote is refused like the bet, and a pool has no odds", () => {
   const book = openBookmaker();
   const match = book.offerMatch({ home: "Leeds", away: "Hull", odds: ODDS });
@@ -154,7 +168,7 @@ test.each([
   [undefined, 12, 10_000],
   ["few", 2, 10_000],
   ["few", 12, 75_000],
-  ["room", 12, 800_000],
+  ["room", 12, 950_000],
   ["crowd", 2, 200_000],
   ["crowd", 12, 1_000_000],
 ] as const)(

@@ -138,7 +138,11 @@ export async function appendRecord(
   try {
     isStored = await storage.append(number, bytes);
   } catch (cause) {
-    throw new BookStorageError("write_failed", "The act may not be stored, so the book is closed", cause);
+    throw new BookStorageError(
+      "write_failed",
+      "The act may or may not be stored, so the book is closed",
+      cause,
+    );
   }
   if (isStored === false)
     throw new BookStorageError(

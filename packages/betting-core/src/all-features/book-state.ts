@@ -4,6 +4,7 @@ import type { ArrivingGame } from "../features/archive/arriving-game.ts";
 import { ArchivedTable } from "../features/archived-rows/archived-table.ts";
 import { type ClusterRecord, RECORDS } from "../features/cluster-settings/records-table.ts";
 import { type CustomerTerms, TERMS } from "../features/customers/terms.ts";
+import { type DescriptionPart, DESCRIPTIONS } from "../features/descriptions/descriptions-table.ts";
 import { drawsList, DrawsTable, revealDeadlines } from "../features/draws/draws-table.ts";
 import { VOIDED_SPANS, type VoidedSpan } from "../features/due/voided-spans.ts";
 import { FEEDS, FeedsTable } from "../features/feeds/feeds-table.ts";
@@ -168,6 +169,7 @@ export class BookState extends KernelState {
   readonly dayWins = new DayWinsTable();
   readonly daySums = new DaySums(this.hasher);
   readonly waiting = new WaitingTable(this.hasher);
+  readonly descriptions = new RecordTable<readonly DescriptionPart[]>(this.hasher, DESCRIPTIONS);
 
   // These follow from the tables, so no snapshot or digest has them.
   readonly multiplesIndex: MultiplesIndex = new MultiplesIndex(this);
@@ -234,6 +236,7 @@ export class BookState extends KernelState {
       this.dayWins,
       this.daySums,
       this.betKeys,
+      this.descriptions,
     ];
   }
 

@@ -17,6 +17,7 @@ import { voidBet } from "../features/corrections/void-bet.ts";
 import { voidSale } from "../features/corrections/void-sale.ts";
 import { setTerms } from "../features/customers/set-terms.ts";
 import { writeOff } from "../features/customers/write-off.ts";
+import { describeGame } from "../features/descriptions/describe-game.ts";
 import { revealSeed } from "../features/draws/reveal-seed.ts";
 import { reportFeed } from "../features/feeds/report-feed.ts";
 import { releaseFreeze } from "../features/set-aside/release-freeze.ts";
@@ -174,4 +175,5 @@ export const COMMAND_LIST = [
   doubtDeposit,
   decideDeposit,
   adjustPoints,
+  describeGame,
 ] as const;

@@ -42,6 +42,13 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     prevents: "keeps a typing error in the odds from being paid out.",
   },
   {
+    name: "oddsLadder",
+    kinds: ["club", "operator"],
+    rules: { oddsLadder: true },
+    does: "The model's odds above 10 are rounded down to round steps, such as 13 or 67.",
+    prevents: "keeps long odds from filling their buttons with decimals.",
+  },
+  {
     name: "pendingMoney",
     kinds: ["operator"],
     rules: { pendingMoney: true },

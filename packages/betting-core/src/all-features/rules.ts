@@ -15,6 +15,7 @@ import { confirmResults, overroundBp, type WithFeedRules } from "../features/fee
 import { refuseGuessedPrices, type WithFixtureRules } from "../features/fixtures/rules.ts";
 import { inPlay, type InPlayRules, showNotices, type WithInPlayRules } from "../features/in-play/rules.ts";
 import { confirmLoosening, promptLimits, type WithLimitRules } from "../features/limits/rules.ts";
+import { oddsLadder, type WithLadderRules } from "../features/matches/odds-ladder.ts";
 import {
   type MultipleRules,
   multipleRulesOf,
@@ -67,7 +68,8 @@ export interface Rules
     WithPointsRules,
     WithRiskRules,
     WithReviewRules,
-    WithArchiveRules {}
+    WithArchiveRules,
+    WithLadderRules {}
 
 /** Rules to replace, each as a whole. What `pricing`, `multiples`, `risk`, `inPlay` and `points` leave out has its default. */
 export type RulesChange = Partial<
@@ -127,6 +129,7 @@ export const RULES: RuleList<Rules, RulesChange> = new RuleList<Rules, RulesChan
     reviewProfit,
     sideBets,
     archiveEarly,
+    oddsLadder,
   },
   [
     "currency",

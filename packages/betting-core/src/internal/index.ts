@@ -38,7 +38,7 @@ export { implausibleOdds } from "../kernel/pricing/implausible-odds.ts";
 export type { MarketTab } from "../markets/market-declaration.ts";
 export { placesOf } from "../markets/market-kind.ts";
 export { marketNamed, MARKETS } from "../markets/market-types.ts";
-export { movingPricing, reserveOfDepth } from "../markets/moving-pricing.ts";
+export { type Depth, DEPTHS, movingPricing, reserveOfDepth } from "../markets/moving-pricing.ts";
 export { competitionKeyOf, seasonOf, teamKeyOf } from "../markets/name-keys.ts";
 export { isOnlyPlaceholder, isPlaceholder } from "../markets/placeholders.ts";
 export { oneSidedFault } from "../markets/possible-scores.ts";
@@ -64,3 +64,4 @@ export {
   type Position,
 } from "../queries/changes/change.ts";
 export { afterRestore, isPosition, listChanges, newestPosition } from "../queries/changes/list-changes.ts";
+export { ADDITIONS_MAX, DESCRIPTION_MAX } from "../features/descriptions/describe-game.ts";

@@ -14,7 +14,7 @@ export type Depth = (typeof DEPTHS)[number];
  */
 const RESERVES: Readonly<Record<Depth, readonly [forTwo: number, forEachMore: number]>> = {
   few: [100, 65],
-  room: [1_000, 700],
+  room: [1_000, 850],
   crowd: [2_000, 1_500],
 };
 

@@ -5,6 +5,7 @@ import {
   amount,
   type BetDetailView,
   type Book,
+  DEFAULT_PRICING,
   type GameId,
   logIndex,
   minorUnits,
@@ -13,6 +14,7 @@ import {
   type Pricing,
   unixMillis,
 } from "../../src/index.ts";
+import { DEPTHS, movingPricing, reserveOfDepth } from "../../src/markets/moving-pricing.ts";
 import { ALICE, Bench, bet, BOB, newestBook, START } from "../fixtures.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { Random } from "../support/random.ts";
@@ -28,6 +30,8 @@ interface Leg {
   readonly position: number;
   readonly share: number;
   readonly sells: boolean;
+  /** The share of the bet that is sold; all of it by default. */
+  readonly part?: number;
 }
 
 type History = readonly (readonly [position: number, share: number])[];
@@ -61,6 +65,41 @@ describe.each(["ratio/pre", "ratio/post", "cpmm", "lmsr"] as const)("%s", (strat
   });
 });
 
+describe.each(DEPTHS)("moving odds for the depth %s", (depth) => {
+  test.each([2, 3, 12])(
+    "with %i answers, bets and cash-outs give no sure win, and cost the house at most the reserve",
+    { timeout: PATIENCE_MS },
+    (outcomes) => {
+      const random = new Random(33);
+      const pricing = { ...DEFAULT_PRICING, ...movingPricing(reserveOfDepth(depth, outcomes)) };
+      let sold = 0;
+      for (let number = 0; number < budget(1, 10); number++) {
+        const history: History = Array.from({ length: random.below(4) }, () => [
+          random.below(outcomes),
+          random.fraction() ** 8,
+        ]);
+        let best: { legs: readonly Leg[]; profit: number } = { legs: [], profit: Number.NEGATIVE_INFINITY };
+        for (let attempt = 0; attempt < budget(16, 100, 6); attempt++) {
+          // The cap is far above what moves these odds, so most shares of it are small.
+          const fresh = drawn(outcomes, random).map((leg) =>
+            leg.sells
+              ? { ...leg, part: random.pick([1, 0.5, 0.1]) }
+              : { ...leg, share: leg.share ** random.pick([1, 6, 12]) },
+          );
+          const legs =
+            best.legs.length > 0 && random.fraction() < 0.5 ? varied(best.legs, outcomes, random) : fresh;
+          const walk = walkOf(pricing, outcomes, history, legs);
+          sold += walk.sold;
+          expect(walk.worstCase).toBeLessThanOrEqual(pricing.margin);
+          if (walk.profit > best.profit) best = { legs, profit: walk.profit };
+        }
+        if (best.profit > 0) expect.fail(`wins: ${JSON.stringify({ history, best })}`);
+      }
+      expect(sold).toBeGreaterThan(0);
+    },
+  );
+});
+
 test("the search finds sure wins under unsafe terms", () => {
   const pricing = beyond({ ...fine("ratio/pre"), commissionBp: 200 }, 2, 8);
   const random = new Random(32);
@@ -92,17 +131,20 @@ function walkOf(
   outcomes: number,
   history: History,
   legs: readonly Leg[],
-): { readonly profit: number; readonly sold: number } {
+): { readonly profit: number; readonly sold: number; readonly worstCase: number } {
   const { bench, id } = opened(pricing, outcomes, history);
   let sold = 0;
-  const sell = ({ id: betId }: BetDetailView): void => {
+  let worstCase = 0;
+  const sell = ({ id: betId, stake }: BetDetailView, part = 1): void => {
     const command = { type: "cashOut", actor: ALICE, betId, price: minorUnits(1), accept: "any" } as const;
-    if (bench.apply(command).outcome.status === "accepted") sold++;
+    const partial = part < 1 && { stake: minorUnits(Math.ceil(stake * part)) };
+    if (bench.apply({ ...command, ...partial }).outcome.status === "accepted") sold++;
+    worstCase = Math.max(worstCase, bench.book.exposure(id)!.worstCase);
   };
-  for (const { position, share, sells } of legs) {
+  for (const { position, share, sells, part } of legs) {
     const own = ownBets(bench.book);
     const chosen = own[Math.floor(share * own.length)];
-    if (sells && chosen !== undefined) sell(chosen);
+    if (sells && chosen !== undefined) sell(chosen, part);
     else
       bench.apply(
         order(id, position, Math.floor((bench.book.game(id)?.outcomes[position]?.cap ?? 0) * share)),
@@ -120,7 +162,7 @@ function walkOf(
     profit = Math.max(profit, worstOf(bench.book, outcomes));
   }
   for (const own of ownBets(bench.book)) sell(own);
-  return { profit: Math.max(profit, worstOf(bench.book, outcomes)), sold };
+  return { profit: Math.max(profit, worstOf(bench.book, outcomes)), sold, worstCase };
 }
 
 function ownBets(book: Book): readonly BetDetailView[] {

@@ -13,6 +13,7 @@ const GROWN: Readonly<Record<number, readonly string[]>> = {
   4: ["putFixture", "setLive", "setPrices", "recordFacts", "cashOutMultiple", "setRules"],
   5: ["cashOut", "requestCashOut", "cashOutMultiple", "setRules"],
   6: ["openRound", "recordFacts", "setRules", "settleGame"],
+  7: ["setRules"],
 };
 
 export function goldenFileOf(version: number): URL {

@@ -12,6 +12,7 @@ import { clubRoutes } from "../features/club/routes.ts";
 import { seasonRoutes } from "../features/club/season-routes.ts";
 import { clusterRoutes } from "../features/cluster/routes.ts";
 import { customerRoutes } from "../features/customers/routes.ts";
+import { descriptionRoutes } from "../features/descriptions/routes.ts";
 import { drawRoutes } from "../features/draws/routes.ts";
 import { firstReadRoutes } from "../features/first-reads/routes.ts";
 import { importRoutes } from "../features/fixtures/import-fixtures.ts";
@@ -162,6 +163,7 @@ export async function createApp(
     clubRoutes,
     seasonRoutes,
     pointsRoutes,
+    descriptionRoutes,
     drawRoutes,
     fixtureRoutes,
     gameRoutes,

@@ -9,6 +9,7 @@ import { CHECK_ROUTES } from "./check/contract.ts";
 import { CLUB_ROUTES, SEASON_ROUTES } from "./club/contract.ts";
 import { CLUSTER_ROUTES } from "./cluster/contract.ts";
 import { CUSTOMER_ROUTES } from "./customers/contract.ts";
+import { DESCRIPTION_ROUTES } from "./descriptions/contract.ts";
 import { DRAW_ROUTES } from "./draws/contract.ts";
 import { FEED_ROUTES } from "./feeds/contract.ts";
 import { FIXTURE_ROUTES, IMPORT_ROUTES } from "./fixtures/contract.ts";
@@ -51,6 +52,7 @@ export const ROUTE_LIST = [
   CLUSTER_ROUTES,
   CUSTOMER_REPORT_ROUTES,
   CUSTOMER_ROUTES,
+  DESCRIPTION_ROUTES,
   DRAW_ROUTES,
   FEED_ROUTES,
   FIXTURE_ROUTES,

@@ -69,6 +69,7 @@ describe("quorumbook init", () => {
       ...(isOn && {
         refuseGuessedPrices: true,
         refuseImplausibleOdds: true,
+        oddsLadder: true,
         pendingMoney: true,
         reviewProfit: {},
         risk: {},

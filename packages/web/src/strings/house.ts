@@ -212,6 +212,7 @@ export const house = {
       partTeam: "Parted two teams",
       adjustPoints: "Gave or took points",
       rateTeams: "Gave teams ratings",
+      describeGame: "Described a game",
       describeTeam: "Changed how a team is shown",
       setCompetition: "Joined or parted competitions",
       withdrawRunner: "Withdrew a runner",

@@ -136,6 +136,11 @@ async function drawn({ admin, bettor, anyone: http, name }: Stop): Promise<void>
   const pricing = { strategy: "lmsr", virtualStake: 10_000, margin: 10_000 };
   const own = await admin.post<Game>("/api/games", { ...body, draw: undefined, pricing });
   expectStatus(await admin.get(`/api/games/${own.body.id}/odds?stake=1000`), 200);
+  const description = [{ text: "The house draws the winner." }];
+  const described = await admin.post(`/api/games/${own.body.id}/description`, description[0]);
+  expectStatus(described, 200);
+  expect(described.body).toMatchObject({ description, bets: 0, latest: [] });
+  expect((await admin.get(`/api/games/${own.body.id}/details`)).body).toEqual(described.body);
   // A tour that has been through the cashier's routes has left a book in which the house may not draw.
   const { body: rules } = await admin.get<{ hadCashier?: true }>("/api/rules");
   expectStatus(await admin.post(`/api/games/${own.body.id}/draw`, {}), rules.hadCashier ? 409 : 200);

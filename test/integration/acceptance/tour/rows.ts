@@ -158,6 +158,8 @@ export const NODE_ROUTES = [
   "PUT /api/games/{id}/prices",
   "PUT /api/prices",
   "POST /api/games/{id}/reschedule",
+  "POST /api/games/{id}/description",
+  "GET /api/games/{id}/details",
   "POST /api/games/{id}/void-bets",
   "POST /api/fixtures/{id}/void-bets",
   "POST /api/fixtures/{id}/start",

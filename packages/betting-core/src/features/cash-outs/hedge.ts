@@ -7,12 +7,16 @@
 // A cap at the stake would not help: a large bet lengthens the odds of the other side, so a bettor could take those,
 // and then get the large stake back.
 //
+// The market makers allow no sure win even without a commission. So their hedge pays none, and the house takes one cut
+// off the price. Otherwise a cash-out would cost more with every further outcome.
+//
 // Pricing at the odds without the bet would give everybody else a free option. Removing the bet from the sums would
 // make the market's next move free. Real hedging bets would need many ledger rows, and hold money until the result.
 
 import { payoutOf } from "../../kernel/base/money.ts";
 import { mulDivCeil } from "../../kernel/base/numbers/mul-div.ts";
 import { BASIS_POINTS, type MinorUnits, type Odds, trusted } from "../../kernel/base/units.ts";
+import { SINCE } from "../../kernel/base/versions.ts";
 import type { PricingStrategy } from "../../kernel/pricing/strategy.ts";
 import type { BookState } from "../../all-features/book-state.ts";
 import { reachOf } from "../../kernel/games/margin.ts";
@@ -20,8 +24,13 @@ import { oddsFor, positionsLeft, priceOf, strategyOf } from "../../kernel/games/
 import { liabilityOf } from "../../kernel/settlement/payout-rule.ts";
 import type { CashOutRecord } from "../../kernel/bets/departures-table.ts";
 import { copyGame, type GameRecord, isDecided, placesIn } from "../../kernel/games/game-record.ts";
+import { saleCutOf } from "./rules.ts";
 import type { StakeOfBet } from "./sale-offer.ts";
 import { pushBpAtMost } from "./worth.ts";
+
+const MARKET_MAKERS: ReadonlySet<string> = new Set(["lmsr", "cpmm"]);
+/** Rounding the odds down to a tick would be a second commission. */
+const AT_COST = { commissionBp: 0, tick: 1 };
 
 /**
  * Returns the price of a bet, and its hedge. It has none in a pool, with several places, on a decided outcome, if a hedge bet would be
@@ -41,6 +50,8 @@ export function hedgeOf(
   const payout = liabilityOf(state, game, bet, stake);
   const reach = reachOf(state, game);
   const market = copyGame(game, game.generation);
+  const hasOneCut = state.version >= SINCE.oneCut && MARKET_MAKERS.has(strategy.name);
+  if (hasOneCut) market.text = { ...game.text, pricing: { ...game.text.pricing, ...AT_COST } };
   const stakes = game.staked.map(() => 0);
   let price = payout;
   for (const position of positionsLeft(game)) {
@@ -53,8 +64,10 @@ export function hedgeOf(
     market.liabilities[position] = (market.liabilities[position] as number) + payout;
     market.totalStaked += needed;
   }
+  let cut = hasOneCut ? mulDivCeil(price, saleCutOf(state), BASIS_POINTS) : 0;
   // If stakes go back, an unsold bet gains nothing. So the gain of a sale is cut by the chance of that.
-  const cut = mulDivCeil(Math.max(0, price - stake), pushBpAtMost(state, game, at), BASIS_POINTS);
+  cut += mulDivCeil(Math.max(0, price - cut - stake), pushBpAtMost(state, game, at), BASIS_POINTS);
+  if (cut === price) return undefined;
   const last = stakes.findLastIndex((needed) => needed > 0);
   stakes[last] = (stakes[last] as number) + cut;
   return { price: price - cut, hedge: stakes };

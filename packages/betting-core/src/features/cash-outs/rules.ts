@@ -6,7 +6,7 @@ import { SINCE } from "../../kernel/base/versions.ts";
 import { rangeFault, type Rule } from "../../kernel/house/rule-list.ts";
 
 export interface WithCashOutRules {
-  /** What the house takes off the worth of a bet that it buys back at quoted odds, in basis points; from version 4 on. */
+  /** What the house takes off the worth of a bet that it buys back, in basis points; from version 4 on. */
   readonly saleCutBp?: number;
 }
 

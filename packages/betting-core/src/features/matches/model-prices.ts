@@ -4,7 +4,7 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import { present } from "../../kernel/base/present.ts";
 import type { Score } from "../../kernel/base/refusal-details.ts";
-import { SYSTEM, trusted } from "../../kernel/base/units.ts";
+import { type Odds, SYSTEM, trusted } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { isAllDecided } from "../../kernel/games/game-record.ts";
 import type { MarketKind } from "../../kernel/games/market-kind.ts";
@@ -30,6 +30,7 @@ import { betDelayOf } from "../fixtures/source-lag.ts";
 import { followsTie } from "../fixtures/tie-markets.ts";
 import type { SetPrices } from "../prices/set-prices.ts";
 import { type MarketRecord, marketsOf } from "./markets-of.ts";
+import { onLadder } from "./odds-ladder.ts";
 
 /** Prices in play are sent again after this time. */
 const REFRESH_MS = 5_000;
@@ -138,7 +139,12 @@ function quotesByModel(
   const overroundBp = (kind: MarketKind): number =>
     overroundOf(model, kind, inPlay !== undefined, allowsThinGuesses(rules));
   const moments = inPlay?.map((now) => ({ overroundBp, now })) ?? [{ overroundBp }];
-  return lowestQuotes(fit, redCards, kinds, moments);
+  const quotes = lowestQuotes(fit, redCards, kinds, moments);
+  if (rules?.oddsLadder !== true) return quotes;
+  return quotes.map((quote) => ({
+    ...quote,
+    odds: quote.odds.map((odds) => odds && trusted<Odds>(onLadder(odds))),
+  }));
 }
 
 /**

@@ -212,6 +212,12 @@ export const SINCE = {
 
   /** No rule changes. A ledger row, a bet and a result assert what must be true, so a wrong one stops its entry. */
   assertions: 7,
+  /** Under `lmsr` and `cpmm`, a cash-out pays one cut instead of a commission on each other outcome. */
+  oneCut: 7,
+  /** The rule `oddsLadder`. */
+  oddsLadder: 7,
+  /** A game can say how it will be decided. */
+  descriptions: 7,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -55,6 +55,16 @@ const CUSTOMERS_MOVES: Record<string, [weight: number, Move]> = {
 const STAFFS_MOVES: Record<string, [weight: number, Move]> = {
   prices: [6, movePrices],
   suspend: [0.5, (stage) => stage.send("suspendGame", { gameId: stage.game().id })],
+  describe: [
+    0.7,
+    (stage) =>
+      stage.book.version >= 7 &&
+      stage.send("describeGame", {
+        gameId: POOL,
+        text: `Rule ${stage.dice.below(3)}`,
+        add: stage.dice.percent(70),
+      }),
+  ],
   resume: [3, (stage) => stage.send("resumeGame", { gameId: stage.game().id })],
   start: [9, recordStart],
   facts: [4, recordFacts],

@@ -125,6 +125,14 @@ export const MATCH_MOVES: Moves = {
     },
   ],
   releasePrices: [0.5, (scene) => ({ gameId: scene.game().id })],
+  describeGame: [
+    0.6,
+    (scene) => ({
+      gameId: scene.game("open").id,
+      text: scene.dice.pick(["", "By the referee.", "By the paper."]),
+      add: scene.dice.percent(70),
+    }),
+  ],
   suspendGame: [0.5, (scene) => ({ gameId: scene.game("open").id })],
   resumeGame: [
     2,

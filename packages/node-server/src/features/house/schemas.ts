@@ -47,6 +47,9 @@ export const openingRuleFields = {
   archiveEarly: Type.Optional(
     Type.Boolean({ description: "A large book archives decided singles after 2 days instead of 30" }),
   ),
+  oddsLadder: Type.Optional(
+    Type.Boolean({ description: "The model's odds above 10 are rounded down to steps of 0.5, 1 or 5" }),
+  ),
   timeZone: Type.Optional(
     Type.String({
       minLength: 1,

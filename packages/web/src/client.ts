@@ -35,6 +35,7 @@ import { Outline } from "./stores/outline.ts";
 import { Preferences } from "./stores/preferences.ts";
 import { ServerClock } from "./stores/server-clock.ts";
 import { type SlipEntry, SlipStore } from "./stores/slip.ts";
+import { Suspense } from "./stores/suspense.ts";
 import { TickerStore } from "./stores/ticker.ts";
 
 export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
@@ -68,6 +69,7 @@ export const storedMultiples = tabStorage.list<Order<MultipleRequest>>("quorumbo
 
 export const preferences = new Preferences(browserStorage);
 export const notices = new Notices(after);
+export const suspense = new Suspense(after);
 export const serverClock = new ServerClock(Date.now);
 export const games = new GamesStore();
 export const fixtures = new FixturesStore(games);

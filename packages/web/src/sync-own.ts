@@ -24,6 +24,7 @@ import {
   refreshes,
   session,
   slip,
+  suspense,
   ticker,
 } from "./client.ts";
 import { editableMoney } from "./text/money.ts";
@@ -226,13 +227,13 @@ export function takePersonal(message: PersonalMessage): void {
       }
       break;
     case "betSettled":
-      bets.settled(message.bet, message.index);
+      tellResult(() => bets.settled(message.bet, message.index));
       break;
     case "paymentChanged":
       paymentChanges.value++;
       break;
     case "balanceChanged":
-      account.apply(message, message.index);
+      tellResult(() => account.apply(message, message.index));
       break;
     case "personalSnapshot":
       account.apply(message, message.index);
@@ -244,4 +245,10 @@ export function takePersonal(message: PersonalMessage): void {
     default:
       message satisfies never;
   }
+}
+
+/** The stores keep only what is newest, so news may reach them late. But it must not reach the next user's. */
+function tellResult(show: () => void): void {
+  const userId = session.user.peek()?.id;
+  suspense.tell(() => session.user.peek()?.id === userId && show());
 }

@@ -1,4 +1,4 @@
-import { minorUnits, odds, payoutOf } from "@quorumbook/betting-core";
+import { minorUnits, ODDS_SCALE, odds, payoutOf } from "@quorumbook/betting-core";
 import type { Bet } from "@quorumbook/client";
 import { oddsToUnits } from "../text/odds.ts";
 
@@ -10,6 +10,11 @@ import { oddsToUnits } from "../text/odds.ts";
  */
 export function potentialReturn(stake: number, decimalOdds: number): number {
   return payoutOf(minorUnits(stake), odds(oddsToUnits(decimalOdds)));
+}
+
+/** The book refuses a smaller stake at these odds, because it would win nothing. */
+export function leastStake(decimalOdds: number): number {
+  return Math.ceil(ODDS_SCALE / Math.max(1, oddsToUnits(decimalOdds) - ODDS_SCALE));
 }
 
 /** What the unsold stake of an open bet pays if it wins, after late withdrawals took their percentage off the winnings. */

@@ -15,6 +15,8 @@ const SWITCH = ["on", "off"] as const;
 export class Preferences {
   readonly oddsFormat: Signal<OddsFormat>;
   readonly accept: Signal<AcceptPolicy>;
+  /** Whether `better` also takes slightly lower odds. `auto` does so with play money. */
+  readonly smallMoves: Signal<"auto" | "on" | "off">;
   /** `auto` follows the browser. */
   readonly language: Signal<Language | "auto">;
   /** Whether single keys such as `/` are commands. */
@@ -32,6 +34,7 @@ export class Preferences {
     this.oddsFormat = this.#suggested.oddsFormat.value;
     // The key `quorumbook.accept` holds the default of an earlier page, which nobody chose.
     this.accept = storedSignal(storage, "quorumbook.if-odds-change", ACCEPT_POLICIES, "better");
+    this.smallMoves = storedSignal(storage, "quorumbook.small-moves", ["auto", ...SWITCH], "auto");
     this.language = this.#suggested.language.value;
     this.shortcuts = storedSignal(storage, "quorumbook.shortcuts", SWITCH, "on");
     this.notifications = storedSignal(storage, "quorumbook.notifications", SWITCH, "off");

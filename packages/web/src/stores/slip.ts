@@ -33,6 +33,8 @@ export interface SlipEntry {
   readonly outcome: string;
   /** The odds that the bettor saw and agreed to. */
   readonly odds: number;
+  /** As a single, it has this stake instead of the slip's. */
+  readonly stakeText?: string;
   readonly state: EntryState;
 }
 
@@ -54,7 +56,7 @@ export class SlipStore {
   );
 
   readonly #stakeText = signal("");
-  /** One stake serves all picks. */
+  /** The stake of all picks that have none of their own. */
   readonly stakeText: ReadonlySignal<string> = this.#stakeText;
 
   /** Takes what was on the slip before the page was reloaded. */
@@ -103,6 +105,19 @@ export class SlipStore {
     );
   }
 
+  setOwnStake(id: string, stakeText: string): void {
+    this.#change(id, (entry) => ({
+      ...entry,
+      stakeText,
+      state: entry.state.type === "refused" ? { type: "editing" } : entry.state,
+    }));
+  }
+
+  /** What is typed as the stake of this single. */
+  stakeTextOf(entry: SlipEntry): string {
+    return hasOwnStake(entry) ? entry.stakeText : this.#stakeText.value;
+  }
+
   /** The bettor agrees to the odds as they are now. */
   acceptOdds(id: string, odds: number): void {
     this.#change(id, (entry) =>
@@ -113,7 +128,7 @@ export class SlipStore {
   /** The entry's order, or null if it has no stake or was already sent. */
   order(id: string, accept: AcceptPolicy): BetOrder | null {
     const entry = this.#entries.value.find((candidate) => entryId(candidate) === id);
-    const stake = parseMoney(this.#stakeText.value);
+    const stake = entry ? parseMoney(this.stakeTextOf(entry)) : null;
     if (!entry || stake === null || isInFlight(entry) || isOver(entry)) return null;
     return { gameId: entry.gameId, outcome: entry.outcome, stake, odds: entry.odds, accept };
   }
@@ -165,6 +180,10 @@ export class SlipStore {
 /** True while the entry's order is with the servers: it cannot be changed or taken back. */
 export function isInFlight({ state }: SlipEntry): boolean {
   return state.type === "placing" || state.type === "checking" || state.type === "waiting";
+}
+
+export function hasOwnStake(entry: SlipEntry): entry is SlipEntry & { readonly stakeText: string } {
+  return (entry.stakeText ?? "").trim() !== "";
 }
 
 function isEditable(entry: SlipEntry): boolean {

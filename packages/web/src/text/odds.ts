@@ -18,7 +18,10 @@ export function formatOdds(odds: number, format: OddsFormat, locale?: string): s
   const units = oddsToUnits(odds);
   switch (format) {
     case "decimal":
-      return decimalFor(locale).format(units / ODDS_SCALE);
+      // Long odds on a ladder are mostly whole, and then need no decimals.
+      return odds >= 10 && units % ODDS_SCALE === 0
+        ? String(units / ODDS_SCALE)
+        : decimalFor(locale).format(units / ODDS_SCALE);
     case "fractional":
       return fractional(units);
     case "american":

@@ -15,8 +15,12 @@ import { MatchLagNotice } from "../parts/safer-gambling/lag-notice.tsx";
 import { BreakBanner } from "../parts/day/break-banner.tsx";
 import { isNarrow } from "../parts/frame/screen-width.ts";
 import { Answers } from "../parts/games/answers.tsx";
+import { Description } from "../parts/games/description.tsx";
 import { GameControls, Playground } from "../parts/games/for-staff.tsx";
+import { LatestStakes } from "../parts/games/latest-stakes.tsx";
 import { Moves } from "../parts/games/moves.tsx";
+import { OwnWin } from "../parts/games/own-win.tsx";
+import { useDetails } from "../parts/games/use-details.ts";
 import { Meter } from "../parts/graphics/meter.tsx";
 import { layoutOf, MarketNotes } from "../parts/match/market.tsx";
 import { Stopped, TitleBoard } from "../parts/match/match-board.tsx";
@@ -25,6 +29,7 @@ import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings.ts";
 import { gameWords } from "../strings/games.ts";
 import { resultText } from "../virtual/result-text.ts";
+import { useReveal } from "../virtual/use-reveal.ts";
 import { VirtualShow } from "../virtual/virtual-show.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 
@@ -33,10 +38,15 @@ export function GamePage({ gameId }: { gameId: number }) {
   const isFound = useFound(() => offer.readGame(gameId));
   const game = games.find(gameId)?.value;
   if (!game) return isFound === false ? <NotFoundPage /> : <p class="empty">{strings.loading}</p>;
-  return <Game game={game} />;
+  return <Game key={game.id} latest={game} />;
 }
 
-function Game({ game }: { game: LiveGame }) {
+function Game({ latest }: { latest: LiveGame }) {
+  const show = useReveal(latest);
+  const game = show.told;
+  const details = useDetails(game);
+  const stakes = details?.latest ?? [];
+  const hasEnded = game.status === "settled" || game.status === "voided";
   useTitle(game.question);
   const state = game.status === "suspended" ? <Stopped text={statusText(game)} /> : statusText(game);
   const isAlone = game.fixtureId === undefined;
@@ -45,6 +55,7 @@ function Game({ game }: { game: LiveGame }) {
     <article class="page match">
       <TitleBoard back={strings.nav[isAlone ? "games" : "matches"]} title={game.question} state={state}>
         {isAlone && <span>{strings.category[game.category]}</span>}
+        {details && details.bets > 0 && <span data-testid="bet-count">{gameWords.bets(details.bets)}</span>}
         {followsStakes && <span>{gameWords.staked(formatMoney(game.totalStaked))}</span>}
         {game.startsAt !== undefined && <span>{formatTime(game.startsAt)}</span>}
         <Countdown game={game} />
@@ -55,21 +66,35 @@ function Game({ game }: { game: LiveGame }) {
       </TitleBoard>
       <BreakBanner />
       <MatchLagNotice fixtureId={game.fixtureId} />
+      <OwnWin gameId={game.id} />
+      {game.category === "virtual" && <VirtualShow game={latest} show={show} />}
       <div class={followsStakes ? "card panel question" : "card panel market"}>
         {followsStakes && game.status === "settled" && game.winner !== undefined && (
           <p class="banner">
             <b>{resultText(game)}</b> {game.drawnByHouse && gameWords.drawnByHouse}
           </p>
         )}
-        {followsStakes ? <Answers game={game} /> : <OutcomeGroup game={game} layout={layoutOf(game)} />}
+        {followsStakes ? (
+          <Answers game={game} drawChances={details?.drawChances} />
+        ) : (
+          <OutcomeGroup game={game} layout={layoutOf(game)} />
+        )}
         <MarketNotes game={game} />
         {followsStakes && game.category === "virtual" && game.status === "open" && (
           <p class="hint">{gameWords.drawIgnoresStakes}</p>
         )}
-        {followsStakes && <Moves game={game} />}
+        {details && <Description parts={details.description} />}
+        {followsStakes && !hasEnded ? (
+          <Moves game={game} latest={stakes} />
+        ) : (
+          stakes.length > 0 && (
+            <div class="moves alone">
+              <LatestStakes game={game} latest={stakes} />
+            </div>
+          )
+        )}
       </div>
       <OwnBets gameIds={[game.id]} />
-      {game.category === "virtual" && <VirtualShow game={game} />}
       {/* A wider screen has these next to the page and above it. */}
       {isNarrow.value && <GameControls gameId={game.id} />}
       {isNarrow.value && <Playground />}

@@ -3,11 +3,10 @@ import { type Signal, useSignal } from "@preact/signals";
 import { allowNotifications, canNotify } from "../api/notifications.ts";
 import { preferences } from "../client.ts";
 import { Choice } from "../parts/controls/choice.tsx";
+import { SmallMovesSwitch } from "../parts/slip/small-moves-switch.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { NewsSettings } from "../parts/news/news-settings.tsx";
-import { neverHadCashier } from "../site.ts";
 import { strings } from "../strings.ts";
-import { gameWords } from "../strings/games.ts";
 import { isPointsOnly } from "../parts/club/has-rounds.ts";
 
 export function SettingsPage() {
@@ -34,9 +33,7 @@ export function SettingsPage() {
               <span>{strings.slip.policy}</span>
               <Choice label={strings.slip.policy} names={strings.slip.policies} chosen={preferences.accept} />
             </label>
-            {neverHadCashier.value && preferences.accept.value === "better" && (
-              <p class="hint">{gameWords.takesLower}</p>
-            )}
+            <SmallMovesSwitch />
           </>
         )}
         <label>

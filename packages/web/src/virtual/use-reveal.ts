@@ -1,27 +1,45 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { suspense } from "../client.ts";
 import type { LiveGame } from "../stores/games.ts";
 
 /** The stage of the animation: no result yet, running, or finished. */
 export type Reveal = "waiting" | "running" | "done";
 
+export interface Show {
+  readonly reveal: Reveal;
+  /** The game as the rest of the page may show it: without its result, until the race has ended. */
+  readonly told: LiveGame;
+  readonly finished: () => void;
+  readonly again: () => void;
+}
+
 /**
- * Animates a result that arrives while the page is open. There is no animation for an older result, a dead heat or a
- * push, or if the reader prefers reduced motion.
+ * Animates a virtual game's result that arrives while the page is open. There is no animation for an older result, a dead
+ * heat or a push, or if the reader prefers reduced motion.
  */
-export function useReveal(game: LiveGame): { reveal: Reveal; finished: () => void; again: () => void } {
-  const settled = game.status === "settled";
-  const [reveal, setReveal] = useState<Reveal>(settled ? "done" : "waiting");
-  const wasSettled = useRef(settled);
-  useEffect(() => {
-    if (settled === wasSettled.current) return;
-    wasSettled.current = settled;
-    if (!settled) setReveal("waiting");
-    else setReveal(wantsNoMotion() ? "done" : "running");
-  }, [settled]);
+export function useReveal(game: LiveGame): Show {
+  const isSettled = game.status === "settled";
+  const isAnimated = game.category === "virtual" && !wantsNoMotion();
+  const untold = useRef<LiveGame | null>(null);
+  const [isReplaying, setReplaying] = useState(false);
+  const [, setFinishes] = useState(0);
+  if (!isSettled) untold.current = game;
+  else if (!isAnimated || game.winner === undefined) untold.current = null;
+  const before = isSettled ? untold.current : null;
+  const reveal = !isSettled ? "waiting" : before !== null || isReplaying ? "running" : "done";
+  const isToCome = isAnimated && !isSettled && game.status !== "voided";
+  const stage = before !== null ? "running" : isToCome ? "waiting" : "none";
+  useLayoutEffect(() => suspense.setStage(stage), [stage]);
+  useEffect(() => () => suspense.setStage("none"), []);
   return {
-    reveal: reveal === "running" && game.winner === undefined ? "done" : reveal,
-    finished: () => setReveal("done"),
-    again: () => setReveal(wantsNoMotion() ? "done" : "running"),
+    reveal,
+    told: before === null ? game : { ...before, status: "closed" },
+    finished: () => {
+      untold.current = null;
+      setReplaying(false);
+      setFinishes((count) => count + 1);
+    },
+    again: () => setReplaying(isAnimated),
   };
 }
 

@@ -3,19 +3,23 @@ import type { LiveGame } from "../stores/games.ts";
 import { DrawLink } from "./draw-link.tsx";
 import { Race } from "./race.tsx";
 import { resultText } from "./result-text.ts";
-import { useReveal } from "./use-reveal.ts";
+import type { Show } from "./use-reveal.ts";
 import { Wheel } from "./wheel.tsx";
 
 /** More runners than this do not fit on a track; they are fields of a wheel. */
 const RUNNERS_MAX = 6;
 
 /** Animates a result that is already fixed: a race for few outcomes, a wheel for many. */
-export function VirtualShow({ game }: { game: LiveGame }) {
-  const { reveal, finished, again } = useReveal(game);
-  const Show = game.outcomes.length <= RUNNERS_MAX ? Race : Wheel;
+export function VirtualShow({ game, show: { reveal, finished, again } }: { game: LiveGame; show: Show }) {
+  const Stage = game.outcomes.length <= RUNNERS_MAX ? Race : Wheel;
   const words = strings.virtual;
   return (
-    <section class="panel virtual" aria-label={words.title} data-testid="virtual-show" data-reveal={reveal}>
+    <section
+      class="card panel virtual"
+      aria-label={words.title}
+      data-testid="virtual-show"
+      data-reveal={reveal}
+    >
       <div class="panel-head">
         <h2>{words.title}</h2>
         {reveal === "done" && game.winner !== undefined && (
@@ -24,7 +28,7 @@ export function VirtualShow({ game }: { game: LiveGame }) {
           </button>
         )}
       </div>
-      <Show game={game} reveal={reveal} onEnd={finished} />
+      <Stage game={game} reveal={reveal} onEnd={finished} />
       <p role="status">
         {reveal === "waiting" && (game.status === "voided" ? words.voided : words.waiting)}
         {reveal === "running" && words.running}

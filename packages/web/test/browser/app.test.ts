@@ -67,16 +67,16 @@ describe("two bettors and an admin", () => {
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
+    await anna.getByLabel("Allow small moves").uncheck();
     await stakeField(anna).fill("5");
 
     await bet(bert, gameId, "opt1", "60");
     await bert.getByText(/Bet \d+ placed/).waitFor();
-    await anna.getByTestId("price-moved").waitFor();
-    expect(await placeButton(anna).isDisabled()).toBe(true);
+    await placeButton(anna).getByText("Accept").waitFor();
     expect(await stakeField(anna).evaluate((field) => field === document.activeElement)).toBe(true);
 
-    await anna.getByRole("button", { name: "Accept" }).click();
     const agreed = await oddsOf(anna, gameId, "opt1");
+    expect(await placeButton(anna).textContent()).toBe(`Accept ${agreed.toFixed(2)} and place`);
     await placeButton(anna).click();
     await entry.getByText(/placed/).waitFor();
     expect(await entry.textContent()).toContain(`5.00 at ${agreed.toFixed(2)}`);

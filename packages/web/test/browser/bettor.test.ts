@@ -553,12 +553,11 @@ describe("in a browser", () => {
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     await anna.evaluate(translatePage);
     await stakeField(anna).fill("5");
-    for (const odds of [1.91, 1.87]) {
+    for (const odds of [1.81, 1.87]) {
       await reprice(gameId, odds);
-      await expect.poll(() => anna.getByTestId("price-moved").textContent()).toBe(`ACCEPT 1.95 → ${odds} ▼`);
+      await expect.poll(() => placeButton(anna).textContent()).toBe(`ACCEPT ${odds} AND PLACE`);
     }
-    await anna.getByTestId("price-moved").getByRole("button").click();
-    await anna.getByRole("button", { name: "PLACE 5.00", exact: true }).click();
+    await placeButton(anna).click();
     await anna
       .getByTestId("slip")
       .getByText(/5.00 AT 1.87 RETURNS 9.35/)

@@ -124,7 +124,7 @@ test(
         await look("phone-slip", ann);
         await act(placeButton(ann));
         await ann.getByText("Bet 1 placed").waitFor();
-        await admin.getByTestId("moves").getByText("1.94 → 1.83").waitFor();
+        await admin.getByTestId("latest-stakes").getByText("10.00 at 1.88").waitFor();
         expect(await oddsOf(admin, 1, "opt1")).toBeLessThanOrEqual(opening - 0.05);
         expect(await oddsOf(admin, 1, "opt2")).toBeGreaterThanOrEqual(opening + 0.05);
       },
@@ -163,7 +163,7 @@ test(
     await button(admin, "Open for betting").click();
     await button(admin, "Call simulated customers").click();
     await bob.getByRole("button", { name: "Turbo" }).click();
-    await expect.poll(() => admin.getByTestId("moves").locator("li").count()).toBeGreaterThan(2);
+    await expect.poll(() => admin.getByTestId("latest-stakes").locator("li").count()).toBeGreaterThan(2);
     await look("cards", bob);
 
     await admin.setViewportSize(LAPTOP.viewport);
@@ -175,9 +175,7 @@ test(
     await admin.setViewportSize(PHONE.viewport);
 
     await stakeField(bob).fill("100");
-    // On a busy machine, several of the crowd's bets can come between two looks of the slip.
-    const accept = bob.getByTestId("price-moved").getByRole("button");
-    await bob.addLocatorHandler(accept, () => accept.click());
+    await bob.getByTestId("own-move").getByText("Your stake lowers the odds of Turbo").waitFor();
     await placeButton(bob).click();
     await bob.getByText(/Bet \d+ placed/).waitFor();
     await bob.getByRole("link", { name: "Which snail wins the race?" }).click();

@@ -181,12 +181,12 @@ test("one button places several picks, within the limits that the slip names", a
   // A higher price is taken, and a lower one must be accepted.
   await call("PUT", `/api/games/${total}/prices`, { odds: [1.85, 1.95] });
   await expect.poll(() => slip.getByTestId("returns").textContent()).toBe("48.44");
+  await slip.getByLabel("Allow small moves").uncheck();
   await call("PUT", `/api/games/${result}/prices`, { odds: [1.9, 3.6, 4.3] });
-  const accept = anna.getByRole("button", { name: "Accept 1.95 → 1.90" });
+  const accept = anna.getByRole("button", { name: "Accept 1.90 and place" });
   await accept.waitFor();
   await expectAccessible(anna);
   await accept.click();
-  await anna.getByRole("button", { name: "Place 2 bets for 25.50" }).click();
   await expect.poll(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
   await expectBalance(anna, "74.50");
   await pick(result, "Up to 4.50, your weekly stake limit");

@@ -47,7 +47,7 @@ test("nine taps place an accumulator of five, whose legs are then won, and which
   await anna.getByTestId("folded-slip").tap();
   await press(anna, "Accumulator");
   await press(anna, "5");
-  await anna.getByText("1 bet at 32.00: all 5 picks must win.").waitFor();
+  await anna.getByText("1 bet at 32: all 5 picks must win.").waitFor();
   expect(await countInSight(anna, ".slip-row")).toBe(5);
   await press(anna, "Place 5.00");
   await anna.getByText("5.00 returns up to 160.00").waitFor();

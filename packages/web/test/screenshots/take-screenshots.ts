@@ -131,7 +131,7 @@ async function betInPlay(page: Page, pick: () => Promise<void>): Promise<void> {
       .getByRole("button", { name: "10", exact: true })
       .press("Enter", { timeout: 2_000 })
       .catch(() => undefined);
-    await slip.getByRole("textbox").press("Enter");
+    await slip.locator(".stake").getByRole("textbox").press("Enter");
     await slip.locator("li[data-state=placing], li[data-state=waiting]").waitFor({ state: "detached" });
     if ((await slip.locator("li[data-state=placed]").count()) > 0) return;
     await slip.getByRole("button", { name: /^Remove/ }).click();

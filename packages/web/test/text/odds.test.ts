@@ -3,11 +3,16 @@ import { describe, expect, test } from "vitest";
 import { formatImplied, formatOdds, oddsToUnits, stepOdds } from "../../src/text/odds.ts";
 
 describe("odds as text", () => {
-  test("decimal odds have two decimals at least and four at most", () => {
+  test("decimal odds have two to four decimals, unless they are long and whole", () => {
     expect(formatOdds(2.1, "decimal")).toBe("2.10");
     expect(formatOdds(1.9525, "decimal")).toBe("1.9525");
     expect(formatOdds(1.852, "decimal")).toBe("1.852");
-    expect(formatOdds(1000, "decimal")).toBe("1000.00");
+    expect([9, 13, 13.5, 1000].map((odds) => formatOdds(odds, "decimal"))).toEqual([
+      "9.00",
+      "13",
+      "13.50",
+      "1000",
+    ]);
     expect(formatOdds(1.9525, "decimal", "de")).toBe("1,9525");
   });
 

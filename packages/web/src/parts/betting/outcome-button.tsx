@@ -19,7 +19,8 @@ import { takesStake } from "./takes-stake.ts";
  */
 export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sign?: string | undefined }) {
   const { game, outcome } = props;
-  const arrow = useArrow(outcome.move);
+  const move = useArrow(outcome.move);
+  const arrow = game.status === "open" ? move : undefined;
   const { key } = outcome;
   const odds = game.status !== "open" || takesStake(game, outcome) ? outcome.odds : null;
   const isSelected = slip.selected.value.has(entryId({ gameId: game.id, outcome: key }));

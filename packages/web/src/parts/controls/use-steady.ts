@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 
 /** The second half of a double click, or a tap that was meant for what stood there before, comes within this time. */
-const STEADY_MS = 600;
+export const STEADY_MS = 600;
 
 /** Whether a value has been on the screen long enough for a press to mean it. */
 export function useSteady(value: string | number): boolean {

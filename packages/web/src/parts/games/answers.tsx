@@ -13,21 +13,41 @@ export function colourOf(position: number) {
   return { "--answer": `var(--series-${COLOURS[position % COLOURS.length]})` };
 }
 
-/** A row for each answer, with its chance and its price. @param most leaves out the later answers */
-export function Answers({ game, most }: { game: LiveGame; most?: number }) {
+interface AnswersProps {
+  readonly game: LiveGame;
+  /** Leaves out the later answers. */
+  readonly most?: number;
+  /** In a virtual game, the stakes do not change these. */
+  readonly drawChances?: readonly number[] | undefined;
+}
+
+/** A row for each answer, with its price and, until the game has ended, its chance. */
+export function Answers({ game, most, drawChances }: AnswersProps) {
+  const hasChances = game.status !== "settled" && game.status !== "voided";
   const chances = chancesOf(game.outcomes.map(({ odds }) => odds));
   return (
     <div class="answers" role="group" aria-label={game.question} onKeyDown={moveFocus}>
       {game.outcomes.slice(0, most).map((outcome, at) => (
-        <div key={outcome.key} class="answer" style={colourOf(at)}>
-          <span>{outcome.label}</span>
-          <b class="figure" data-testid={`chance-${game.id}-${outcome.key}`}>
-            {chances[at] ? `${Math.round(100 * chances[at])}%` : "–"} <small>{words.chance}</small>
-          </b>
-          <Meter share={chances[at] ?? 0} />
+        <div key={outcome.key} class={hasChances ? "answer" : "answer ended"} style={colourOf(at)}>
+          <span>
+            {outcome.label}
+            {hasChances && drawChances && <small>{words.inDraw(percentOf(drawChances[at]))}</small>}
+          </span>
+          {hasChances && (
+            <>
+              <b class="figure" data-testid={`chance-${game.id}-${outcome.key}`}>
+                {percentOf(chances[at])} <small>{words.chance}</small>
+              </b>
+              <Meter share={chances[at] ?? 0} />
+            </>
+          )}
           <OutcomeButton game={game} outcome={outcome} />
         </div>
       ))}
     </div>
   );
+}
+
+function percentOf(chance: number | null | undefined): string {
+  return chance ? `${Math.round(100 * chance)}%` : "–";
 }

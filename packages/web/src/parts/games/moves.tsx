@@ -8,6 +8,8 @@ import { gameWords as words } from "../../strings/games.ts";
 import { formatClock } from "../../text/time.ts";
 import { PointsTable, priceText, useHistory } from "../match/odds-history.tsx";
 import { colourOf } from "./answers.tsx";
+import { LatestStakes } from "./latest-stakes.tsx";
+import type { GameDetails } from "./use-details.ts";
 
 const LINES_MAX = 4;
 const MOVES_MAX = 5;
@@ -17,7 +19,8 @@ interface Props {
   readonly points: readonly OddsPoint[];
 }
 
-export function Moves({ game }: { game: LiveGame }) {
+/** @param latest if the book shows the latest stakes, they take the place of the latest moves */
+export function Moves({ game, latest }: { game: LiveGame; latest: GameDetails["latest"] }) {
   const { box, points: read } = useHistory(game.id, "100% 0px");
   // The history is read only every few seconds, so the stream adds the newest move, unless the history has overtaken it.
   const now = {
@@ -35,7 +38,11 @@ export function Moves({ game }: { game: LiveGame }) {
       {points.length > 1 ? (
         <>
           <Chart labels={labels} points={points} />
-          <LatestMoves labels={labels} points={points} />
+          {latest.length > 0 ? (
+            <LatestStakes game={game} latest={latest} />
+          ) : (
+            <LatestMoves labels={labels} points={points} />
+          )}
           <PointsTable labels={labels} points={points} />
         </>
       ) : (

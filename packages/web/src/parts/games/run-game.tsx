@@ -16,6 +16,7 @@ import { useSubmit } from "../controls/use-submit.ts";
 import { GameActions } from "../house/game-actions.tsx";
 import { SettleDialog } from "../house/settle-dialog.tsx";
 import { Trouble } from "../staff/trouble.tsx";
+import { DescribeButton } from "./describe-game.tsx";
 import { NewGameButton } from "./new-game.tsx";
 import { CrowdButton } from "./playground.tsx";
 
@@ -24,13 +25,21 @@ export function RunGame({ gameId }: { gameId: number }) {
   // A match's facts settle its markets.
   if (!game || game.fixtureId !== undefined) return null;
   const hasOneWinner = (game.places ?? 1) === 1;
+  const isSuspended = game.status === "suspended";
   const Result = game.category === "virtual" ? VirtualResult : Winners;
   return (
     <section class="card panel run-game" lang="en" data-testid="run-game">
       <h2>{words.title}</h2>
+      {isSuspended && <GameActions game={game} only="resume" />}
+      {!isUndecided(game) ? <NewGameButton /> : hasOneWinner && <Result game={game} isMain={!isSuspended} />}
       {isOnOffer(game) && game.strategy !== "quoted" && <CrowdButton gameId={gameId} />}
-      {!isUndecided(game) ? <NewGameButton /> : hasOneWinner && <Result game={game} />}
-      <GameActions game={game} without={hasOneWinner ? ["reschedule", "settle"] : ["reschedule"]} />
+      <div class="other-actions">
+        <GameActions
+          game={game}
+          without={["reschedule", "resume", ...(hasOneWinner ? (["settle"] as const) : [])]}
+        />
+        {isUndecided(game) && <DescribeButton gameId={gameId} />}
+      </div>
       <a class="link" href={`/admin/games/${gameId}`}>
         {words.details}
       </a>
@@ -38,7 +47,13 @@ export function RunGame({ gameId }: { gameId: number }) {
   );
 }
 
-function Winners({ game }: { game: LiveGame }) {
+interface ResultProps {
+  readonly game: LiveGame;
+  /** Ending the game is the main action, unless it is suspended. */
+  readonly isMain: boolean;
+}
+
+function Winners({ game, isMain }: ResultProps) {
   const [winner, setWinner] = useState<string | null>(null);
   const [problem, setProblem] = useState<Problem | null>(null);
   // Once the winner is known, nobody may bet while the admin reads the preview.
@@ -58,7 +73,12 @@ function Winners({ game }: { game: LiveGame }) {
         {game.outcomes
           .filter(({ withdrawn }) => !withdrawn)
           .map(({ key, label }) => (
-            <button key={key} type="button" class="button" onClick={() => void choose(key)}>
+            <button
+              key={key}
+              type="button"
+              class={isMain ? "button primary" : "button"}
+              onClick={() => void choose(key)}
+            >
               <span class="cut">{label}</span>
             </button>
           ))}
@@ -72,7 +92,7 @@ function Winners({ game }: { game: LiveGame }) {
   );
 }
 
-function VirtualResult({ game }: { game: LiveGame }) {
+function VirtualResult({ game, isMain }: ResultProps) {
   const { value: parties, problem } = useAnswer(() => commands.draw(game.id), []);
   const { isBusy, trouble, onSubmit } = useSubmit(
     (_form, key) => commands.call("POST /api/games/:id/draw", { params: { id: game.id }, body: {} }, key),
@@ -89,10 +109,10 @@ function VirtualResult({ game }: { game: LiveGame }) {
     );
   if (problem?.code !== "not_found") return null;
   const mayDraw = neverHadCashier.value && (rules.value?.version ?? 0) >= SINCE.houseDraws;
-  if (!mayDraw || game.strategy === "quoted") return <Winners game={game} />;
+  if (!mayDraw || game.strategy === "quoted") return <Winners game={game} isMain={isMain} />;
   return (
     <form class="run-step" onSubmit={onSubmit}>
-      <BusyButton type="submit" class="button primary" isBusy={isBusy}>
+      <BusyButton type="submit" class={isMain ? "button primary" : "button"} isBusy={isBusy}>
         {words.draw}
       </BusyButton>
       <p class="hint">{words.drawHint}</p>

@@ -2,7 +2,7 @@ import "../../styles/games.css";
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { DEFAULT_PRICING } from "@quorumbook/betting-core";
-import { movingPricing, reserveOfDepth } from "@quorumbook/betting-core/internal";
+import { movingPricing } from "@quorumbook/betting-core/internal";
 import type { Category, NewGame, Rules } from "@quorumbook/client";
 import { commands, games, intentions, notices, rules } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
@@ -10,12 +10,13 @@ import { readTerms, sureWinUnder, type Terms, type TermsFault } from "../../inpu
 import { formatMoney } from "../../text/money.ts";
 import { editablePercent } from "../../input/typed-figures.ts";
 import { router } from "../../routing.ts";
-import { neverHadCashier } from "../../site.ts";
 import { runGame } from "../../strings/run-game.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Choice, Field } from "../controls/field.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
+import { DepthChoice, useDepth } from "../games/depth-choice.tsx";
+import { DescriptionField, takesDescriptions } from "../games/describe-game.tsx";
 
 const OUTCOMES_MIN = 2;
 const OUTCOMES_MAX = 32;
@@ -32,13 +33,23 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
   const trouble = useSignal("");
   const warning = useSignal("");
   const busy = useSignal(false);
+  const ownReserve = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
+  const depth = useDepth(outcomes.value.length);
+  // With play money the odds should visibly move, unless the admin chooses another strategy.
+  const moving = depth && movingPricing(depth.reserveOf(depth.depth));
+  const preset = (strategy.value ?? moving?.strategy) === moving?.strategy ? moving : undefined;
 
   const warn = (): void => {
     if (!form.current) return;
     const typed = new FormData(form.current);
-    const terms = termsOf(typed, outcomes.value.length);
     strategy.value = formText(typed, "strategy");
+    ownReserve.value = ["margin", "virtualStake"].some((name) => formText(typed, name).trim() !== "");
+    const terms = termsOf(
+      typed,
+      outcomes.value.length,
+      strategy.value === moving?.strategy ? moving : undefined,
+    );
     warning.value =
       typeof terms === "string" ? "" : sureWinUnder(terms, outcomes.value, rules.value?.pricing);
   };
@@ -46,7 +57,8 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     if (!form.current) return;
-    const game = readForm(new FormData(form.current), outcomes.value);
+    const typed = new FormData(form.current);
+    const game = readForm(typed, outcomes.value, preset);
     if (typeof game === "string") {
       trouble.value = FAULTS[game](outcomes.value.length);
       return;
@@ -56,6 +68,7 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
     const decision = await intentions.carryOut(`game ${JSON.stringify(game)}`, (key) =>
       commands.createGame(game, key),
     );
+    if (decision.type === "accepted") await describe(decision.value.id, formText(typed, "description"));
     busy.value = false;
     trouble.value = decision.type === "accepted" ? "" : problemText(decision.problem);
     if (decision.type !== "accepted") return;
@@ -64,7 +77,7 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
     notices.show("good", strings.admin.created(decision.value.id));
     // The next game usually has the same times and pricing.
     for (const field of form.current?.querySelectorAll<HTMLInputElement>(
-      "[name=prior], [name=commitments], [name=revealBy]",
+      "[name=description], [name=prior], [name=commitments], [name=revealBy]",
     ) ?? [])
       field.value = "";
     question.value = "";
@@ -167,6 +180,8 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
           </label>
         ))}
       </fieldset>
+      {depth && preset && !ownReserve.value && <DepthChoice {...depth} />}
+      {takesDescriptions() && category.value === "real" && <DescriptionField label={runGame.description} />}
       <details>
         <summary>{runGame.options}</summary>
         <div class="form-pair">
@@ -176,7 +191,7 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
         <details>
           <summary>{strings.admin.pricing}</summary>
           <div class="form-pair" onInput={warn}>
-            <PricingFields chosen={strategy.value} />
+            <PricingFields chosen={strategy.value} preset={preset} />
           </div>
           {warning.value !== "" && (
             <p class="trouble" role="status" data-testid="sure-win">
@@ -206,27 +221,26 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
   );
 }
 
-/** With play money the odds should visibly move, unless the admin chooses another strategy. */
-function presetOf(chosen: string | null) {
-  const book = rules.value;
-  if (book === null || !neverHadCashier.value) return undefined;
-  const moving = movingPricing(
-    Math.min(
-      reserveOfDepth("few", 2, 10 ** book.currency.exponent),
-      book.pricing.marginMax ?? book.pricing.margin,
-    ),
-  );
-  return chosen === null || chosen === moving.strategy ? moving : undefined;
+type Preset = ReturnType<typeof movingPricing> | undefined;
+
+/** The text is added, because a bet may come between the opening and this request. */
+async function describe(id: number, text: string): Promise<void> {
+  if (text.trim() === "") return;
+  const answer = await commands.call("POST /api/games/:id/description", {
+    params: { id },
+    body: { text, add: true },
+  });
+  if (!answer.ok) notices.show("bad", runGame.notDescribed);
 }
 
-function termsOf(form: FormData, outcomes: number): Terms | TermsFault {
+function termsOf(form: FormData, outcomes: number, preset: Preset): Terms | TermsFault {
   const typed = readTerms(form, outcomes, rules.value?.pricing);
-  return typeof typed === "string" ? typed : { ...presetOf(formText(form, "strategy")), ...typed };
+  return typeof typed === "string" ? typed : { ...preset, ...typed };
 }
 
 /** An empty field shows the value that it stands for. */
-function PricingFields({ chosen }: { chosen: string | null }) {
-  const defaults: Rules["pricing"] = { ...(rules.value?.pricing ?? DEFAULT_PRICING), ...presetOf(chosen) };
+function PricingFields({ chosen, preset }: { chosen: string | null; preset: Preset }) {
+  const defaults: Rules["pricing"] = { ...(rules.value?.pricing ?? DEFAULT_PRICING), ...preset };
   const { strategy, virtualStake, margin, commissionBp } = defaults;
   const words = strings.admin;
   return (
@@ -265,10 +279,10 @@ const FAULTS: Record<Fault, (outcomes: number) => string> = {
 };
 
 /** The game as filled in, or what is wrong with it. Empty fields leave the servers' defaults. */
-function readForm(form: FormData, outcomes: readonly string[]): NewGame | Fault {
+function readForm(form: FormData, outcomes: readonly string[], preset: Preset): NewGame | Fault {
   const text = (name: string): string => formText(form, name).trim();
   if (new Set(outcomes.map((label) => label.trim())).size < outcomes.length) return "answers";
-  const pricing = termsOf(form, outcomes.length);
+  const pricing = termsOf(form, outcomes.length, preset);
   if (typeof pricing === "string") return pricing;
   const draw = readDraw(text("commitments"), text("revealBy"));
   if (draw === null) return "draw";

@@ -22,18 +22,28 @@ const ALLOWED: Record<GameStatus, readonly Action[]> = {
 
 const words = strings.admin;
 
-/** Buttons for what may be done with a game now. Each asks before it acts. @param without actions that the page leaves out */
-export function GameActions({ game, without = [] }: { game: LiveGame; without?: readonly Action[] }) {
+interface ActionsProps {
+  readonly game: LiveGame;
+  /** Actions that the page leaves out. */
+  readonly without?: readonly Action[];
+  /** Shows just this one, as the main action. */
+  readonly only?: Action;
+}
+
+/** Buttons for what may be done with a game now. Each asks before it acts. */
+export function GameActions({ game, without = [], only }: ActionsProps) {
   const [asking, setAsking] = useState<Action | null>(null);
   return (
     <div class="button-row">
       {ALLOWED[game.status]
-        .filter((action) => !without.includes(action))
+        .filter((action) => action === (only ?? action) && !without.includes(action))
         .map((action) => (
           <button
             key={action}
             type="button"
-            class={action === "settle" ? "button small primary" : "button small"}
+            class={
+              only ? "button primary wide" : action === "settle" ? "button small primary" : "button small"
+            }
             onClick={() => setAsking(action)}
           >
             {words[action]}

@@ -1,22 +1,22 @@
 // The picks as one multiple: an accumulator, a system, a builder, or an each-way bet.
-import { signal } from "@preact/signals";
 import { linesOf, potentialPayoutOf } from "@quorumbook/betting-core";
 import type { Problem } from "@quorumbook/client";
 import { account, fixtures, limits, preferences, serverClock, slip } from "../../client.ts";
 import { parseMoney } from "../../text/money.ts";
 import { formatOdds, oddsToUnits } from "../../text/odds.ts";
 import { stageOf } from "../../matches/play.ts";
+import { leastStake } from "../../betting/potential-return.ts";
 import { stakeLimit } from "../../betting/stake-limit.ts";
 import { problemText, strings } from "../../strings.ts";
 import { placeMultiple } from "../../sync-multiples.ts";
-import type { Plan, PriceMove } from "../slip/plan.ts";
-import { movesOf, obstacleOf } from "../slip/singles-plan.ts";
+import { type Plan, type Price, whyWrong } from "../slip/plan.ts";
+import { allowsSmallMoves, lowestAllowed } from "../slip/small-moves.ts";
+import { obstacleOf, priceOf } from "../slip/singles-plan.ts";
 import { type Choice, isCombinable, type SlipLeg } from "./slip-choice.ts";
 import { quoteOf } from "./use-quote.ts";
 
 /** A builder's price and that of a place were on no button. The bettor agrees to the first that the slip shows. */
 const firstSeen = new Map<string, number>();
-const acceptances = signal(0);
 
 export function multiplePlan(choice: Choice): Plan {
   const words = strings.multiples;
@@ -39,27 +39,41 @@ export function multiplePlan(choice: Choice): Plan {
     limits: limits.value && { ...limits.value, terms: {} },
     shareBp: undefined,
   };
-  return {
-    lines,
-    sentence: sentenceOf(choice, lines, potentialPayoutOf(100, folds, [toWin]) / 100),
-    hints: [],
-    obstacle,
-    moves: [
-      ...movesOf(legs.flatMap((leg) => (leg.picks.length === 1 ? leg.picks : []))),
-      ...otherMoves(choice, odds),
-    ],
+  const stake = parseMoney(slip.stakeText.value);
+  const payout = (parts: number[][]) => (stake === null ? undefined : potentialPayoutOf(stake, folds, parts));
+  // Below the least stake, even the best case would win nothing.
+  const perLine = potentialPayoutOf(10_000, folds, isEachWay ? [toWin, toPlace] : [toWin]) / lines / 10_000;
+  const terms = {
+    sharing: lines,
     limit: quote?.ok ? stakeLimit(quote.value.cap, bettor, lines) : undefined,
-    stakeMin: 1,
-    returns: (stake) => [
-      ...(isEachWay ? [[words.returnPlaced, potentialPayoutOf(stake, folds, [toPlace])] as const] : []),
-      [
-        strings.slip.returnIf(picks.length),
-        potentialPayoutOf(stake, folds, isEachWay ? [toWin, toPlace] : [toWin]),
-      ],
+    stakeMin: obstacle === undefined && lines === 1 ? leastStake(perLine) : 1,
+  };
+  const least = odds.map((price) => oddsToUnits(lowestAllowed(price ?? 1)));
+  const leastText = formatOdds(potentialPayoutOf(100, folds, [least]) / 100, preferences.oddsFormat.value);
+  const hint = lines === 1 ? strings.slip.downTo(leastText) : strings.slip.eachMayFall;
+  return {
+    ...terms,
+    lines,
+    cost: stake === null ? null : stake * lines,
+    sentence: sentenceOf(choice, lines, potentialPayoutOf(100, folds, [toWin]) / 100),
+    warnings: [],
+    hints: allowsSmallMoves.value && obstacle === undefined ? [hint] : [],
+    obstacle,
+    wrongStake: whyWrong(slip.stakeText.value, terms),
+    prices: [
+      ...legs.flatMap((leg) => (leg.picks.length === 1 ? leg.picks.map(priceOf) : [])),
+      ...otherPrices(choice, odds),
     ],
-    place: () =>
-      placeMultiple({
-        stake: parseMoney(slip.stakeText.peek()) ?? 0,
+    returns: [
+      ...(isEachWay ? [[words.returnPlaced, payout([toPlace])] as const] : []),
+      [strings.slip.returnIf(picks.length), payout(isEachWay ? [toWin, toPlace] : [toWin])],
+    ],
+    place: () => {
+      // Pressing the button accepts the odds that the slip shows.
+      firstSeen.clear();
+      for (const pick of picks) slip.acceptOdds(pick.id, pick.odds);
+      const request = {
+        stake: stake ?? 0,
         folds: [...folds],
         accept: preferences.accept.peek(),
         legs: legs.map((leg, position) => ({
@@ -67,8 +81,19 @@ export function multiplePlan(choice: Choice): Plan {
           odds: odds[position] ?? 0,
           ...(isEachWay && leg.place && { place: { gameId: leg.place.game.id, odds: leg.place.odds } }),
         })),
-      }),
+      };
+      placeMultiple(request, allowsSmallMoves.peek());
+    },
   };
+}
+
+/** The odds of all picks as one accumulator or builder, if the slip knows them. */
+export function jointOdds(choice: Choice): number | undefined {
+  const odds = choice.legs.map((_, position) => legOdds(choice, position));
+  const isStopped = choice.legs.some(({ picks }) => picks.some(({ closed }) => closed !== null));
+  if (choice.kinds.length === 1 || isStopped || whyNotCombined(choice.legs) !== undefined) return undefined;
+  if (!odds.every((price) => price !== undefined)) return undefined;
+  return potentialPayoutOf(100, [odds.length], [odds.map(oddsToUnits)]) / 100;
 }
 
 /** Only the book knows the price of a builder. */
@@ -112,8 +137,7 @@ function refusalText(problem: Problem, odds: readonly (number | undefined)[]): s
   }
 }
 
-function otherMoves({ legs, isEachWay }: Choice, odds: readonly (number | undefined)[]): PriceMove[] {
-  void acceptances.value;
+function otherPrices({ legs, isEachWay }: Choice, odds: readonly (number | undefined)[]): Price[] {
   const prices = new Map<string, number>();
   for (const [position, { picks, place }] of legs.entries()) {
     const name = picks.map(({ id }) => id).join();
@@ -122,15 +146,11 @@ function otherMoves({ legs, isEachWay }: Choice, odds: readonly (number | undefi
   }
   for (const name of firstSeen.keys()) if (!prices.has(name)) firstSeen.delete(name);
   const policy = preferences.accept.value;
-  return [...prices].flatMap(([name, to]) => {
+  return [...prices].map(([name, to]) => {
     const from = firstSeen.get(name) ?? to;
     firstSeen.set(name, from);
-    if (to === from || policy === "any" || (policy === "better" && to > from)) return [];
-    const accept = (): void => {
-      firstSeen.set(name, to);
-      acceptances.value += 1;
-    };
-    return { from, to, accept };
+    const isTaken = to === from || policy === "any" || (policy === "better" && to >= lowestAllowed(from));
+    return { name: `other ${name}`, odds: to, hasMoved: !isTaken };
   });
 }
 

@@ -2,12 +2,12 @@
 import { computed } from "@preact/signals";
 import { games, preferences, slip } from "../../client.ts";
 import { leastOdds } from "../../betting/least-odds.ts";
-import { stakeMovesOdds } from "../../betting/strategy.ts";
-import { neverHadCashier } from "../../site.ts";
+import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId, oddsOnOffer, oddsToAgree, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings/first-load.ts";
 import { statusText } from "../betting/outcome-group.tsx";
+import { allowsSmallMoves } from "./small-moves.ts";
 import { oddsOfStake } from "./stake-odds.ts";
 
 export interface CheckedPick {
@@ -19,8 +19,8 @@ export interface CheckedPick {
   readonly odds: number;
   /** Set if the bet is also placed at slightly lower odds, down to these. */
   readonly minOdds?: number;
-  /** New odds that the bettor must accept first. */
-  readonly movedTo: number | null;
+  /** The bettor must accept these odds, because they differ too much from those of the entry. */
+  readonly hasMoved: boolean;
   /** Why it cannot be placed now. */
   readonly closed: string | null;
 }
@@ -32,15 +32,16 @@ export const checkedPicks = computed(() =>
     if (!game || !outcome) return [];
     const closed = whyClosed(game, outcome);
     const [id, accept, moves] = [entryId(entry), preferences.accept.value, stakeMovesOdds(game)];
-    const ofStake = oddsOfStake(id);
-    // Every bet moves such odds. With play money the slip follows small moves, or it would ask again and again.
-    const follows = moves && neverHadCashier.value && accept === "better";
+    const ofStake = oddsOfStake(entry);
+    const follows = allowsSmallMoves.value && !isPool(game);
     const pick = { id, entry, game, outcome, closed };
-    if (follows && ofStake === undefined)
-      return [{ ...pick, odds: outcome.odds ?? entry.odds, movedTo: null }];
+    if (follows && moves && ofStake === undefined)
+      return [{ ...pick, odds: outcome.odds ?? entry.odds, hasMoved: false }];
     const now = [entry, ofStake ?? outcome.odds, accept, moves && !ofStake] as const;
-    const [odds, movedTo] = [oddsOnOffer(...now), closed === null ? oddsToAgree(...now) : null];
-    return [{ ...pick, odds, movedTo, ...(follows && ofStake && { minOdds: leastOdds(movedTo ?? odds) }) }];
+    const movedTo = closed === null ? oddsToAgree(...now) : null;
+    const odds = movedTo ?? oddsOnOffer(...now);
+    const hasMoved = movedTo !== null && !(follows && movedTo >= leastOdds(entry.odds));
+    return [{ ...pick, odds, hasMoved, ...(follows && (!moves || ofStake) && { minOdds: leastOdds(odds) }) }];
   }),
 );
 

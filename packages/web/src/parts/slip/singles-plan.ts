@@ -1,47 +1,64 @@
 // Each pick becomes a bet of its own, with its own key.
 import { account, breakUntil, limits, preferences, rules, slip } from "../../client.ts";
-import { potentialReturn } from "../../betting/potential-return.ts";
-import { stakeLimit } from "../../betting/stake-limit.ts";
+import { leastStake, potentialReturn } from "../../betting/potential-return.ts";
+import { type StakeLimit, stakeLimit } from "../../betting/stake-limit.ts";
 import { isPool, stakeMovesOdds } from "../../betting/strategy.ts";
+import { hasOwnStake } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
-import { gameWords } from "../../strings/games.ts";
 import { placeEntry } from "../../sync-own.ts";
 import { formatOdds } from "../../text/odds.ts";
 import type { CheckedPick } from "./checked-picks.ts";
-import type { Plan, PriceMove } from "./plan.ts";
+import { type Plan, type Price, whyWrong } from "./plan.ts";
+import { oddsOfStake, stakeOf } from "./stake-odds.ts";
 import { ownCapOf } from "./use-caps.ts";
+
+/** A stake is marked if it leaves less than this share of the profit that the pick's button shows. */
+const MARKED_BELOW = 0.9;
 
 /** @param isPricing the odds of the typed stake are not known yet */
 export function singlesPlan(picks: readonly CheckedPick[], isPricing: boolean): Plan {
   const words = strings.slip;
   const lines = Math.max(1, picks.length);
-  const bettor = {
-    balance: account.money.value?.balance,
-    limits: limits.value,
-    shareBp: rules.value?.shareBp,
-  };
   const obstacle = obstacleOf(picks);
-  const cap = Math.min(...picks.map(({ outcome }) => outcome.cap));
+  const own = picks.filter(({ entry }) => hasOwnStake(entry));
+  const shared = picks.filter(({ entry }) => !hasOwnStake(entry));
+  const termsOf = (group: readonly CheckedPick[], spent: number) => ({
+    sharing: group.length,
+    limit: obstacle || group.length === 0 ? undefined : limitOf(group, picks, spent),
+    stakeMin: Math.max(1, ...group.map(stakeMinOf)),
+  });
+  const terms = termsOf(shared, stakesOn(own));
+  const wrongOwn = own.flatMap((pick, at) => {
+    const wrong = whyWrong(slip.stakeTextOf(pick.entry), termsOf([pick], stakesOn(own.slice(0, at))));
+    return wrong === undefined ? [] : `${pick.outcome.label}: ${wrong}`;
+  });
+  const hasStakes = picks.length > 0 && picks.every(({ entry }) => stakeOf(entry) !== null);
   // Two outcomes of one market do not both win, so only the better one counts.
   const best = picks.filter((pick) =>
     picks.every((other) => other === pick || other.game !== pick.game || !isRival(other, pick, picks)),
   );
+  const returns = best.reduce((sum, pick) => sum + returnOf(pick), 0);
   return {
+    ...terms,
     lines,
+    cost: hasStakes ? stakesOn(picks) : null,
     sentence: lines > 1 ? [words.betCount(lines), words.eachAlone] : undefined,
+    warnings: picks.flatMap(warningOf),
     hints: [
-      ...(picks.some(({ game }) => stakeMovesOdds(game)) ? [movingHint(picks)] : []),
+      ...(picks.some(({ game, entry }) => stakeMovesOdds(game) && !oddsOfStake(entry))
+        ? [words.stakeMovesOdds]
+        : []),
+      ...leastOddsHint(picks),
       ...(picks.some(({ game }) => isPool(game)) ? [words.pool] : []),
     ],
     obstacle,
+    wrongStake: wrongOwn[0] ?? (shared.length > 0 ? whyWrong(slip.stakeText.value, terms) : undefined),
     isPricing,
-    moves: movesOf(picks),
-    limit: obstacle ? undefined : stakeLimit(cap, { ...bettor, ownCap: ownCapOf(picks) }, lines),
-    stakeMin: Math.max(...picks.map(({ game }) => game.stakeMin ?? 1)),
-    returns: (stake) => [
+    prices: picks.map(priceOf),
+    returns: [
       [
         best.length < lines ? words.returnAtMost : words.returnIf(lines),
-        isPricing ? undefined : best.reduce((sum, { odds }) => sum + potentialReturn(stake, odds), 0),
+        hasStakes && !isPricing ? returns : undefined,
       ],
     ],
     place: () => {
@@ -54,13 +71,49 @@ export function singlesPlan(picks: readonly CheckedPick[], isPricing: boolean): 
   };
 }
 
-function movingHint(picks: readonly CheckedPick[]): string {
+/** The largest stake for each pick of the group. @param spent what other bets of the slip cost */
+function limitOf(group: readonly CheckedPick[], all: readonly CheckedPick[], spent: number): StakeLimit {
+  const bettor = {
+    balance: account.money.value?.balance,
+    limits: limits.value,
+    shareBp: rules.value?.shareBp,
+    ownCap: ownCapOf(group, all),
+    spent,
+  };
+  const limit = stakeLimit(Math.min(...group.map(({ outcome }) => outcome.cap)), bettor, group.length);
+  // Where a stake moves its own odds, the largest one does not get the price that is shown.
+  const isAtOnePrice = limit.setBy !== "price" || !group.some(({ game }) => stakeMovesOdds(game));
+  return isAtOnePrice ? limit : { ...limit, setBy: "game" };
+}
+
+function stakeMinOf({ game, odds, minOdds }: CheckedPick): number {
+  return Math.max(game.stakeMin ?? 1, isPool(game) ? 1 : leastStake(minOdds ?? odds));
+}
+
+function stakesOn(picks: readonly CheckedPick[]): number {
+  return picks.reduce((sum, { entry }) => sum + (stakeOf(entry) ?? 0), 0);
+}
+
+function returnOf({ entry, odds }: CheckedPick): number {
+  return potentialReturn(stakeOf(entry) ?? 0, odds);
+}
+
+function warningOf({ entry, outcome }: CheckedPick): string[] {
+  const [shown, got] = [outcome.odds, oddsOfStake(entry)];
+  if (!shown || !got || got - 1 >= MARKED_BELOW * (shown - 1)) return [];
+  return [strings.slip.lowersOdds(outcome.label, oddsText(shown), oddsText(got))];
+}
+
+function leastOddsHint(picks: readonly CheckedPick[]): string[] {
   const least = picks.flatMap(({ minOdds, outcome }) => {
     if (minOdds === undefined) return [];
-    const odds = formatOdds(minOdds, preferences.oddsFormat.value);
-    return picks.length > 1 ? `${odds} (${outcome.label})` : odds;
+    return picks.length > 1 ? `${oddsText(minOdds)} (${outcome.label})` : oddsText(minOdds);
   });
-  return least.length === 0 ? strings.slip.stakeMovesOdds : gameWords.atLeast(least.join(", "));
+  return least.length === 0 ? [] : [strings.slip.downTo(least.join(", "))];
+}
+
+function oddsText(odds: number): string {
+  return formatOdds(odds, preferences.oddsFormat.value);
 }
 
 /** Why these picks cannot be placed now, as one sentence for the slip. */
@@ -70,14 +123,13 @@ export function obstacleOf(picks: readonly CheckedPick[]): string | undefined {
   return picks.some(({ closed }) => closed !== null) ? strings.slip.pickClosed : undefined;
 }
 
-export function movesOf(picks: readonly CheckedPick[]): PriceMove[] {
-  return picks.flatMap(({ id, entry, movedTo }) =>
-    movedTo === null ? [] : { from: entry.odds, to: movedTo, accept: () => slip.acceptOdds(id, movedTo) },
-  );
+export function priceOf({ id, odds, hasMoved }: CheckedPick): Price {
+  return { name: id, odds, hasMoved };
 }
 
 /** Whether `other` takes the place of `pick` in the best case of a market that has one winner. */
 function isRival(other: CheckedPick, pick: CheckedPick, picks: readonly CheckedPick[]): boolean {
   if ((pick.game.places ?? 1) > 1 || pick.game.type === "doubleChance") return false;
-  return other.odds > pick.odds || (other.odds === pick.odds && picks.indexOf(other) < picks.indexOf(pick));
+  const [its, own] = [returnOf(other), returnOf(pick)];
+  return its > own || (its === own && picks.indexOf(other) < picks.indexOf(pick));
 }

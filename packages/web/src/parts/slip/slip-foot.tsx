@@ -2,48 +2,39 @@ import { factNumber } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
 import type { StakeLimit } from "../../betting/stake-limit.ts";
-import { breakUntil, preferences, rules, session, slip } from "../../client.ts";
+import { breakUntil, rules, session, slip } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
 import { currency, editableMoney, formatMoney, parseMoney } from "../../text/money.ts";
-import { formatOdds } from "../../text/odds.ts";
 import { journeys } from "../../strings/journeys.ts";
-import { badAmountText, strings } from "../../strings.ts";
+import { strings } from "../../strings.ts";
 import { MoreRoom } from "../bets/more-room.tsx";
 import { Allowance } from "../club/allowance.tsx";
-import { BusyButton } from "../controls/busy-button.tsx";
-import { useSteady } from "../controls/use-steady.ts";
 import { isUnverified } from "../journeys/newcomer.ts";
 import { Icon } from "../graphics/icon.tsx";
-import type { Plan, PriceMove } from "./plan.ts";
+import { eachText, type Plan } from "./plan.ts";
+import type { Readiness } from "./readiness.ts";
 import { ShareSlip } from "./shared-slip.tsx";
+import { SmallMovesSwitch } from "./small-moves-switch.tsx";
 import { WaitHint } from "./wait-hint.tsx";
 
 /** Stakes at one press, in hundredths of a unit. A currency without decimals has small units: there they are units. */
 const AMOUNTS = { few: [500, 1_000, 2_500, 5_000], many: [50, 100, 200, 500] };
 
-/** The button's text, and whether a press places the bets. */
-export function readinessOf(plan: Plan): { text: string; isReady: boolean } {
-  const words = strings.slip;
-  const stake = parseMoney(slip.stakeText.value);
-  if (plan.obstacle !== undefined || wrongStake(plan) !== undefined)
-    return { text: words.seeNote, isReady: false };
-  if (plan.moves.length > 0) return { text: words.priceMoved, isReady: false };
-  if (stake === null) return { text: words.enterStake, isReady: false };
-  const isReady = session.state.value.type !== "unknown" && !plan.isPricing;
-  return { text: words.place(plan.lines, formatMoney(stake * plan.lines)), isReady };
+interface FootProps {
+  readonly plan: Plan;
+  readonly readiness: Readiness;
+  readonly children?: ComponentChildren;
 }
 
-/** One stake for all bets. The total, the return and the limit stand before the button. */
-export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentChildren }) {
+/** The stake of all bets that have none of their own. The total, the return and the limit stand before the button. */
+export function SlipFoot({ plan, readiness: { text, isReady, accepts }, children }: FootProps) {
   const noteId = useId();
   const words = strings.slip;
-  const { lines, limit, sentence } = plan;
-  const wrong = wrongStake(plan);
+  const { lines, sharing, limit, sentence, wrongStake: wrong } = plan;
   // A goal stops a pick at any moment. That note takes the line of the limit, so that the slip keeps its height.
   const isStopped = plan.obstacle === words.pickClosed;
   const obstacle = isStopped ? undefined : plan.obstacle;
-  const most = limit ? words.upTo(eachText(limit.most, lines), words.setBy[limit.setBy]) : "–";
-  const { text, isReady } = readinessOf(plan);
+  const most = limit ? words.upTo(eachText(limit.most, sharing), words.setBy[limit.setBy]) : "–";
   const shortage = shortageOf(plan);
   const detour = detourOf(plan);
   return (
@@ -66,7 +57,7 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
           value={slip.stakeText.value}
           onInput={(event) => slip.setStake(event.currentTarget.value)}
         />
-        {plan.moves.length > 0 ? <Accept moves={plan.moves} /> : <Amounts plan={plan} />}
+        <Amounts plan={plan} />
       </div>
       <Sums plan={plan} />
       <p
@@ -79,6 +70,12 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
       </p>
       {shortage === "balance" && <Allowance />}
       {/^(stake|loss) /.test(shortage ?? "") && <MoreRoom />}
+      {plan.warnings.map((warning) => (
+        <p key={warning} class="note warn" data-testid="own-move">
+          {warning}
+        </p>
+      ))}
+      <SmallMovesSwitch />
       {plan.hints.map((hint) => (
         <p key={hint} class="hint">
           {hint}
@@ -96,7 +93,11 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
               {detour}
             </a>
           ) : (
-            <button type="submit" class="button primary wide" aria-disabled={!isReady}>
+            <button
+              type="submit"
+              class={accepts ? "button primary wide accepts" : "button primary wide"}
+              aria-disabled={!isReady}
+            >
               {text}
             </button>
           )}
@@ -116,19 +117,18 @@ function detourOf({ limit, stakeMin }: Plan): string | undefined {
 }
 
 function Sums({ plan }: { plan: Plan }) {
-  const stake = plan.obstacle === undefined ? parseMoney(slip.stakeText.value) : null;
-  const returns = plan.returns(stake ?? 1);
-  const text = (amount: number | undefined) =>
-    stake === null || amount === undefined ? "–" : formatMoney(amount);
+  const { lines, sharing, cost, returns } = plan;
+  const text = (amount: number | null | undefined) =>
+    plan.obstacle !== undefined || amount === null || amount === undefined ? "–" : formatMoney(amount);
   return (
     <dl class="sums">
-      {plan.lines > 1 && (
+      {lines > 1 && (
         <div class="spread">
           <dt>
             {strings.slip.total}
-            {stake !== null && `, ${plan.lines} × ${formatMoney(stake)}`}
+            {cost !== null && sharing === lines && `, ${lines} × ${formatMoney(cost / lines)}`}
           </dt>
-          <dd class="number">{text((stake ?? 0) * plan.lines)}</dd>
+          <dd class="number">{text(cost)}</dd>
         </div>
       )}
       {returns.map(([name, amount], position) => {
@@ -152,21 +152,6 @@ function shortageOf({ limit, stakeMin }: Plan): StakeLimit["setBy"] | undefined 
   return limit && limit.most < wanted ? limit.setBy : undefined;
 }
 
-function wrongStake({ limit, lines, stakeMin }: Plan): string | undefined {
-  const words = strings.slip;
-  if (slip.stakeText.value.trim() === "") return undefined;
-  const stake = parseMoney(slip.stakeText.value);
-  if (stake === null) return badAmountText();
-  if (stake < stakeMin) return words.atLeast(formatMoney(stakeMin));
-  return limit && stake > limit.most
-    ? words.atMost(eachText(limit.most, lines), words.setBy[limit.setBy])
-    : undefined;
-}
-
-function eachText(amount: number, lines: number): string {
-  return lines > 1 ? strings.slip.each(formatMoney(amount)) : formatMoney(amount);
-}
-
 /** A refusal may know a lower limit than the page does. */
 function largestStakeOf({ limit }: Plan): number {
   const refused = slip.picks.value.flatMap(({ state }) =>
@@ -183,7 +168,7 @@ function Amounts({ plan }: { plan: Plan }) {
   const most = largestStakeOf(plan);
   if (stake !== null && stake > most && most >= Math.max(1, stakeMin))
     return (
-      <span class="accept" data-testid="largest-stake">
+      <span class="lower-stake" data-testid="largest-stake">
         <button type="button" class="button wide" onClick={() => slip.setStake(editableMoney(most))}>
           {strings.slip.lowerTo(formatMoney(most))}
         </button>
@@ -203,36 +188,4 @@ function Amounts({ plan }: { plan: Plan }) {
         {amount % 10 ** exponent === 0 ? amount / 10 ** exponent : editableMoney(amount)}
       </button>
     ));
-}
-
-/** Takes the room of the amounts, so that the slip keeps its height. It never takes the focus. */
-function Accept({ moves }: { moves: readonly PriceMove[] }) {
-  const isReadable = useSteady(moves.map(({ to }) => to).join());
-  const [only] = moves.length === 1 ? moves : [];
-  return (
-    <span class="accept" data-testid="price-moved">
-      <BusyButton
-        type="button"
-        class="button wide"
-        isBusy={!isReadable}
-        onClick={() => moves.forEach((move) => move.accept())}
-      >
-        {only ? (
-          <span>
-            {strings.slip.accept} <span translate={false}>{moveText(only)}</span>
-            <span aria-hidden="true">{only.to > only.from ? " ▲" : " ▼"}</span>
-          </span>
-        ) : (
-          strings.slip.acceptAll
-        )}
-      </BusyButton>
-    </span>
-  );
-}
-
-function moveText({ from, to }: PriceMove): string {
-  const chosen = preferences.oddsFormat.value;
-  // A small movement may not show in a fraction.
-  const format = formatOdds(from, chosen) === formatOdds(to, chosen) ? "decimal" : chosen;
-  return `${formatOdds(from, format)} → ${formatOdds(to, format)}`;
 }

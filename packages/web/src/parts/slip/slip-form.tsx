@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { account, limits, notices, session, slip } from "../../client.ts";
 import { isOpenDemo, joinAsGuest } from "../../demonstration.ts";
 import { router } from "../../routing.ts";
-import { entryId, type SlipEntry } from "../../stores/slip.ts";
+import { entryId, hasOwnStake, type SlipEntry } from "../../stores/slip.ts";
 import { problemText } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";
@@ -11,14 +11,15 @@ import { choice } from "../multiples/slip-choice.ts";
 import { BuilderHead, Kinds, SystemAndEachWay } from "../multiples/slip-controls.tsx";
 import { useQuote } from "../multiples/use-quote.ts";
 import { checkedPicks } from "./checked-picks.ts";
+import { readinessOf, useSeen } from "./readiness.ts";
 import { singlesPlan } from "./singles-plan.ts";
-import { readinessOf, SlipFoot } from "./slip-foot.tsx";
+import { SlipFoot } from "./slip-foot.tsx";
 import { SlipRow } from "./slip-row.tsx";
 import { afterFormArrives } from "./slip-view.ts";
 import { useCaps } from "./use-caps.ts";
 import { useStakeOdds } from "./use-stake-odds.ts";
 
-/** The picks, one stake and one button. */
+/** The picks, their stakes and one button. */
 export function SlipForm() {
   const picks = checkedPicks.value;
   // Each stake and each result changes what is left of a limit, if the customer has one.
@@ -31,14 +32,14 @@ export function SlipForm() {
   useLayoutEffect(afterFormArrives, []);
   const isJoining = useRef(false);
   const plan = isSingles && !chosen.isEachWay ? singlesPlan(picks, isPricing) : multiplePlan(chosen);
-  const row = (entry: SlipEntry, isPart = false) => (
-    <SlipRow
-      key={entryId(entry)}
-      entry={entry}
-      pick={picks.find((pick) => pick.entry === entry)}
-      isPart={isPart}
-    />
-  );
+  const readiness = readinessOf(plan, useSeen(plan.prices));
+  const row = (entry: SlipEntry, isPart = false) => {
+    const pick = picks.find((one) => one.entry === entry);
+    const hasStake = isSingles && !chosen.isEachWay && pick && (picks.length > 1 || hasOwnStake(entry));
+    return (
+      <SlipRow key={entryId(entry)} entry={entry} pick={pick} isPart={isPart} hasStake={Boolean(hasStake)} />
+    );
+  };
   const legRows = () => [
     ...slip.entries.value
       .filter((entry) => !picks.some((pick) => pick.entry === entry))
@@ -54,7 +55,7 @@ export function SlipForm() {
     event.preventDefault();
     const isGuest = session.state.peek().type === "guest";
     if (isGuest && !isOpenDemo.peek()) router.go("/login");
-    else if (!readinessOf(plan).isReady || isJoining.current) return;
+    else if (!readiness.isReady || isJoining.current) return;
     else if (isGuest) void placeAsGuest();
     else plan.place();
   };
@@ -70,7 +71,7 @@ export function SlipForm() {
       <Kinds choice={chosen} />
       <ul class="slip-rows">{isSingles ? slip.entries.value.map((entry) => row(entry)) : legRows()}</ul>
       {slip.picks.value.length > 0 && (
-        <SlipFoot plan={plan}>
+        <SlipFoot plan={plan} readiness={readiness}>
           <SystemAndEachWay choice={chosen} />
         </SlipFoot>
       )}

@@ -6,7 +6,6 @@ import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { lazyPage } from "../frame/lazy-page.tsx";
 import { isNarrow } from "../frame/screen-width.ts";
 import { Icon } from "../graphics/icon.tsx";
-import { checkedPicks } from "./checked-picks.ts";
 import { PriceAnnouncer } from "./price-announcer.tsx";
 import { leaveSlip, SLIP_ID, showSlip, slipTab } from "./slip-view.ts";
 
@@ -24,9 +23,7 @@ export function SlipPanel() {
   const hasBets = session.user.value !== null && !isNarrow.value;
   const showsBets = hasBets && slipTab.value === "bets";
   const isOpen = router.isSheetOpen.value;
-  const panel = useKeptFocus<HTMLElement>(
-    `${entries.map(({ state }) => state.type).join()} ${checkedPicks.value.some(({ movedTo }) => movedTo)}`,
-  );
+  const panel = useKeptFocus<HTMLElement>(entries.map(({ state }) => state.type).join());
   useEffect(() => {
     // A shared link may have added its picks since this was drawn.
     if (slip.entries.peek().length === 0) router.closeSheet();

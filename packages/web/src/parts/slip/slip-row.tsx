@@ -19,9 +19,11 @@ interface RowProps {
   readonly pick: CheckedPick | undefined;
   /** The pick is one of several of a match, which have one price together. */
   readonly isPart?: boolean;
+  /** The row has a field for a stake of its own. */
+  readonly hasStake?: boolean;
 }
 
-export function SlipRow({ entry, pick, isPart = false }: RowProps) {
+export function SlipRow({ entry, pick, isPart = false, hasStake = false }: RowProps) {
   const { state } = entry;
   useReading(() => readGameOf(entry), []);
   const game = games.find(entry.gameId)?.value;
@@ -36,7 +38,7 @@ export function SlipRow({ entry, pick, isPart = false }: RowProps) {
       data-testid={`slip-${entryId(entry)}`}
       data-state={state.type}
     >
-      <div class={isPart ? "slip-row part" : "slip-row"}>
+      <div class={isPart ? "slip-row part" : hasStake ? "slip-row with-stake" : "slip-row"}>
         {!isPart && <Mark fixture={fixture} label={label ?? ""} />}
         <p>
           <b class="cut">{name}</b>{" "}
@@ -50,9 +52,19 @@ export function SlipRow({ entry, pick, isPart = false }: RowProps) {
           </small>
         </p>
         <span class="odds" translate={false}>
-          {!isPart && pick?.movedTo && <s>{formatOdds(entry.odds, format)}</s>}
-          {!isPart && odds !== undefined && formatOdds(pick?.movedTo ?? odds, format)}
+          {!isPart && pick?.hasMoved && <s>{formatOdds(entry.odds, format)}</s>}
+          {!isPart && odds !== undefined && formatOdds(odds, format)}
         </span>
+        {hasStake && (
+          <input
+            inputMode="decimal"
+            autocomplete="off"
+            placeholder={slip.stakeText.value || strings.slip.stake}
+            aria-label={strings.slip.stakeOn(name)}
+            value={entry.stakeText ?? ""}
+            onInput={(event) => slip.setOwnStake(entryId(entry), event.currentTarget.value)}
+          />
+        )}
         <button
           type="button"
           class="icon-button"

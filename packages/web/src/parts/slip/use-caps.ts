@@ -10,7 +10,7 @@ const ASK_EVERY_MS = 2_000;
 /** The route takes so many. */
 const PICKS_MAX = 20;
 
-const last = signal<{ readonly asked: string; readonly cap: number } | null>(null);
+const last = signal<{ readonly asked: string; readonly caps: readonly number[] } | null>(null);
 let current = "";
 
 /** Keeps the book's answer current while these picks are singles of a customer. */
@@ -28,15 +28,16 @@ export function useCaps(picks: readonly CheckedPick[]): void {
     const answer = await commands.call("POST /api/caps", { query: {}, body });
     if (!answer.ok) return isFinal(answer.problem);
     // An answer about other picks must not replace a newer one.
-    if (asked === current) last.value = { asked, cap: Math.min(...answer.value.picks.map(({ cap }) => cap)) };
+    if (asked === current) last.value = { asked, caps: answer.value.picks.map(({ cap }) => cap) };
     return true;
   }, [asked, isWanted, stops, versions, account.money.value?.balance]);
   current = asked;
 }
 
-/** @returns nothing until the book has answered about exactly these picks */
-export function ownCapOf(picks: readonly CheckedPick[]): number | undefined {
-  return last.value?.asked === nameOf(picks) ? last.value.cap : undefined;
+/** The lowest cap of some of the slip's picks. @returns nothing until the book has answered about exactly that slip */
+export function ownCapOf(some: readonly CheckedPick[], all: readonly CheckedPick[]): number | undefined {
+  if (last.value?.asked !== nameOf(all)) return undefined;
+  return Math.min(...last.value.caps.filter((_, at) => some.includes(all[at]!)));
 }
 
 function nameOf(picks: readonly CheckedPick[]): string {

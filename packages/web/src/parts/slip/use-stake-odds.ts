@@ -2,40 +2,38 @@ import { batch } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { stakeMovesOdds } from "../../betting/strategy.ts";
 import { commands, slip } from "../../client.ts";
-import { parseMoney } from "../../text/money.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { type CheckedPick, checkedPicks } from "./checked-picks.ts";
-import { oddsOfStake, stakeOdds } from "./stake-odds.ts";
+import { oddsOfStake, stakeOdds, stakeOf } from "./stake-odds.ts";
 
 const ASK_EVERY_MS = 500;
 
-/** Keeps the odds of the typed stake current for these singles. @returns whether some are not known yet */
+/** Keeps the odds of the typed stakes current for these singles. @returns whether some are not known yet */
 export function useStakeOdds(picks: readonly CheckedPick[]): boolean {
-  const stake = parseMoney(slip.stakeText.value);
-  const moving = picks.filter(({ game }) => stakeMovesOdds(game));
-  const versions = useThrottled(moving.map(({ game }) => game.version).join(), ASK_EVERY_MS);
-  const turns = useRef({ sent: 0, shown: 0 }).current;
-  useEffect(() => () => void (stakeOdds.value = null), []);
+  const asked = picks.flatMap((pick) => {
+    const stake = stakeOf(pick.entry);
+    return stake !== null && stakeMovesOdds(pick.game) ? { pick, stake } : [];
+  });
+  const question = asked.map(({ pick, stake }) => `${pick.id}=${stake}`).join();
+  const versions = useThrottled(asked.map(({ pick }) => pick.game.version).join(), ASK_EVERY_MS);
+  const requests = useRef({ sent: 0, shown: 0, question }).current;
+  requests.question = question;
+  useEffect(() => () => void (stakeOdds.value = new Map()), []);
   useReading(async () => {
-    const turn = ++turns.sent;
-    if (stake === null || moving.length === 0) {
-      turns.shown = turn;
-      stakeOdds.value = null;
-      return true;
-    }
-    const answers = await Promise.all(moving.map((pick) => ask(pick, stake)));
-    if (turn < turns.shown || stake !== parseMoney(slip.stakeText.peek())) return true;
-    turns.shown = turn;
+    const number = ++requests.sent;
+    const answers = await Promise.all(asked.map(({ pick, stake }) => ask(pick, stake)));
+    if (number < requests.shown || question !== requests.question) return true;
+    requests.shown = number;
     batch(() => {
       for (const { id, odds } of answers)
         if (odds !== null && needsNoPress(id, odds)) slip.acceptOdds(id, odds);
-      stakeOdds.value = { stake, odds: new Map(answers.map(({ id, odds }) => [id, odds])) };
+      stakeOdds.value = new Map(answers.map(({ id, stake, odds }) => [id, { stake, odds }]));
     });
     return answers.every(({ isDone }) => isDone);
-  }, [stake, moving.map(({ id }) => id).join(), versions]);
-  return stake !== null && moving.some(({ id }) => oddsOfStake(id) === undefined);
+  }, [question, versions]);
+  return asked.some(({ pick }) => oddsOfStake(pick.entry) === undefined);
 }
 
 async function ask({ id, game, outcome }: CheckedPick, stake: number) {
@@ -43,8 +41,8 @@ async function ask({ id, game, outcome }: CheckedPick, stake: number) {
     params: { id: game.id },
     query: { stake },
   });
-  if (!answer.ok) return { id, odds: null, isDone: isFinal(answer.problem) };
-  return { id, odds: answer.value.odds[game.outcomes.indexOf(outcome)] ?? null, isDone: true };
+  if (!answer.ok) return { id, stake, odds: null, isDone: isFinal(answer.problem) };
+  return { id, stake, odds: answer.value.odds[game.outcomes.indexOf(outcome)] ?? null, isDone: true };
 }
 
 /** The first odds of a stake need no press of "Accept". Nor do later ones, down to the lowest that the slip has named. */
@@ -52,5 +50,5 @@ function needsNoPress(id: string, odds: number): boolean {
   const pick = checkedPicks.peek().find((one) => one.id === id);
   // A refusal must stay in sight.
   if (pick?.entry.state.type !== "editing") return false;
-  return !oddsOfStake(id) || (pick.movedTo === null && pick.minOdds !== undefined && odds >= pick.minOdds);
+  return !oddsOfStake(pick.entry) || (!pick.hasMoved && pick.minOdds !== undefined && odds >= pick.minOdds);
 }

@@ -22,9 +22,13 @@ export const de: typeof en = {
   noMoves: "Die erste Wette wird diese Quoten bewegen.",
   drawIgnoresStakes: "Diese Chancen folgen den Einsätzen. Ausgelost wird immer nach den Anfangschancen.",
   drawnByHouse: "Das Haus hat dieses Ergebnis nach den Anfangschancen ausgelost.",
-  atLeast: (odds: string) =>
-    `Die Quote gilt für diesen Einsatz. Wetten andere vorher, akzeptieren Sie Quoten ab ${odds}.`,
-  takesLower:
-    "Wo jeder Einsatz die Quoten bewegt, gelten damit auch etwas niedrigere. Der Schein nennt die niedrigste.",
+  inDraw: (percent: string) => `${percent} bei der Auslosung`,
+  howDecided: "So wird dieses Spiel entschieden",
+  added: (time: string) => `Ergänzt ${time}:`,
+  latestStakes: "Letzte Einsätze",
+  bets: (count: number): string => (count === 1 ? "1 Wette" : `${count} Wetten`),
+  stakeAt: (stake: string, odds: string) => `${stake} zu ${odds}`,
+  youWon: "Sie haben gewonnen",
+  paidToYou: (paid: string) => `${paid} sind auf Ihrem Konto.`,
   simulatedBets: "simulierte Wetten",
 };

@@ -19,9 +19,13 @@ export const en = {
   noMoves: "The first bet will move these odds.",
   drawIgnoresStakes: "These chances follow the stakes. A draw always goes by the opening chances.",
   drawnByHouse: "The house drew this result by the opening chances.",
-  atLeast: (odds: string) =>
-    `These odds are for your stake. If others bet first, you accept odds down to ${odds}.`,
-  takesLower:
-    "Where each stake moves the odds, this also takes slightly lower ones. The slip names the lowest.",
+  inDraw: (percent: string) => `${percent} in the draw`,
+  howDecided: "How this game is decided",
+  added: (time: string) => `Added ${time}:`,
+  latestStakes: "Latest stakes",
+  bets: (count: number): string => (count === 1 ? "1 bet" : `${count} bets`),
+  stakeAt: (stake: string, odds: string) => `${stake} at ${odds}`,
+  youWon: "You won",
+  paidToYou: (paid: string) => `${paid} is in your account.`,
   simulatedBets: "simulated bets",
 };

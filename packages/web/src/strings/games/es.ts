@@ -25,9 +25,13 @@ export const es: typeof en = {
   noMoves: "La primera apuesta moverá estas cuotas.",
   drawIgnoresStakes: "Estas probabilidades siguen las apuestas. Un sorteo siempre usa las iniciales.",
   drawnByHouse: "La casa sorteó este resultado según las probabilidades iniciales.",
-  atLeast: (odds: string) =>
-    `Esta cuota es para tu importe. Si otros apuestan antes, aceptas cuotas desde ${odds}.`,
-  takesLower:
-    "Donde cada apuesta mueve las cuotas, también se aceptan cuotas algo más bajas. El cupón indica la mínima.",
+  inDraw: (percent: string) => `${percent} en el sorteo`,
+  howDecided: "Cómo se decide este juego",
+  added: (time: string) => `Añadido ${time}:`,
+  latestStakes: "Últimas apuestas",
+  bets: (count: number): string => (count === 1 ? "1 apuesta" : `${count} apuestas`),
+  stakeAt: (stake: string, odds: string) => `${stake} a ${odds}`,
+  youWon: "Has ganado",
+  paidToYou: (paid: string) => `Tienes ${paid} más en tu cuenta.`,
   simulatedBets: "apuestas simuladas",
 };

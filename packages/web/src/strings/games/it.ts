@@ -25,9 +25,13 @@ export const it: typeof en = {
   noMoves: "La prima scommessa muoverà queste quote.",
   drawIgnoresStakes: "Queste probabilità seguono le puntate. Un’estrazione usa sempre quelle iniziali.",
   drawnByHouse: "Il banco ha estratto questo risultato secondo le probabilità iniziali.",
-  atLeast: (odds: string) =>
-    `Questa quota vale per la tua puntata. Se altri scommettono prima, accetti quote a partire da ${odds}.`,
-  takesLower:
-    "Dove ogni puntata muove le quote, sono accettate anche quote poco più basse. La schedina indica la minima.",
+  inDraw: (percent: string) => `${percent} nell’estrazione`,
+  howDecided: "Come si decide questo gioco",
+  added: (time: string) => `Aggiunto ${time}:`,
+  latestStakes: "Ultime puntate",
+  bets: (count: number): string => (count === 1 ? "1 scommessa" : `${count} scommesse`),
+  stakeAt: (stake: string, odds: string) => `${stake} a ${odds}`,
+  youWon: "Hai vinto",
+  paidToYou: (paid: string) => `Hai ${paid} in più sul conto.`,
   simulatedBets: "scommesse simulate",
 };

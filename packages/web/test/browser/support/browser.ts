@@ -173,7 +173,7 @@ export async function bet(page: Page, gameId: number, outcome: string, stake: st
 }
 
 export function stakeField(page: Page): Locator {
-  return page.getByTestId("slip").getByRole("textbox");
+  return page.getByTestId("slip").locator(".stake").getByRole("textbox");
 }
 
 export function placeButton(page: Page): Locator {

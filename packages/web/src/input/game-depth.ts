@@ -1,0 +1,37 @@
+// How deep the moving odds of a new game are, unless the admin chooses.
+import { type Depth, reserveOfDepth } from "@quorumbook/betting-core/internal";
+
+export interface House {
+  /** How many minor units make a whole one. */
+  readonly unit: number;
+  /** The most that a market may lose by default. */
+  readonly defaultLimit: number;
+  /** Undefined until it has been read. */
+  readonly freeMoney: number | undefined;
+  /** The most customers who have bet on one of the last days. */
+  readonly activeCustomers: number;
+}
+
+const CUSTOMERS_FROM: readonly (readonly [Depth, number])[] = [
+  ["crowd", 300],
+  ["room", 20],
+];
+
+/** The form never proposes more than the default limit, or than a tenth of the house's free money. */
+function boundOf({ defaultLimit, freeMoney = Number.POSITIVE_INFINITY }: House): number {
+  return Math.max(1, Math.min(defaultLimit, Math.floor(freeMoney / 10)));
+}
+
+export function proposedDepth(house: House, answers: number): Depth {
+  const fits = ([depth, customers]: readonly [Depth, number]): boolean =>
+    house.freeMoney !== undefined &&
+    house.activeCustomers >= customers &&
+    reserveOfDepth(depth, answers, house.unit) <= boundOf(house);
+  return CUSTOMERS_FROM.find(fits)?.[0] ?? "few";
+}
+
+/** The least depth is proposed whatever it costs, so its reserve keeps within the bound. */
+export function reserveFor(house: House, depth: Depth, answers: number): number {
+  const reserve = reserveOfDepth(depth, answers, house.unit);
+  return depth === "few" ? Math.min(reserve, boundOf(house)) : reserve;
+}

@@ -1,0 +1,68 @@
+// Staff write how a game will be decided. Once it has had a bet, they can only add to that.
+import { DESCRIPTION_MAX, SINCE } from "@quorumbook/betting-core/internal";
+import { useState } from "preact/hooks";
+import { commands, rules } from "../../client.ts";
+import { formText } from "../../input/form-text.ts";
+import { runGame as words } from "../../strings/run-game.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { ActionDialog } from "../staff/action-dialog.tsx";
+import { descriptionChanges } from "./use-details.ts";
+
+export function takesDescriptions(): boolean {
+  return (rules.value?.version ?? 0) >= SINCE.descriptions;
+}
+
+export function DescriptionField({ label, initial = "" }: { label: string; initial?: string | undefined }) {
+  return (
+    <label>
+      <span>{label}</span>
+      <textarea name="description" rows={2} maxLength={DESCRIPTION_MAX} defaultValue={initial} />
+    </label>
+  );
+}
+
+export function DescribeButton({ gameId }: { gameId: number }) {
+  const [isOpen, setOpen] = useState(false);
+  if (!takesDescriptions()) return null;
+  return (
+    <>
+      <button type="button" class="button small" onClick={() => setOpen(true)}>
+        {words.describe}
+      </button>
+      {isOpen && <DescribeDialog id={gameId} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function DescribeDialog({ id, onClose }: { id: number; onClose: () => void }) {
+  const { value } = useAnswer(
+    () => commands.call("GET /api/games/:id/details", { params: { id }, query: {} }),
+    [],
+  );
+  const add = value?.hasHadBets === true;
+  return (
+    <ActionDialog
+      title={words.describe}
+      action={add ? words.addText : words.saveText}
+      hint={add ? words.onlyAdding : words.untilFirstBet}
+      reason="none"
+      disabled={value === undefined}
+      send={({ form, key }) =>
+        commands.call(
+          "POST /api/games/:id/description",
+          { params: { id }, body: { text: formText(form, "description"), add } },
+          key,
+        )
+      }
+      onDone={() => descriptionChanges.value++}
+      onClose={onClose}
+    >
+      {value && (
+        <DescriptionField
+          label={add ? words.addition : words.description}
+          initial={add ? "" : value.description[0]?.text}
+        />
+      )}
+    </ActionDialog>
+  );
+}

@@ -1,0 +1,18 @@
+import { preferences } from "../../client.ts";
+import { strings } from "../../strings.ts";
+import { allowSmallMoves, allowsSmallMoves } from "./small-moves.ts";
+
+/** A customer who takes any odds has no use for it. */
+export function SmallMovesSwitch() {
+  if (preferences.accept.value === "any") return null;
+  return (
+    <label class="tick small-moves">
+      <input
+        type="checkbox"
+        checked={allowsSmallMoves.value}
+        onChange={(event) => allowSmallMoves(event.currentTarget.checked)}
+      />
+      <span>{strings.slip.allowSmallMoves}</span>
+    </label>
+  );
+}

@@ -1,0 +1,73 @@
+// A game's own page: its depth, its description, and the moment of its result.
+import type { Game } from "@quorumbook/client";
+import { expect, test } from "vitest";
+import { expectBalance } from "./support/balance.ts";
+import { BLANK, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
+import { startSuite } from "./support/suite.ts";
+
+const suite = startSuite({ nodes: 1 });
+
+test("an admin opens a game for a room, and can only add to its description after the first bet", async () => {
+  const { admin } = suite;
+  await admin.goto("/");
+  await admin.getByRole("button", { name: "Fill in an example" }).click();
+  expect(await admin.getByLabel("A few people The house can lose 100.00.").isChecked()).toBe(true);
+  await admin.getByLabel("A room The house can lose 1,000.00.").check();
+  await admin.getByLabel("How will it be decided?").fill("By the <b>airport</b>’s gauge.");
+  await admin.getByRole("button", { name: "Open for betting" }).click();
+  await admin.getByTestId("description").getByText("By the <b>airport</b>’s gauge.").waitFor();
+  expect(await suite.call("GET", "/api/admin/games/1/terms")).toMatchObject({
+    strategy: "lmsr",
+    margin: 100_000,
+  });
+
+  await suite.call("POST", "/api/bets", { gameId: 1, outcome: "opt1", stake: 500, odds: 2, accept: "any" });
+  await admin.getByTestId("bet-count").getByText("1 bet").waitFor();
+  await admin.getByRole("button", { name: "Describe" }).click();
+  await admin.getByLabel("What do you want to add?").fill("Hail counts.");
+  await admin.getByRole("dialog").getByRole("button", { name: "Add" }).click();
+  await admin
+    .getByTestId("description")
+    .getByText(/Added .*: Hail counts\./)
+    .waitFor();
+  expect(await admin.getByTestId("description").locator("p").count()).toBe(2);
+});
+
+test("nothing gives a virtual game's winner away before its race has ended", async () => {
+  const pricing = { strategy: "lmsr", virtualStake: 10_000, margin: 10_000, prior: [7_500, 2_500] };
+  const gameId = await suite.newGame(["Turbo", "Comet"], "Which snail?", { category: "virtual", pricing });
+  const ann = await suite.open(BLANK, PHONE);
+  await ann.emulateMedia({ reducedMotion: "no-preference" });
+  await register(ann);
+  await ann.goto(`/games/${gameId}`);
+  await ann.getByText("25% in the draw").waitFor();
+  for (const outcome of ["opt1", "opt2"]) {
+    await ann.getByTestId(`outcome-${gameId}-${outcome}`).click();
+    await stakeField(ann).fill("10");
+    await placeButton(ann).click();
+    await ann.getByText(/Bet \d+ placed/).waitFor();
+    await ann.goto(`/games/${gameId}`);
+  }
+  await expectBalance(ann, "80.00");
+  await ann.getByTestId("own-bets").waitFor();
+  const during = await ann.evaluateHandle(() => {
+    const texts: string[] = [];
+    const look = () => {
+      if (!document.querySelector("[data-reveal=done]")) texts.push(document.body.innerText);
+    };
+    new MutationObserver(look).observe(document.body, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    return texts;
+  });
+  const { winner } = await suite.call<Game>("POST", `/api/games/${gameId}/draw`, {});
+  await ann.getByTestId("own-win").getByText("You won").waitFor();
+
+  const texts = await during.jsonValue();
+  expect(texts.some((text) => text.includes("And they are off"))).toBe(true);
+  expect(texts.filter((text) => /wins|Won|Lost|Winner/.test(text) || !text.includes("80.00"))).toEqual([]);
+  await ann.getByText(`Won: ${winner === "opt1" ? "Turbo" : "Comet"}`).waitFor();
+  expect(await ann.getByTestId(`chance-${gameId}-opt1`).count()).toBe(0);
+});

@@ -6,7 +6,8 @@ import { CANTOPEN, codedError } from "./result-codes.ts";
 import { SqliteFile } from "./sqlite-file.ts";
 import { Turns } from "./turns.ts";
 
-const PROGRAM = import.meta.url.endsWith(".ts") ? "./sqlite-thread.ts" : "./sqlite-thread.js";
+const IS_SOURCE = import.meta.url.endsWith(".ts");
+const PROGRAM = IS_SOURCE ? "./sqlite-thread.ts" : "./sqlite-thread.js";
 
 export class FileLink {
   readonly #thread: Worker | undefined;
@@ -26,7 +27,7 @@ export class FileLink {
       workerData: options,
       // What the process preloads is not meant for this thread. Node 22 has warned of node:sqlite already.
       env: { NODE_NO_WARNINGS: "1" },
-      execArgv: [],
+      execArgv: IS_SOURCE ? ["--conditions=@quorumbook/source"] : [],
       resourceLimits: { maxYoungGenerationSizeMb: 1 },
     });
     this.#thread

@@ -29,14 +29,14 @@ const CHAT = [
   "bob /answer Yes",
   "cat /top",
 ];
-const CHAT = "friends";
+const CHAT_ID = "friends";
 const signed = (cents: number) => `${cents > 0 ? "+" : ""}${(cents / 100).toFixed(2)}`;
 
 async function reply(line: string): Promise<string> {
   // A chat may deliver a message twice. Its number, as in `#17 ann /bet 10 Dan`, makes it count once.
   // Each chat may count its own messages, so the key names the chat too.
   const [, number, message = line] = /^#(\d+) (.*)/.exec(line) ?? [];
-  const once = number === undefined ? {} : { key: `${CHAT}-message-${number}` };
+  const once = number === undefined ? {} : { key: `${CHAT_ID}-message-${number}` };
   const [customer = "", verb, ...words] = message.trim().split(/\s+/);
   if (verb === "/pool" || verb === "/moving") {
     const [text = "", list = ""] = words.join(" ").split(/(?<=\?) /);

@@ -1,4 +1,4 @@
-// The everyday acts of the front door, to the cent.
+// The everyday acts of `Bookmaker`, to the cent.
 import { describe, expect, test } from "vitest";
 import { budget } from "@quorumbook/test-support/budget";
 import {

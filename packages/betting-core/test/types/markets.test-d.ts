@@ -9,7 +9,6 @@ import { oneWinner } from "../../src/markets/score-grades.ts";
 type WithTrial = Record<MarketType | "cleanSheet", MarketDeclaration>;
 
 const cleanSheet: MarketDeclaration = {
-  since: 4,
   lines: "none",
   title: () => "Home clean sheet",
   outcomes: () => ["Yes", "No"],

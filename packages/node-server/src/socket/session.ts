@@ -10,7 +10,7 @@ import type { WorkBudget } from "../security/rate-limiter.ts";
 import type { Identity } from "../security/identity.ts";
 import { requireScope } from "../security/scopes.ts";
 import type { Services } from "../services.ts";
-import { BetDesk } from "./bet-desk.ts";
+import { SocketBets } from "./socket-bets.ts";
 import type { Broadcaster } from "./broadcaster.ts";
 import { errorText, welcomeText } from "./messages.ts";
 import { Outbox } from "./outbox.ts";
@@ -47,7 +47,7 @@ export class Session implements ConnectionListener {
   readonly #outbox: Outbox;
   readonly #public: PublicStream;
   readonly #personal: PersonalStream;
-  readonly #bets: BetDesk;
+  readonly #bets: SocketBets;
   readonly watch: Watch;
   /** Charges the connection's limit on subscribing and authenticating. Throws if it is used up. */
   readonly #chargeRequest: () => void;
@@ -70,7 +70,7 @@ export class Session implements ConnectionListener {
     });
     this.#public = new PublicStream(this, this.#outbox, context);
     this.#personal = new PersonalStream(this, this.#outbox, context);
-    this.#bets = new BetDesk(this.#outbox, this.#personal, context);
+    this.#bets = new SocketBets(this.#outbox, this.#personal, context);
     this.watch = new Watch(this.#outbox, this.#personal);
     this.#chargeRequest = services.rates.ofConnection();
     this.lastHeardAt = performance.now();

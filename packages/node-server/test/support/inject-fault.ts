@@ -11,7 +11,7 @@ export function injectFault(machine: BettingStateMachine, fault: EntryFault): ()
   let current: EntryFault | undefined = fault;
   machine.applyRun = (run) => {
     const { book } = machine;
-    setFault(book, (work, command) => current?.(work, command, book.index));
+    setFault(book, (work, command) => current?.(work, command as Command | undefined, book.index));
     return applyRun(run);
   };
   return () => {

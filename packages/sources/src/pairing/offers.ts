@@ -137,9 +137,9 @@ export class Offers {
       const isReversed = isSwapped(row, known) && row.sides.every((key) => known.sides.flat().includes(key));
       // A team can play twice on a day, but not at once.
       const isAtOnce = isOnDay && match.start?.isExact === true && distanceOf(row, known) < HOUR_MS;
-      const isSlip =
+      const isTypo =
         hasId || match.result !== undefined || isAwaited || (isAtOnce && row.competition !== undefined);
-      const isAlike = isTyped || (isNear && (isReversed || (differing === 1 && isSlip)));
+      const isAlike = isTyped || (isNear && (isReversed || (differing === 1 && isTypo)));
       return isAlike && differing > 0 ? { row, known, doubt: namesDoubt(row, known) } : [];
     });
   }

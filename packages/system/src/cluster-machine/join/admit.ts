@@ -119,7 +119,7 @@ function named(members: readonly ClusterMember[], name: string): ClusterMember {
   throw new CommandError(`--replace must name one member, not "${name}". The members are ${list}`);
 }
 
-/** A slip in the name must not remove a healthy machine. */
+/** A typo in the name must not remove a healthy machine. */
 export async function requireDead({ node, patienceMs }: Admitter, { nodeId }: ClusterMember): Promise<void> {
   const isDead = async () =>
     (await node.members())?.members.every((member) => member.nodeId !== nodeId || !member.reachable);

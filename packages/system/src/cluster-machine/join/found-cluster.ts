@@ -66,7 +66,7 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
         : "this machine has a book already, so no second one is founded",
     );
   if (placement !== undefined) {
-    refuseSlips(before);
+    refuseTypos(before);
     await refuseLivingCluster(placement, port);
     if (placement.founder !== undefined && readMarker(dataDir) === undefined)
       throw new CommandError(
@@ -121,13 +121,13 @@ export async function foundCluster(argv: readonly string[], founding: Founding):
 }
 
 /** A book keeps its first settings, and a container without its list of machines would not see that they have a book. */
-function refuseSlips(env: NodeJS.ProcessEnv): void {
-  const slips = judgeSettings(env).map(({ text }) => text);
+function refuseTypos(env: NodeJS.ProcessEnv): void {
+  const typos = judgeSettings(env).map(({ text }) => text);
   if (env[JOIN_SECRET] && !env[MACHINES])
-    slips.push(`${JOIN_SECRET} is set, but ${MACHINES} lists no machines. Set both or neither.`);
-  if (slips.length > 0)
+    typos.push(`${JOIN_SECRET} is set, but ${MACHINES} lists no machines. Set both or neither.`);
+  if (typos.length > 0)
     throw new CommandError(
-      `no book is founded until the settings are corrected:\n  ${slips.join("\n  ")}`,
+      `no book is founded until the settings are corrected:\n  ${typos.join("\n  ")}`,
       exitCodes.config,
     );
 }

@@ -25,7 +25,7 @@ export function fingerprintOf(certificate: Uint8Array): string {
 
 export function tokenText({ address, nodeId, authority, secret }: Token): string {
   const text = ["qbjoin1", textOf(address), nodeId, authority, secret].join("/");
-  // The check finds a slip in copying, before the token goes to a wrong address. It is no defence.
+  // The check finds a mistake in copying, before the token goes to a wrong address. It is no defence.
   return `${text}/${hash("sha256", text).slice(0, 6)}`;
 }
 

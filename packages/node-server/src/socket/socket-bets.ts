@@ -28,7 +28,7 @@ const FAILED: Refusal = {
   detail: "The node failed while it dealt with the bet. Repeat it with the same requestId to find out.",
 };
 
-export class BetDesk {
+export class SocketBets {
   readonly #outbox: Outbox;
   readonly #personal: PersonalStream;
   readonly #context: SessionContext;

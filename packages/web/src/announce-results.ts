@@ -1,7 +1,7 @@
 // Tells the user that a bet was decided or corrected.
 import type { Multiple } from "@quorumbook/client";
 import { notifyDevice } from "./api/notifications.ts";
-import { fixtures, games, notices, offer, preferences, readGame, session } from "./client.ts";
+import { bets, fixtures, games, notices, offer, preferences, readGame, session } from "./client.ts";
 import { matchName, pickName } from "./matches/market-names.ts";
 import { multipleName } from "./betting/multiple-name.ts";
 import { type ScoreCorrection, scoreCorrectionOf } from "./betting/score-correction.ts";
@@ -19,6 +19,9 @@ export async function announceBet(bet: BetRecord, paidBefore: number | null): Pr
   if (!games.peek(bet.gameId)) await readGame(bet.gameId);
   const scores = await readScores(bet);
   if (session.user.peek() !== user) return;
+  // A customer who backed several outcomes is told of the win, and not of what that win implies.
+  const hasWon = bets.all.peek().some(({ gameId, status }) => gameId === bet.gameId && status === "won");
+  if (bet.status === "lost" && paidBefore === null && hasWon) return;
   const game = games.peek(bet.gameId);
   const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label;
   const name =

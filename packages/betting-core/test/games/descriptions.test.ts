@@ -95,6 +95,17 @@ test("only a game without a fixture and without a result takes a description, fr
   expect(opened({ version: 6 }).refusal("describeGame", described)).toMatchObject({ code: "book_version" });
 });
 
+test("a game tells which of its stakes come from cash-outs", () => {
+  const desk = new Desk();
+  const pricing = { strategy: "lmsr", virtualStake: 10_000, margin: 10_000 };
+  desk.accept("createGame", { question: "Who?", category: "real", outcomes: ["A", "B", "C"], pricing });
+  for (const stake of [1_000, 9_000]) desk.accept("placeBet", desk.slip(GAME, 1, stake, { accept: "any" }));
+  desk.accept("cashOut", { actor: "alice", betId: 1, price: 1, accept: "any" });
+  const { bets, cashedOut } = details(desk);
+  expect(bets).toBe(1);
+  expect(desk.game(GAME).outcomes.map(({ staked }, at) => staked - cashedOut[at]!)).toEqual([9_000, 0, 0]);
+});
+
 describe("the latest stakes", () => {
   test("are the newest eight that stand, without their owners", () => {
     const desk = opened();

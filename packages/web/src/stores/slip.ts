@@ -239,9 +239,12 @@ function stateAfter(decision: AnyDecision, key: string): EntryState {
     case "undecided":
       return { type: "unknown", key };
     case "refused":
-      return decision.problem.code === "odds_changed"
-        ? { type: "moved", currentOdds: factNumber(decision.problem, "currentOdds") }
-        : { type: "refused", problem: decision.problem };
+      if (decision.problem.code !== "odds_changed") return { type: "refused", problem: decision.problem };
+      // All picks of a multiple share this state, but its refusal names the odds of just one.
+      return {
+        type: "moved",
+        currentOdds: "legs" in decision.problem.facts ? null : factNumber(decision.problem, "currentOdds"),
+      };
     default:
       return decision satisfies never;
   }

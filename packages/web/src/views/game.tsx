@@ -45,6 +45,11 @@ function Game({ latest }: { latest: LiveGame }) {
   const show = useReveal(latest);
   const game = show.told;
   const details = useDetails(game);
+  // The book counts the hedges of cash-outs as stakes, but nobody has placed them.
+  const staked = game.outcomes.map((outcome, at) =>
+    Math.max(0, outcome.staked - (details?.cashedOut[at] ?? 0)),
+  );
+  const total = staked.reduce((sum, amount) => sum + amount, 0);
   const stakes = details?.latest ?? [];
   const hasEnded = game.status === "settled" || game.status === "voided";
   useTitle(game.question);
@@ -56,7 +61,7 @@ function Game({ latest }: { latest: LiveGame }) {
       <TitleBoard back={strings.nav[isAlone ? "games" : "matches"]} title={game.question} state={state}>
         {isAlone && <span>{strings.category[game.category]}</span>}
         {details && details.bets > 0 && <span data-testid="bet-count">{gameWords.bets(details.bets)}</span>}
-        {followsStakes && <span>{gameWords.staked(formatMoney(game.totalStaked))}</span>}
+        {followsStakes && <span>{gameWords.staked(formatMoney(total))}</span>}
         {game.startsAt !== undefined && <span>{formatTime(game.startsAt)}</span>}
         <Countdown game={game} />
         {game.fixtureId !== undefined && <a href={pathOf(game)}>{strings.game.allMarkets}</a>}
@@ -99,24 +104,24 @@ function Game({ latest }: { latest: LiveGame }) {
       {isNarrow.value && <GameControls gameId={game.id} />}
       {isNarrow.value && <Playground />}
       {!followsStakes && <OddsHistory gameId={game.id} />}
-      <Totals game={game} />
+      <Totals game={game} staked={staked} total={total} />
     </article>
   );
 }
 
-function Totals({ game }: { game: LiveGame }) {
+function Totals({ game, staked, total }: { game: LiveGame; staked: readonly number[]; total: number }) {
   return (
     <section class="panel" aria-label={strings.game.share}>
       <div class="panel-head">
-        <h2>{strings.game.totalStaked}</h2>
+        <h2>{strings.total}</h2>
         <output class="figure" data-testid="total-staked">
-          {formatMoney(game.totalStaked)}
+          {formatMoney(total)}
         </output>
       </div>
-      <table class="plain" hidden={game.totalStaked === 0}>
+      <table class="plain" hidden={total === 0}>
         <tbody>
-          {game.outcomes.map((outcome) => {
-            const share = game.totalStaked === 0 ? 0 : outcome.staked / game.totalStaked;
+          {game.outcomes.map((outcome, at) => {
+            const share = total === 0 ? 0 : staked[at]! / total;
             return (
               <tr key={outcome.key}>
                 <th scope="row">{outcome.label}</th>
@@ -124,7 +129,7 @@ function Totals({ game }: { game: LiveGame }) {
                   <Meter share={share} />
                 </td>
                 <td class="number quiet">{formatPercent(share)}</td>
-                <td class="number">{formatMoney(outcome.staked)}</td>
+                <td class="number">{formatMoney(staked[at]!)}</td>
               </tr>
             );
           })}

@@ -89,6 +89,16 @@ describe("the slip", () => {
     expect(slip.order(ID, "exact")?.odds).toBe(2.04);
   });
 
+  test("does not show the odds of a multiple's refused leg on its other picks", () => {
+    const slip = picked();
+    slip.sent([ID], "key-1");
+    slip.decided("key-1", {
+      type: "refused",
+      problem: refusal("odds_changed", { currentOdds: 1.6, legs: [] }),
+    });
+    expect(oddsToAgree(slip.entries.value[0]!, 2.1, "exact")).toBeNull();
+  });
+
   test("shows an unknown outcome until the bet arrives or the entry is removed", () => {
     const slip = picked();
     slip.sent([ID], "key-1");

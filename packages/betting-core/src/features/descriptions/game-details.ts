@@ -16,8 +16,10 @@ export interface GameDetailsView {
   readonly description: readonly DescriptionPart[];
   /** Whether the description can only be added to. */
   readonly hasHadBets: boolean;
-  /** Its singles, without the void ones. */
+  /** Its singles, without those that are void or cashed out. */
   readonly bets: number;
+  /** For each outcome, the part of its stakes that comes from cash-outs and their hedges. */
+  readonly cashedOut: readonly number[];
   /** The newest standing singles. Only a game without a fixture has any, in a book that never had a cashier. */
   readonly latest: readonly LatestStake[];
 }
@@ -39,6 +41,7 @@ export function gameDetails(state: BookState, id: number): GameDetailsView | und
     description: (state.descriptions.get(id) ?? []).map((part) => ({ ...part })),
     hasHadBets: hasHadBets(state, game),
     bets: game.betCounts.reduce((sum, count) => sum + count, 0),
+    cashedOut: game.staked.map((_, position) => game.cashedOut?.staked[position] ?? 0),
     latest: showsStakes ? latestStakes(state, game) : [],
   };
 }

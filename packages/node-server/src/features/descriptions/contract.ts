@@ -20,7 +20,10 @@ const GameDetailsAnswer = closed({
     description: "How the game will be decided. A part that came after the first bet has `addedAt`",
   }),
   hasHadBets: Type.Boolean({ description: "The description can only be added to" }),
-  bets: Type.With(Count, { description: "The game's singles, without the void ones" }),
+  bets: Type.With(Count, { description: "The game's singles, without those that are void or cashed out" }),
+  cashedOut: Type.Array(Count, {
+    description: "For each outcome, the part of its `staked` that comes from cash-outs and their hedges",
+  }),
   latest: Type.Array(closed({ outcome: OutcomeKey, stake: Amount, odds: Odds, placedAt: Time }), {
     description:
       "Up to 8 standing singles, newest first. It is empty for a fixture's market, and with real money",

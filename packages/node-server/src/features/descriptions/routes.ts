@@ -39,6 +39,7 @@ function detailsNow({ machine: { book } }: Services, id: number): GameDetailsAns
   const isDrawn = game.category === "virtual" && game.pricing.strategy !== "quoted";
   return {
     ...details,
+    cashedOut: [...details.cashedOut],
     description: details.description.map(({ text, addedAt }) => ({
       text,
       ...(addedAt !== undefined && { addedAt: timeToWire(addedAt) }),

@@ -29,7 +29,7 @@ const wayOfABet: Story = {
       claim: (scene) => scene.yours(1) === "committed" && !scene.isAnswered,
     },
     {
-      says: "The leader applies the committed entry to its book, which takes your stake and moves the odds. Only now are you told that your bet is accepted.",
+      says: "The leader applies the committed entry to its book, which takes your stake at slightly lower odds than it showed, because every stake moves them. Only now are you told that your bet is accepted.",
       until: (scene) => scene.isAnswered,
       claim: (scene) => scene.agree(90, 1) && scene.counts(1, 0, 0),
     },
@@ -139,7 +139,7 @@ const noMajority: Story = {
       claim: (scene) => !scene.isAnswered && scene.node(1).book?.balances.you === 100,
     },
     {
-      says: "node1 has resigned, and it cannot be elected again with only its own vote. The book takes no bets at all: it makes you wait rather than risk losing one.",
+      says: "node1 has resigned, and it cannot be elected again with only its own vote. The book confirms no bets at all: it makes you wait rather than risk losing one.",
       until: (scene) => scene.saw("polls", 1),
       claim: (scene) => !scene.hasLeader && scene.counts(0, 0, 0),
     },

@@ -60,6 +60,7 @@ export function multiplePlan(choice: Choice): Plan {
     hints: allowsSmallMoves.value && obstacle === undefined ? [hint] : [],
     obstacle,
     wrongStake: whyWrong(slip.stakeText.value, terms),
+    jointOdds: lines === 1 ? potentialPayoutOf(100, folds, [toWin]) / 100 : undefined,
     prices: [
       ...legs.flatMap((leg) => (leg.picks.length === 1 ? leg.picks.map(priceOf) : [])),
       ...otherPrices(choice, odds),

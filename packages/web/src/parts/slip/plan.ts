@@ -21,6 +21,8 @@ export interface Plan {
   /** The odds of the typed stake are not known yet, and nobody bets before they have seen them. */
   readonly isPricing?: boolean;
   readonly prices: readonly Price[];
+  /** The odds of all picks together, if they are one bet. */
+  readonly jointOdds?: number | undefined;
   /** The limit of the slip's stake; unknown while the servers are asked. */
   readonly limit: StakeLimit | undefined;
   readonly stakeMin: number;

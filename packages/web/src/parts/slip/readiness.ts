@@ -28,10 +28,11 @@ export function readinessOf(plan: Plan, seen: readonly Price[]): Readiness {
   const isSeen = moved.every(({ name, odds }) =>
     seen.some((before) => before.name === name && odds >= lowestAllowed(before.odds)),
   );
+  const named = plan.jointOdds ?? (moved.length === 1 ? moved[0]!.odds : undefined);
   const text =
-    moved.length === 1
-      ? words.acceptAndPlace(formatOdds(moved[0]!.odds, preferences.oddsFormat.value))
-      : words.acceptAllAndPlace;
+    named === undefined
+      ? words.acceptAllAndPlace
+      : words.acceptAndPlace(formatOdds(named, preferences.oddsFormat.value));
   return { text, isReady: isReady && isSeen, accepts: true };
 }
 

@@ -63,6 +63,7 @@ export function SlipFoot({ plan, readiness: { text, isReady, accepts }, children
       <p
         id={noteId}
         class={isStopped ? "limit stopped" : wrong === undefined ? "limit" : "limit over"}
+        hidden={sharing === 0 && wrong === undefined && !isStopped}
         data-testid="stake-note"
       >
         <Icon name={isStopped ? "pause" : "shield"} />

@@ -7,11 +7,11 @@
 // It has no logins, so it listens on this machine only.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
-import pg from "pg";
+import { Client } from "pg";
 import { type AnswerOrder, BookStorageError, openStoredBookmaker, Refusal } from "quorumbook/betting-core";
 import { postgresStorage } from "./postgres-storage.ts";
 
-const database = new pg.Client(process.env["DATABASE_URL"]);
+const database = new Client(process.env["DATABASE_URL"]);
 database.on("error", stop);
 await database.connect();
 // A second process gets no further than this. After a crash, the lock also waits for the last write of the old one.

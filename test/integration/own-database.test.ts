@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkBookStorage, type Ticket } from "@quorumbook/betting-core";
 import { projectRoot } from "@quorumbook/system/command";
-import { assertNo, freePort, newFolder, Program, waitFor } from "@quorumbook/test-support";
-import pg from "pg";
+import { assertNo, freePort, newFolder, Program, testFetch, waitFor } from "@quorumbook/test-support";
+import { Client } from "pg";
 import { build } from "rolldown";
 import { expect, onTestFinished, test } from "vitest";
 import { findPostgres } from "../../bench/postgres/postgres.ts";
@@ -36,8 +36,8 @@ async function newDatabase() {
     new Program([...asUser, join(programs!, name), "-D", data, ...words], { cwd: folder });
   expect(await run("initdb", "-U", "postgres", "--auth=trust", "--no-sync").ended).toBe(0);
   const url = `postgres://postgres@127.0.0.1:${port}/postgres`;
-  const connect = async (): Promise<pg.Client> => {
-    const client = new pg.Client(url).on("error", () => undefined);
+  const connect = async (): Promise<Client> => {
+    const client = new Client(url).on("error", () => undefined);
     await client.connect();
     return client;
   };
@@ -116,7 +116,7 @@ test.skipIf(programs === undefined)(
           stakeCents: 10,
           key: `bet-${ids.length}`,
         });
-        const answer = await fetch(`${origin}/bets`, { method: "POST", body })
+        const answer = await testFetch(`${origin}/bets`, { method: "POST", body })
           .then(
             (response) => response.json(),
             () => undefined,
@@ -143,7 +143,7 @@ test.skipIf(programs === undefined)(
     await startService();
     for (const [customer, ids] of answered) {
       await bet(customer, 1);
-      const stored = (await (await fetch(`${origin}/bets?customer=${customer}`)).json()) as Ticket[];
+      const stored = (await (await testFetch(`${origin}/bets?customer=${customer}`)).json()) as Ticket[];
       assertNo("lost or doubled write", () => expect(stored.map(({ id }) => id).toReversed()).toEqual(ids));
       expect(ids.length).toBeGreaterThan(KILLS / 4);
     }

@@ -139,6 +139,11 @@ export const VARIABLES: Variables = [
     "",
     "HTTP addresses of the members, for `quorumbook status`: `node1=http://host:port,…`",
   ],
+  [
+    "QUORUMBOOK_IN_CLUSTER",
+    "0",
+    "`1`: the list gives advice while the book runs on one machine; `join` sets it",
+  ],
   ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log, snapshots and archive"],
   [
     "QUORUMBOOK_ARCHIVE_DAYS",

@@ -27,7 +27,9 @@ const FOLLOW_A_CHANGE: readonly ((state: BookState, before: Rules, after: Rules)
 ];
 
 /** The reason stands between the first rules of version 2 and the others. The currency cannot change. */
-const { currency: _currency, welcome, shareBp, pricing, ...laterRules } = RULES.layouts;
+const { welcome, shareBp, pricing, ...laterRules } = Object.fromEntries(
+  Object.entries(RULES.layouts).filter(([name]) => name !== "currency"),
+);
 
 export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesView }> = {
   type: "setRules",

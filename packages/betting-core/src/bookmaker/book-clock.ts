@@ -55,7 +55,7 @@ export class BookClock {
 
 /** Whether a later time can be the cause of this refusal. */
 export function mayComeFromTime(rejection: Rejection): boolean {
-  if (rejection.code === "invalid_request") return /At$/.test(rejection.path);
+  if (rejection.code === "invalid_request") return rejection.path.endsWith("At");
   return (
     rejection.code === "betting_closed" ||
     rejection.code === "no_cash_out" ||

@@ -26,8 +26,11 @@ test("an older book knows of its former cashier by a payment", () => {
 const lacking = (rules: object) => lackingRules({ payments: "cashier", ...rules });
 const namesOf = (rules: object) => lacking(rules).map(({ name }) => name);
 
-test("a club is offered only the check of odds, and a book whose customers credit themselves nothing", () => {
-  expect(["none", "self"].map((payments) => namesOf({ payments }))).toEqual([["refuseImplausibleOdds"], []]);
+test("a club is offered only the rules about odds, and a book whose customers credit themselves nothing", () => {
+  expect(["none", "self"].map((payments) => namesOf({ payments }))).toEqual([
+    ["refuseImplausibleOdds", "oddsLadder"],
+    [],
+  ]);
 });
 
 test.each([

@@ -131,10 +131,13 @@ describe("a bet that was sold", () => {
         ["a", "b"],
         ["a", "b", "c", "d"],
       ]) {
+        // The hedge of a market maker pays no commission, but a cut.
+        const commissionBp = strategy === "lmsr" || strategy === "cpmm" ? 0 : 300;
         const [one, other] = [1, 2].map(() =>
-          opened({ outcomes, price: { strategy, commissionBp: 300, tick: 1 } }),
+          opened({ outcomes, price: { strategy, commissionBp, tick: 1 } }),
         );
         if (one === undefined || other === undefined) throw new Error("two books");
+        one.bench.accept({ type: "setRules", actor: ADMIN, saleCutBp: 0, reason: "A test" });
         one.bench.accept(sell(one.id));
         const payout = other.bench.book.bet(other.id)?.potentialPayout ?? 0;
         let staked = 0;

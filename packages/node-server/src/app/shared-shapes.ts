@@ -14,6 +14,8 @@ export const SHARED_SHAPES = {
   MultiplesPage: "GetAccountAnswer.multiples",
   WatchedBets: "WatchMessage.bets",
   RetiredKey: "ReceiptKey.retired",
+  DescriptionPart: "GetGameDetailsAnswer.description",
+  LatestStake: "GetGameDetailsAnswer.latest",
 
   Tie: "Fixture.tie",
   Guess: "Fixture.guess",

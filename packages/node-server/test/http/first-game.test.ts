@@ -6,7 +6,7 @@ import { drawWinner } from "../../src/features/draws/draw-by-house.ts";
 import { expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 const admin = { as: "admin" };
-const MOVING = movingPricing(200_000);
+const MOVING = movingPricing(10_000);
 
 let node: TestNode;
 beforeAll(async () => {

@@ -46,7 +46,7 @@ it("a book of version 5 learns of the newer rules, and keeps its own choices whe
   const own = { payments: "cashier", confirmResults: "person", inPlay: { feedLagMs: 30_000 } } as const;
   const { node, find } = await start({ version: 5, rules: { ...own, reviewGains: true } });
   const rules = () => node.node.services.machine.book.rules();
-  expect((await find("recommended-rules"))?.remedy).toMatch(/For reviewProfit.*raise-version first/);
+  expect((await find("recommended-rules"))?.remedy).toMatch(/For .*reviewProfit.*raise-version first/);
   await node.post("/api/cluster/version", { version: BOOK_VERSION }, { as: "admin" });
   expect(rules().reviewProfit).toBeUndefined();
   await node.call("PUT", "/api/admin/rules", { as: "admin", body: adoptionOf(lackingRules(rules())) });

@@ -178,7 +178,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
       ["two", 2, { keepPrices: true }],
       ["alone", 2],
     ],
-    "POST /api/games/:id/description": [["alone", 4, { text: "Only the first half counts.", add: true }]],
+    "POST /api/games/:id/description": [["alone", 6, { text: "Only the first half counts.", add: true }]],
     "POST /api/games/:id/reschedule": [
       ["two", 6, later],
       ["two", 3, later],

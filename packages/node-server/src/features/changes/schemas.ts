@@ -47,7 +47,9 @@ export const ChangedLeg = closed({
 
 export const ChangedMoney = closed({
   userId: UserId,
-  seq: Type.With(Count, { description: "The number of the row in the customer's statement" }),
+  seq: Type.With(Count, {
+    description: "The number of the row in the book's ledger, which all customers share. It can skip numbers",
+  }),
   amount: Type.With(Balance, {
     description: "What the customer gains, in minor units. A stake is below zero",
   }),

@@ -1,4 +1,5 @@
-import { DamagedFile } from "@quorumbook/raft-store/platform";
+// Scripts import this before any package is built, so it imports no other package.
+
 import { CommandError } from "./command-error.ts";
 import { exitCodes } from "./exit-codes.ts";
 import { cacheCompiledCode } from "./program-files.ts";
@@ -30,9 +31,9 @@ export async function runCommand(name: string, main: () => Promise<number>): Pro
 /** Returns undefined for an error that is a bug. */
 export function explained(error: unknown): CommandError | undefined {
   if (error instanceof CommandError) return error;
-  if (error instanceof DamagedFile) return new CommandError(error.message, exitCodes.damaged);
   if (!(error instanceof Error)) return undefined;
   const { code = "", syscall, path, message }: NodeJS.ErrnoException = error;
+  if (code === "FILE_DAMAGED") return new CommandError(message, exitCodes.damaged);
   if (syscall === undefined || (path === undefined && !/^(?:ENOSPC|EDQUOT|EIO|EROFS)$/.test(code)))
     return undefined;
   return new CommandError(`${message}. ${ADVICE.find(([codes]) => codes.test(code))?.[1]}`);

@@ -15,7 +15,11 @@ const REWRITES: readonly (readonly [RegExp, RegExp, string])[] = [
     /(?<=const folderTurns = ).*/,
     'simulated.own("folderTurns", () => new FolderTurns());',
   ],
-  [/\/dispatch\/apply\.ts$/, /state\.fault\?\.\(\{ kind: "request" \}, (.*)\);/g, "$& simulated.bug?.($1);"],
+  [
+    /\/kernel\/apply\/apply\.ts$/,
+    /state\.fault\?\.\(\{ kind: "request" \}, (.*)\);/g,
+    "$& simulated.bug?.($1);",
+  ],
   // A life has too few entries for a digest at every thousandth.
   [/\/betting-state-machine\.ts$/, /(?<=const DIGEST_EVERY = )\w+/, "10"],
   // The laws and the counters hear what each node does with its book.
@@ -70,6 +74,11 @@ export const plugin: Plugin = {
       cashier: here("../../../examples/cashier/main.ts"),
     },
   }),
+  buildEnd(error) {
+    const paths = [...this.getModuleIds()];
+    const [lost] = REWRITES.find(([file]) => !paths.some((path) => file.test(path))) ?? [];
+    if (!error && lost) throw new Error(`No file matches ${lost} any more, which the world rewrites`);
+  },
   resolveId: {
     filter: { id: /^argon2$|\/mysql-database\.ts$/ },
     handler: (name) => here(name === "argon2" ? "./cheap-hash.ts" : "./database-driver.ts"),

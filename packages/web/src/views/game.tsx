@@ -113,7 +113,7 @@ function Totals({ game, staked, total }: { game: LiveGame; staked: readonly numb
   return (
     <section class="panel" aria-label={strings.game.share}>
       <div class="panel-head">
-        <h2>{strings.total}</h2>
+        <h2>{strings.game.totalStaked}</h2>
         <output class="figure" data-testid="total-staked">
           {formatMoney(total)}
         </output>

@@ -26,10 +26,12 @@ export function useReveal(game: LiveGame): Show {
   if (!isSettled) untold.current = game;
   else if (!isAnimated || game.winner === undefined) untold.current = null;
   const before = isSettled ? untold.current : null;
-  const reveal = !isSettled ? "waiting" : before !== null || isReplaying ? "running" : "done";
+  const isRunning = before !== null || (isReplaying && game.winner !== undefined);
+  const reveal = !isSettled ? "waiting" : isRunning ? "running" : "done";
   const isToCome = isAnimated && !isSettled && game.status !== "voided";
   const stage = before !== null ? "running" : isToCome ? "waiting" : "none";
   useLayoutEffect(() => suspense.setStage(stage), [stage]);
+  useEffect(() => setReplaying(false), [game.winner]);
   useEffect(() => () => suspense.setStage("none"), []);
   return {
     reveal,

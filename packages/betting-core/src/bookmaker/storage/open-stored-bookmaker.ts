@@ -70,20 +70,29 @@ export type StoredBookmaker = {
     "core" | "subscribe" | "bet" | "closeBetting" | "settle" | "callOff" | "apply"
   >]: (...given: Parameters<Bookmaker[Name]>) => Promise<Awaited<ReturnType<Bookmaker[Name]>>>;
 } & {
+  /** Takes a bet on an answer or on one pick. */
   bet(order: AnswerOrder | SingleOrder): Promise<Ticket>;
+  /** Ends the betting on a question. */
   closeBetting(order: { readonly question: QuestionName }): Promise<Question>;
+  /** Ends the betting on a match. */
   closeBetting(order: { readonly match: MatchName }): Promise<Match>;
+  /** Pays the bets on a question. */
   settle(result: QuestionResult): Promise<SettledQuestion>;
+  /** Decides a match, and pays its bets. */
   settle(result: DetailedResult): Promise<SettledMatch>;
+  /** Returns all stakes on a question. */
   callOff(order: { readonly question: QuestionName }): Promise<Question>;
+  /** Calls a match off. */
   callOff(order: {
     readonly match: MatchName;
     readonly winner?: string;
     readonly reason?: string;
   }): Promise<Match>;
+  /** Applies a command that has no method here. */
   apply<Type extends CommandType>(command: CommandOf<Type>): Promise<Exclude<Outcome<Type>, RejectedOutcome>>;
   /** Reads the book behind it, for the queries that have no method here. */
   query<Result>(read: (core: Book) => Result): Promise<Awaited<Result>>;
+  /** Calls the listener with what each stored act has changed. The function that it returns ends that. */
   subscribe(listener: (event: BookmakerEvent) => unknown): () => void;
   /** Takes no more calls, and waits for the writes that are under way. A program that ends without it loses no answered act. */
   close(): Promise<void>;

@@ -181,9 +181,9 @@ export function CreateGameForm({ staysHere = false }: { staysHere?: boolean }) {
         ))}
       </fieldset>
       {depth && preset && !ownReserve.value && <DepthChoice {...depth} />}
-      {takesDescriptions() && category.value === "real" && <DescriptionField label={runGame.description} />}
       <details>
         <summary>{runGame.options}</summary>
+        {takesDescriptions() && <DescriptionField label={runGame.description} />}
         <div class="form-pair">
           <TimeInput name="startsAt" label={strings.admin.startsAt} />
           <TimeInput name="closesAt" label={strings.admin.closesAt} />

@@ -17,6 +17,9 @@ import {
 /** Only the library makes these, so they may gain members although its functions take them back. */
 const MADE_BY_LIBRARY: ReadonlySet<string | undefined> = new Set(["Book", "Commands", "HttpClient"]);
 
+/** The route chooses the type of this answer, so a new route's answer reaches no released program. */
+const ANSWER_OF_NEW_ROUTE = /^client QuorumbookClient\.write\(\)\[0\]<accepted>\.value has gained /;
+
 /** Each break once, by an id of its own, with the shortest path at which it was found. */
 type Found = Map<string, { readonly path: string; readonly what: string }>;
 
@@ -33,7 +36,10 @@ export function breaksBetween(released: Interface, present: Interface): string[]
     const now = present.names[name];
     merge(found, name, now === undefined ? one(name, "is gone") : comparison.of(ref, now.ref, side));
   }
-  return [...found.values()].map(({ path, what }) => `${path} ${what}`).toSorted();
+  return [...found.values()]
+    .map(({ path, what }) => `${path} ${what}`)
+    .filter((line) => !ANSWER_OF_NEW_ROUTE.test(line))
+    .toSorted();
 }
 
 class Comparison {
@@ -63,6 +69,8 @@ class Comparison {
               a.breaks.size - b.breaks.size || Number(added.has(b.other)) - Number(added.has(a.other)),
           );
         const label = labelOf(this.#old, member);
+        // Bytes that come out may say that they are not shared, which lets a browser's `Blob` take them.
+        if (label === "SharedArrayBuffer" && side !== "in" && best === undefined) continue;
         if (best === undefined) merge(found, "", one(before, `has lost ${label}`));
         else merge(found, olds.length > 1 ? `<${label}>` : "", best.breaks);
         if (best !== undefined) added.delete(best.other);

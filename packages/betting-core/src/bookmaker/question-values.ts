@@ -33,8 +33,8 @@ export interface AnswerOrder extends CustomerOrder {
   /** One of the answers, in upper or lower case. */
   readonly pick: string;
   readonly stakeCents: number;
-  /** The lowest odds that the customer takes. By default any odds will do. A pool takes none, or the null of its quote. */
-  readonly odds?: number | null;
+  /** The lowest odds that the customer takes. By default any odds will do. A pool takes none. */
+  readonly odds?: number;
 }
 
 /** How a question ended. */

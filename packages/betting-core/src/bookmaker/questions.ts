@@ -89,7 +89,7 @@ export function answerBetCommand(book: Book, order: AnswerOrder): CommandOf<"pla
     question: read.id,
     pick: readText,
     stakeCents: read.cents,
-    odds: (value, name) => read.optional(read.decimalOdds)(value ?? undefined, name),
+    odds: read.optional(read.decimalOdds),
     key: read.key,
   });
   const game = gameNamed(book, question);

@@ -153,5 +153,5 @@ export interface BookSnapshot {
   readonly at: UnixMillis;
   readonly digest: string;
   /** The input of `restoreBook`: versioned, checksummed chunks of at most 64 KiB, made on demand. */
-  encode(): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined>;
+  encode(): AsyncGenerator<Uint8Array, void, undefined>;
 }

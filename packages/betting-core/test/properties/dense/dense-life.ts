@@ -57,6 +57,7 @@ export async function liveDensely(stage: Stage): Promise<void> {
     followGains(stage);
     if (stage.dice.percent(30) || stage.archivesEarly) correctWeeksLater(stage);
     reviewPayments(stage);
+    describeOwnGame(stage);
     if (restartAt >= STEPS) await stage.restart();
     for (const watcher of stage.watchers) await watcher.atEnd?.();
   } catch (cause) {
@@ -85,6 +86,14 @@ function open(stage: Stage): void {
     if (!isClub)
       must(stage.send("enterPayment", { userId, kind: "deposit", amount: 9_000, reference: userId }));
   }
+}
+
+/** All other games are markets of fixtures, which take no description. */
+function describeOwnGame(stage: Stage): void {
+  if (stage.book.version < 7) return;
+  stage.send("createGame", { question: "Rain?", category: "real", outcomes: ["Yes", "No"], pricing: {} });
+  const [game] = stage.book.games({ standalone: true }).items;
+  if (game !== undefined) must(stage.send("describeGame", { gameId: game.id, text: "By the gauge." }));
 }
 
 function hasPendingMoney({ version, seed, isClub }: Stage): boolean {

@@ -10,7 +10,7 @@ import { goldenFiles } from "../released/golden-files.ts";
 import { releasedLibrary, releasesWith, storedText } from "../released/releases.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-/** `npm test` replays a third of the short books, which are the examples of the rules. CI replays all books. */
+/** `npm test` replays a seventh of the short books, which are the examples of the rules. CI replays all books. */
 const ENTRIES_MAX = budget(Infinity, Infinity, 40);
 const SHOWN = 3;
 
@@ -26,7 +26,7 @@ describe.each(releasesWith("books.json.br"))("release %s", (release) => {
 
   test("each recorded book gets the same answers, and has the same digest after each entry", async () => {
     const all = (stored("books.json.br") as RecordedBook[]).filter((book) => !opensAbove(version, book));
-    const books = all.filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(3) === 0);
+    const books = all.filter(({ log }, at) => log.length <= ENTRIES_MAX && at % stride(7) === 0);
     const changed = books.filter((book) => digestOf(book, present) !== book.digest);
     if (changed.length > 0) {
       const released = await releasedLibrary<typeof present>(release, "betting-core");
@@ -36,7 +36,7 @@ describe.each(releasesWith("books.json.br"))("release %s", (release) => {
         `${changed.length} of ${books.length} books replay differently.\n${differences.join("\n")}`,
       );
     }
-    expect(books.length).toBeGreaterThan(1_000 / stride(3));
+    expect(books.length).toBeGreaterThan(1_000 / stride(7));
   });
 
   test("its versions of the book neither gain nor lose a command, a field or a word", async () => {

@@ -67,8 +67,9 @@ describe("two bettors and an admin", () => {
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
-    await anna.getByLabel("Allow small moves").uncheck();
     await stakeField(anna).fill("5");
+    await anna.getByLabel("Allow small moves").uncheck();
+    await stakeField(anna).focus();
 
     await bet(bert, gameId, "opt1", "60");
     await bert.getByText(/Bet \d+ placed/).waitFor();

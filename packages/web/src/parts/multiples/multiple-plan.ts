@@ -57,7 +57,7 @@ export function multiplePlan(choice: Choice): Plan {
     cost: stake === null ? null : stake * lines,
     sentence: sentenceOf(choice, lines, potentialPayoutOf(100, folds, [toWin]) / 100),
     warnings: [],
-    hints: allowsSmallMoves.value && obstacle === undefined ? [hint] : [],
+    hints: allowsSmallMoves.value && obstacle === undefined && stake !== null ? [hint] : [],
     obstacle,
     wrongStake: whyWrong(slip.stakeText.value, terms),
     jointOdds: lines === 1 ? potentialPayoutOf(100, folds, [toWin]) / 100 : undefined,

@@ -48,7 +48,7 @@ export function singlesPlan(picks: readonly CheckedPick[], isPricing: boolean): 
       ...(picks.some(({ game, entry }) => stakeMovesOdds(game) && !oddsOfStake(entry))
         ? [words.stakeMovesOdds]
         : []),
-      ...leastOddsHint(picks),
+      ...(hasStakes ? leastOddsHint(picks) : []),
       ...(picks.some(({ game }) => isPool(game)) ? [words.pool] : []),
     ],
     obstacle,

@@ -76,7 +76,8 @@ export function SlipFoot({ plan, readiness: { text, isReady, accepts }, children
           {warning}
         </p>
       ))}
-      <SmallMovesSwitch />
+      {/* Until there is a stake, a phone keeps the room for its list. */}
+      {plan.cost !== null && <SmallMovesSwitch />}
       {plan.hints.map((hint) => (
         <p key={hint} class="hint">
           {hint}

@@ -130,7 +130,7 @@ class StripeProvider implements Provider {
       // A direct debit has bounced. The book must hear of it under the charge's id, in case a person has credited that.
       case "charge.failed": {
         const { id: reference, amount } = data.object;
-        if (!isOurs(data.object) || !reference.startsWith("py_")) return [];
+        if (!isOurs(data.object) || !isDirectDebit(data.object)) return [];
         return [
           { ...(await this.#ownerOf(data.object)), kind: "deposit", status: "failed", reference, amount },
         ];
@@ -164,14 +164,8 @@ class StripeProvider implements Provider {
         ]);
       }
       case "charge.dispute.funds_withdrawn":
-      case "charge.dispute.funds_reinstated": {
-        const { id: reference, amount, charge, balance_transactions: moves } = data.object;
-        const won = moves.filter((move) => move.amount > 0);
-        return await this.#reportsOf(charge, [
-          { kind: "chargeback", status: "done", reference, amount },
-          ...won.map(({ id }) => ({ kind: "deposit", status: "done", reference: id, amount }) as const),
-        ]);
-      }
+      case "charge.dispute.funds_reinstated":
+        return await this.#disputeReports(data.object);
       case "transfer.created":
       case "transfer.reversed":
         return isOurs(data.object) ? [await this.#transferReport(data.object)] : [];
@@ -212,6 +206,24 @@ class StripeProvider implements Provider {
     return [deposit, ...later].map((movement) => ({ ...owner, ...movement }));
   }
 
+  /** Stripe may take or return less than the disputed amount, for example if a part of the charge was refunded. */
+  async #disputeReports(dispute: Stripe.Dispute): Promise<Report[]> {
+    const { id, charge, currency, balance_transactions: moves } = dispute;
+    // Money that left a balance in another currency does not tell what the customer got.
+    const taken = moves.find((move) => move.amount < 0 && move.currency === currency);
+    const returned = moves.filter((move) => move.amount > 0);
+    const reports = await this.#reportsOf(charge, [
+      { kind: "chargeback", status: "done", reference: id, amount: taken ? -taken.amount : dispute.amount },
+      ...returned.map(
+        (move) => ({ kind: "deposit", status: "done", reference: move.id, amount: move.amount }) as const,
+      ),
+    ]);
+    const foreign = returned.find((move) => move.currency !== currency);
+    if (reports.length > 0 && foreign !== undefined)
+      throw new Error(`${foreign.id} returns money of ${id} in ${foreign.currency}, which needs a person`);
+    return reports;
+  }
+
   async #transferReport(transfer: Stripe.Transfer): Promise<Report> {
     const { id: reference, amount, amount_reversed: back, reversed } = transfer;
     if (back > 0 && !reversed) throw new Error(`a part of ${reference} was reversed, which needs a person`);
@@ -245,6 +257,11 @@ class StripeProvider implements Provider {
 /** The description has both ids too, because an export may lack the metadata. */
 function marksOf({ lastingId = "", userId }: Payment) {
   return { metadata: { lastingId, userId }, description: `${lastingId} id:${userId}` };
+}
+
+/** Other methods, such as P24, have such ids too. After their failure, the customer can try again in the same session. */
+function isDirectDebit({ id, payment_method_details: method }: Stripe.Charge): boolean {
+  return method ? /_debit$|_bank_account$/.test(method.type) : id.startsWith("py_");
 }
 
 /** The same Stripe account may take other payments. */

@@ -93,16 +93,16 @@ export class StripeMock {
     return refund;
   }
 
-  /** @returns the dispute when its funds are withdrawn, and a way to win it */
+  /** @returns the dispute when its funds are withdrawn, and a way to win it or a part of it */
   dispute({ id: charge }: Charge, amount: number) {
     const { id } = this.#keep("du", {});
     const moves = [this.#book("adjustment", id, -amount, `Chargeback withdrawal for ${charge}`)];
-    const withdrawn = { id, object: "dispute", amount, charge, balance_transactions: moves };
-    const win = () => ({
+    const withdrawn = { id, object: "dispute", amount, currency: "eur", charge, balance_transactions: moves };
+    const win = (returned = amount, currency = "eur") => ({
       ...withdrawn,
       balance_transactions: [
         ...moves,
-        this.#book("adjustment", id, amount, `Chargeback reversal for ${charge}`),
+        { ...this.#book("adjustment", id, returned, `Chargeback reversal for ${charge}`), currency },
       ],
     });
     return { withdrawn, win };
@@ -204,7 +204,7 @@ export class StripeMock {
   #book(type: string, source: string, amount: number, description: string | null) {
     const id = `txn_${this.#balance.length}`;
     this.#balance.push([id, type, source, (amount / 100).toFixed(2), "0.25", "eur", description].join());
-    return { id, object: "balance_transaction", amount };
+    return { id, object: "balance_transaction", amount, currency: "eur" };
   }
 }
 

@@ -108,3 +108,31 @@ it("a withdrawal waits for the customer's account, is sent once although its ans
   ]).toEqual([503, 7_000, 204, 204]);
   assertNo("lost or doubled write", () => expect(balanceOf("ann")).toBe(10_000));
 });
+
+it("a failed attempt ends no deposit, and a dispute gives back only what Stripe has returned", async () => {
+  const { stripe, pageOf, balanceOf, admin } = await start();
+  const charge = stripe.pay(await pageOf(4));
+  const stateAfterFailure = async (type: string) => {
+    await stripe.send("charge.failed", {
+      ...charge,
+      id: `py_${type}`,
+      amount: 2_000,
+      payment_method_details: { type },
+    });
+    return (await admin("payments/4")).body["state"];
+  };
+  expect([await stateAfterFailure("p24"), await stateAfterFailure("sepa_debit")]).toEqual([
+    "requested",
+    "failed",
+  ]);
+  await stripe.send("refund.created", stripe.refund(charge, 500));
+  const { withdrawn, win } = stripe.dispute(charge, 2_000);
+  await stripe.send("charge.dispute.funds_withdrawn", withdrawn);
+  expect([
+    await stripe.send("charge.dispute.funds_reinstated", win(12_000, "czk")),
+    balanceOf("bob"),
+  ]).toEqual([503, 4_500]);
+  expect([await stripe.send("charge.dispute.funds_reinstated", win(500)), balanceOf("bob")]).toEqual([
+    204, 5_000,
+  ]);
+});

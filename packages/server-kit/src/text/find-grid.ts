@@ -29,7 +29,10 @@ const PADDING_MIN = 8;
 const PIECE_LINES = 64;
 
 /** @throws InputError, also while the rows are read */
-export function findGrid(text: string, isHeader: (cells: readonly string[]) => boolean): FoundGrid {
+export function findGrid(
+  text: string,
+  isHeader: (cells: readonly string[], separator: string) => boolean,
+): FoundGrid {
   const lines: Line[] = [];
   for (const line of filledLines(text)) {
     checkRows(lines.push(line) - HEADER_WITHIN_ROWS);
@@ -40,7 +43,7 @@ export function findGrid(text: string, isHeader: (cells: readonly string[]) => b
   const rowsOf = (some: readonly Line[], separator: string): GridRow[] =>
     some.map((line) => ({ number: line.number, cells: split(line, separator) }));
   for (const [at, line] of top.entries()) {
-    const separator = SEPARATORS.find((one) => line.text.includes(one) && isHeader(split(line, one)));
+    const separator = SEPARATORS.find((one) => line.text.includes(one) && isHeader(split(line, one), one));
     if (separator === undefined) continue;
     checkRows(lines.length - at - 1);
     const above = rowsOf(top.slice(0, at), separator);

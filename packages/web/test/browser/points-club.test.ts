@@ -169,7 +169,10 @@ test("a club gets through the accidents of a season", { timeout: 600_000 }, asyn
     await admin.getByLabel("One member a line").fill("1. Ben 12,5\n2. Anne 9");
     await textOf(admin, "pasted").toBe("Ben +12.5Anne no member has this name");
     await look("paste", admin);
-    await admin.getByLabel("One member a line").fill("1. Ben 12,5\n2. Ann 9");
+    await admin.getByLabel("One member a line").fill("1. Ben 12,5 +3\n2. Ann 9 -1");
+    await textOf(admin, "pasted").toBe("Ben choose a columnAnn choose a column");
+    await admin.getByLabel("Which column has the points?").selectOption("12,5 · 9");
+    await textOf(admin, "pasted").toBe("Ben +12.5Ann +9");
     await press(admin, "Save the points");
     await press(admin, "Give or take points");
     await admin.getByRole("combobox", { name: "Member" }).selectOption("Ben");

@@ -2,7 +2,8 @@ import type { PointsRound } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { readPages } from "../../api/read-pages.ts";
 import { commands, notices } from "../../client.ts";
-import { type Member, type PastedRow, readPastedTable } from "../../club/pasted-table.ts";
+import type { Member } from "../../club/member-names.ts";
+import { type PastedRow, type PastedTable, readPastedTable } from "../../club/pasted-table.ts";
 import { formatPoints } from "../../club/picks.ts";
 import { formText } from "../../input/form-text.ts";
 import { organiser } from "../../strings/organiser.ts";
@@ -70,8 +71,14 @@ function OneMember({ onClose }: { onClose: () => void }) {
 function WholeTable({ onClose }: { onClose: () => void }) {
   const { members, ...reading } = useMembers();
   const [text, setText] = useState("");
-  const rows = reading.disabled ? [] : readPastedTable(text, members);
+  // A choice ends when the columns change, and outlasts the correction of a name.
+  const [choice, setChoice] = useState<{ place: number; among: string }>();
+  const asPasted = readPastedTable(reading.disabled ? "" : text, members);
+  const among = asPasted.columns.map(({ title, cells }) => `${title} ${cells[0]}`).join();
+  const table = choice?.among === among ? readPastedTable(text, members, choice.place) : asPasted;
+  const { rows, columns, fault } = table;
   const send = async (input: ActionInput) => {
+    if (columns.length > 0 && table.place === undefined) return words.chooseColumn;
     if (rows.some((row) => "fault" in row)) return words.badRows;
     const changes = rows.flatMap((row) =>
       "fault" in row || row.points === 0 ? [] : { userId: row.userId, points: row.points },
@@ -91,6 +98,10 @@ function WholeTable({ onClose }: { onClose: () => void }) {
         <span>{words.table}</span>
         <textarea name="table" rows={6} maxLength={50_000} placeholder={words.example} required />
       </label>
+      {columns.length > (asPasted.place === undefined ? 0 : 1) && (
+        <ColumnChoice {...table} onChoose={(place) => setChoice({ place, among })} />
+      )}
+      {fault && <p class="trouble">{words.unreadable(fault)}</p>}
       <div data-testid="pasted">
         {rows.map((row, place) => (
           <RowRead key={place} row={row} />
@@ -98,6 +109,29 @@ function WholeTable({ onClose }: { onClose: () => void }) {
       </div>
       <Field name="reason" label={words.reason} initial={words.moved} required />
     </ActionDialog>
+  );
+}
+
+function ColumnChoice({ columns, place, onChoose }: PastedTable & { onChoose: (place: number) => void }) {
+  return (
+    <label>
+      <span>{words.column}</span>
+      <select
+        name="column"
+        value={place ?? ""}
+        onInput={({ currentTarget }) => onChoose(Number(currentTarget.value))}
+      >
+        <option value="" disabled>
+          {words.faults.noColumn}
+        </option>
+        {columns.map((column) => (
+          <option key={column.place} value={column.place}>
+            {column.title && `${column.title}: `}
+            {column.cells.slice(0, 3).join(" · ")}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 

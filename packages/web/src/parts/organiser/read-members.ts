@@ -1,6 +1,6 @@
 import type { Answer, Page, UserRow } from "@quorumbook/client";
 import { commands } from "../../client.ts";
-import type { Member } from "../../club/pasted-table.ts";
+import type { Member } from "../../club/member-names.ts";
 
 /** A page of the club's users, with their shown names if the site has such. */
 export async function readMembers(cursor: string | null): Promise<Answer<Page<UserRow & Member>>> {

@@ -6,8 +6,8 @@ const MONTHS = "january february march april may june july august september octo
 const WEEKDAY = /^(mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
 const YEAR_FIRST = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?!\d)|^(\d{4})(\d\d)(\d\d)(?!\d)/;
 const YEAR_LAST = /^(\d\d?)[-/.](\d\d?)[-/.](\d{4}|\d\d)(?!\d)/;
-const DAY_AND_MONTH = /^(\d\d?)(?:st|nd|rd|th|\.)?[ -]([a-z]{3,})\.?,?[ -](\d{4}|\d\d)(?![\d:])/i;
-const MONTH_AND_DAY = /^([a-z]{3,})\.? (\d\d?)(?:st|nd|rd|th)?,? (\d{4})(?!\d)/i;
+const DAY_AND_MONTH = /^(\d\d?)(?:st|nd|rd|th|\.)?[ -]([a-z]{3,})\.?(?:,?[ -]|,)(\d{4}|\d\d)(?![\d:])/i;
+const MONTH_AND_DAY = /^([a-z]{3,})\.? (\d\d?)(?:st|nd|rd|th)?(?:,? |,)(\d{4})(?!\d)/i;
 
 /** The numbers of a date as they are written. The calendar may have no such day. */
 export interface WrittenDate {

@@ -6,6 +6,8 @@ import { oddsToUnits } from "../text/odds.ts";
 import { sureWinText } from "../trading/sure-win.ts";
 import { parseMoneyOrZero, parsePercent } from "./typed-figures.ts";
 
+const WHOLE_BP = 10_000;
+
 export type Terms = NonNullable<NewGame["pricing"]>;
 
 /** Why the input is invalid. */
@@ -37,11 +39,24 @@ export function readTerms(
     const spaced = list.split(/,?[\s;/]+/);
     const chances = (spaced.length === outcomes ? spaced : list.split(/[\s,;/]+/)).map(parsePercent);
     const prior = chances.filter((chance) => chance !== null);
-    const total = prior.reduce((sum, chance) => sum + chance, 0);
-    if (prior.length !== chances.length || prior.length !== outcomes || total !== 10_000) return "prior";
-    terms.prior = prior;
+    const whole = prior.length === chances.length && prior.length === outcomes && roundedToWhole(prior);
+    if (!whole) return "prior";
+    terms.prior = whole;
   }
   return terms;
+}
+
+/** Thirds never add up as they are typed. Spreads what rounding can explain, and returns undefined if more is amiss. */
+function roundedToWhole(chances: readonly number[]): number[] | undefined {
+  const total = chances.reduce((sum, chance) => sum + chance, 0);
+  // Whole percents count as rounded only if they are all equal.
+  const units =
+    new Set(chances).size === 1 ? [100, 10] : chances.some((chance) => chance % 100 !== 0) ? [10] : [];
+  const lastPlace = units.find((unit) => chances.every((chance) => chance % unit === 0)) ?? 1;
+  if (Math.abs(WHOLE_BP - total) >= lastPlace * chances.length) return undefined;
+  const scaled = chances.map((chance) => Math.floor((chance * WHOLE_BP) / total));
+  const left = scaled.reduce((rest, chance) => rest - chance, WHOLE_BP);
+  return scaled.map((chance, at) => chance + Number(at < left));
 }
 
 /** The terms of a game as the book's own formulas take them. */

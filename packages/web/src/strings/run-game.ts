@@ -20,6 +20,8 @@ export const runGame = {
   losesAtMost: (amount: string) => `The house can lose ${amount}.`,
   depthHint: "The more people you expect, the less one bet moves the odds. This cannot be changed later.",
   options: "More options",
+  pastStart:
+    "The start has passed, and betting closes at the start. Choose a later start, or a closing time.",
   sameAnswers: "Two answers are the same. Change one of them.",
   title: "Run this game",
   needsResult: (question: string) => `“${question}” is closed, and needs its result.`,

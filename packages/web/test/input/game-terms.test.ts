@@ -28,6 +28,8 @@ describe("the terms of a new game", () => {
       commissionBp: 650,
       prior: [5_000, 3_000, 2_000],
     });
+    for (const prior of ["33.33 33.33 33.33", "33,3 33,3 33,3", "33 33 33"])
+      expect(readTerms(form({ prior }), 3)).toEqual({ prior: [3_334, 3_333, 3_333] });
     expect(readTerms(form({ commission: "0" }), 2)).toEqual({ commissionBp: 0 });
   });
 

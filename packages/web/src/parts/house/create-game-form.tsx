@@ -4,7 +4,7 @@ import { useRef } from "preact/hooks";
 import { DEFAULT_PRICING } from "@quorumbook/betting-core";
 import { movingPricing } from "@quorumbook/betting-core/internal";
 import type { Category, NewGame, Rules } from "@quorumbook/client";
-import { commands, games, intentions, notices, rules } from "../../client.ts";
+import { commands, games, intentions, notices, rules, serverClock } from "../../client.ts";
 import { formText } from "../../input/form-text.ts";
 import { readTerms, sureWinUnder, type Terms, type TermsFault } from "../../input/game-terms.ts";
 import { formatMoney } from "../../text/money.ts";
@@ -269,19 +269,21 @@ function PricingFields({ chosen, preset }: { chosen: string | null; preset: Pres
   );
 }
 
-type Fault = TermsFault | "draw" | "answers";
+type Fault = TermsFault | "draw" | "answers" | "start";
 
 const FAULTS: Record<Fault, (outcomes: number) => string> = {
   prior: strings.admin.badPrior,
   figure: strings.admin.badFigure,
   answers: () => runGame.sameAnswers,
+  start: () => runGame.pastStart,
   draw: () => strings.admin.badDraw,
 };
 
 /** The game as filled in, or what is wrong with it. Empty fields leave the servers' defaults. */
 function readForm(form: FormData, outcomes: readonly string[], preset: Preset): NewGame | Fault {
   const text = (name: string): string => formText(form, name).trim();
-  if (new Set(outcomes.map((label) => label.trim())).size < outcomes.length) return "answers";
+  if (new Set(outcomes.map((label) => label.trim().toLowerCase())).size < outcomes.length) return "answers";
+  if (text("closesAt") === "" && Date.parse(text("startsAt")) <= serverClock.now.peek()) return "start";
   const pricing = termsOf(form, outcomes.length, preset);
   if (typeof pricing === "string") return pricing;
   const draw = readDraw(text("commitments"), text("revealBy"));

@@ -3,12 +3,23 @@ import { Type } from "typebox";
 import { CONFIRMATION_REFUSALS, type Routes } from "../contract/route.ts";
 import { closed, ConfirmBody, UserParams } from "../http/schemas.ts";
 
+const Time = Type.String({ format: "date-time" });
 const answer = Type.Object({
   destination: Type.Union([
-    Type.Object({ text: Type.String(), changedAt: Type.String({ format: "date-time" }) }),
+    Type.Object({ text: Type.String(), changedAt: Time, replacedAt: Type.Optional(Time) }),
     Type.Null(),
   ]),
 });
+
+const forCashiers = {
+  params: UserParams,
+  answer,
+  refusals: ["not_found"],
+  // The cashier's desk asks once for each withdrawal that it lists.
+  perMinute: 1_200,
+  access: "admin",
+  staff: ["cashier"],
+} as const;
 
 export const DESTINATION_ROUTES = {
   "GET /api/auth/destination": {
@@ -24,7 +35,8 @@ export const DESTINATION_ROUTES = {
     description:
       "It needs `currentPassword`, except within ten minutes of a sign-in with a passkey. An account without a " +
       "password needs a sign-in that is as recent. The text stays out of the book and of every log, and erasing " +
-      "the customer deletes it. A withdrawal does not need one.",
+      "the customer deletes it. A withdrawal does not need one. Invisible characters are dropped, and " +
+      "what looks like an IBAN must be a valid one. A customer can change it 20 times in 30 days.",
     body: Type.Object(
       {
         text: Type.String({ minLength: 1, maxLength: 200 }),
@@ -37,14 +49,13 @@ export const DESTINATION_ROUTES = {
     access: "user",
     secondPerson: "own",
   },
-  "GET /api/auth/users/:id/destination": {
-    summary: "Where a customer's withdrawals go",
-    params: UserParams,
-    answer,
-    refusals: ["not_found"],
-    // The cashier's desk asks once for each withdrawal that it lists.
-    perMinute: 1_200,
-    access: "admin",
-    staff: ["cashier"],
+  "GET /api/auth/users/:id/destination": { ...forCashiers, summary: "Where a customer's withdrawals go" },
+  "GET /api/auth/users/:id/destination-at": {
+    ...forCashiers,
+    summary: "Where a customer's withdrawals went at some time",
+    description:
+      "For a withdrawal that is claimed or paid, pass its `destinationAt`. The default is now. " +
+      "`replacedAt` says when the customer has named another account.",
+    query: Type.Object({ at: Type.Optional(Time) }, closed),
   },
 } as const satisfies Routes;

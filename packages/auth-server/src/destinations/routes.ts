@@ -12,6 +12,8 @@ import { tellOwner } from "../recovery/tell-owner.ts";
 import type { Services } from "../services.ts";
 import { parseUserId, type UserId } from "../units.ts";
 import { DESTINATION_ROUTES } from "./contract.ts";
+import { destinationFault, visibleText } from "./destination-text.ts";
+import { CHANGES } from "./destinations.ts";
 
 const FRESH_MS = 600_000;
 /** A fresh session is among those that were used last. */
@@ -19,11 +21,12 @@ const SESSIONS_READ = 20;
 
 export function destinationRoutes(app: App, services: Services): void {
   const { accounts, destinations } = services;
-  const answerFor = async (userId: UserId) => {
-    const found = await destinations.of(userId);
-    return {
-      destination: found ? { text: found.text, changedAt: new Date(found.changedAt).toISOString() } : null,
-    };
+  const answerFor = async (userId: UserId, at?: number) => {
+    const found = await destinations.of(userId, at);
+    if (found === undefined) return { destination: null };
+    const { text, changedAt, replacedAt } = found;
+    const replaced = replacedAt !== undefined && { replacedAt: new Date(replacedAt).toISOString() };
+    return { destination: { text, changedAt: new Date(changedAt).toISOString(), ...replaced } };
   };
   serve(app, DESTINATION_ROUTES, {
     "GET /api/auth/destination": async (request) => ({
@@ -33,9 +36,9 @@ export function destinationRoutes(app: App, services: Services): void {
 
     "PUT /api/auth/destination": async (request) => {
       const { currentPassword } = request.body;
-      // Hidden characters could show the cashier another number than the one that is copied.
-      const text = request.body.text.replaceAll(/[\s\p{C}]+/gu, " ").trim();
-      if (text === "") throw invalidField("/text", "must not be empty");
+      const text = visibleText(request.body.text);
+      const fault = destinationFault(text);
+      if (fault !== undefined) throw invalidField("/text", fault);
       if (currentPassword !== undefined) await confirmedCaller(services, request, currentPassword);
       else if ((await proofNeeded(services, request)) === "none") await provedCaller(services, request);
       else
@@ -44,25 +47,31 @@ export function destinationRoutes(app: App, services: Services): void {
           detail: "Send currentPassword. If your account has no password, sign in again first.",
         });
       const userId = callerOf(request).user.id;
-      if (
-        await destinations.set(userId, text, {
-          actor: userId,
-          at: accounts.clock(),
-          origin: originOf(request),
-        })
-      ) {
+      const by = { actor: userId, at: accounts.clock(), origin: originOf(request) };
+      const result = await destinations.set(userId, text, by);
+      if (result === "too_often")
+        throw invalidField("/text", `can change only ${CHANGES.max} times in ${CHANGES.days} days`);
+      if (result === "changed") {
         logAudit(request, { action: "destination_changed", userId });
         await tellOwner(services, request, userId, "destination");
       }
       return await answerFor(userId);
     },
 
-    "GET /api/auth/users/:id/destination": async ({ params }) => {
-      const id = parseUserId(params.id);
-      if (id === undefined) throw new ProblemError({ code: "not_found", detail: "There is no such user." });
-      return await answerFor(id);
+    "GET /api/auth/users/:id/destination": async ({ params }) => await answerFor(userIn(params)),
+
+    "GET /api/auth/users/:id/destination-at": async ({ params, query }) => {
+      const at = query.at === undefined ? undefined : Date.parse(query.at);
+      if (Number.isNaN(at)) throw invalidField("/at", "must be a time such as 2027-08-14T12:00:00Z");
+      return await answerFor(userIn(params), at);
     },
   });
+}
+
+function userIn(params: { readonly id: string }): UserId {
+  const id = parseUserId(params.id);
+  if (id === undefined) throw new ProblemError({ code: "not_found", detail: "There is no such user." });
+  return id;
 }
 
 /** A stolen session must not be enough to send the money elsewhere. */

@@ -34,6 +34,7 @@ export async function eraseUser(
     "identities",
     "notes",
     "destinations",
+    "former_destinations",
     "shown_names",
     "mail_languages",
     "news_receivers",

@@ -24,6 +24,7 @@ import { journal } from "./migrations/016-journal.ts";
 import { mailLanguages } from "./migrations/017-mail-languages.ts";
 import { renewalIds } from "./migrations/018-renewal-ids.ts";
 import { destinations } from "./migrations/019-destinations.ts";
+import { formerDestinations } from "./migrations/020-former-destinations.ts";
 import type { SqlDatabase } from "./schema.ts";
 
 const ADDITIONS = "added_migration";
@@ -57,6 +58,7 @@ function additionsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
     "017-mail-languages": mailLanguages(kind),
     "018-renewal-ids": renewalIds(),
     "019-destinations": destinations(kind),
+    "020-former-destinations": formerDestinations(kind),
   };
 }
 

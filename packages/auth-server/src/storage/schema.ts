@@ -221,6 +221,7 @@ export interface Schema {
   readonly site: SiteTable;
   readonly notes: NotesTable;
   readonly destinations: { readonly user_id: number; readonly content: string; readonly changed_at: number };
+  readonly former_destinations: Schema["destinations"] & { readonly replaced_at: number };
   readonly mail_languages: { readonly user_id: number; readonly language: string };
   readonly shown_names: ShownNamesTable;
   readonly person_marks: PersonMarksTable;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { NO_PASSWORD } from "../../src/contract/user.ts";
-import { PASSWORD, testServer } from "../fixtures.ts";
+import { PASSWORD, START, testServer } from "../fixtures.ts";
 
 async function start() {
   const server = await testServer();
@@ -55,4 +55,30 @@ it("an account without a password needs a sign-in of the last ten minutes", asyn
   expect(await set("IBAN 1")).toBe("set");
   server.clock.advance(600_000);
   expect(await set("IBAN 2")).toBe("forbidden");
+});
+
+it("a wrong IBAN changes nothing, and the account of a claim outlasts later changes", async () => {
+  const { server, ann, send, set } = await start();
+  const cashier = await server.join("cass", "cashier");
+  const answers = [];
+  for (const text of [
+    "DE89 3704 0044 0532 0130 00",
+    "DE89 3704 0044 0532 0130 01",
+    "ann\u200B@example.org",
+    "In cash",
+  ]) {
+    answers.push(await set(text, PASSWORD));
+    server.clock.advance(1_000);
+  }
+  expect(answers).toEqual(["set", "invalid_request", "set", "set"]);
+  const textAt = async (ms: number) =>
+    (
+      await send(cashier, "GET", `/users/${ann.id}/destination-at?at=${new Date(START + ms).toISOString()}`)
+    ).json().destination?.text;
+  expect(await Promise.all([-1, 1_999, 2_000, 3_000].map(textAt))).toEqual([
+    undefined,
+    "DE89 3704 0044 0532 0130 00",
+    "ann@example.org",
+    "In cash",
+  ]);
 });

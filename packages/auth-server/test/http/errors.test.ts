@@ -176,6 +176,7 @@ describe("the OpenAPI document", () => {
       "get /api/auth/site/pages/{slug} 200 400 404",
       "get /api/auth/users 200 400 401 403",
       "get /api/auth/users/{id}/destination 200 400 401 403 404 429",
+      "get /api/auth/users/{id}/destination-at 200 400 401 403 404 429",
       "get /api/auth/users/{id}/notes 200 400 401 403 404",
       "get /api/auth/users/{id}/person 200 400 401 403 404",
       "patch /api/auth/users/{id} 200 400 401 403 404",

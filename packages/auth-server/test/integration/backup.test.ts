@@ -65,6 +65,10 @@ async function filled(store: Store): Promise<Store> {
     .insertInto("destinations")
     .values({ user_id: USER, content: "IBAN 1", changed_at: 1 })
     .execute();
+  await queries
+    .insertInto("former_destinations")
+    .values({ user_id: USER, content: "IBAN 0", changed_at: 0, replaced_at: 1 })
+    .execute();
   await queries.insertInto("mail_languages").values({ user_id: USER, language: "de" }).execute();
   await queries.insertInto("person_key").values({ id: 1, secret: "s" }).execute();
   const mark = {
@@ -145,6 +149,7 @@ test.skipIf(!isInstalled)(
       "shown_names",
       "mail_languages",
       "destinations",
+      "former_destinations",
       "person_key",
       "person_marks",
       "invitations",

@@ -80,6 +80,7 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   expectStatus(await http.post(`${path}/notes`, { text: "Called about the tour." }, admin), 201);
   expectStatus(await http.get(`${path}/notes`, admin), 200);
   expectStatus(await http.get(`${path}/destination`, admin), 200);
+  expectStatus(await http.get(`${path}/destination-at?at=${new Date().toISOString()}`, admin), 200);
   await tourDoors(http, admin, me.body.id, newPassword);
   expectStatus(await http.send("PATCH", path, { role: "bettor" }, admin), 200);
   expectStatus(await http.put(`${path}/reference`, { reference: `Tour ${me.body.id}` }, admin), 200);

@@ -248,6 +248,7 @@ export const AUTH_ROUTES = [
   "GET /api/auth/destination",
   "PUT /api/auth/destination",
   "GET /api/auth/users/{id}/destination",
+  "GET /api/auth/users/{id}/destination-at",
   "PUT /api/auth/email",
   "GET /api/auth/email/confirm",
   "POST /api/auth/email/confirm",

@@ -17,6 +17,7 @@ const KEYS: Readonly<Record<string, string | false>> = {
   site: "field",
   notes: "user_id",
   destinations: "user_id",
+  former_destinations: "user_id",
   shown_names: "user_id",
   mail_languages: "user_id",
   person_marks: "user_id",

@@ -88,6 +88,14 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     caution: "A cashier's program that makes no claims gets no more withdrawals.",
   },
   {
+    name: "finalWithdrawals",
+    kinds: ["operator"],
+    rules: { finalWithdrawals: true },
+    does: "A customer cannot cancel a withdrawal. Staff can still decline one.",
+    prevents: "keeps customers from gambling away money that they had decided to take out.",
+    caution: "It also holds for the withdrawals that wait for a review now.",
+  },
+  {
     name: "archiveEarly",
     kinds: ["operator"],
     rules: { archiveEarly: true },

@@ -22,7 +22,7 @@ import {
   multiples,
   type WithMultipleRules,
 } from "../features/multiples/rules.ts";
-import { payoutsByClaim, type WithCashierRules } from "../features/payments/rules.ts";
+import { finalWithdrawals, payoutsByClaim, type WithCashierRules } from "../features/payments/rules.ts";
 import { linkAccountsRule, type WithPersonRules } from "../features/persons/rules.ts";
 import { points, type PointsGame, sideBets, type WithPointsRules } from "../features/points/rules.ts";
 import { holdSaleGains, pendingMoney, reviewGains, type WithPurseRules } from "../features/purses/rules.ts";
@@ -130,6 +130,7 @@ export const RULES: RuleList<Rules, RulesChange> = new RuleList<Rules, RulesChan
     sideBets,
     archiveEarly,
     oddsLadder,
+    finalWithdrawals,
   },
   [
     "currency",

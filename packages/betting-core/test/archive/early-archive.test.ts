@@ -161,3 +161,17 @@ test("a segment that was planned under the rule does not leave without it", () =
   desk.log(draft.stored({ hash: desk.files.write(draft), node: "a", voters: ["a"] }));
   expect(desk.book.archive.segments).toHaveLength(draft.number - 1);
 });
+
+test("after the rule has ended, a game that other rules still read does not leave early", () => {
+  const early = new Early({ reviewGains: true });
+  early.desk.policy = { rows: 1, ageMs: 2 * DAY };
+  place(early.desk, 1_000, [
+    [1, 1],
+    [2, 1],
+  ]);
+  early.goTo(5);
+  early.desk.accept("setRules", { archiveEarly: false, reason });
+  for (const game of [1, 5]) early.settle(game);
+  early.goTo(10);
+  expect([early.isArchived(1), early.isArchived(5)]).toEqual([false, true]);
+});

@@ -152,3 +152,48 @@ test("what customers have paid in and out by themselves counts once the book has
   desk.accept("setRules", { payments: "cashier", reason });
   expect([desk.withdraw("ann", 700 + LIMITS.personMax), desk.withdraw("ann", 1)]).toEqual(["free", "person"]);
 });
+
+test("under the rule finalWithdrawals, only staff can end a withdrawal under review, and a deposit can still be cancelled", () => {
+  const desk = new CashierDesk({ reviewProfit: LIMITS, finalWithdrawals: true }).winners("ann");
+  const cancel = (key: string) => desk.answer("cancelPayment", { actor: "ann", paymentId: desk.newest, key });
+  expect([desk.withdraw("ann", 600), cancel("one"), cancel("one")]).toEqual([
+    "person",
+    "payment_closed",
+    "payment_closed",
+  ]);
+  desk.accept("failPayment", { paymentId: desk.newest, reason });
+  desk.accept("requestPayment", { actor: "ann", kind: "deposit", amount: 100 });
+  expect(cancel("two")).toBe("accepted");
+});
+
+test.each<[string, number, (desk: CashierDesk) => unknown]>([
+  ["her own number", 800, () => {}],
+  ["the week's number", 500, (desk) => ["bob", "cat"].map((user) => desk.withdraw(user, 500))],
+  ["a review that waits", 100, (desk) => [desk.withdraw("ann", 900), desk.enter("ann", 100)]],
+  [
+    "a failed deposit",
+    500,
+    (desk) =>
+      desk.accept("doubtDeposit", {
+        paymentId: desk.newest,
+        reference: desk.book.payment(desk.newest)!.reference!,
+      }),
+  ],
+])("with %s, a winner is told that %i need no review, and one more does", (_, most, prepare) => {
+  const desk = new CashierDesk().winners("ann", "bob", "cat");
+  desk.enter("ann", 300);
+  prepare(desk);
+  expect([desk.book.reviews.mostWithoutReview("ann" as never), desk.withdraw("ann", most)]).toEqual([
+    most,
+    "free",
+  ]);
+  expect(desk.withdraw("ann", 1)).not.toBe("free");
+});
+
+test("a new account's gift, and what it wins, do not count as paid in", () => {
+  const desk = new CashierDesk({ reviewProfit: LIMITS, welcome: { amount: 1_000, stakeFirst: true } });
+  const gameId = desk.stake("bob", 100);
+  desk.place(gameId, 1, 1_000, "ann");
+  desk.settle(gameId);
+  expect(desk.withdraw("ann", 501)).toBe("person");
+});

@@ -74,6 +74,7 @@ describe("quorumbook init", () => {
         reviewProfit: {},
         risk: {},
         payoutsByClaim: true,
+        finalWithdrawals: true,
         archiveEarly: true,
         inPlay: {},
         confirmResults: "twoSources",

@@ -23,7 +23,10 @@ import {
 
 const EXPIRED_PER_TICK_MAX = 256;
 
-/** Takes back one of the actor's deposits that still waits, or a withdrawal under review. Any other may be on its way. */
+/**
+ * Takes back one of the actor's deposits that still waits. Without the rule `finalWithdrawals`, it also takes back a
+ * withdrawal under review. Any other may be on its way.
+ */
 export interface CancelPayment extends Envelope {
   readonly type: "cancelPayment";
   readonly paymentId: number;
@@ -110,10 +113,14 @@ export function paymentToClose(
   const isReturned = payment.kind === "withdrawal" && now === "confirmed" && !isClosedForGood(state, payment);
   const may =
     command.type === "cancelPayment"
-      ? now === "requested" &&
-        (payment.kind === "deposit" || (isUnderReview(payment) && payment.claim === undefined))
+      ? now === "requested" && mayCancel(state, payment)
       : now === "requested" || (isReturned && command.onlyIfRequested !== true);
   return may ? payment : { code: "payment_closed", paymentState: now };
+}
+
+function mayCancel({ rules }: BookState, payment: PaymentRecord): boolean {
+  if (payment.kind === "deposit") return true;
+  return rules?.finalWithdrawals !== true && isUnderReview(payment) && payment.claim === undefined;
 }
 
 function isClaimedByOther(payment: PaymentRecord, { by = "person", despiteClaim }: FailPayment): boolean {

@@ -2,7 +2,7 @@
 //
 //   deposit     requested → confirmed (+)      or → failed, cancelled → confirmed (+), if the money arrives late
 //   withdrawal  requested (−) → confirmed      or → failed (+); a confirmed one fails (+) if the bank returns it
-//                                              or → cancelled (+), while it is under review
+//                                              or → cancelled (+), while it is under review, unless withdrawals are final
 //   chargeback  confirmed (−)
 //
 // A payment that a cashier enters begins as confirmed.

@@ -8,6 +8,7 @@ import type { MinorUnits, UnixMillis, UserId } from "../../kernel/base/units.ts"
 import { type Page, pageOf, type PageQuery } from "../lists/paging.ts";
 import { lastingIdOf } from "./lasting-ids.ts";
 import { isSent, isUnderReview } from "./open-reviews.ts";
+import { payReferenceOf } from "./pay-references.ts";
 import {
   type Breach,
   type Claim,
@@ -22,6 +23,8 @@ export interface PaymentView {
   readonly id: number;
   /** No restore repeats or changes this id, so give it to the provider. A book has it from version 4 on. */
   readonly lastingId?: string;
+  /** People give these 18 characters with a bank transfer. They have a check, and name the customer; from version 4 on. */
+  readonly payReference?: string;
   readonly userId: UserId;
   readonly kind: PaymentKind;
   readonly amount: MinorUnits;
@@ -62,6 +65,7 @@ export function paymentView(book: BookState, id: number, payment: PaymentRecord)
   return {
     id,
     ...present("lastingId", lastingIdOf(book, id, payment)),
+    ...present("payReference", payReferenceOf(book, id, payment)),
     userId: book.accounts.nameOf(account),
     kind,
     amount,

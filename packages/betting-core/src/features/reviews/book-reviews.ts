@@ -5,7 +5,12 @@ import type { BookState } from "../../all-features/book-state.ts";
 import { isSent } from "../payments/open-reviews.ts";
 import { type PaymentView, paymentView } from "../payments/payment-view.ts";
 import type { PaymentKind, PaymentRecord } from "../payments/payments-table.ts";
-import { hasLostItsDeposit, unreviewedOfPerson, unreviewedOfWeek } from "./unreviewed-profit.ts";
+import {
+  hasLostItsDeposit,
+  mostWithoutReview,
+  unreviewedOfPerson,
+  unreviewedOfWeek,
+} from "./unreviewed-profit.ts";
 import type { Steps } from "../positions/steps.ts";
 import { REVIEWS_MAX } from "./approve-profit.ts";
 import { evidenceOf } from "./evidence.ts";
@@ -21,6 +26,8 @@ export interface BookReviews {
   failedDeposits(): PaymentView[];
   /** Whether all withdrawals of this customer wait for the review of a chargeback or a failed deposit. */
   holdsPayoutsOf(userId: UserId): boolean;
+  /** The largest withdrawal that needs no review at that time, whatever the balance is. Without the rule, it is `Infinity`. */
+  mostWithoutReview(userId: UserId, at?: number): number;
   /** The profit that counts against `weekMax` at that time. */
   weekProfit(at?: number): number;
   /** Reads the bets of a review's person, also in the archive. The book may apply entries between its steps. */
@@ -42,6 +49,8 @@ export function reviewsOf(state: BookState): BookReviews {
     },
     failedDeposits: () => oldest("deposit").map(([id, payment]) => paymentView(state, id, payment)),
     holdsPayoutsOf: (userId) => hasLostItsDeposit(state, state.accounts.find(userId)),
+    mostWithoutReview: (userId, at = 0) =>
+      mostWithoutReview(state, state.accounts.find(userId), Math.max(at, state.at)),
     weekProfit: (at = 0) => unreviewedOfWeek(state, Math.max(at, state.at)),
     evidence: ({ payment }) => evidenceOf(state, state.accounts.find(payment.userId)),
   };

@@ -31,13 +31,29 @@ export function judgePayment(
 }
 
 function limitPassedBy(state: BookState, account: number, profit: number): "person" | "week" | undefined {
+  const room = roomOf(state, account, state.at);
+  if (profit > room.person) return "person";
+  return profit > room.week ? "week" : undefined;
+}
+
+/** The largest withdrawal that would need no review at that time, whatever the balance is. */
+export function mostWithoutReview(state: BookState, account: number, at: number): number {
+  const { person, week } = roomOf(state, account, at);
+  const paidIn = profitRowOf(state, account).paidIn - state.payments.reviews.failedOf(account);
+  return Math.max(0, paidIn) + Math.max(0, Math.min(person, week));
+}
+
+/** How much more profit each of the two numbers lets out. */
+function roomOf(state: BookState, account: number, at: number): { person: number; week: number } {
   const limits = state.rules?.reviewProfit;
-  if (limits === undefined) return undefined;
+  if (limits === undefined) return { person: Infinity, week: Infinity };
   const underReview = sum(
     state.persons.accountsOf(account).map((each) => state.payments.reviews.profitOf(each)),
   );
-  if (unreviewedOfPerson(state, account) + underReview + profit > limits.personMax) return "person";
-  return unreviewedOfWeek(state, state.at) + profit > limits.weekMax ? "week" : undefined;
+  return {
+    person: limits.personMax - unreviewedOfPerson(state, account) - underReview,
+    week: limits.weekMax - unreviewedOfWeek(state, at),
+  };
 }
 
 /** Whether the account's waiting withdrawals may rest on a deposit that has gone, and staff have yet to look at that. */

@@ -216,6 +216,8 @@ export const SINCE = {
   oneCut: 7,
   /** The rule `oddsLadder`. */
   oddsLadder: 7,
+  /** The rule `finalWithdrawals`. */
+  finalWithdrawals: 7,
   /** A game can say how it will be decided. */
   descriptions: 7,
 } as const;

@@ -212,7 +212,7 @@ function rules({ book, dice }: Scene): Omit<Fields<"setRules">, "reason"> {
     book.version < 4 ? {} : { showPicks: dice.percent(70), timeZone: "Europe/Rome", overroundBp: 100 },
     book.version < 5 ? {} : { pendingMoney: dice.percent(80), inPlay: { feedLagMs: 3_000, handLagMs: 0 } },
     book.version < 5 ? {} : { risk: dice.percent(80) ? { personMax: dice.pick([5_000, 1e9]) } : null },
-    book.version < 7 ? {} : { oddsLadder: dice.percent(80) },
+    book.version < 7 ? {} : { oddsLadder: dice.percent(80), finalWithdrawals: dice.percent(50) },
     { multiples: { payoutMax: dice.pick([1e6, 1e11]), loadFactor: dice.pick([1, 1_000]) } },
   ]);
 }

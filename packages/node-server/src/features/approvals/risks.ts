@@ -46,6 +46,7 @@ const PAYMENT_RULES = [
   "reviewGains",
   "reviewProfit",
   "payoutsByClaim",
+  "finalWithdrawals",
 ];
 const HIGH_LIMIT = "A limit is above the default.";
 const OLD_PRICES = "Old prices would return to a market whose limit is above the default.";

@@ -44,6 +44,9 @@ export const openingRuleFields = {
   payoutsByClaim: Type.Optional(
     Type.Boolean({ description: "A cashier's key gets waiting withdrawals only by claiming them" }),
   ),
+  finalWithdrawals: Type.Optional(
+    Type.Boolean({ description: "A customer cannot cancel a withdrawal, not even during its review" }),
+  ),
   archiveEarly: Type.Optional(
     Type.Boolean({ description: "A large book archives decided singles after 2 days instead of 30" }),
   ),
